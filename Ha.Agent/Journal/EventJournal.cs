@@ -26,6 +26,7 @@ internal sealed class EventJournal : IDisposable
     private long last;
     private long written;
     private long lost;
+    private long lostBefore;
     private bool failed;
     private volatile bool closed;
 
@@ -194,6 +195,7 @@ internal sealed class EventJournal : IDisposable
             if (written + 1 < firstInMemory)
             {
                 lost += firstInMemory - written - 1;
+                lostBefore = firstInMemory;
                 written = firstInMemory - 1;
             }
 
@@ -222,10 +224,11 @@ internal sealed class EventJournal : IDisposable
 
         written = batch[^1].Position;
         if (!failed && lost == 0) return true;
-        var missing = lost == 0
-            ? "No event was lost."
-            : $"{lost} events before position {batch[0].Position} were lost.";
+        var missing = lost == 0 ? "No event was lost." : $"{lost} events before position {lostBefore} were lost.";
         if (!failed) report(new StorageReport("journal", Works: false, $"The journal could not keep up: {missing}"));
+        failed = true;
+        // More may have fallen out of memory while this batch was written: one trouble has one end, and one count.
+        if (written < LastPosition) return true;
         report(new StorageReport(
             "journal", Works: true, $"The journal in {options.Directory} is written again. {missing}"));
         failed = false;

@@ -205,8 +205,35 @@ public sealed class EventJournalTests : IDisposable
         host.Run(() => File.Delete(folder.File("ballast")));
 
         Wait.Until(() => reports.Count == 2, "the recovery");
-        Assert.Contains("100 events before position 101 were lost", reports.Last().Sentence, StringComparison.Ordinal);
-        Assert.Equal(Range(101, 150), ReadAll(journal));
+        // What the writer had in its hands when the disk came back is saved, too.
+        var lost = 150 - host.Run(() => Lines().Length);
+        Assert.InRange(lost, 50, 100);
+        Assert.Contains($" {lost} events before position", reports.Last().Sentence, StringComparison.Ordinal);
+        Assert.Equal(Range(101, 150), journal.Read(100, 500).Select(entry => entry.Position));
+    }
+
+    [Fact]
+    public void MoreIsLostWhileTheWriterCatchesUp_ItIsOneTroubleWithOneCount()
+    {
+        var path = folder.File("taken");
+        File.WriteAllText(path, "");
+        EventJournal? journal = null;
+        void Report(StorageReport report)
+        {
+            // On the writer's thread: it falls behind when the directory works, and again when it tells of that.
+            if (reports.Count is 1 or 2) AppendMany(journal!, 1, 100);
+            reports.Enqueue(report);
+        }
+
+        using (journal = new EventJournal(new JournalOptions(path) { MemoryEntries = 5 }, Report))
+        {
+            File.Delete(path);
+            journal.Append(Events.Of(1));
+            Wait.Until(() => reports.Count >= 4, "it has caught up");
+        }
+
+        Assert.Equal([false, true, false, true], reports.Select(report => report.Works));
+        Assert.Contains(" 190 events before", reports.Last().Sentence, StringComparison.Ordinal);
     }
 
     [Fact]
