@@ -32,39 +32,58 @@ internal sealed class DrillRun(DrillRequest request, DrillParts parts, DrillRepo
     /// <summary>Its id.</summary>
     public string Id => begun.Id;
 
+    /// <summary>Whether anything was done to the cluster, well or not.</summary>
+    public bool HasActed { get; private set; }
+
     /// <summary>The node that serves has said whether it takes part.</summary>
     public void Answered(string? refusal) => answer.TrySetResult(refusal);
 
     /// <summary>Does it all.</summary>
     /// <param name="least">How long the deed lasts at least.</param>
     /// <param name="end">The agent ends.</param>
-    /// <returns>The whole report.</returns>
+    /// <returns>The whole report, whatever has happened.</returns>
     public async Task<DrillReport> GoAsync(TimeSpan least, CancellationToken end)
     {
         using var clients = new NewClients(IPEndPoint.Parse(begun.Address));
-        await Task.Delay(Calm, end);
-        var before = clients.Take();
-        if (before.Tried == before.Failed)
+        string? problem;
+        try
         {
-            return begun with
-            {
-                Problem = $"nobody answers at {begun.Address}, although nothing was done yet: name the port at which "
-                    + "clients connect (--port)",
-            };
+            problem = await WatchAsync(clients, least, end);
+        }
+        catch (Exception broken)
+        {
+            // Nobody awaits a drill: what is not in its report is told nowhere, and its caller waits in vain.
+            problem = $"it was broken off: {broken.Message}";
         }
 
-        if (await DoAsync(end) is { } refusal) return begun with { Problem = refusal };
-        await Task.Delay(least, end);
-        var problem = await UntilAsync(cluster => DrillRules.IsOver(cluster, parts), end)
-            ? await GiveBackAsync(end)
-            : $"after {Longest.TotalMinutes} minutes not everything is as it was: look at 'ha-agent status'";
-        await Task.Delay(Calm, end);
+        if (!HasActed) return begun with { Problem = problem };
         var seen = clients.Take();
         return begun with
         {
             Tried = seen.Tried, Failed = seen.Failed, LongestMs = Math.Round(seen.Longest.TotalMilliseconds, 1),
             ServedBy = ServedBy(parts.Group), Problem = problem,
         };
+    }
+
+    private async Task<string?> WatchAsync(NewClients clients, TimeSpan least, CancellationToken end)
+    {
+        await Task.Delay(Calm, end);
+        if (clients.Take().LetIn == 0)
+        {
+            return $"nobody answers at {begun.Address}, although nothing was done yet: name the port at which clients "
+                + "connect (--port)";
+        }
+
+        var failure = await DoAsync(end);
+        if (!HasActed) return failure;
+        await Task.Delay(least, end);
+        // After a move that failed the other node is no stand-in for a while: that is not waited for.
+        var left = await UntilAsync(
+                cluster => failure is null ? DrillRules.IsOver(cluster, parts) : cluster.Transition is null, end)
+            ? await GiveBackAsync(end)
+            : $"after {Longest.TotalMinutes} minutes not everything is as it was: look at 'ha-agent status'";
+        await Task.Delay(Calm, end);
+        return failure is not null && left is not null ? $"{failure}; {left}" : failure ?? left;
     }
 
     private async Task<string?> DoAsync(CancellationToken end)
@@ -80,6 +99,7 @@ internal sealed class DrillRun(DrillRequest request, DrillParts parts, DrillRepo
             return $"{parts.On} does not answer: is its agent of the same version?";
         }
 
+        HasActed = true;
         outlets.Tell(DrillStep.Do);
         return null;
     }
@@ -87,13 +107,14 @@ internal sealed class DrillRun(DrillRequest request, DrillParts parts, DrillRepo
     // Some clusters do that by themselves, and some leave it where it is.
     private async Task<string?> GiveBackAsync(CancellationToken end)
     {
+        string? first = null;
         foreach (var group in parts.Groups)
         {
             if (ServedBy(group) is not { } now || now == parts.On) continue;
-            if (await MoveAsync(group, parts.On, end) is { } problem) return $"{group} stays on {now}: {problem}";
+            if (await MoveAsync(group, parts.On, end) is { } problem) first ??= $"{group} stays on {now}: {problem}";
         }
 
-        return null;
+        return first;
     }
 
     private async Task<string?> MoveAsync(string group, string to, CancellationToken end)
@@ -104,6 +125,7 @@ internal sealed class DrillRun(DrillRequest request, DrillParts parts, DrillRepo
             Reason = $"drill {begun.Id}",
         });
         if (asked.Rejection is { } rejection) return rejection.Detail;
+        HasActed = true;
         CommandSnapshot? seen = null;
         var isOver = await UntilAsync(cluster =>
         {
@@ -111,7 +133,7 @@ internal sealed class DrillRun(DrillRequest request, DrillParts parts, DrillRepo
             return seen is { State: CommandState.Succeeded or CommandState.Failed };
         }, end);
         return !isOver ? $"the move to {to} does not end: look at 'ha-agent status'"
-            : seen!.State == CommandState.Failed ? seen.Detail : null;
+            : seen!.State == CommandState.Failed ? $"the move to {to} failed: {seen.Detail}" : null;
     }
 
     private async Task<bool> UntilAsync(Func<ClusterSnapshot, bool> condition, CancellationToken end)

@@ -8,7 +8,11 @@ namespace Ha.Agent.Drills;
 /// <param name="Tried">So many came.</param>
 /// <param name="Failed">So many were refused, or waited for longer than a second.</param>
 /// <param name="Longest">The longest time in which none was let in.</param>
-internal readonly record struct ClientCount(int Tried, int Failed, TimeSpan Longest);
+internal readonly record struct ClientCount(int Tried, int Failed, TimeSpan Longest)
+{
+    /// <summary>So many were let in; those that neither were nor failed still wait.</summary>
+    public int LetIn { get; init; }
+}
 
 /// <summary>
 /// Comes to a service as new clients do: a TCP connection every few milliseconds, whatever became of the others, ended
@@ -23,6 +27,7 @@ internal sealed class NewClients : IDisposable
     private readonly Lock gate = new();
     private int tried;
     private int failed;
+    private int letIn;
     private long lastIn = Stopwatch.GetTimestamp();
     private TimeSpan longest;
 
@@ -39,8 +44,8 @@ internal sealed class NewClients : IDisposable
         lock (gate)
         {
             var waiting = Stopwatch.GetElapsedTime(lastIn);
-            var count = new ClientCount(tried, failed, waiting > longest ? waiting : longest);
-            (tried, failed, longest) = (0, 0, TimeSpan.Zero);
+            var count = new ClientCount(tried, failed, waiting > longest ? waiting : longest) { LetIn = letIn };
+            (tried, failed, letIn, longest) = (0, 0, 0, TimeSpan.Zero);
             return count;
         }
     }
@@ -75,6 +80,7 @@ internal sealed class NewClients : IDisposable
             await socket.ConnectAsync(service, limit.Token);
             lock (gate)
             {
+                letIn++;
                 var waited = Stopwatch.GetElapsedTime(lastIn);
                 if (waited > longest) longest = waited;
                 lastIn = Stopwatch.GetTimestamp();

@@ -105,18 +105,10 @@ internal sealed class NodeDrills : IDisposable
     private async Task LeadAsync(DrillRun run, DrillReport begun)
     {
         var least = Least + (begun.Kind == DrillKind.Cut ? DrillDeeds.CutTime(agent.Settings.Deadtime) : TimeSpan.Zero);
-        try
-        {
-            Tell(await run.GoAsync(least, end.Token));
-        }
-        catch (Exception broken) when (broken is TimeoutException or OperationCanceledException)
-        {
-            Tell(begun with { Problem = $"it was broken off: {broken.Message}" });
-        }
-        finally
-        {
-            lock (gate) leading = null;
-        }
+        var report = await run.GoAsync(least, end.Token);
+        // Whoever hears of the end may ask for the next one at once.
+        lock (gate) leading = null;
+        TellEnd(report, run.HasActed);
     }
 
     private void Take(PeerTold told)
@@ -136,7 +128,7 @@ internal sealed class NodeDrills : IDisposable
         {
             case DrillStep.Begin:
                 if (Begin(message.Request, message.Actor, message.Id, out var refusal) is null)
-                    Tell(Refused(message, refusal!.Detail));
+                    TellEnd(Refused(message, refusal!.Detail), hasActed: false);
                 break;
             case DrillStep.Ask:
                 var against = deeds.Refusal(message.Request);
@@ -158,14 +150,14 @@ internal sealed class NodeDrills : IDisposable
 
     private DrillReport Refused(DrillMessage message, string why) => new()
     {
-        Id = message.Id, Kind = message.Request.Kind, Group = message.Request.Group ?? agent.Node, Address = "", On = "",
-        From = agent.Node, Actor = message.Actor, StartedAt = DateTimeOffset.UtcNow, Problem = why,
+        Id = message.Id, Kind = message.Request.Kind, Group = message.Request.Group ?? agent.Node, Address = "",
+        On = "", From = agent.Node, Actor = message.Actor, StartedAt = DateTimeOffset.UtcNow, Problem = why,
     };
 
     private void Tell(string node, DrillMessage message) => agent.Reports.Warn(agent.Inputs.Tell(
         new PeerMessage(Topic, JsonSerializer.Serialize(message, HaJson.Default.DrillMessage)) { Node = node }));
 
-    private void Tell(DrillReport over) => agent.Reports.OfDrill(EventKind.DrillEnded, over, over.Tried == 0
+    private void TellEnd(DrillReport over, bool hasActed) => agent.Reports.OfDrill(EventKind.DrillEnded, over, !hasActed
         ? $"drill {Title(over)} did nothing: {over.Problem}"
         : string.Create(CultureInfo.InvariantCulture, $"drill {Title(over)} is over: {over.Tried} new clients of "
             + $"{over.Address}, {over.Failed} of them failed, the longest wait was {over.LongestMs} ms; "
