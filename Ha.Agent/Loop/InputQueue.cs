@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Ha.Core.Contracts;
 using Ha.Core.Engine.Shared;
 using Ha.Core.Inputs;
@@ -23,8 +22,7 @@ internal sealed class InputQueue : IDisposable
     /// <summary>How many answers of ping nodes may wait.</summary>
     public const int MaxPings = 256;
 
-    // Lock-free on purpose: the real-time thread must not wait for a thread of normal priority.
-    private readonly ConcurrentQueue<ClusterInput> waiting = new();
+    private readonly Inbox<ClusterInput> waiting = new();
     private readonly SafeFileHandle wake = LoopCalls.NewEvent();
     private int commands;
     private int reports;
@@ -39,7 +37,7 @@ internal sealed class InputQueue : IDisposable
     public bool TryPost(ClusterInput input)
     {
         if (!Admit(input)) return false;
-        waiting.Enqueue(input);
+        waiting.Add(input);
         Wake();
         return true;
     }
@@ -59,7 +57,7 @@ internal sealed class InputQueue : IDisposable
     /// <summary>Loop only: the next input.</summary>
     public bool TryTake(out ClusterInput input)
     {
-        if (!waiting.TryDequeue(out input!)) return false;
+        if (!waiting.TryTake(out input!)) return false;
         switch (input)
         {
             case OperatorCommanded: Interlocked.Decrement(ref commands); break;
