@@ -37,10 +37,11 @@ internal sealed partial class ClusterLoop
     private readonly LoopMedia media;
     private readonly InputQueue inputs;
     private readonly ILoopOutlets outlets;
-    private readonly Publication publication;
+    private readonly SnapshotTurn snapshots;
     private readonly Lateness lateness;
     private readonly StallWatch stall;
     private readonly GarbageTurn garbage = new();
+    private readonly bool announcesPauses;
     private readonly TimeSpan longestSleep;
     private readonly PollEntry[] waits;
     private readonly EffectList effects = new();
@@ -48,7 +49,6 @@ internal sealed partial class ClusterLoop
     private readonly List<OperationCompleted> results = new(ResultsPerStep);
     private readonly List<RunOperation> operations = new(16);
     private MonotonicTime lastAdvance;
-    private long publishedVersion = -1;
     private int postponed;
     private Halt? halt;
     private int thread = Environment.CurrentManagedThreadId;
@@ -63,9 +63,10 @@ internal sealed partial class ClusterLoop
         this.media = media;
         this.inputs = inputs;
         this.outlets = outlets;
-        this.publication = publication;
+        snapshots = new SnapshotTurn(engine, clocks, publication);
         this.lateness = lateness;
-        stall = new StallWatch(keepalive, deadtime);
+        stall = new StallWatch(keepalive, deadtime, engine.IsExcused);
+        announcesPauses = deadtime < PauseComes.Longest;
         // Waking four times per heartbeat dates a pause of this process well (docs/architecture.md).
         longestSleep = TimeSpan.FromTicks(Math.Max(keepalive.Ticks / 4, TimeSpan.FromMilliseconds(10).Ticks));
         waits = new PollEntry[media.Count + 1];
@@ -108,9 +109,16 @@ internal sealed partial class ClusterLoop
         Advance();
         TakeMediaChanges();
         // With hundreds of resources each of these takes milliseconds: the next heartbeat goes before them.
-        if (HasTime()) Publish();
-        if (HasTime()) garbage.Take(engine.NextDeadline() - clocks.Now().Monotonic);
+        if (HasTime() && lastAdvance != default) snapshots.Take();
+        if (HasTime()) CollectGarbage();
         lateness.Ran(clocks.Now().Monotonic);
+    }
+
+    private void CollectGarbage()
+    {
+        if (!garbage.IsDue(clocks.Now().Monotonic, engine.NextDeadline(), engine.SnapshotVersion())) return;
+        if (announcesPauses) Step(Ready(), PauseComes.Instance);
+        garbage.Take();
     }
 
     // Not for long: whoever asks for a snapshot waits, and so does everybody for a collection that is overdue.
@@ -126,6 +134,7 @@ internal sealed partial class ClusterLoop
         var now = Ready().Monotonic;
         var planned = MonotonicTime.Max(engine.NextDeadline(), lastAdvance + ShortestSleep);
         planned = MonotonicTime.Min(planned, MonotonicTime.Min(media.NextDue, now + longestSleep));
+        planned = MonotonicTime.Min(planned, snapshots.NextDue);
         if (followUps.Count > 0 || halt is not null) planned = now;
         stall.SleepUntil(MonotonicTime.Max(planned, now));
         media.WaitFor(waits);
@@ -254,17 +263,5 @@ internal sealed partial class ClusterLoop
             followUps.Clear();
             StepOnce(clocks.Now(), together);
         }
-    }
-
-    private void Publish()
-    {
-        var version = engine.SnapshotVersion();
-        var wanted = publication.TakeFreshWanted();
-        if (lastAdvance == default) return;
-        var stateWanted = publication.TakeStateWanted();
-        if (version == publishedVersion && !wanted && !stateWanted) return;
-        publishedVersion = version;
-        var now = clocks.Now();
-        publication.Publish(engine.Snapshot(now), stateWanted ? engine.State(now) : null);
     }
 }

@@ -58,7 +58,10 @@ internal sealed class NodeAnswers(EngineOptions options, NodeServices services, 
     public ImmutableArray<FenceDeviceState> AskFenceDevices(string node) => safety.Fences.Ask(node);
 
     /// <inheritdoc/>
-    public JitterReport ReadJitter() => jitter.Read(LoopClocks.System.Now());
+    public JitterReport ReadJitter() => jitter.Read(LoopClocks.System.Now()) with
+    {
+        GarbageCollections = GC.CollectionCount(0), GarbagePausesMs = GC.GetTotalPauseDuration().TotalMilliseconds,
+    };
 
     /// <inheritdoc/>
     public DrillReport? BeginDrill(DrillRequest request, string actor, out CommandRejection? refusal) =>

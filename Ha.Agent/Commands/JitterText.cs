@@ -36,6 +36,12 @@ internal static class JitterText
         }
 
         Add(text, $"Pauses of the heartbeat loop of {report.Node}", report.Pauses, usual: 0);
+        if (report.GarbageCollections > 0)
+        {
+            text.AppendLine(CultureInfo.InvariantCulture, $"  garbage collections: {report.GarbageCollections:N0}, "
+                + $"{report.GarbagePausesMs / report.GarbageCollections:0.0} ms on average");
+        }
+
         return text.ToString();
     }
 

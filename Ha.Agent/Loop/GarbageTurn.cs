@@ -13,15 +13,30 @@ internal sealed class GarbageTurn
     private const long TooMuch = 4 * Enough;
     private static readonly TimeSpan Longest = TimeSpan.FromMilliseconds(2);
 
-    private long collectedAt;
+    // Takeovers and moves make the garbage, and shall not wait for it. Nor is much of it dearer than little: a
+    // collection costs what lives, and the threads' stacks.
+    private static readonly TimeSpan Calm = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Collects when there is enough. To be called when the loop has nothing else to do.</summary>
-    /// <param name="left">Time until it has.</param>
-    public void Take(TimeSpan left)
+    private long collectedAt;
+    private long knownVersion;
+    private MonotonicTime calmAt;
+
+    private static long Allocated => GC.GetTotalAllocatedBytes(precise: false);
+
+    /// <summary>Whether there is enough. To be asked when the loop has nothing else to do.</summary>
+    /// <param name="now">The time.</param>
+    /// <param name="busyAt">When it has.</param>
+    /// <param name="version">Changes when something happens in the cluster.</param>
+    public bool IsDue(MonotonicTime now, MonotonicTime busyAt, long version)
     {
-        var allocated = GC.GetTotalAllocatedBytes(precise: false);
-        if (allocated - collectedAt < (left > Longest ? Enough : TooMuch)) return;
-        collectedAt = allocated;
+        if (version != knownVersion) (knownVersion, calmAt) = (version, now + Calm);
+        return Allocated - collectedAt >= (busyAt - now > Longest && now >= calmAt ? Enough : TooMuch);
+    }
+
+    /// <summary>Collects.</summary>
+    public void Take()
+    {
+        collectedAt = Allocated;
         GC.Collect(0, GCCollectionMode.Forced, blocking: true);
     }
 }

@@ -6,7 +6,7 @@ using Ha.Core.Time;
 
 namespace Ha.Agent.Loop;
 
-/// <summary>The five things that the loop wants from an engine.</summary>
+/// <summary>What the loop wants from an engine.</summary>
 /// <param name="Step">Handles one input.</param>
 /// <param name="NextDeadline">When time must be advanced at the latest.</param>
 /// <param name="SnapshotVersion">Grows when a snapshot would show something new.</param>
@@ -19,8 +19,11 @@ internal sealed record LoopEngine(
     Func<ClusterTime, ClusterSnapshot> Snapshot,
     Func<ClusterTime, ClusterState> State)
 {
+    /// <summary>Whether the other nodes have been told to expect a pause of this one.</summary>
+    public Func<bool> IsExcused { get; init; } = static () => false;
+
     /// <summary>The real one.</summary>
     public static LoopEngine Of(ClusterEngine engine) =>
         new(engine.Step, () => engine.NextDeadline, () => engine.SnapshotVersion, engine.Snapshot,
-            engine.State);
+            engine.State) { IsExcused = () => engine.IsExcused };
 }

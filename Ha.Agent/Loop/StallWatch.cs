@@ -10,7 +10,8 @@ namespace Ha.Agent.Loop;
 /// </summary>
 /// <param name="keepalive">Time between two heartbeats.</param>
 /// <param name="deadtime">Silence after which a node is dead.</param>
-internal sealed class StallWatch(TimeSpan keepalive, TimeSpan deadtime)
+/// <param name="isExcused">Whether the other nodes expect a pause: then it says nothing about the deadtime.</param>
+internal sealed class StallWatch(TimeSpan keepalive, TimeSpan deadtime, Func<bool> isExcused)
 {
     private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(1);
 
@@ -36,7 +37,7 @@ internal sealed class StallWatch(TimeSpan keepalive, TimeSpan deadtime)
     {
         var late = expected == MonotonicTime.Never ? TimeSpan.Zero : now.Monotonic - expected;
         expected = now.Monotonic;
-        if (late >= Shortest) Pauses.Record(now, late);
+        if (late >= Shortest && !isExcused()) Pauses.Record(now, late);
         return late > threshold ? late : TimeSpan.Zero;
     }
 

@@ -1,4 +1,5 @@
 using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Contracts;
 using Ha.Core.Health;
 using Ha.Core.Policy.Model;
 using Ha.Core.Resources;
@@ -39,7 +40,7 @@ public sealed record ActiveConfiguration
     }
 
     // Asked thousands of times for each plan.
-    private readonly Dictionary<string, (ResourceGroup Group, ResourceDefinition Resource)> resources = [];
+    private readonly Dictionary<string, Entry> resources = [];
 
     /// <summary>Fencing, watchdog and arbiter.</summary>
     public SafetySettings Safety { get; init; } = new();
@@ -59,6 +60,21 @@ public sealed record ActiveConfiguration
     /// <summary>A resource; null when it is not configured.</summary>
     public ResourceDefinition? Find(string resource) => resources.GetValueOrDefault(resource).Resource;
 
+    /// <summary>What a node tells of a resource; null when nothing.</summary>
+    /// <param name="resource">Its id.</param>
+    /// <param name="reports">All that the node tells: in configured order, unless it runs another version.</param>
+    public ResourceReport? ReportOf(string resource, ImmutableArray<ResourceReport> reports)
+    {
+        var place = resources.GetValueOrDefault(resource).Place;
+        if (place < reports.Length && reports[place].Id == resource) return reports[place];
+        foreach (var report in reports)
+        {
+            if (report.Id == resource) return report;
+        }
+
+        return null;
+    }
+
     /// <summary>Nodes on which the configuration wants nothing touched (<c>maintenance</c>).</summary>
     public ImmutableArray<string> NodesInMaintenance { get; init; } = [];
 
@@ -70,15 +86,16 @@ public sealed record ActiveConfiguration
     /// </summary>
     public TimeSpan RecheckInterval { get; init; } = TimeSpan.FromMinutes(15);
 
-    private static Dictionary<string, (ResourceGroup Group, ResourceDefinition Resource)> IndexOf(
-        ImmutableArray<ResourceGroup> groups)
+    private static Dictionary<string, Entry> IndexOf(ImmutableArray<ResourceGroup> groups)
     {
-        var all = new Dictionary<string, (ResourceGroup Group, ResourceDefinition Resource)>(StringComparer.Ordinal);
+        var all = new Dictionary<string, Entry>(StringComparer.Ordinal);
         foreach (var group in groups)
         {
-            foreach (var resource in group.Resources) all.TryAdd(resource.Id, (group, resource));
+            foreach (var resource in group.Resources) all.TryAdd(resource.Id, new Entry(group, resource, all.Count));
         }
 
         return all;
     }
+
+    private readonly record struct Entry(ResourceGroup Group, ResourceDefinition Resource, int Place);
 }

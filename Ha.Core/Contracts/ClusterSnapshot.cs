@@ -133,6 +133,9 @@ public sealed record NodeSnapshot
     /// </summary>
     public bool MayStillServe { get; init; }
 
+    /// <summary>True for a node that is heard, and hears nobody at all: no client reaches it.</summary>
+    public bool IsDeaf { get; init; }
+
     /// <summary>Its hardware addresses as it told them last, for example <c>02:00:00:00:00:01</c>.</summary>
     public ImmutableArray<string> Hardware { get; init => field = value.IsDefault ? [] : value; } = [];
 

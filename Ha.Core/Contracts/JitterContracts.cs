@@ -47,6 +47,12 @@ public sealed record JitterReport
 
     /// <summary>Pauses of this node's own heartbeat loop, from 1 ms on.</summary>
     public required DelayHistogram Pauses { get; init; }
+
+    /// <summary>How often the agent has collected garbage; the heartbeat loop stands still meanwhile.</summary>
+    public long GarbageCollections { get; init; }
+
+    /// <summary>How long all of these took together, ms.</summary>
+    public double GarbagePausesMs { get; init; }
 }
 
 /// <summary>Time between two heartbeats of a node.</summary>

@@ -55,9 +55,7 @@ public sealed class ClusterEngine
     private readonly ClusterInvariants invariants;
     private readonly SnapshotReader snapshots;
 
-    /// <summary>
-    /// Creates the engine of one life of a node. Nothing happens before the first <see cref="Step"/>.
-    /// </summary>
+    /// <summary>The engine of one life of a node. Nothing happens before the first <see cref="Step"/>.</summary>
     /// <param name="options">Validated configuration and identity.</param>
     public ClusterEngine(EngineOptions options)
     {
@@ -66,6 +64,7 @@ public sealed class ClusterEngine
         events = new EventLog(options, step, peers, sender);
         var departure = new Departure(step);
         var running = new RunningConfiguration(options.Configuration);
+        var work = new Workload(options, step, running);
         var local = new LocalResourceSet(running.Active.Groups);
         var reader = new MessageReader(events);
         ViewAgreement? views = null;
@@ -74,22 +73,22 @@ public sealed class ClusterEngine
             var peer = peers.Find(options.Nodes.IndexOf(name))!;
             return new PeerLiveness(peer.Generation, peer.IsAlive, views!.Has(peer) && peer.State == NodeState.Online);
         });
-        var joining = new Joining(options, step, peers, fencer);
+        var joining = new Joining(options, step, peers, fencer, work);
         views = new ViewAgreement(options, step, peers, sender, reader, local, joining);
         var quorum = new QuorumWatch(options, step, peers, events, running, fencer, views);
         var hearing = new OwnHearing();
-        beat = new StatusBeat(options, step, peers, sender, hearing, views);
+        beat = new StatusBeat(options, step, peers, sender, hearing, views, work);
         var intents = new IntentBook(options, step, events, running, local, views);
         claims = new AddressClaims(options, step, peers, events, local);
-        var pace = new PlanningPace(options, step, peers, running, views);
+        var pace = new PlanningPace(options, step, peers, work, views);
         var walk = new TransitionWalk(options, step, peers, sender, events, local, views);
         own = new OwnResources(options, step, events, local, intents, claims, pace, walk);
         var identity = new NodeIdentity(options, step, peers, sender, events, local, joining, views, beat, own);
         arbiter = new ArbiterGrants(options, step, peers, events, running, views);
         reach = new Reachability(options, step, peers, events, running, local, fencer, hearing, joining, views,
-            arbiter);
+            arbiter, work);
         checks = new NodeChecks(options, step, departure, events, running, local);
-        pauses = new Pauses(options, step, peers, events, local, fencer, hearing, joining, views, reach, checks);
+        pauses = new Pauses(options, step, peers, events, local, fencer, hearing, joining, views, reach, checks, work);
         authority = new Authority(options, step, departure, peers, events, running, local, fencer, joining, views,
             quorum, arbiter, reach, own);
         var sharing = new HeartbeatSharing(options, step, peers, sender, events, running, local, views, intents,
@@ -102,10 +101,10 @@ public sealed class ClusterEngine
         var orders = new Orders(options, step, departure, peers, reader, running, local, views, walk, pauses, authority,
             book, handover);
         var lost = new Retransmission(options, step, sender, events, views);
-        var links = new LinkWatch(options, step, peers, events, joining);
-        var oneWay = new OneWayPeers(options, step, peers, events, running, local);
+        var links = new LinkWatch(options, step, peers, events, joining, work);
+        var oneWay = new OneWayPeers(options, step, peers, events, running, local, work);
         var watch = new PeerWatch(options, step, peers, sender, events, fencer, hearing, joining, views, reach, arbiter,
-            beat, lost, links, identity, pauses, orders, oneWay);
+            beat, lost, links, identity, pauses, orders, oneWay, work);
         var guard = new ServiceGuard();
         var story = new PlacementStory(options, step, events, running, cluster);
         var driver = new TransitionDriver(options, step, peers, events, running, local, views, intents, walk, cluster,
@@ -117,7 +116,7 @@ public sealed class ClusterEngine
         var keys = new KeyChange(options, step, peers, events);
         files = new ServiceFiles(options, step, peers, events, running, local, views);
         fencing = new FencingDriver(options, step, departure, peers, events, running, local, fencer, views, walk,
-            quorum, authority, orderedFencings, book, orders, watch);
+            quorum, authority, orderedFencings, book, orders, watch, work);
         var documents = new DocumentExchange(options, step, peers, sender, reader, views);
         var conflicts = new ConfigurationConflicts(step, sender, events, views, cluster);
         var directives = new DirectiveComparison(options, step, peers, events, views, cluster, conflicts);
@@ -125,7 +124,7 @@ public sealed class ClusterEngine
         replication = new ConfigurationReplication(options, step, peers, events, reader, running, local, views,
             intents, checks, quorum, cluster, book, fencing, documents, conflicts, directives, choice);
         var reports = new ReportReader(options, step, events, reader, fencer, views, intents, reach, checks, claims,
-            lost, walk, cluster, orderedFencings, book, orders, watch, fencing, replication);
+            lost, walk, cluster, orderedFencings, book, orders, watch, fencing, replication, running);
         membership = new ViewChanges(options, step, departure, peers, events, local, views, quorum, identity, orders,
             watch, coordinator, yielding, replication, reports);
         var refusals = new RefusedCommands(options, step, events);
@@ -136,7 +135,8 @@ public sealed class ClusterEngine
         commands = new Commands(options, step, departure, peers, sender, events, reader, running, views, intents,
             refusals, drift, sharing, moves, quorum, cluster, book, fencing, replication, submissions);
         side = new SideTalk(step, peers, sender, reader);
-        reportWriter = new ReportWriter(options, step, departure, peers, sender, events, running, local, views, intents,
+        var series = new ReportSeries(step, peers, sender, work);
+        reportWriter = new ReportWriter(options, step, departure, peers, series, events, running, local, views, intents,
             arbiter, reach, checks, claims, files, beat, walk, quorum, book, orders, fencing, coordinator, replication,
             choice);
         life = new NodeLife(options, step, departure, peers, sender, events, running, local, joining, views, intents,
@@ -144,7 +144,7 @@ public sealed class ClusterEngine
         var strangers = new Strangers(options, step, events);
         var nodeLists = new NodeLists(options, step, peers, sender, views);
         packets = new PacketReceiver(options, step, peers, sender, events, reader, keys, hearing, strangers, identity,
-            links, watch, lost, nodeLists, sharing, orders, reports, membership, replication, commands, side);
+            links, watch, lost, nodeLists, sharing, orders, reports, membership, replication, commands, side, work);
         timers = new EngineTimers(step, departure, peers, local, fencer, joining, views, intents, arbiter, checks,
             claims, beat, lost, nodeLists, sharing, walk, authority, orders, watch, coordinator, replication,
             submissions, reportWriter, commands);
@@ -152,12 +152,14 @@ public sealed class ClusterEngine
         var warnings = new ConfigurationWarnings(options, peers, keys, intents, files, conflicts, directives,
             replication);
         snapshots = new SnapshotReader(options, step, departure, peers, running, local, fencer, joining, views, intents,
-            arbiter, reach, checks, files, beat, walk, identity, cluster, book, links, fencing, coordinator,
-            warnings);
+            arbiter, reach, checks, files, beat, walk, identity, cluster, book, links, fencing, coordinator, warnings);
     }
 
     /// <summary>How punctual the others' heartbeats come in. May be read on any thread.</summary>
     public HeartbeatGaps Gaps => snapshots.Gaps;
+
+    /// <summary>Whether the others have been told to expect a pause of this node.</summary>
+    public bool IsExcused => pauses.AreExcused;
 
     /// <summary>When <see cref="TimeAdvanced"/> is due at the latest.</summary>
     public MonotonicTime NextDeadline => step.NextDeadline;
@@ -177,8 +179,7 @@ public sealed class ClusterEngine
     /// <param name="now">The driver's clocks; monotonic time never goes back.</param>
     /// <param name="input">What happened.</param>
     /// <param name="effects">Receives what the driver must do, in order. Cleared by the driver, not here.</param>
-    /// <exception cref="InvariantBrokenException">A safety invariant does not hold: this node must not go
-    /// on.</exception>
+    /// <exception cref="InvariantBrokenException">An invariant does not hold: this node must not go on.</exception>
     public void Step(ClusterTime now, ClusterInput input, EffectList effects)
     {
         if (life.HasBegun && now.Monotonic < step.At)
@@ -188,6 +189,7 @@ public sealed class ClusterEngine
         if (!life.HasBegun) life.Begin();
         Handle(input);
         if (!step.IsStalled) Settle();
+        if (!life.IsOver) beat.SendWhenOverdue();
         invariants.Check();
         step.End(life.IsOver ? MonotonicTime.Never : timers.FindNext());
     }
@@ -222,6 +224,9 @@ public sealed class ClusterEngine
                 break;
             case ArbiterAnswered answer:
                 arbiter.Hear(answer);
+                break;
+            case PauseComes:
+                pauses.Expect();
                 break;
             case LoopStalled stall:
                 pauses.Forgive(stall.Gap);
@@ -265,8 +270,7 @@ public sealed class ClusterEngine
                 break;
             case ShellReported report:
                 yielding.HearConflict(report);
-                events.Emit(
-                    report.Kind, report.Severity, report.Subject, report.Sentence, data: report.Data);
+                events.Emit(report.Kind, report.Severity, report.Subject, report.Sentence, data: report.Data);
                 break;
             default:
                 throw new UnreachableException($"input {input.GetType().Name}");

@@ -41,8 +41,9 @@ internal sealed class EngineTimers(EngineStep step, Departure departure, PeerTab
     /// <summary>When something is due at the latest.</summary>
     public MonotonicTime FindNext()
     {
-        if (reportWriter.IsPutOff && !step.IsStalled) return step.At;
+        if (reportWriter.NextDeadline <= step.At && !step.IsStalled) return step.At;
         var next = MonotonicTime.Min(beat.NextDeadline, local.NextDeadline);
+        if (!step.IsStalled) next = MonotonicTime.Min(next, reportWriter.NextDeadline);
         foreach (var peer in peers) next = MonotonicTime.Min(next, watch.NextDeadlineOf(peer));
         next = MonotonicTime.Min(next, views.NextDeadline);
         next = MonotonicTime.Min(next, walk.NextOrder);

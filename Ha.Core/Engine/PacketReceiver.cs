@@ -17,7 +17,7 @@ internal sealed class PacketReceiver(EngineOptions options, EngineStep step, Pee
     EventLog events, MessageReader reader, KeyChange keys, OwnHearing hearing, Strangers strangers,
     NodeIdentity identity, LinkWatch links, PeerWatch watch, Retransmission lost, NodeLists nodeLists,
     HeartbeatSharing sharing, Orders orders, ReportReader reports, ViewChanges membership,
-    ConfigurationReplication replication, Commands commands, SideTalk side)
+    ConfigurationReplication replication, Commands commands, SideTalk side, Workload work)
 {
     private readonly IncomingPieces incoming = new();
 
@@ -53,7 +53,7 @@ internal sealed class PacketReceiver(EngineOptions options, EngineStep step, Pee
         {
             strangers.ComplainAboutUnknownNode(packet.Source, packet.Medium);
             // It knows this node, and shall learn why it gets no answer.
-            if (message.Type.SequenceEqual(ClusterMessageTypes.ReportRequest)) step.Report();
+            if (message.Type.SequenceEqual(ClusterMessageTypes.ReportRequest)) step.ReportWhole();
             return;
         }
 
@@ -96,7 +96,7 @@ internal sealed class PacketReceiver(EngineOptions options, EngineStep step, Pee
         if (verdict is SequenceVerdict.Stale) return;
         links.Hear(peer, packet.Medium, packet.Source);
         if (isStatus && sequence >= peer.Sequence.LastStatusSequence)
-            links.Gaps.Hear(peer.Index, packet.Medium, generation, step.Now, isFirst: verdict.IsAccepted());
+            links.HearStatus(peer, packet.Medium, generation, isFirst: verdict.IsAccepted());
         if (!verdict.IsAccepted()) return;
         if (peer.Generation != generation) watch.BeginLife(peer, message, generation);
         if (missing > 0 && events.MayComplain(EventKind.PacketsLost, peer.Name, out var losses))
@@ -115,9 +115,12 @@ internal sealed class PacketReceiver(EngineOptions options, EngineStep step, Pee
     private void Dispatch(Peer peer, in HeartbeatMessage message, bool isStatus, bool healed)
     {
         var type = message.Type;
+        // With its first piece: the others hear of it before the last one is read.
+        if (type.SequenceEqual(ClusterMessageTypes.Report)) work.Expect();
         if (isStatus) watch.Receive(peer, message, healed);
         else if (message.TryGet(ClusterFields.PieceCount, out _)) ReceivePiece(peer, message);
         else if (type.SequenceEqual(ClusterMessageTypes.Report)) reports.Receive(peer, message);
+        else if (type.SequenceEqual(ClusterMessageTypes.ReportChanges)) reports.ReceiveChanges(peer, message);
         else if (type.SequenceEqual(ClusterMessageTypes.Order)) orders.Receive(peer, message);
         else if (type.SequenceEqual(ClusterMessageTypes.View)) membership.Hear(peer, message);
         else if (type.SequenceEqual(ClusterMessageTypes.ViewAck)) membership.HearAcknowledgement(peer, message);
@@ -125,7 +128,7 @@ internal sealed class PacketReceiver(EngineOptions options, EngineStep step, Pee
         else if (type.SequenceEqual(ClusterMessageTypes.Command)) commands.Receive(peer, message);
         else if (type.SequenceEqual(ClusterMessageTypes.ConfigurationRequest)) replication.AnswerFetch(peer, message);
         else if (type.SequenceEqual(ClusterMessageTypes.ConfigurationChunk)) replication.ReceiveChunk(peer, message);
-        else if (type.SequenceEqual(ClusterMessageTypes.ReportRequest)) step.Report();
+        else if (type.SequenceEqual(ClusterMessageTypes.ReportRequest)) step.ReportWhole();
         else if (type.SequenceEqual(ClusterMessageTypes.Side)) side.Hear(peer, message);
         else if (type.SequenceEqual(MessageTypes.NodeListRequest)) nodeLists.Answer(peer);
         else if (type.SequenceEqual(MessageTypes.NodeListAnswer)) nodeLists.HearAnswer();

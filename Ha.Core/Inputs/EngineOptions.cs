@@ -87,4 +87,10 @@ public sealed record EngineOptions
 
     /// <summary>Seed of the delays that must differ between nodes.</summary>
     public ulong Seed { get; init; }
+
+    /// <summary>
+    /// Plans and reports are rationed as if there were at least so many resources: the simulator tries the ways of
+    /// large clusters on small ones, of which it can run thousands.
+    /// </summary>
+    public int LeastResources { get; init; }
 }

@@ -25,6 +25,13 @@ public sealed class HeartbeatGaps(int nodes, int media, TimeSpan outage)
         if (isFirst) Hear(ref sources[(peer * (media + 1)) + media], generation, now);
     }
 
+    /// <summary>The time until the next heartbeat of a peer says nothing about the deadtime: a longer one holds.
+    /// </summary>
+    public void Excuse(int peer)
+    {
+        foreach (var source in sources.AsSpan(peer * (media + 1), media + 1)) source?.Generation = 0;
+    }
+
     /// <summary>What was recorded of a peer over one medium; null while nothing came there.</summary>
     public DelayRecord? Over(int peer, int medium) => sources[(peer * (media + 1)) + medium]?.Gaps;
 

@@ -19,6 +19,7 @@ internal sealed partial class LocalResourceSet
     private static readonly TimeSpan ProbePatience = TimeSpan.FromSeconds(3);
 
     private readonly List<LocalResource> resources;
+    private readonly Dictionary<string, int> places = []; // where each was found last
     private long lastNumber;
     private MonotonicTime probesUntil = MonotonicTime.Never;
 
@@ -87,9 +88,11 @@ internal sealed partial class LocalResourceSet
 
     public LocalResource? Find(string id)
     {
-        foreach (var resource in resources)
+        var place = places.GetValueOrDefault(id);
+        if (place < resources.Count && resources[place].Definition.Id == id) return resources[place];
+        for (place = 0; place < resources.Count; place++)
         {
-            if (resource.Definition.Id == id) return resource;
+            if (resources[place].Definition.Id == id) return resources[places[id] = place];
         }
 
         return null;
@@ -236,6 +239,7 @@ internal sealed partial class LocalResourceSet
         KeepFormer();
         var former = resources.ToList();
         resources.Clear();
+        places.Clear();
         foreach (var group in groups)
         {
             foreach (var definition in group.Resources)

@@ -20,7 +20,7 @@ internal sealed class OperationHistory
     /// <summary>After so long without a failure the next one is the first again.</summary>
     private static readonly TimeSpan Calm = TimeSpan.FromMinutes(2);
 
-    private readonly SortedDictionary<long, Entry> monitors = [];
+    private readonly SortedList<long, Entry> monitors = [];
     private readonly SortedDictionary<string, Failure> failures = new(StringComparer.Ordinal);
     private Entry? once;
     private Entry? lastFailure;
@@ -110,19 +110,29 @@ internal sealed class OperationHistory
     /// <summary>What the peers are told.</summary>
     public ImmutableArray<OperationReport> Report(MonotonicTime now)
     {
-        var entries = new List<Entry>(monitors.Values);
+        var entries = new List<Entry>(monitors.Count + 2);
+        for (var i = 0; i < monitors.Count; i++) entries.Add(monitors.GetValueAtIndex(i));
         if (once is not null) entries.Add(once);
         var kept = lastFailure is not null && !entries.Contains(lastFailure);
         if (kept) entries.Add(lastFailure!);
         entries.Sort((one, other) => one.Call.CompareTo(other.Call));
-        return [.. entries.Select(entry => new OperationReport(entry.Kind, entry.IntervalMs, entry.Outcome,
-            (long)(now - entry.At).TotalMilliseconds, entry.Digest, kept && entry == lastFailure))];
+        var told = ImmutableArray.CreateBuilder<OperationReport>(entries.Count);
+        foreach (var entry in entries)
+        {
+            told.Add(new OperationReport(entry.Kind, entry.IntervalMs, entry.Outcome,
+                (long)(now - entry.At).TotalMilliseconds, entry.Digest, kept && entry == lastFailure));
+        }
+
+        return told.MoveToImmutable();
     }
 
     /// <summary>Failures for the peers.</summary>
-    public ImmutableArray<FailureReport> ReportFailures(MonotonicTime now) => [.. failures.Select(pair =>
-        new FailureReport(pair.Key, pair.Value.Count, (long)(now - pair.Value.Last).TotalMilliseconds,
-            pair.Value.Detail) { InARow = inARow, RanMs = (long)ran.TotalMilliseconds })];
+    public ImmutableArray<FailureReport> ReportFailures(MonotonicTime now) => failures.Count == 0 ? [] :
+    [
+        .. failures.Select(pair =>
+            new FailureReport(pair.Key, pair.Value.Count, (long)(now - pair.Value.Last).TotalMilliseconds,
+                pair.Value.Detail) { InARow = inARow, RanMs = (long)ran.TotalMilliseconds }),
+    ];
 
     // A failed start or stop is not tried again here (start-failure-is-fatal); a probe that fails counts for nothing.
     private void Count(OperationKind kind, long intervalMs, ResourceDefinition definition, string detail,

@@ -18,6 +18,9 @@ internal static class ClusterMessageTypes
     /// <summary>Report of a node.</summary>
     public static ReadOnlySpan<byte> Report => "ha_report"u8;
 
+    /// <summary>A report as far as it differs from the one before.</summary>
+    public static ReadOnlySpan<byte> ReportChanges => "ha_changes"u8;
+
     /// <summary>Request for a report that was lost.</summary>
     public static ReadOnlySpan<byte> ReportRequest => "ha_ask"u8;
 
@@ -72,6 +75,9 @@ internal static class ClusterFields
 
     /// <summary>Version of the sender's last report, hex.</summary>
     public static ReadOnlySpan<byte> ReportVersion => "rv"u8;
+
+    /// <summary>Its presence says that the sender wants <see cref="ClusterMessageTypes.ReportChanges"/>.</summary>
+    public static ReadOnlySpan<byte> ReadsChanges => "rc"u8;
 
     /// <summary>
     /// Echo: <c>name:generation:sequence</c> in hex of the last status heard from each peer, comma-separated.
@@ -160,6 +166,7 @@ internal readonly record struct ActionToken(ViewId View, long Transition, int Ac
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(NodeReport))]
+[JsonSerializable(typeof(ReportChanges))]
 [JsonSerializable(typeof(ViewMessage))]
 [JsonSerializable(typeof(OrderMessage))]
 [JsonSerializable(typeof(CommandMessage))]

@@ -7,7 +7,7 @@ using Ha.Core.Safety;
 namespace Ha.Core.Messages;
 
 /// <summary>
-/// What a node tells its peers about itself (<c>t=ha_report</c>), whole each time it changes. The coordinator decides
+/// What a node tells its peers about itself (<c>t=ha_report</c>), anew each time it changes. The coordinator decides
 /// from the reports of all members; its own report carries what it decided, so that a successor can go on.
 /// </summary>
 /// <remarks>It is flat, however much it tells: nodes of other versions read each member where it stands.</remarks>

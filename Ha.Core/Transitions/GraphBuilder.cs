@@ -40,7 +40,7 @@ internal sealed class GraphBuilder(
         var undisturbed = AddressesTogether.Undisturbed(plan, state, configuration, Relations);
         changed = [.. plan.Steps.Where(one => one.Kind is ActionKind.Start or ActionKind.Stop)
             .Select(one => (one.Node, one.Resource)).Except(undisturbed)];
-        var stuck = configuration.Groups.Where(group => SurplusOwners.IsStuck(group, state, plan))
+        var stuck = SurplusOwners.FindStuck(configuration, state, plan)
             .SelectMany(group => group.Resources).Select(one => one.Id).ToHashSet(StringComparer.Ordinal);
         StopFormer(plan);
         foreach (var step in plan.Steps)
@@ -236,15 +236,14 @@ internal sealed class GraphBuilder(
     // And once more when the other has let go, for it may have spoken last.
     private void AnnounceKept()
     {
+        var planned = actions.ToLookup(static one => one.Resource, StringComparer.Ordinal);
         foreach (var group in configuration.Groups)
         {
             foreach (var resource in group.Resources)
             {
                 if (!resource.IsVip || group.IsClone) continue;
-                var stops = actions.Where(one => one.Kind == OperationKind.Stop && one.Resource == resource.Id)
-                    .ToList();
-                if (stops.Count == 0 || actions.Exists(one =>
-                    one.Kind == OperationKind.Start && one.Resource == resource.Id)) continue;
+                var stops = planned[resource.Id].Where(static one => one.Kind == OperationKind.Stop).ToList();
+                if (stops.Count == 0 || planned[resource.Id].Any(one => one.Kind == OperationKind.Start)) continue;
                 if (KeeperOf(resource.Id, [.. stops.Select(stop => stop.Node)]) is { } keeper)
                     Add(OperationKind.Announce, keeper, resource.Id, 0, [.. stops.Select(stop => stop.Number)],
                         underWay: false);

@@ -77,8 +77,8 @@ internal static class ModelBuilder
     private static ResourceModel Release(
         ResourceModel resource, ActiveConfiguration configuration, ClusterState state)
     {
-        var pinned = configuration.Groups.Any(group =>
-            group.Id == resource.Id && state.Intents.Pins.ContainsKey(group.Id));
+        var pinned = state.Intents.Pins.ContainsKey(resource.Id)
+            && configuration.Groups.Any(group => group.Id == resource.Id);
         return pinned ? Loosen(resource) : resource;
     }
 
@@ -115,7 +115,7 @@ internal static class ModelBuilder
             if (group.IsClone) continue;
             var owners = state.Nodes
                 .Where(node => node.Presence == NodePresence.Member)
-                .Select(node => (node.Name, ForMs: ServiceTime(node, group)))
+                .Select(node => (node.Name, ForMs: ServiceTime(configuration, node, group)))
                 .Where(owner => owner.ForMs >= 0)
                 .OrderByDescending(owner => owner.ForMs)
                 .ToList();
@@ -130,12 +130,12 @@ internal static class ModelBuilder
         }
     }
 
-    private static long ServiceTime(NodeSituation node, ResourceGroup group)
+    private static long ServiceTime(ActiveConfiguration configuration, NodeSituation node, ResourceGroup group)
     {
         var longest = -1L;
-        foreach (var report in node.Resources)
+        foreach (var resource in group.Resources)
         {
-            if (report.State == ResourceState.Started && group.Resources.Any(one => one.Id == report.Id))
+            if (configuration.ReportOf(resource.Id, node.Resources) is { State: ResourceState.Started } report)
                 longest = Math.Max(longest, report.ActiveForMs);
         }
 

@@ -12,9 +12,11 @@ internal static class PlanSentence
     public static string Of(ActiveConfiguration configuration, ImmutableArray<GroupPlacement> placements,
         TransitionGraph graph)
     {
-        var clauses = placements
-            .Select(placement => Clause(configuration.Groups.First(one => one.Id == placement.Group), placement, graph))
-            .Where(clause => clause.Length > 0);
+        var changes = graph.Actions.Where(Changes).ToLookup(static action => action.Group, StringComparer.Ordinal);
+        var clauses = from placement in placements
+                      where changes.Contains(placement.Group)
+                      join configured in configuration.Groups on placement.Group equals configured.Id
+                      select Clause(configured, placement, [.. changes[placement.Group]]);
         var sentence = string.Join("; ", clauses);
         if (sentence.Length > 0) return sentence;
         var titles = graph.Actions.Select(action => action.Title).Take(LongestList);
@@ -25,10 +27,8 @@ internal static class PlanSentence
     public static bool Changes(TransitionAction action) =>
         action.Kind is OperationKind.Start or OperationKind.Stop or OperationKind.Announce;
 
-    private static string Clause(ResourceGroup group, GroupPlacement placement, TransitionGraph graph)
+    private static string Clause(ResourceGroup group, GroupPlacement placement, List<TransitionAction> changes)
     {
-        var changes = graph.Actions.Where(action => action.Group == group.Id && Changes(action)).ToList();
-        if (changes.Count == 0) return "";
         ImmutableArray<string> to = Nodes(changes, OperationKind.Start);
         ImmutableArray<string> from = Nodes(changes, OperationKind.Stop);
         var leaves = string.Join(" and ", from.Except(to, StringComparer.Ordinal));

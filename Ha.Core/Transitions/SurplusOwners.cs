@@ -24,10 +24,11 @@ internal static class SurplusOwners
         ActiveConfiguration configuration, ClusterState state, ClusterPlan plan,
         List<(string Node, string Resource)> stopped)
     {
+        var allStuck = FindStuck(configuration, state, plan);
         foreach (var group in configuration.Groups)
         {
             if (group.IsClone) continue;
-            var stuck = IsStuck(group, state, plan);
+            var stuck = allStuck.Contains(group);
             if (!group.KeepsOne && !stuck) continue;
             var owners = state.Nodes.Where(node => node.Presence == NodePresence.Member
                 && Owns(node, group, stopped)).ToList();
@@ -49,12 +50,16 @@ internal static class SurplusOwners
     }
 
     /// <summary>
-    /// Whether a stop of a member failed and nothing can be done about it: then it is left where it is, nothing of the
-    /// group is started, and at most one other copy goes on.
+    /// The groups of which a member's stop failed and nothing can be done about it: then it is left where it is,
+    /// nothing of the group is started, and at most one other copy goes on.
     /// </summary>
-    public static bool IsStuck(ResourceGroup group, ClusterState state, ClusterPlan plan) =>
-        state.Nodes.Any(node => node.Presence == NodePresence.Member && IsStuck(node, group))
-        && plan.Placements.Any(one => one.Blocked && group.Resources.Any(resource => resource.Id == one.Group));
+    public static List<ResourceGroup> FindStuck(
+        ActiveConfiguration configuration, ClusterState state, ClusterPlan plan) =>
+    [
+        .. plan.Placements.Where(static one => one.Blocked).Select(one => configuration.GroupOf(one.Group))
+            .OfType<ResourceGroup>()
+            .Where(group => state.Nodes.Any(node => node.Presence == NodePresence.Member && IsStuck(node, group))),
+    ];
 
     private static bool IsKept(ResourceDefinition resource, NodeSituation? keeper) => resource.IsVip
         && keeper is not null && Report(keeper, resource) is { State: ResourceState.Started };

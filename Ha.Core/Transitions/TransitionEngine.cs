@@ -25,6 +25,9 @@ public sealed class TransitionEngine(
 
     private readonly StepState[] states = new StepState[graph.Actions.Length];
     private readonly HashSet<string> moving = FindMoving(graph);
+    private readonly int[] groupOf = NumberGroups(graph);
+    private readonly ActionSnapshot[] shown = [.. graph.Actions.Select(static action =>
+        new ActionSnapshot(action.Node, action.Resource, action.Kind, StepState.Pending))];
 
     /// <summary>Number of the transition within its view.</summary>
     public long Number { get; } = number;
@@ -65,15 +68,20 @@ public sealed class TransitionEngine(
         }
 
         // Whoever is away comes first.
-        var touched = Graph.Actions.Where(action => states[action.Number] != StepState.Pending)
-            .Select(static action => action.Group).ToHashSet(StringComparer.Ordinal);
-        foreach (var action in Graph.Actions.Where(action => touched.Contains(action.Group)))
-            Take(action, ready, ref running);
-        var away = Graph.Actions.Where(action => moving.Contains(action.Group) && touched.Contains(action.Group)
-            && states[action.Number] is StepState.Pending or StepState.Running)
-            .Select(static action => action.Group).ToHashSet(StringComparer.Ordinal);
+        var touched = new bool[states.Length];
+        for (var i = 0; i < states.Length; i++) touched[groupOf[i]] |= states[i] != StepState.Pending;
+        var away = new HashSet<string>(StringComparer.Ordinal);
         foreach (var action in Graph.Actions)
         {
+            if (!touched[groupOf[action.Number]]) continue;
+            Take(action, ready, ref running);
+            if (states[action.Number] is StepState.Pending or StepState.Running && moving.Contains(action.Group))
+                away.Add(action.Group);
+        }
+
+        foreach (var action in Graph.Actions)
+        {
+            if (touched[groupOf[action.Number]]) continue;
             var isNext = !moving.Contains(action.Group) || away.Contains(action.Group) || away.Count < MostMoves
                 // Those that are away may wait for one that has not touched.
                 || running == 0;
@@ -115,12 +123,23 @@ public sealed class TransitionEngine(
 
     private bool Take(TransitionAction action, ImmutableArray<TransitionAction>.Builder ready, ref int running)
     {
-        if (states[action.Number] != StepState.Pending || (running >= batchLimit && !action.UnderWay)
-            || !action.After.All(one => states[one] == StepState.Succeeded)) return false;
+        if (states[action.Number] != StepState.Pending || (running >= batchLimit && !action.UnderWay)) return false;
+        foreach (var before in action.After)
+        {
+            if (states[before] != StepState.Succeeded) return false;
+        }
+
         states[action.Number] = StepState.Running;
         running++;
         ready.Add(action);
         return true;
+    }
+
+    // For each action the number of the first one of its group.
+    private static int[] NumberGroups(TransitionGraph graph)
+    {
+        var first = new Dictionary<string, int>(StringComparer.Ordinal);
+        return [.. graph.Actions.Select(one => first.TryAdd(one.Group, one.Number) ? one.Number : first[one.Group])];
     }
 
     // Groups that run on one node and are started on another one.
@@ -146,9 +165,15 @@ public sealed class TransitionEngine(
     }
 
     /// <summary>The transition for snapshots.</summary>
-    public TransitionSnapshot Snapshot() => new(Id, Why,
-        [.. Graph.Actions.Select(action =>
-            new ActionSnapshot(action.Node, action.Resource, action.Kind, states[action.Number]))]);
+    public TransitionSnapshot Snapshot()
+    {
+        for (var i = 0; i < shown.Length; i++)
+        {
+            if (shown[i].State != states[i]) shown[i] = shown[i] with { State = states[i] };
+        }
+
+        return new(Id, Why, [.. shown]);
+    }
 
     // Prerequisites have smaller numbers, so one pass reaches everything that depends on a failure.
     private void CancelDependents()

@@ -67,6 +67,18 @@ public sealed class SeedTests
             mark => Assert.Equal(mix == ClusterMix.Troubles, batch.Coverage[mark] > 0));
     }
 
+    [Fact]
+    public void EnginesThatRationPlansAndReports_KeepEveryPromise()
+    {
+        var options = new SeedOptions { Mix = ClusterMix.All, Length = Micros.Hour / 10, Large = true };
+        var batch = new SeedBatch();
+
+        batch.Run(First, OtherSeeds, options);
+
+        Assert.True(batch.Failed == 0, string.Join("\n\n", batch.Failures.Take(3)
+            .Select(failed => Report.Failure(failed, options))));
+    }
+
     [Theory]
     [InlineData(3)]
     [InlineData(1500)]

@@ -59,6 +59,7 @@ public sealed record CommandLine
                           troubles: as drawn, with nobody who cleans up, and with more of what passes by itself
                           all: by turns drawn, ties, checks and troubles
           --mode NAME     classic, fencing, quorum or arbiter: what all clusters have against two owners (drawn)
+          --large         engines ration plans and reports as with 400 resources
           --jobs N        seeds that run side by side (all processors)
           --replay SEED   run this one seed again and print its plan
           --plan FILE     run the plan in this file
@@ -81,6 +82,7 @@ public sealed record CommandLine
         {
             var name = arguments[i];
             if (name is "--shrink") parsed = parsed with { Shrink = true };
+            else if (name is "--large") parsed = parsed with { Options = parsed.Options with { Large = true } };
             else if (name is "--trace") parsed = parsed with { Trace = true };
             else if (name is "--help" or "-h") parsed = parsed with { Help = true };
             else if (!ValueOptions.Contains(name))

@@ -45,6 +45,9 @@ public sealed record SeedOptions
     /// <summary>Which clusters are drawn.</summary>
     public ClusterMix Mix { get; init; }
 
+    /// <summary>Whether the engines ration plans and reports as with hundreds of resources.</summary>
+    public bool Large { get; init; }
+
     /// <summary>The options of one seed: which kind of clusters it draws.</summary>
     public SeedOptions Of(ulong seed) => Mix != ClusterMix.All ? this : this with
     {
@@ -61,6 +64,6 @@ public sealed record SeedOptions
         if (Nodes is { } nodes) text += $" --nodes {nodes}";
         if (Mode is { } mode) text += $" --mode {mode.ToString().ToLowerInvariant()}";
         if (Mix != ClusterMix.Drawn) text += $" --profile {Mix.ToString().ToLowerInvariant()}";
-        return text;
+        return Large ? text + " --large" : text;
     }
 }

@@ -55,7 +55,7 @@ public static class SimulationRun
         options = options.Of(seed);
         // Streams of their own: more draws in one do not change the other.
         var root = new SplitMix64(seed ^ 0x5EED);
-        var profile = SimulationProfile.Draw(root.Split(), options);
+        var profile = SimulationProfile.Draw(root.Split(), options) with { Large = options.Large };
         if (options.Mix == ClusterMix.Ties) profile = TieDraw.Tie(new SplitMix64(seed ^ 0x71E5), profile);
         if (options.Mix == ClusterMix.Checks) profile = CheckDraw.Add(new SplitMix64(seed ^ 0xC4EC), profile);
         if (options.Mix == ClusterMix.Troubles) profile = Trouble(new SplitMix64(seed ^ 0x7B0B), profile);

@@ -83,16 +83,12 @@ internal sealed class Coordinator(EngineOptions options, EngineStep step, PeerTa
                 return;
             }
 
-            if (pace.IsPlannedLater())
-            {
-                if (pace.MayWalkOn) driver.GoOn();
-                return;
-            }
-
+            if ((pace.MayWalkOn() && driver.GoOn()) || pace.IsPlannedLater()) return;
             DropObsoletePins();
             intents.DropObsoleteServers();
             var decided = Decide();
             driver.Walk(decided with { Graph = handover.WithoutWhatServes(decided.Graph) }, Placements);
+            pace.Trust(driver.IsPlain);
         }
     }
 
@@ -130,6 +126,7 @@ internal sealed class Coordinator(EngineOptions options, EngineStep step, PeerTa
     // Not everything can be decided now, and nobody knows for how long: what runs is kept running.
     private void KeepRunning(ImmutableArray<OpenNode> open)
     {
+        step.HasNews = true;
         if (!guard.IsDue(step.At, options.Keepalive, out var dueAt))
         {
             step.DecideBy(dueAt);
@@ -170,8 +167,9 @@ internal sealed class Coordinator(EngineOptions options, EngineStep step, PeerTa
                 && (cluster.Refuses(peer.Index) || cluster.RunsTheSame(peer.Report!))) continue;
             open ??= ImmutableArray.CreateBuilder<OpenNode>();
             // What it was ordered to start may run there, although its report does not say so yet.
+            var ordered = walk.MayStartOn(peer);
             open.Add(new OpenNode(peer.Name, [.. ((peer.Report ?? peer.Past.Report)?.Resources ?? []).Select(one =>
-                    walk.MayStart(peer, one.Id) ? one with { Busy = OperationKind.Start } : one)],
+                    ordered.Contains(one.Id) ? one with { Busy = OperationKind.Start } : one)],
                 IsKnown: isMember && hasReported && !isRecalled,
                 MayServe: peer.MayHaveStarted || (!isMember && peer.Report is null && peer.AnnouncedView.Exists),
                 Why: !isMember ? "has not joined yet" : hasReported && !isRecalled ? "runs another configuration"
@@ -203,6 +201,7 @@ internal sealed class Coordinator(EngineOptions options, EngineStep step, PeerTa
 
     private void Hold(string reason)
     {
+        step.HasNews = true;
         if (Placements.FirstOrDefault()?.Reason != reason) step.Show();
         Placements = [.. running.Active.Groups.Select(group =>
             new GroupPlacement(group.Id, [], Blocked: true, reason))];

@@ -137,7 +137,7 @@ internal sealed class KnownCluster(EngineOptions options, EngineStep step, Depar
     public ResourceReport? ReportOf(int node, string resource)
     {
         if (node == peers.LocalIndex) return local.Find(resource)?.Report(step.At);
-        return peers.Find(node)?.Report?.Resources.FirstOrDefault(one => one.Id == resource)
+        return running.Active.ReportOf(resource, peers.Find(node)?.Report?.Resources ?? [])
             ?? sharing.ReportOf(node, resource);
     }
 

@@ -36,15 +36,43 @@ internal sealed class TransitionDriver(EngineOptions options, EngineStep step, P
         if (walk.Current is not null) orders.Issue();
     }
 
-    /// <summary>
-    /// Goes on with the present transition although the next decision has to wait: what has succeeded lets the next
-    /// step begin, and what is away is not away for longer.
+    /// <summary>Goes on with the present transition without a new plan: what has succeeded lets the next begin.
     /// </summary>
-    public void GoOn()
+    /// <returns>False when there is nothing to go on with.</returns>
+    public bool GoOn()
     {
-        if (walk.Current is null) return;
+        if (walk.Current is null) return false;
         TakeResults();
-        if (!walk.Current.Failed) orders.Issue();
+        if (walk.Current.Failed || walk.Current.Finished) return false;
+        orders.Issue();
+        return true;
+    }
+
+    /// <summary>
+    /// Whether each group of the present transition is well, and on one node at most. How one that has failed or runs
+    /// twice is put right depends on what is left of it after each stop.
+    /// </summary>
+    public bool IsPlain()
+    {
+        var groups = (walk.Current?.Graph.Actions ?? []).Select(static action => action.Group).ToHashSet();
+        return running.Active.Groups.All(group => !groups.Contains(group.Id) || IsPlain(group));
+    }
+
+    private bool IsPlain(ResourceGroup group)
+    {
+        int? holder = null;
+        foreach (var member in views.Current!.Members)
+        {
+            foreach (var resource in group.Resources)
+            {
+                var state = cluster.ReportOf(member.Node, resource.Id)?.State;
+                if (state is null or ResourceState.Unknown or ResourceState.Failed) return false;
+                if (state != ResourceState.Stopped && !group.IsClone && (holder ??= member.Node) != member.Node)
+                    return false;
+            }
+        }
+
+        return true;
     }
 
     private void Begin(TransitionPlan decided, ImmutableArray<GroupPlacement> placements)

@@ -65,12 +65,14 @@ internal sealed class AddressClaims(EngineOptions options, EngineStep step, Peer
     public void Judge()
     {
         haveNews = false;
+        if (Mappings.IsEmpty) return;
+        var sightings = Sightings();
         foreach (var mapping in Mappings)
         {
             if (!mapping.IsOwn || local.Find(mapping.Resource) is not { State: ResourceState.Started } resource)
                 watch.Forget(mapping.Resource);
             else
-                Judge(resource, mapping.Hardware!);
+                Judge(resource, mapping.Hardware!, [.. sightings[mapping.Resource]]);
         }
     }
 
@@ -92,10 +94,9 @@ internal sealed class AddressClaims(EngineOptions options, EngineStep step, Peer
         }
     }
 
-    private void Judge(LocalResource resource, string hardware)
+    private void Judge(LocalResource resource, string hardware, List<(string Node, string Hardware)> sightings)
     {
         var id = resource.Definition.Id;
-        var sightings = Sightings(id);
         switch (watch.Judge(id, hardware, [.. sightings.Select(one => one.Hardware)], step.At))
         {
             case ClaimVerdict.Fine:
@@ -119,21 +120,13 @@ internal sealed class AddressClaims(EngineOptions options, EngineStep step, Peer
     }
 
     // Whoever holds it as well sees nobody else: that is a conflict, which is settled elsewhere.
-    private List<(string Node, string Hardware)> Sightings(string resource)
-    {
-        var seen = new List<(string, string)>();
-        foreach (var peer in peers)
-        {
-            if (!peer.IsAlive || peer.Report is not { } report) continue;
-            foreach (var mapping in report.Mappings)
-            {
-                if (mapping.Resource == resource && mapping is { IsOwn: false, Hardware: { } hardware })
-                    seen.Add((peer.Name, hardware));
-            }
-        }
-
-        return seen;
-    }
+    private ILookup<string, (string Node, string Hardware)> Sightings() => (
+        from peer in peers
+        where peer.IsAlive
+        from mapping in peer.Report?.Mappings ?? []
+        where mapping is { IsOwn: false, Hardware: not null }
+        select (mapping.Resource, Sighting: (peer.Name, mapping.Hardware!)))
+        .ToLookup(static one => one.Resource, static one => one.Sighting, StringComparer.Ordinal);
 
     private static string Describe((string Node, string Hardware) sighting) => sighting.Hardware.Length == 0
         ? $"{sighting.Node} gets no answer for it" : $"{sighting.Node} sees {sighting.Hardware}";

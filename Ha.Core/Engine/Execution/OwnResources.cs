@@ -77,7 +77,9 @@ internal sealed class OwnResources(EngineOptions options, EngineStep step, Event
             throw new InvariantBrokenException($"operation {done.Number} ended, but none of that number is under way");
         // A monitor that finds what it found before is no news to anybody.
         if (!ended.IsNews) return;
-        step.Decide();
+        var isOrdered = ended.Operation is { Token: not null, Kind: not OperationKind.Probe };
+        if (isOrdered && ended.Outcome == OperationOutcome.Succeeded) step.Proceed();
+        else step.Decide();
         step.Show();
         ReportEnd(ended);
         intents.TellServersAfter(ended);

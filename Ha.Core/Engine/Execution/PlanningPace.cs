@@ -12,7 +12,7 @@ namespace Ha.Core.Engine.Execution;
 /// decided on together.
 /// </summary>
 internal sealed class PlanningPace(EngineOptions options, EngineStep step, PeerTable peers,
-    RunningConfiguration running, ViewAgreement views)
+    Workload work, ViewAgreement views)
 {
     /// <summary>From how many plans that replace each other on they keep a distance.</summary>
     private const int FewReplaced = 4;
@@ -20,32 +20,42 @@ internal sealed class PlanningPace(EngineOptions options, EngineStep step, PeerT
     /// <summary>How often the distance of plans that replace each other is doubled.</summary>
     private const int MostDoublings = 3;
 
-    /// <summary>From how many resources on plans keep a distance.</summary>
-    private const int ManyResources = 50;
-
     /// <summary>Half of that distance at first.</summary>
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>That distance, for each resource: about three times what planning costs.</summary>
+    /// <summary>The distance of large plans, for each resource: about three times what planning costs.</summary>
     private static readonly TimeSpan PausePerResource = TimeSpan.FromMicroseconds(250);
 
+    /// <summary>What changes without being news, such as a failure that expires, is seen after this time.</summary>
+    private static readonly TimeSpan LongestTrust = TimeSpan.FromSeconds(1);
+
     private MonotonicTime nextPlan;
+    private MonotonicTime trustedUntil;
     private MonotonicTime? linkLostAt;
 
     /// <summary>Whether the next plan has to wait.</summary>
     public bool IsPlannedLater()
     {
         if (IsCutOffPerhaps()) return true;
-        if (step.At >= nextPlan) return false;
-        step.DecideBy(nextPlan);
+        if (work.MayBegin() && step.At >= nextPlan) return false;
+        step.DecideBy(MonotonicTime.Max(nextPlan, step.At));
         return true;
     }
 
     /// <summary>
-    /// Whether the next plan waits only because there are many resources: then what was decided holds meanwhile.
+    /// Whether a large transition goes on without a new plan, because nothing has happened but what it ordered.
     /// </summary>
-    public bool MayWalkOn =>
-        running.Active.ResourceCount >= ManyResources && step.At < nextPlan && linkLostAt is null;
+    public bool MayWalkOn()
+    {
+        if (!work.IsLarge || step.HasNews || linkLostAt is not null || step.At >= trustedUntil) return false;
+        step.DecideBy(trustedUntil);
+        return true;
+    }
+
+    /// <summary>The transition under way is what all that is known calls for.</summary>
+    /// <param name="isPlain">Whether it can be walked without thinking again after each action.</param>
+    public void Trust(Func<bool> isPlain) =>
+        (step.HasNews, trustedUntil) = (false, work.IsLarge && isPlain() ? step.At + LongestTrust : default);
 
     /// <summary>
     /// What takes an address's link away may have taken the others' too: they are no better place before they have been
@@ -62,8 +72,7 @@ internal sealed class PlanningPace(EngineOptions options, EngineStep step, PeerT
     /// <param name="replaced">How many plans have replaced each other before it.</param>
     public void NotePlan(int replaced)
     {
-        if (running.Active.ResourceCount >= ManyResources)
-            nextPlan = step.At + running.Active.ResourceCount * PausePerResource;
+        if (work.IsLarge) nextPlan = step.At + (work.Resources * PausePerResource);
         // What fails again and again gives one plan after the other: they keep a distance that grows.
         if (replaced <= FewReplaced) return;
         var distance = FirstPause * (1 << Math.Min(replaced - FewReplaced, MostDoublings));

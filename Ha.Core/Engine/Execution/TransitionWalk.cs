@@ -137,11 +137,13 @@ internal sealed class TransitionWalk(EngineOptions options, EngineStep step, Pee
     public bool IsRecalled(Peer peer) => (Recalled & PeerTable.Bit(peer.Index)) != 0 && views.Has(peer)
         && (peer.Report is not { } report || report.NewestTransition < RecallNumber);
 
-    /// <summary>Whether a node has been ordered to start a resource and may still begin with it.</summary>
-    public bool MayStart(Peer peer, string resource) =>
-        (IsRecalled(peer) && recalledStarts.Contains((peer.Index, resource)))
-        || (Current?.Graph.Actions.Any(action => action.Kind == OperationKind.Start && action.Resource == resource
-            && action.Node == peer.Name && Current.StateOf(action.Number) == StepState.Running) ?? false);
+    /// <summary>The resources that a node has been ordered to start, and may still begin with.</summary>
+    public HashSet<string> MayStartOn(Peer peer) =>
+    [
+        .. recalledStarts.Where(one => one.Node == peer.Index && IsRecalled(peer)).Select(static one => one.Resource),
+        .. (Current?.Graph.Actions ?? []).Where(action => action.Kind == OperationKind.Start && action.Node == peer.Name
+            && Current!.StateOf(action.Number) == StepState.Running).Select(static action => action.Resource),
+    ];
 
     /// <summary>Sends orders to a node.</summary>
     public void SendOrder(Peer to, OrderMessage order)

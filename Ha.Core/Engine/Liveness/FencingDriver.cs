@@ -20,7 +20,7 @@ namespace Ha.Core.Engine.Liveness;
 internal sealed class FencingDriver(EngineOptions options, EngineStep step, Departure departure, PeerTable peers,
     EventLog events, RunningConfiguration running, LocalResourceSet local, Fencer fencer, ViewAgreement views,
     TransitionWalk walk, QuorumWatch quorum, Authority authority, OrderedFencings orderedFencings, CommandBook book,
-    Orders orders, PeerWatch watch)
+    Orders orders, PeerWatch watch, Workload work)
 {
     private const int MaxFenceRecords = 8;
 
@@ -223,8 +223,7 @@ internal sealed class FencingDriver(EngineOptions options, EngineStep step, Depa
     private TimeSpan DelayBefore(Peer peer)
     {
         if (views.Has(peer)) return TimeSpan.Zero;
-        var spread = peer.Deadtime > options.Deadtime
-            ? peer.Deadtime - options.Deadtime : options.Deadtime - peer.Deadtime;
+        var spread = (peer.Deadtime - options.Deadtime).Duration() + (work.LongestDeadtime - options.Deadtime);
         var margin = FenceDelay.RaceMargin(fencer.LongestCall, spread, options.Keepalive);
         var peerHeld = (peer.Report ?? peer.Past.Report)?.Resources
             .Any(one => one.State == ResourceState.Started) == true;

@@ -12,7 +12,7 @@ namespace Ha.Core.Engine.Liveness;
 /// nobody else is expected there.
 /// </summary>
 internal sealed class LinkWatch(EngineOptions options, EngineStep step, PeerTable peers, EventLog events,
-    Joining joining)
+    Joining joining, Workload work)
 {
     private readonly bool[] unicast =
         [.. options.Media.Select(medium => medium.StartsWith("ucast ", StringComparison.Ordinal)
@@ -31,13 +31,23 @@ internal sealed class LinkWatch(EngineOptions options, EngineStep step, PeerTabl
             $"link {peer.Name}:{options.Media[medium]} up");
     }
 
+    /// <summary>A status came in that is no older than those before it.</summary>
+    public void HearStatus(Peer peer, int medium, uint generation, bool isFirst)
+    {
+        if (work.GraceOf(peer) > TimeSpan.Zero) Gaps.Excuse(peer.Index);
+        else Gaps.Hear(peer.Index, medium, generation, step.Now, isFirst);
+    }
+
+    /// <summary>After which silence a peer is late.</summary>
+    public TimeSpan WarntimeOf(Peer peer) => options.Warntime + work.GraceOf(peer);
+
     /// <summary>Whether a peer has fallen silent on some medium.</summary>
     public void Judge(Peer peer)
     {
         for (var medium = 0; medium < peer.Links.Length; medium++)
         {
             if (LeadsElsewhere(peer, medium)) continue;
-            if (peer.Links[medium].Judge(step.At, options.Warntime, peer.Deadtime, joining.GraceEnd))
+            if (peer.Links[medium].Judge(step.At, WarntimeOf(peer), peer.Deadtime, joining.GraceEnd))
                 Tell(peer, medium);
         }
     }
@@ -50,7 +60,7 @@ internal sealed class LinkWatch(EngineOptions options, EngineStep step, PeerTabl
         {
             if (LeadsElsewhere(peer, medium)) continue;
             next = MonotonicTime.Min(
-                next, peer.Links[medium].NextJudgement(options.Warntime, peer.Deadtime, joining.GraceEnd));
+                next, peer.Links[medium].NextJudgement(WarntimeOf(peer), peer.Deadtime, joining.GraceEnd));
         }
 
         return next;

@@ -10,7 +10,7 @@ namespace Ha.Core.Engine.Liveness;
 /// Peers that are heard and hear nothing. One that hears nobody at all is the sick one: this node goes on without it.
 /// </summary>
 internal sealed class OneWayPeers(EngineOptions options, EngineStep step, PeerTable peers, EventLog events,
-    RunningConfiguration running, LocalResourceSet local)
+    RunningConfiguration running, LocalResourceSet local, Workload work)
 {
     /// <summary>Whether a peer hears anybody has changed.</summary>
     public void Note(Peer peer, bool wasDeaf)
@@ -39,7 +39,7 @@ internal sealed class OneWayPeers(EngineOptions options, EngineStep step, PeerTa
     /// last of our statuses that it heard.
     /// </summary>
     public bool IsDeaf(Peer peer) =>
-        !peer.HearsUs(options.Deadtime) && peer.Heard.Last - peer.Heard.Since > options.Deadtime;
+        !peer.HearsUs(work.LongestDeadtime) && peer.Heard.Last - peer.Heard.Since > work.LongestDeadtime;
 
     // Its own time of service ended when it could not be reached any more: where nothing else decides, who was reached
     // keeps what both hold.

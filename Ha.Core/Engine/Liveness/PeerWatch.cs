@@ -20,7 +20,7 @@ namespace Ha.Core.Engine.Liveness;
 internal sealed class PeerWatch(EngineOptions options, EngineStep step, PeerTable peers, MessageSender sender,
     EventLog events, Fencer fencer, OwnHearing hearing, Joining joining, ViewAgreement views, Reachability reach,
     ArbiterGrants arbiter, StatusBeat beat, Retransmission lost, LinkWatch links, NodeIdentity identity, Pauses pauses,
-    Orders orders, OneWayPeers oneWay)
+    Orders orders, OneWayPeers oneWay, Workload work)
 {
     private static readonly TimeSpan LongestDeadtime = TimeSpan.FromHours(1);
 
@@ -64,7 +64,7 @@ internal sealed class PeerWatch(EngineOptions options, EngineStep step, PeerTabl
         {
             BecomeJoining(peer, announce: true);
         }
-        else if (gap > options.Warntime && peer.Heard.LastUnixMs > 0)
+        else if (gap > links.WarntimeOf(peer) && peer.Heard.LastUnixMs > 0)
         {
             events.Emit(EventKind.NodeLate, EventSeverity.Warning, peer.Name,
                 $"late heartbeat: {peer.Name} was silent for {Milliseconds(gap)} "
@@ -75,7 +75,7 @@ internal sealed class PeerWatch(EngineOptions options, EngineStep step, PeerTabl
         hearing.HearPeer();
         peer.Heard.Last = step.At;
         peer.Heard.LastUnixMs = step.Now.UnixMilliseconds;
-        var heardUs = peer.HearsUs(options.Deadtime);
+        var heardUs = peer.HearsUs(work.LongestDeadtime);
         var wasDeaf = peer.IsDeaf;
         ReadStatus(peer, message);
         fencer.Hear(peer.Name, peer.Generation, RanAt(peer));
@@ -108,7 +108,7 @@ internal sealed class PeerWatch(EngineOptions options, EngineStep step, PeerTabl
         {
             events.Emit(EventKind.LinkOneWay, EventSeverity.Error, peer.Name,
                 $"{peer.Name} is heard but has not heard us for more "
-                    + $"than {Milliseconds(options.Deadtime)}: {oneWay.Why(peer)}");
+                    + $"than {Milliseconds(work.LongestDeadtime)}: {oneWay.Why(peer)}");
         }
 
         step.Show();
@@ -209,7 +209,7 @@ internal sealed class PeerWatch(EngineOptions options, EngineStep step, PeerTabl
     // learns that it is heard says so at once: only now it accepts a proposal, which then comes again.
     private void HastenJoining(Peer peer, bool heardUs)
     {
-        if (!peer.HearsUs(options.Deadtime))
+        if (!peer.HearsUs(work.LongestDeadtime))
             beat.Hasten();
         else if (!heardUs)
             beat.Greet();
@@ -244,6 +244,7 @@ internal sealed class PeerWatch(EngineOptions options, EngineStep step, PeerTabl
 
         peer.Product = NodeProduct.HaAppliance;
         HearProtocol(peer, message);
+        peer.Heard.ReadsChanges = message.TryGet(ClusterFields.ReadsChanges, out _);
         peer.HearsNobody = message.TryGet(OwnHearing.DeafField, out _)
             && step.At > hearing.SpeaksSince + options.Deadtime;
         if (message.TryGet(ClusterFields.View, out var text) && ViewId.TryParse(text, out var id))

@@ -14,7 +14,7 @@ namespace Ha.Core.Engine.Liveness;
 /// may heal.
 /// </summary>
 internal sealed class StatusBeat(EngineOptions options, EngineStep step, PeerTable peers, MessageSender sender,
-    OwnHearing hearing, ViewAgreement views)
+    OwnHearing hearing, ViewAgreement views, Workload work)
 {
     private static readonly TimeSpan HopeOfReturn = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(20);
@@ -54,10 +54,18 @@ internal sealed class StatusBeat(EngineOptions options, EngineStep step, PeerTab
     /// <summary>A peer must learn at once that it is heard.</summary>
     public void Greet() => greetingDue = true;
 
-    /// <summary>The others must know of a new view or status at once.</summary>
+    /// <summary>The others must know of a new view, status or longer deadtime at once.</summary>
     public void SendWhenNews()
     {
-        if (greetingDue || announcedView != views.Id || announcedStatus != Status) Send();
+        if (greetingDue || announcedView != views.Id || announcedStatus != Status || work.IsUntold) Send();
+    }
+
+    /// <summary>
+    /// A node at work may have a long row of inputs before the clock gets its turn: it is heard in between.
+    /// </summary>
+    public void SendWhenOverdue()
+    {
+        if (work.IsAtWork && step.At > NextDeadline + (work.LongestDeadtime / 4)) Send();
     }
 
     /// <summary>The load of this machine, which statuses tell.</summary>
@@ -85,13 +93,14 @@ internal sealed class StatusBeat(EngineOptions options, EngineStep step, PeerTab
         sender.Begin(MessageTypes.Status);
         var encoder = sender.Encoder;
         encoder.Add(FieldNames.Status, StatusWords.Of(announcedStatus));
-        encoder.AddHex(FieldNames.Deadtime, (ulong)options.Deadtime.TotalMilliseconds);
+        encoder.AddHex(FieldNames.Deadtime, (ulong)work.Announce().TotalMilliseconds);
         encoder.AddDecimal(FieldNames.Protocol, 1);
         encoder.AddDecimal(ClusterFields.Product, ClusterProtocol.Present);
         Span<byte> text = stackalloc byte[32];
         encoder.Add(ClusterFields.View, text[..announcedView.Format(text)]);
         encoder.AddHex(ClusterFields.Epoch, views.HighestEpoch);
         encoder.AddHex(ClusterFields.ReportVersion, (ulong)ReportVersion);
+        if (work.IsLarge) encoder.AddDecimal(ClusterFields.ReadsChanges, 1);
         AddEcho(encoder);
         if (HearsNobody()) encoder.AddDecimal(OwnHearing.DeafField, 1);
         sender.SendStatus();

@@ -15,7 +15,7 @@ namespace Ha.Core.Engine.Membership;
 /// <remarks>
 /// Callers say in which view this node is, null for none.
 /// </remarks>
-internal sealed class Joining(EngineOptions options, EngineStep step, PeerTable peers, Fencer fencer)
+internal sealed class Joining(EngineOptions options, EngineStep step, PeerTable peers, Fencer fencer, Workload work)
 {
     /// <summary>Whether this life has ever been in a view: communication is up since then.</summary>
     public bool HasBeenMember { get; private set; }
@@ -42,7 +42,7 @@ internal sealed class Joining(EngineOptions options, EngineStep step, PeerTable 
     public bool MayJoin(Peer peer, MembershipView? view) =>
         peer.Product == NodeProduct.HaAppliance && peer.IsAlive && peer.State != NodeState.HalfConnected
         && peer.Status is HeartbeatStatus.Up or HeartbeatStatus.Active
-        && peer.HearsUs(options.Deadtime) && peer.Protection?.Refusal is null
+        && peer.HearsUs(work.LongestDeadtime) && peer.Protection?.Refusal is null
         // Confirmed to be off, and heard: until it is known whether the device lied it is no member.
         && !fencer.IsConfirmed(peer.Name, peer.Generation)
         && !IsLeftOut(peer, view);

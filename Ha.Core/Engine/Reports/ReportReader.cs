@@ -21,15 +21,32 @@ internal sealed class ReportReader(EngineOptions options, EngineStep step, Event
     Fencer fencer, ViewAgreement views, IntentBook intents, Reachability reach, NodeChecks checks,
     AddressClaims claims, Retransmission lost, TransitionWalk walk, KnownCluster cluster,
     OrderedFencings orderedFencings, CommandBook book, Orders orders, PeerWatch watch, FencingDriver fencing,
-    ConfigurationReplication replication)
+    ConfigurationReplication replication, RunningConfiguration running)
 {
     /// <summary>A peer has reported.</summary>
     public void Receive(Peer peer, in HeartbeatMessage message)
     {
-        if (!reader.TryRead(message, EngineJson.Default.NodeReport, peer, out var report)) return;
+        if (reader.TryRead(message, EngineJson.Default.NodeReport, peer, out var report)) Take(peer, report);
+    }
+
+    /// <summary>A peer has told what has changed since its last report. Who lacks that one asks for all.</summary>
+    public void ReceiveChanges(Peer peer, in HeartbeatMessage message)
+    {
+        if (!reader.TryRead(message, EngineJson.Default.ReportChanges, peer, out var changes)
+            || changes.Rest?.Version <= peer.Report?.Version) return;
+        if (changes.ApplyTo(peer.Report) is { } report) Take(peer, report);
+        else if (peer.NextReportRequest == default) peer.NextReportRequest = step.At;
+    }
+
+    private void Take(Peer peer, NodeReport report)
+    {
         if (peer.Report is { } known && report.Version <= known.Version) return;
         NoteTrouble(peer, report);
+        if (IsAsOrdered(peer.Report, report)) step.Proceed();
+        else step.Decide();
         var hasReleased = peer.Report is { } before && report.Releases > before.Releases;
+        // The very same list, where only changes were told.
+        var seesTheSame = !report.Mappings.IsEmpty && report.Mappings == peer.Report?.Mappings;
         peer.Report = report;
         if (report.View == peer.AnnouncedView.ToString() || report.View == views.Id.ToString())
             peer.MayHaveStarted = false;
@@ -45,9 +62,8 @@ internal sealed class ReportReader(EngineOptions options, EngineStep step, Event
         if (lost.ReportWait.HasCome(peer.Index))
             events.Emit(EventKind.PeerAnswers, EventSeverity.Info, peer.Name, $"reports of {peer.Name} arrive again");
         step.Show();
-        step.Decide();
         replication.HearReport();
-        claims.HearReport();
+        if (!seesTheSame) claims.HearReport();
         if (peer.IsAlive) watch.Reconsider(peer);
         if (views.Current?.Coordinator == peer.Index && report.View == views.Current.Id.ToString())
             FollowCoordinator(report);
@@ -72,7 +88,7 @@ internal sealed class ReportReader(EngineOptions options, EngineStep step, Event
         if (report.Releases > peer.Report?.Releases) step.Cause = $"{peer.Name} has given up what it ran";
         foreach (var resource in report.Resources)
         {
-            var before = peer.Report?.Resources.FirstOrDefault(one => one.Id == resource.Id);
+            var before = running.Active.ReportOf(resource.Id, peer.Report?.Resources ?? []);
             if (before is not null && Failures(resource) > Failures(before) && resource.Detail.Length > 0)
                 step.Cause = $"on {peer.Name}, {resource.Detail}";
             if (before is not null && before.WaitsFor != resource.WaitsFor)
@@ -85,6 +101,19 @@ internal sealed class ReportReader(EngineOptions options, EngineStep step, Event
         checks.NotePeer(peer, report);
         reach.NotePeer(peer, report);
     }
+
+    // Nothing but starts, stops and monitors that begin or end well: a plan expects those, and no probe's answer.
+    private static bool IsAsOrdered(NodeReport? before, NodeReport now) => before is not null
+        && (before.View, before.Setbacks, before.Refused, before.Configuration?.Hash)
+            == (now.View, now.Setbacks, now.Refused, now.Configuration?.Hash)
+        && before.Resources.Length == now.Resources.Length
+        && before.Resources.Zip(now.Resources).All(static pair => IsAsOrdered(pair.First, pair.Second));
+
+    private static bool IsAsOrdered(ResourceReport before, ResourceReport now) =>
+        before.Id == now.Id && before.Detail == now.Detail && before.Failures.Length == now.Failures.Length
+        && (before.Busy == OperationKind.Probe) == (now.Busy == OperationKind.Probe)
+        && (before.State == now.State || now.State is ResourceState.Starting or ResourceState.Stopping
+            || !now.History.Any(static done => done.Kind == OperationKind.Probe));
 
     private static long Failures(ResourceReport resource)
     {

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
 using Ha.Core.Engine.Configuration;
@@ -12,12 +11,13 @@ using Ha.Core.Engine.SplitBrain;
 using Ha.Core.Inputs;
 using Ha.Core.LocalResources;
 using Ha.Core.Messages;
+using Ha.Core.Time;
 
 namespace Ha.Core.Engine.Reports;
 
 /// <summary>What this node tells the others of itself: one report that replaces the one before.</summary>
 internal sealed class ReportWriter(EngineOptions options, EngineStep step, Departure departure, PeerTable peers,
-    MessageSender sender, EventLog events, RunningConfiguration running, LocalResourceSet local, ViewAgreement views,
+    ReportSeries series, EventLog events, RunningConfiguration running, LocalResourceSet local, ViewAgreement views,
     IntentBook intents, ArbiterGrants arbiter, Reachability reach, NodeChecks checks, AddressClaims claims,
     ServiceFiles files, StatusBeat beat, TransitionWalk walk, QuorumWatch quorum, CommandBook book, Orders orders,
     FencingDriver fencing, Coordinator coordinator, ConfigurationReplication replication, ContentChoice choice)
@@ -29,13 +29,14 @@ internal sealed class ReportWriter(EngineOptions options, EngineStep step, Depar
 
     private int putOff;
 
-    /// <summary>Whether something waits for the next step, which must come at once.</summary>
-    public bool IsPutOff => putOff > 0;
+    /// <summary>When what waits is to be told.</summary>
+    public MonotonicTime NextDeadline => series.Turn ?? (putOff > 0 ? step.At : MonotonicTime.Never);
 
     /// <summary>Tells the others what has changed, in the order in which they wait for it.</summary>
     public void SendWhatChanged()
     {
-        var toTell = local.Changed || step.ReportDue || events.AnyToShare;
+        var isDue = local.Changed || step.ReportDue;
+        var toTell = !series.MustWait(isDue) && (isDue || events.AnyToShare);
         if (toTell && putOff < MostPutOff && HasBegunWork())
         {
             putOff++;
@@ -43,7 +44,7 @@ internal sealed class ReportWriter(EngineOptions options, EngineStep step, Depar
         else if (toTell)
         {
             putOff = 0;
-            if (local.Changed || step.ReportDue)
+            if (isDue)
             {
                 local.Changed = false;
                 step.ReportDue = false;
@@ -71,7 +72,7 @@ internal sealed class ReportWriter(EngineOptions options, EngineStep step, Depar
 
     private void Send()
     {
-        step.Decide();
+        step.Proceed();
         beat.ReportVersion++;
         ImmutableArray<ResourceReport> resources =
             [.. local.All.Select(resource => resource.Report(step.At))];
@@ -109,10 +110,7 @@ internal sealed class ReportWriter(EngineOptions options, EngineStep step, Depar
             Operations = views.IsCoordinator ? [.. book.All.Where(IsWorthTelling)] : null,
             Transition = views.IsCoordinator ? walk.Current?.Snapshot() : null,
         };
-        sender.Begin(ClusterMessageTypes.Report);
-        MessageBody.Add(sender.Encoder,
-            JsonSerializer.SerializeToUtf8Bytes(report, EngineJson.Default.NodeReport));
-        sender.Send();
+        series.Send(report);
     }
 
     // What is under way, and the last that ended. What only the node that was asked does, it tells itself.

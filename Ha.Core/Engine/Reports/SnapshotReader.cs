@@ -48,7 +48,7 @@ internal sealed class SnapshotReader(EngineOptions options, EngineStep step, Dep
         Promise = cluster.Promise,
         Nodes = [.. options.Nodes
             .Select((_, index) => index == peers.LocalIndex ? ReadLocalNode() : ReadPeer(peers.Find(index)!))],
-        Groups = [.. running.Active.Groups.Select(group => ReadGroup(group, now))],
+        Groups = [.. running.Active.Groups.Select((group, place) => ReadGroup(group, place, now))],
         Operations = [.. book.All.Take(ClusterSnapshot.MaxOperations)],
         Transition = views.IsCoordinator ? walk.Current?.Snapshot() : CoordinatorReport?.Transition,
         Warnings = [.. options.Warnings, .. configuration.Read(), .. fencing.Warnings(), .. arbiter.Warnings()],
@@ -135,6 +135,7 @@ internal sealed class SnapshotReader(EngineOptions options, EngineStep step, Dep
         LastHeardAt = Wall(peer.Heard.LastUnixMs),
         Hardware = peer.Hardware,
         MayStillServe = MayStillServe(peer),
+        IsDeaf = peer.IsDeaf,
         Reason = identity.Namesakes.Describe(peer.Index) is { } other
             ? $"another machine calls itself {peer.Name} and is refused: {other}"
             : MayStillServe(peer) ? $"no contact with {peer.Name}; it may still serve: it {peer.Reason}" : peer.Reason,
@@ -159,10 +160,10 @@ internal sealed class SnapshotReader(EngineOptions options, EngineStep step, Dep
     private static DateTimeOffset? Wall(long unixMilliseconds) =>
         unixMilliseconds == 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(unixMilliseconds);
 
-    private GroupSnapshot ReadGroup(ResourceGroup group, ClusterTime now)
+    private GroupSnapshot ReadGroup(ResourceGroup group, int place, ClusterTime now)
     {
-        var placement = ReadPlacement(group.Id);
-        var resources = group.Resources.Select(ReadResource).ToImmutableArray();
+        var placement = ReadPlacement(group.Id, place);
+        var resources = ImmutableArray.CreateRange(group.Resources, ReadResource);
         ImmutableArray<string> active = [.. options.Nodes.Where(node =>
             resources.Any(one => one.Nodes.Any(on => on.Node == node && IsRunning(on.State))))];
         var state = JudgeGroup(group, resources, active, placement);
@@ -185,11 +186,14 @@ internal sealed class SnapshotReader(EngineOptions options, EngineStep step, Dep
         };
     }
 
-    private GroupPlacement ReadPlacement(string group) => views.IsCoordinator
-        ? coordinator.Placements.FirstOrDefault(one => one.Group == group)
-            ?? new GroupPlacement(group, [], Blocked: false, "waiting for the reports of all members")
-        : CoordinatorReport?.Placements?.FirstOrDefault(one => one.Group == group)
-            ?? new GroupPlacement(group, [], Blocked: false, WhyUndecided());
+    private GroupPlacement ReadPlacement(string group, int place)
+    {
+        var decided = views.IsCoordinator ? coordinator.Placements : CoordinatorReport?.Placements ?? [];
+        // In configured order, unless they were decided for another version.
+        if (place < decided.Length && decided[place].Group == group) return decided[place];
+        return decided.FirstOrDefault(one => one.Group == group) ?? new GroupPlacement(group, [], Blocked: false,
+            views.IsCoordinator ? "waiting for the reports of all members" : WhyUndecided());
+    }
 
     private string WhyUndecided() => views.Current is null
         ? $"{options.LocalNode} {WhyNotJoined()}" : $"waiting for {peers.NameOf(views.Current.Coordinator)} to decide";
@@ -201,13 +205,14 @@ internal sealed class SnapshotReader(EngineOptions options, EngineStep step, Dep
         Vip = resource.Vip is { } vip
             ? new VipSnapshot(vip.Address, vip.PrefixLength ?? 0, vip.Interface, vip.Label)
             : null,
-        Nodes = [.. options.Nodes.Select((node, index) => ReadOnNode(resource, node, index))],
+        Nodes = ImmutableArray.CreateRange(options.Nodes, ReadOnNode, resource),
         ServerIntents = resource.IsHaproxy ? intents.Current.ServersOf(resource.Id) : null,
         ConfigurationDrift = files.DriftOf(resource.Id)?.Sentence,
     };
 
-    private ResourceOnNode ReadOnNode(ResourceDefinition resource, string node, int index)
+    private ResourceOnNode ReadOnNode(string node, ResourceDefinition resource)
     {
+        var index = options.Nodes.IndexOf(node);
         var report = cluster.ReportOf(index, resource.Id);
         return new ResourceOnNode(node, report?.State ?? ResourceState.Unknown, report?.Detail ?? "")
         {

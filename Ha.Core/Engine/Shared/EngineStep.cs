@@ -41,7 +41,13 @@ internal sealed class EngineStep
     public MonotonicTime NextDecision { get; set; } = MonotonicTime.Never;
 
     /// <summary>Why it will, as the beginning of a sentence; empty before anything has happened.</summary>
-    public string Cause { get; set; } = "";
+    public string Cause { get; set => (field, HasNews) = (value, true); } = "";
+
+    /// <summary>Whether anything has happened that the last plan did not expect.</summary>
+    public bool HasNews { get; set; }
+
+    /// <summary>Whether a peer lacks the report that the next one would tell the changes of.</summary>
+    public bool WholeReportDue { get; set; }
 
     /// <summary>Whether the other nodes must be told what has changed here.</summary>
     public bool ReportDue { get; set; } = true;
@@ -66,13 +72,19 @@ internal sealed class EngineStep
     public void End(MonotonicTime next) => NextDeadline = next;
 
     /// <summary>Something has changed that decisions depend on.</summary>
-    public void Decide() => DecisionDue = true;
+    public void Decide() => DecisionDue = HasNews = true;
+
+    /// <summary>Something has gone as planned: the next actions may be ready.</summary>
+    public void Proceed() => DecisionDue = true;
 
     /// <summary>At that time decisions may come out differently.</summary>
     public void DecideBy(MonotonicTime time) => NextDecision = MonotonicTime.Min(NextDecision, time);
 
     /// <summary>Something has changed that the other nodes must know.</summary>
     public void Report() => ReportDue = true;
+
+    /// <summary>A peer asks for all that this node has to tell.</summary>
+    public void ReportWhole() => ReportDue = WholeReportDue = true;
 
     /// <summary>Something has changed that operators see.</summary>
     public void Show() => SnapshotVersion++;

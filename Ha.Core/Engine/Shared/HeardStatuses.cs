@@ -5,6 +5,9 @@ namespace Ha.Core.Engine.Shared;
 /// <summary>When the statuses of a peer came in: its silence counts from the last one.</summary>
 internal sealed class HeardStatuses
 {
+    /// <summary>Whether the last one asked for the changes of reports only.</summary>
+    public bool ReadsChanges { get; set; }
+
     /// <summary>When the last one came in, moved forward by this node's own pauses.</summary>
     public MonotonicTime Last { get; set; }
 

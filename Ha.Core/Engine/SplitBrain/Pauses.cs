@@ -16,7 +16,7 @@ namespace Ha.Core.Engine.SplitBrain;
 /// </summary>
 internal sealed class Pauses(EngineOptions options, EngineStep step, PeerTable peers, EventLog events,
     LocalResourceSet local, Fencer fencer, OwnHearing hearing, Joining joining, ViewAgreement views, Reachability reach,
-    NodeChecks checks)
+    NodeChecks checks, Workload work)
 {
     /// <summary>With a deadtime of some milliseconds a busy machine gives shorter ones all the time.</summary>
     private static readonly TimeSpan ShortestTold = TimeSpan.FromMilliseconds(50);
@@ -24,9 +24,16 @@ internal sealed class Pauses(EngineOptions options, EngineStep step, PeerTable p
     private MonotonicTime? endedAt;
     private MonotonicTime? unawareUntil;
     private TimeSpan length;
+    private bool hasHeldUp;
 
     /// <summary>Whether a pause that was longer than the deadtime has ended just now.</summary>
     public bool HasJustEnded => endedAt is { } end && step.At - end < options.Deadtime * 2;
+
+    /// <summary>Whether the others have been told to expect one.</summary>
+    public bool AreExcused => work.IsExcused;
+
+    /// <summary>This node is about to stand still.</summary>
+    public void Expect() => work.ExpectPause();
 
     /// <summary>This node did not run, and now reads what waited meanwhile.</summary>
     public void Forgive(TimeSpan gap)
@@ -40,7 +47,7 @@ internal sealed class Pauses(EngineOptions options, EngineStep step, PeerTable p
         reach.ForgivePause(gap);
         checks.ForgivePause();
         joining.ForgivePause(gap, views.Current);
-        if (gap < ShortestTold) return;
+        if (gap < ShortestTold || (AreExcused && gap < work.LongestDeadtime)) return;
         events.Emit(EventKind.LoopStalled, gap >= options.Deadtime ? EventSeverity.Error : EventSeverity.Warning,
             options.LocalNode,
             $"this node's heartbeat loop did not run for {Milliseconds(gap)}: "
@@ -73,6 +80,13 @@ internal sealed class Pauses(EngineOptions options, EngineStep step, PeerTable p
     /// </summary>
     public Peer? FindUnheard()
     {
+        var unheard = LookForUnheard();
+        hasHeldUp |= unheard is not null;
+        return unheard;
+    }
+
+    private Peer? LookForUnheard()
+    {
         foreach (var peer in peers)
         {
             if (peer.IsAlive && MayHaveGoneOn(peer)
@@ -95,8 +109,14 @@ internal sealed class Pauses(EngineOptions options, EngineStep step, PeerTable p
             + $"silent for {Milliseconds(options.Deadtime)}";
 
     /// <summary>A peer is heard: perhaps nobody has to be waited for any more.</summary>
-    public void NoteHeardAgain(Peer peer) =>
-        step.DecisionDue |= unawareUntil is not null || peer.Echo.Forgiven > TimeSpan.Zero;
+    public void NoteHeardAgain(Peer peer)
+    {
+        if (unawareUntil is null && peer.Echo.Forgiven <= TimeSpan.Zero) return;
+        // A large plan is a pause itself: made because of one, it would call for the next without end.
+        if (hasHeldUp || !work.IsLarge) step.Proceed();
+        else LookForUnheard();
+        hasHeldUp = false;
+    }
 
     // A node that was joining may have served alone meanwhile, as a member may. It is heard soon, or silent for a
     // deadtime.

@@ -24,7 +24,7 @@ namespace Ha.Core.Engine.SplitBrain;
 /// </remarks>
 internal sealed class Reachability(EngineOptions options, EngineStep step, PeerTable peers, EventLog events,
     RunningConfiguration running, LocalResourceSet local, Fencer fencer, OwnHearing hearing, Joining joining,
-    ViewAgreement views, ArbiterGrants arbiter)
+    ViewAgreement views, ArbiterGrants arbiter, Workload work)
 {
     private readonly PingWatch pings = new(options.Ping.Nodes, options.Ping.Deadping);
     private readonly HashSet<int> ownPings = [];
@@ -125,7 +125,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, PeerT
     public (MonotonicTime End, string Why)? WaitForIsolated()
     {
         if (running.Safety.Unprotected != UnprotectedTakeover.Veto || !pings.Any) return null;
-        var silence = options.Ping.Deadping > options.Deadtime ? options.Ping.Deadping : options.Deadtime;
+        var silence = options.Ping.Deadping > work.LongestDeadtime ? options.Ping.Deadping : work.LongestDeadtime;
         var wait = silence + (2 * options.Keepalive);
         foreach (var peer in peers)
         {

@@ -26,9 +26,84 @@ public sealed class LargeClusterStories
         Assert.InRange(plans, 1, Many / 10);
     }
 
-    private static StoryCluster WithManyServices()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(15)]
+    public void AllMove_NodesTellOnlyWhatChanges_AndSeeTheSame_AlsoWhenPacketsAreLost(int lostOfHundred)
     {
-        var cluster = new StoryCluster();
+        var cluster = WithManyServices();
+        cluster.Loses = lostOfHundred;
+        cluster["s2"].Carried.Clear();
+
+        StandBy(cluster, "s1");
+        cluster.RunUntil(() => cluster["s1"].Snapshot.Operations[0].State == CommandState.Succeeded, Long);
+        cluster.Run(TimeSpan.FromSeconds(5));
+
+        Assert.Contains("ha_changes", cluster["s2"].Carried);
+        Assert.Equal(lostOfHundred > 0, cluster["s2"].Carried.Contains("ha_report"));
+        var (one, other) = (cluster["s1"].Snapshot, cluster["s2"].Snapshot);
+        Assert.All(one.Groups, group => Assert.Equal("s2", Assert.Single(group.ActiveOn)));
+        Assert.Equal(one.Groups.Select(Gist), other.Groups.Select(Gist));
+        Assert.Equal(CommandState.Succeeded, other.Operations[0].State);
+        Assert.Null(other.Transition);
+    }
+
+    [Fact]
+    public void AllMove_TheImportantOneIsAmongTheFirst()
+    {
+        var cluster = WithManyServices();
+        var important = $"unit{Many - 1}";
+        var from = cluster.HoldersOf(important).Single();
+        cluster[from].Operations.Clear();
+
+        StandBy(cluster, from);
+        cluster.Run(TimeSpan.FromSeconds(5));
+
+        var stops = cluster[from].Operations
+            .Where(one => one.Text.StartsWith("Stop", StringComparison.OrdinalIgnoreCase));
+        Assert.Contains(stops.Take(8), one => one.Text.EndsWith(important, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void FastProfile_ANodeThatWorksForLongerThanTheDeadtime_HasSaidSo_AndLives()
+    {
+        var cluster = WithManyServices(keepaliveMs: 5);
+        cluster.Run(TimeSpan.FromSeconds(3));
+        Assert.Equal(20, cluster["s2"].Snapshot.Nodes[0].DeadtimeMs);
+        cluster["s1"].Operations.Clear();
+
+        StandBy(cluster, "s1");
+        Assert.Empty(cluster["s1"].Operations);
+        cluster["s1"].Pause();
+        cluster.Run(TimeSpan.FromMilliseconds(45));
+        cluster["s1"].Resume();
+        cluster.RunUntil(() => cluster["s1"].Snapshot.Operations[0].State == CommandState.Succeeded, Long);
+
+        Assert.DoesNotContain(cluster["s2"].Events,
+            one => one.Kind is EventKind.NodeDead or EventKind.NodeLate or EventKind.LinkOneWay);
+    }
+
+    [Fact]
+    public void FastProfile_AtRest_ADeathIsNoticedAfterTheConfiguredDeadtime()
+    {
+        var cluster = WithManyServices(keepaliveMs: 5);
+        cluster.Run(TimeSpan.FromSeconds(3));
+
+        cluster["s1"].PowerOff();
+
+        var took = cluster.RunUntil(() => cluster["s2"].Events.Any(one => one.Kind == EventKind.NodeDead), Long);
+        Assert.InRange(took.TotalMilliseconds, 15, 22);
+    }
+
+    private static (string, GroupState, string?, string) Gist(GroupSnapshot group) =>
+        (group.Id, group.State, group.PlacedOn, group.Reason);
+
+    private static void StandBy(StoryCluster cluster, string node) =>
+        cluster["s1"].Ask(new OperatorCommand { Id = "away", Kind = CommandKind.Standby, Node = node, Actor = "anna" });
+
+    private static StoryCluster WithManyServices(int keepaliveMs = 100)
+    {
+        var cluster = new StoryCluster { Keepalive = TimeSpan.FromMilliseconds(keepaliveMs) };
         cluster.StartAll();
         cluster.RunUntil(() => cluster["s1"].Runs(StoryCluster.Proxy), Long);
         cluster.Run(TimeSpan.FromSeconds(1));
@@ -37,6 +112,7 @@ public sealed class LargeClusterStories
         var added = Enumerable.Range(0, Many).Select(service => new ConfiguredResource
         {
             Id = $"unit{service}", Type = $"systemd:unit{service}", Operations = [monitor],
+            Meta = new() { Priority = service == Many - 1 ? 100 : 0 },
         });
         cluster["s1"].Ask(new OperatorCommand
         {

@@ -17,6 +17,25 @@ public sealed class PauseStories
     }
 
     // Found by the simulator, seed 2001291: it went on with its view of before, in which the group was its own.
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void FastProfile_OnlyAPauseThatWasAnnounced_IsNoDeath_AndOnlyThatOne(bool isAnnounced)
+    {
+        var fast = new StoryCluster { Keepalive = TimeSpan.FromMilliseconds(5) };
+        fast.StartAll();
+        fast.Run(TimeSpan.FromSeconds(1));
+
+        if (isAnnounced) fast["s1"].ExpectPause();
+        fast["s1"].Pause();
+        fast.Run(TimeSpan.FromMilliseconds(80));
+        fast["s1"].Resume();
+        fast.Run(TimeSpan.FromMilliseconds(10));
+
+        Assert.Equal(!isAnnounced, fast["s2"].Events.Any(one => one.Kind is EventKind.NodeDead or EventKind.NodeLate));
+        Assert.Equal(20, fast["s2"].Snapshot.Nodes[0].DeadtimeMs);
+    }
+
     [Fact]
     public void FrozenNodeWakesAndItsResourceIsGone_NothingIsStartedBeforeTheOtherWasHeardAgain()
     {

@@ -129,6 +129,9 @@ internal sealed partial class StoryNode(StoryCluster cluster, string name, strin
         seenFullView = false;
     }
 
+    /// <summary>Its agent says that it is about to collect garbage.</summary>
+    public void ExpectPause() => Step(PauseComes.Instance);
+
     public void Pause()
     {
         paused = true;

@@ -55,6 +55,9 @@ public sealed partial record SimulationProfile
     /// </summary>
     public bool Unattended { get; init; }
 
+    /// <summary>Whether the engines ration plans and reports as with hundreds of resources.</summary>
+    public bool Large { get; init; }
+
     /// <summary>Longest datagram that the way between the nodes ever lets through.</summary>
     public int PathLimit { get; init; } = int.MaxValue;
 
@@ -224,6 +227,7 @@ public sealed partial record SimulationProfile
         Initdead = Initdead,
         Packets = new PacketSettings { InnerAuth = InnerAuth },
         Seed = seed,
+        LeastResources = Large ? 400 : 0,
     };
 
     /// <summary>Whether a kind of fault has a subject in this cluster.</summary>
