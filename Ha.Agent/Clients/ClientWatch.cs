@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Net;
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
@@ -31,9 +32,11 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private static readonly TimeSpan NewsPatience = TimeSpan.FromSeconds(2);
 
     private readonly ConcurrentQueue<PeerTold> heard = new();
+    private readonly ConcurrentQueue<(UInt128 Address, int InterfaceIndex)> expected = new();
     private readonly Microsoft.Win32.SafeHandles.SafeFileHandle wake = LoopCalls.NewEvent();
     private readonly ToldClients own = new();
     private readonly PeersClients peers = new();
+    private readonly Arrivals arrivals = new();
     private readonly Queue<string> sayings = new();
     private readonly HashSet<ClientConnection> open = [];
     private Dictionary<UInt128, HeldAddress> held = [];
@@ -41,6 +44,9 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     // Those of which clients are connected here: also when another node has taken the address.
     private HashSet<UInt128> served = [];
     private Func<IReadOnlyList<ManagedAddress>> addresses = static () => [];
+
+    // Addresses to which nobody was connected at the last look; none when somebody was.
+    private HashSet<UInt128> unused = [];
     private ConnectionTable? table;
     private Tickling? tickling;
     private Thread? thread;
@@ -66,6 +72,14 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     {
         if (heard.Count >= MostWaiting) return;
         heard.Enqueue(told);
+        Changed();
+    }
+
+    /// <summary>Any thread: a virtual IP is about to come to an interface, from a node that still serves it.</summary>
+    public void Expect(IPAddress address, int interfaceIndex)
+    {
+        if (expected.Count >= MostWaiting) return;
+        expected.Enqueue((RawSocketAddress.AddressOf(address), interfaceIndex));
         Changed();
     }
 
@@ -111,6 +125,9 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         {
             if (ClientNews.Read(told.Text) is { } news) peers.Hear(told.Peer, news, now);
         }
+
+        while (expected.TryDequeue(out var next))
+            WaysBack.Prepare(peers.ClientsOf(next.Address).Select(ClientConnection.AddressOf), next.InterfaceIndex);
 
         var before = held;
         held = Held();
@@ -178,9 +195,12 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
 
     private bool TryRead(IReadOnlySet<UInt128> wanted)
     {
+        if (!arrivals.AnyNew() && unused.SetEquals(wanted)) return true;
+        unused = [];
         try
         {
             (table ??= new ConnectionTable()).Read(wanted, open, 2 * ToldClients.MostConnections);
+            if (open.Count == 0) unused = [.. wanted];
             problem = "";
             return true;
         }

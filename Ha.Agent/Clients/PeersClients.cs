@@ -45,6 +45,11 @@ internal sealed class PeersClients
         }
     }
 
+    /// <summary>Who is connected to an address on another node.</summary>
+    public IEnumerable<UInt128> ClientsOf(UInt128 address) => peers.Values
+        .SelectMany(static known => known.Connections.Keys).Where(one => one.Own == address)
+        .Select(static one => one.Client);
+
     /// <summary>
     /// Takes out whom this node has to tell: clients of an address that it holds, when the other node is gone or has
     /// cut them off itself. A node that lives closes what it can before it gives an address up: those are left alone.

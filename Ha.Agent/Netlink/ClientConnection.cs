@@ -14,10 +14,13 @@ internal readonly record struct ClientConnection(UInt128 Own, ushort OwnPort, UI
     public static bool IsFour(UInt128 address) => address >> 32 == 0xFFFF;
 
     /// <summary>The address as text.</summary>
-    public static string Show(UInt128 address)
+    public static string Show(UInt128 address) => AddressOf(address).ToString();
+
+    /// <summary>The address as the rest of the agent has them.</summary>
+    public static IPAddress AddressOf(UInt128 address)
     {
         Span<byte> bytes = stackalloc byte[16];
         BinaryPrimitives.WriteUInt128BigEndian(bytes, address);
-        return new IPAddress(IsFour(address) ? bytes[12..] : bytes).ToString();
+        return new IPAddress(IsFour(address) ? bytes[12..] : bytes);
     }
 }

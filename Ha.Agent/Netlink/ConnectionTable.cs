@@ -24,6 +24,12 @@ internal sealed unsafe class ConnectionTable : IDisposable
     /// <summary>Only those that a program of this host serves still: ESTABLISHED and CLOSE_WAIT.</summary>
     public const uint Served = (1 << 1) | (1 << 8);
 
+    /// <summary>
+    /// All that lose something when they are cut: also those that begin (SYN_RECV), and those whose program has closed
+    /// them while the end of its answer is still on the way.
+    /// </summary>
+    public const uint Unfinished = ClientWaits | (1 << 3);
+
     // struct inet_diag_req_v2, inet_diag_msg, and a condition of a filter with its address.
     private const int QuestionBytes = 56;
     private const int ConnectionBytes = 72;

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Runtime.InteropServices;
+using Ha.Agent.Interop;
 
 namespace Ha.Agent.Netlink;
 
@@ -10,6 +11,26 @@ internal sealed unsafe partial class RouteSocket
     private const ushort GetNeighbour = 30;
     private const ushort NeighbourAddress = 1;
     private const ushort Incomplete = 0x01;
+    private const byte InUse = 0x01;
+
+    /// <summary>
+    /// Has the kernel find out the hardware address of a host, as if a packet waited for it; one that it knows stays as
+    /// it is. Does not wait for the host.
+    /// </summary>
+    /// <exception cref="NetlinkException">The kernel refuses it.</exception>
+    public void LookFor(IPAddress neighbour, int interfaceIndex)
+    {
+        Span<byte> fixedPart = stackalloc byte[12];
+        fixedPart.Clear();
+        fixedPart[0] = Family(neighbour);
+        MemoryMarshal.Write(fixedPart[4..], interfaceIndex);
+        fixedPart[10] = InUse;
+        var request = new NetlinkMessage(stackalloc byte[RequestBytes], NewNeighbour,
+            Request | Acknowledge | Create | Exclusive, ++sequence, fixedPart);
+        request.Add(NeighbourAddress, neighbour.GetAddressBytes());
+        if (Exchange(request.Finish(), 0, NoBodies, out _) is var errno and not (Errno.None or Errno.Exists))
+            throw new NetlinkException($"cannot look for {neighbour}: {Errno.Text(errno)}");
+    }
 
     /// <summary>Addresses behind an interface for which packets wait until somebody says who has them.</summary>
     /// <exception cref="NetlinkException">The kernel did not answer.</exception>

@@ -52,6 +52,7 @@ internal sealed class NodeServices : IDisposable
                 NodeOf = NodeWith, Changed = Clients.Changed, Paths = paths, IsLeaving = IsLeaving,
                 HardwareOf = node => Node(node)?.Hardware ?? [], HasClients = HasClients,
                 IsGone = node => Node(node) is { State: NodeState.Dead or NodeState.Left },
+                IsDeaf = node => Node(node) is { IsDeaf: true }, MovesAlone = MovesAlone, Comes = Clients.Expect,
             }, PrepareKeeper);
         Clients.Start(() => Addresses.Managed);
         var programs = new ProgramRun(agent.Scripts, agent.Groups, agent.Shortages);
@@ -160,6 +161,9 @@ internal sealed class NodeServices : IDisposable
         agent.Publication.Current?.Snapshot.Nodes.FirstOrDefault(node => node.Name == name);
 
     private bool IsLeaving() => Node(agent.Node) is { State: NodeState.Leaving };
+
+    private bool MovesAlone(string address) => configured.Groups.Any(group =>
+        group.Resources.All(static one => one.IsVip) && group.Resources.Any(one => one.Id == address));
 
     private bool HasClients(string node, string resource) =>
         agent.Publication.Current?.Snapshot.Groups.SelectMany(static group => group.Resources)

@@ -26,6 +26,9 @@ internal sealed class LeftClients(string to, MonotonicTime since, MonotonicTime 
     /// <summary>How many there are.</summary>
     public int Count { get; set; }
 
+    /// <summary>Whether there ever was one: else there is nothing to tell a person.</summary>
+    public bool HadAny { get; set; }
+
     /// <summary>What the engine was told last, and when.</summary>
     public (int Count, MonotonicTime At) Told { get; set; }
 

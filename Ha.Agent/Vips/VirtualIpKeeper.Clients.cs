@@ -21,6 +21,10 @@ internal sealed partial class VirtualIpKeeper
     private static readonly TimeSpan CountPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan TellPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PassedLookPause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan LongestMoving = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>So long after the announcement nobody is on the way to the former node any more.</summary>
+    private static readonly TimeSpan LastArrival = TimeSpan.FromMilliseconds(100);
 
     /// <summary>An address that nobody takes is given up.</summary>
     private static readonly TimeSpan TakerPatience = TimeSpan.FromSeconds(10);
@@ -66,42 +70,58 @@ internal sealed partial class VirtualIpKeeper
         LoopCalls.Signal(wake);
     }
 
+    // Each may wait for the packet filter, and hundreds may move at once: what is left waits until leases are renewed.
     private void MoveAddresses()
     {
-        while (moves.TryDequeue(out var move)) move();
+        var until = LoopClocks.Monotonic + LongestMoving;
+        while (LoopClocks.Monotonic < until && moves.TryDequeue(out var move)) move();
+        foreach (var vip in managed)
+        {
+            if (vip is { Left: null, PassedOn: null }) continue;
+            var now = LoopClocks.Monotonic;
+            if (now < until) AdvanceClients(vip, now);
+        }
     }
 
     private OperationResult Leave(ManagedAddress vip, string to)
     {
         var now = LoopClocks.Monotonic;
-        var count = CountClients(vip);
-        if (count > 0 && PacketFilter.Lack is { } lack)
+        var count = CountClients(vip, ConnectionTable.Served);
+        var lack = PacketFilter.Lack;
+        if (count > 0 && lack is not null)
         {
             TellClients(vip, EventSeverity.Warning,
                 $"{Clients(count)} of {vip.Settings.Address} cannot stay connected while it moves to {to}: {lack}");
-            count = 0;
         }
 
         lock (vip.Gate)
         {
-            if (count == 0 || vip is not { Phase: AddressPhase.Held, Lost: null, AwayFor: null, Link.IsShared: true })
+            // Where the service runs on, the next client may come before the other node has the address.
+            var mayCome = vip.WaitsFor is "" && outlets.MovesAlone(vip.Resource);
+            if (lack is not null || (count == 0 && !mayCome)
+                || vip is not { Phase: AddressPhase.Held, Lost: null, AwayFor: null, Link.IsShared: true })
                 return resource.Run(vip, OperationKind.Stop);
             resource.LeaveBehind(vip);
             vip.Left = new LeftClients(to, now, now + vip.Settings.Drain)
             {
-                Count = count, NextLook = now + CountPause,
+                Count = count, HadAny = count > 0, NextLook = now + CountPause,
             };
         }
 
         TellEngine(vip, vip.Left, now);
-        TellClients(vip, EventSeverity.Info, $"{vip.Settings.Address} moves to {to}; {Clients(count)} "
-            + $"stay{(count == 1 ? "s" : "")} connected here for up to {vip.Settings.Drain.TotalSeconds:0} s");
+        if (count > 0)
+        {
+            TellClients(vip, EventSeverity.Info, $"{vip.Settings.Address} moves to {to}; {Clients(count)} "
+                + $"stay{(count == 1 ? "s" : "")} connected here for up to {vip.Settings.Drain.TotalSeconds:0} s");
+        }
+
         return OperationResult.Succeeded();
     }
 
     private void PassOn(ManagedAddress vip, string from)
     {
         if (resource.PlaceAnew(vip).Link is not { IsShared: true } link) return;
+        outlets.Comes(vip.Settings.Address, link.Index);
         var hardware = outlets.HardwareOf(from);
         var seen = vip.Told?.Hardware;
         // Of several interfaces it is the one that answers for the address.
@@ -125,7 +145,7 @@ internal sealed partial class VirtualIpKeeper
         if (vip.Left is { } left)
         {
             if (vip.Phase != AddressPhase.Draining) EndLeaving(vip, left, now);
-            else if (now >= left.NextLook || (left.IsTaken && !left.IsSilent)) Drain(vip, left, now);
+            else if (now >= left.NextLook) Drain(vip, left, now);
         }
 
         if (vip.PassedOn is { } passed && now >= passed.NextLook)
@@ -153,19 +173,23 @@ internal sealed partial class VirtualIpKeeper
                 TellClients(vip, EventSeverity.Warning, $"clients of {vip.Settings.Address} are cut off: {problem}");
                 left.Until = now;
             }
+            else
+            {
+                left.NextLook = now + LastArrival;
+                return;
+            }
         }
 
-        if (now >= left.NextLook)
-        {
-            left.NextLook = now + CountPause;
-            left.Count = CountClients(vip);
-            if (outlets.IsLeaving()) left.Until = MonotonicTime.Min(left.Until, now + LongestFarewell);
-        }
-
+        left.NextLook = now + CountPause;
+        left.Count = CountClients(vip);
+        left.HadAny |= left.Count > 0;
+        if (outlets.IsLeaving()) left.Until = MonotonicTime.Min(left.Until, now + LongestFarewell);
         var isOrphaned = !left.IsTaken && now - left.Since >= TakerPatience;
-        if (left.Count > 0 && now < left.Until && !isOrphaned && resource.Find(vip.Settings.Address) is not null)
+        var isNeeded = left.Count > 0 || !left.IsSilent;
+        if (isNeeded && now < left.Until && !isOrphaned && resource.Find(vip.Settings.Address) is not null)
         {
-            if (left.Count != left.Told.Count && now - left.Told.At >= TellPause) TellEngine(vip, left, now);
+            if (left.Count != left.Told.Count && (left.Told.Count == 0 || now - left.Told.At >= TellPause))
+                TellEngine(vip, left, now);
             return;
         }
 
@@ -183,6 +207,7 @@ internal sealed partial class VirtualIpKeeper
         if (left.IsSilent) paths.EndSilence(vip.Settings.Address);
         vip.Left = null;
         outlets.Post(new ClientsDraining(vip.Resource, drain: null));
+        if (!left.HadAny) return;
         var took = (now - left.Since).TotalSeconds;
         TellClients(vip, EventSeverity.Info, vip.Phase == AddressPhase.Held
             ? $"{vip.Settings.Address} is back: its {Clients(left.Count)} stayed"
@@ -190,14 +215,14 @@ internal sealed partial class VirtualIpKeeper
             : $"{Clients(left.Count)} of {vip.Settings.Address} cut off after {took:0} s");
     }
 
-    private int CountClients(ManagedAddress vip)
+    private int CountClients(ManagedAddress vip, uint states = ConnectionTable.Unfinished)
     {
         connected.Clear();
         try
         {
             (connections ??= new ConnectionTable()).Read(
                 new HashSet<UInt128> { RawSocketAddress.AddressOf(vip.Settings.Address) }, connected, MostCounted,
-                ConnectionTable.Served);
+                states);
         }
         catch (NetlinkException)
         {

@@ -90,7 +90,7 @@ internal sealed partial class VirtualIpKeeper
                 || !vip.Settings.Address.Equals(claim.Address)
                 || (vip.AskedLink != 0 && vip.AskedLink != claim.InterfaceIndex)) continue;
             Tell(vip, claim.HardwareText, isOwn: false);
-            if (vip.Left is { } left) left.IsTaken = true;
+            if (vip.Left is { IsTaken: false } left) (left.IsTaken, left.NextLook) = (true, default);
             vip.Asked = 0;
             if (vip.Foreign == claim.HardwareText) vip.ForeignSilence = 0;
             vip.AskAt = LoopClocks.Monotonic + (vip.Foreign is null ? AskPause : ForeignPause);

@@ -11,6 +11,9 @@ internal sealed partial class VirtualIpKeeper
     private static readonly TimeSpan DefencePause = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan DefenceDelay = TimeSpan.FromSeconds(1);
 
+    // Long enough for all frames of one announcement, and what bounds the answers.
+    private static readonly TimeSpan RecallDelay = TimeSpan.FromMilliseconds(10);
+
     private void HearNeighbours()
     {
         var listen = probes.Any || Array.Exists(managed, vip => vip.Phase != AddressPhase.Unknown);
@@ -50,14 +53,22 @@ internal sealed partial class VirtualIpKeeper
             || link.HardwareAddress.Span.SequenceEqual(claim.HardwareAddress)) return;
         // The former holder, which serves its clients on, may still ask for one of them as this address.
         if (vip.PassedOn is { } passed && outlets.HardwareOf(passed.Node).Contains(claim.HardwareText)) return;
+        var node = outlets.NodeOf(claim.HardwareText);
         complaints.Tell(EventKind.AddressConflict, EventSeverity.Error, vip.Resource,
-            outlets.NodeOf(claim.HardwareText) is { } node
+            node is not null
                 ? $"{claim.Address} is on {node} as well (hardware address {claim.HardwareText}, {link.Name}): the two "
                     + "nodes were cut off from each other; one of them gives it up as soon as they hear each other"
                 : $"two hosts have {claim.Address}: this one, and the one with hardware address {claim.HardwareText} "
                     + $"on {link.Name}; take the address from that host");
-        // RFC 5227 2.4: one answer, not a war. A peer that has just been replaced gets the time to give way by itself.
         var now = LoopClocks.Monotonic;
+        // Clients believe whoever spoke last, and a deaf node serves none of them. Nor can it answer back.
+        if (node is not null && outlets.IsDeaf(node))
+        {
+            vip.DefendAt = MonotonicTime.Min(vip.DefendAt, now + RecallDelay);
+            return;
+        }
+
+        // RFC 5227 2.4: one answer, not a war. A peer that has just been replaced gets the time to give way by itself.
         if (now < vip.NextDefence) return;
         vip.NextDefence = now + DefencePause;
         vip.DefendAt = now + DefenceDelay;

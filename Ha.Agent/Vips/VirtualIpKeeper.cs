@@ -145,8 +145,8 @@ internal sealed partial class VirtualIpKeeper : IDisposable
     {
         HearKernel();
         HearNeighbours();
-        var now = LoopClocks.Monotonic;
         MoveAddresses();
+        var now = LoopClocks.Monotonic;
         probes.Advance(now);
         var look = guardChanged;
         guardChanged = false;
@@ -160,7 +160,6 @@ internal sealed partial class VirtualIpKeeper : IDisposable
             if (now >= vip.DefendAt) Defend(vip, now);
             if (now >= vip.AnnounceAt) AnnounceAfterReturn(vip, now);
             FindHolder(vip, now);
-            AdvanceClients(vip, now);
         }
 
         TellHolders();
@@ -178,7 +177,8 @@ internal sealed partial class VirtualIpKeeper : IDisposable
             next = MonotonicTime.Min(next, MonotonicTime.Min(vip.DefendAt, vip.AnnounceAt));
             if (vip.Phase == AddressPhase.Absent) next = MonotonicTime.Min(next, vip.AskAt);
             if (vip.Phase is AddressPhase.Held or AddressPhase.Absent) next = MonotonicTime.Min(next, vip.LookAt);
-            if (vip.Left is { } left) next = MonotonicTime.Min(next, left.NextLook);
+            if (vip.Left is { } left)
+                next = vip.Phase == AddressPhase.Draining ? MonotonicTime.Min(next, left.NextLook) : default;
             if (vip.PassedOn is { } passed) next = MonotonicTime.Min(next, passed.NextLook);
         }
 

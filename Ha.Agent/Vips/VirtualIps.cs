@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Net;
 using Ha.Agent.Programs;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
@@ -104,6 +105,15 @@ internal sealed record KeeperOutlets(Func<bool> MayClaim, Action<ClusterInput> P
 
     /// <summary>Whether a node is no member of the cluster any more.</summary>
     public Func<string, bool> IsGone { get; init; } = static _ => false;
+
+    /// <summary>Whether a node hears nobody at all.</summary>
+    public Func<string, bool> IsDeaf { get; init; } = static _ => false;
+
+    /// <summary>Whether an address moves without its service, which so takes clients until the last moment.</summary>
+    public Func<string, bool> MovesAlone { get; init; } = static _ => false;
+
+    /// <summary>Told when an address is about to come from another node, with the index of its interface.</summary>
+    public Action<IPAddress, int> Comes { get; init; } = static (_, _) => { };
 
     /// <summary>Whether this node is being stopped.</summary>
     public Func<bool> IsLeaving { get; init; } = static () => false;

@@ -22,7 +22,7 @@ public sealed class HostPair : IDisposable
         Two.Dispose();
     }
 
-    private static void Configure(TestHost host, int number)
+    internal static void Configure(TestHost host, int number)
     {
         // Multicast reaches nobody while the link-local address is still being checked for duplicates.
         host.Run(() => File.WriteAllText("/proc/sys/net/ipv6/conf/eth0/accept_dad", "0"));
@@ -31,7 +31,7 @@ public sealed class HostPair : IDisposable
         host.Execute("ip", "link", "set", "eth0", "up");
     }
 
-    private static bool IsReady(TestHost host) =>
+    internal static bool IsReady(TestHost host) =>
         host.Execute("ip", "link", "show", "eth0").Contains("LOWER_UP", StringComparison.Ordinal)
         && host.Execute("ip", "-6", "addr", "show", "tentative").Length == 0;
 }

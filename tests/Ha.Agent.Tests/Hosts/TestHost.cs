@@ -88,7 +88,7 @@ internal sealed partial class TestHost : IDisposable
 
     private static string Command(string program, params string[] arguments)
     {
-        var path = program == "ip" ? "/usr/sbin/ip" : $"/usr/bin/{program}";
+        var path = program is "ip" or "nft" ? $"/usr/sbin/{program}" : $"/usr/bin/{program}";
         Assert.Equal(0, ChildProcess.Start(path, arguments, Environment, out var child));
         using (child)
         {

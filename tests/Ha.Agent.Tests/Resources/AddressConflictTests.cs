@@ -30,7 +30,8 @@ public sealed class AddressConflictTests : IDisposable
     {
         (routes, announcer) = hosts.One.Run(() => (new RouteSocket(), new ArpAnnouncer()));
         keeper = hosts.One.Run(() => new VirtualIpKeeper(
-            announcer, ["eth0"], new KeeperOutlets(() => true, posted.Enqueue) { NodeOf = _ => node },
+            announcer, ["eth0"],
+            new KeeperOutlets(() => true, posted.Enqueue) { NodeOf = _ => node, IsDeaf = name => name == "deaf" },
             prepareThread: static () => RealTime.ScheduleCallingThread(1)));
         addresses = new VirtualIps(new VirtualIpResource(routes, announcer), keeper);
         foreignMac = Text(LinkOfTwo().HardwareAddress.Span);
@@ -136,6 +137,23 @@ public sealed class AddressConflictTests : IDisposable
 
         Assert.Null(sniffer.Next(IsOwnClaim, TimeSpan.FromMilliseconds(1500)));
         Assert.Single(posted.OfType<ShellReported>());
+    }
+
+    [Fact]
+    public void DeafNodeClaimsTheAddressAgainAndAgain_TheHolderHasTheLastWordEachTime()
+    {
+        node = "deaf";
+        Start("10.77.0.100", urgent: true, out _, ("arp_count", "1"), ("arp_refresh", "0"));
+        using var sniffer = hosts.Two.Run(() => new FrameSniffer());
+        using var deaf = hosts.Two.Run(() => new ArpAnnouncer());
+        Wait.Until(() => posted.OfType<AddressesMapped>().Any(), "the keeper listens");
+
+        for (var claim = 0; claim < 6; claim++)
+        {
+            deaf.AnnounceNow(LinkOfTwo(), System.Net.IPAddress.Parse("10.77.0.100"), new(1, default, default));
+            for (var frame = 0; frame < 2; frame++)
+                Assert.True(sniffer.Next(IsOwnClaim, Patience) is not null, $"claim {claim} is not answered");
+        }
     }
 
     private bool IsOwnClaim(byte[] frame) => frame.Length >= 42 && frame[12] == 8 && frame[13] == 6 && frame[31] == 100
