@@ -1,7 +1,10 @@
 #!/usr/bin/env bash
-# Failover benchmarks against Heartbeat 3.0.6, in the lab: prints a markdown table (docs/performance.md).
+# Failover benchmarks against keepalived and Heartbeat, in the lab: prints a markdown table (docs/performance.md).
 #   ./bench.sh                                       the same as compare
-#   ./bench.sh compare  [--runs 11]                  this product, keepalived and Heartbeat: planned move, node death
+#   ./bench.sh compare  [--runs 11] [--minutes 10]   this product, keepalived and Heartbeat in one table, half an hour:
+#                                                    usual, fast, the fast profile under load, idle, return
+#   ./bench.sh usual    [--runs 11]                  heartbeats each 100 ms: planned move, HAProxy killed, node death
+#   ./bench.sh fast     [--runs 11]                  node death with the shortest times
 #   ./bench.sh failover [--runs 11] [--out FILE]     node death, standby, graceful stop, cold start
 #   ./bench.sh warm     [--runs 11]                  HAProxy on both nodes: node death, planned move, standby, graceful
 #                                                    stop, HAProxy killed and stopped
@@ -20,7 +23,7 @@
 #   ./bench.sh lateness [--minutes 10]               lateness of heartbeats beside four busy loops
 #   ./bench.sh monitors [--minutes 1]                200 resources watched each second: lateness, cost of the agent
 #   ./bench.sh hold     [--minutes 10]               whether the times of 'ha-agent setup --fast' hold beside busy loops
-#                                                    and requests, and with 200 monitors a second
+#                                                    and requests, with 200 monitors a second
 #   ./bench.sh transitions [--runs 1000]             forced transitions in a row: what they leave behind
 #   ./bench.sh soak     [--minutes 10]               side by side with a real Heartbeat
 # With --shield as the last word the lab gets nearly all of a busy machine's processor (cgroup version 1).
@@ -31,6 +34,6 @@ root=$(cd "$(dirname "$0")" && pwd)
 need_root
 need_dotnet
 need_packages cluster-glue fence-agents haproxy heartbeat iproute2 ipmitool iputils-arping iputils-ping keepalived \
-    nftables openipmi procps psmisc resource-agents util-linux
+    nftables openipmi procps psmisc python3 resource-agents rt-tests util-linux
 publish_programs "$root"
-exec dotnet "$root/artifacts/programs/ha-lab/ha-lab.dll" bench "${@:-compare}"
+exec dotnet "$root/artifacts/programs/ha-lab/ha-lab.dll" bench "$@"

@@ -3,99 +3,70 @@ using Ha.Lab.Clusters;
 
 namespace Ha.Lab.Benchmarks;
 
-/// <summary><c>bench KIND [--runs N] [--minutes N] [--out FILE] [--shield]</c>.</summary>
+/// <summary><c>bench [KIND] [--runs N] [--minutes N] [--out FILE] [--shield]</c>.</summary>
 internal static class BenchmarkCommand
 {
+    private const string Usual = "compare";
+
+    private static readonly OrderedDictionary<string, Action<Size, Results>> Kinds = new()
+    {
+        [Usual] = (size, results) => CompareBenchmark.Run(size.Runs(), size.Minutes(10), results),
+        ["usual"] = (size, results) => CompareBenchmark.RunUsualTimes(size.Runs(), results),
+        ["fast"] = (size, results) => CompareBenchmark.RunShortestTimes(size.Runs(), results),
+        ["idle"] = (size, results) => CompareBenchmark.RunAtRest(size.Runs(), size.Minutes(1), results),
+        ["return"] = (size, results) => ReturnBenchmark.Run(size.Runs(), results),
+        ["hold"] = (size, results) => HoldBenchmark.RunWithMonitors(size.Minutes(10), resources: 200, results),
+        ["failover"] = (size, results) => FailoverBenchmark.Run(size.Runs(), results),
+        ["warm"] = (size, results) => FailoverBenchmark.RunHaproxy(ReferenceHaproxy.Warm, size.Runs(), results),
+        ["cold"] = (size, results) => FailoverBenchmark.RunHaproxy(ReferenceHaproxy.Cold, size.Runs(), results),
+        ["move"] = (size, results) => MoveBenchmark.Run(size.Runs(), TimeSpan.FromMilliseconds(3), results),
+        ["lease"] = (size, results) => FailoverBenchmark.RunLease(size.Runs(5), results),
+        ["arp"] = (size, results) => FailoverBenchmark.RunDecisionToArp(size.Runs(), results),
+        ["heal"] = (size, results) => HealBenchmark.Run(size.Runs(20), results),
+        ["dark"] = (size, results) => DarkBenchmark.Run(size.Runs(), results),
+        ["fencing"] = (size, results) => FencingBenchmark.Run(size.Runs(50), results),
+        ["reference"] = (size, results) => FailoverBenchmark.RunReferenceTimes(size.Runs(), results),
+        ["lateness"] = (size, results) => LatenessBenchmark.Run(size.Minutes(10), loops: 4, results),
+        ["monitors"] = (size, results) => MonitorBenchmark.Run(size.Minutes(1), resources: 200, results),
+        ["transitions"] = (size, results) => TransitionSoak.Run(size.Runs(1000), results),
+        ["soak"] = (size, results) => InteropSoak.Run(size.Minutes(10), results),
+    };
+
     internal static int Run(ReadOnlySpan<string> arguments)
     {
-        var shielded = !arguments.IsEmpty && arguments[^1] == "--shield";
-        if (shielded)
+        var shielded = arguments is [.., "--shield"];
+        if (shielded) arguments = arguments[..^1];
+        var isNamed = arguments is [[not '-', ..], ..];
+        var kind = isNamed ? arguments[0] : Usual;
+        if (!Kinds.TryGetValue(kind, out var measure)
+            || !TryOptions(isNamed ? arguments[1..] : arguments, out var size, out var file))
         {
-            arguments = arguments[..^1];
-        }
-        if (arguments.IsEmpty || !TryOptions(arguments[1..], out var runs, out var minutes, out var file))
-        {
-            Console.Error.WriteLine("usage: ./bench.sh "
-                + "compare|failover|warm|cold|move|return|lease|arp|heal|dark|fencing|reference|idle|lateness|"
-                + "monitors|hold|transitions|soak "
+            Console.Error.WriteLine($"usage: ./bench.sh [{string.Join('|', Kinds.Keys)}] "
                 + "[--runs N] [--minutes N] [--out FILE] [--shield]");
             return 2;
         }
+
         using var share = shielded ? new CpuShare() : null;
         var results = new Results();
-        switch (arguments[0])
+        try
         {
-            case "compare":
-                CompareBenchmark.Run(runs, results);
-                break;
-            case "failover":
-                FailoverBenchmark.Run(runs, results);
-                break;
-            case "warm":
-                FailoverBenchmark.RunHaproxy(ReferenceHaproxy.Warm, runs, results);
-                break;
-            case "cold":
-                FailoverBenchmark.RunHaproxy(ReferenceHaproxy.Cold, runs, results);
-                break;
-            case "lease":
-                FailoverBenchmark.RunLease(runs, results);
-                break;
-            case "move":
-                MoveBenchmark.Run(runs, TimeSpan.FromMilliseconds(3), results);
-                break;
-            case "return":
-                ReturnBenchmark.Run(runs, results);
-                break;
-            case "arp":
-                FailoverBenchmark.RunDecisionToArp(runs, results);
-                break;
-            case "heal":
-                HealBenchmark.Run(runs, results);
-                break;
-            case "dark":
-                DarkBenchmark.Run(runs, results);
-                break;
-            case "fencing":
-                FencingBenchmark.Run(runs, results);
-                break;
-            case "reference":
-                FailoverBenchmark.RunReferenceTimes(runs, results);
-                break;
-            case "idle":
-                FailoverBenchmark.RunIdle(TimeSpan.FromMinutes(minutes), results);
-                break;
-            case "lateness":
-                LatenessBenchmark.Run(TimeSpan.FromMinutes(minutes), loops: 4, results);
-                break;
-            case "monitors":
-                MonitorBenchmark.Run(TimeSpan.FromMinutes(minutes), resources: 200, results);
-                break;
-            case "hold":
-                HoldBenchmark.Run(TimeSpan.FromMinutes(minutes), loops: 4, resources: 200, results);
-                break;
-            case "transitions":
-                TransitionSoak.Run(runs, results);
-                break;
-            case "soak":
-                InteropSoak.Run(TimeSpan.FromMinutes(minutes), results);
-                break;
-            default:
-                Console.Error.WriteLine($"no benchmark '{arguments[0]}': "
-                    + "compare, failover, warm, cold, move, return, lease, arp, heal, dark, fencing, reference, idle, "
-                    + "lateness, monitors, hold, transitions, soak");
-                return 2;
+            measure(size, results);
         }
-        Console.WriteLine(results.Markdown);
-        if (file is not null)
+        finally
         {
-            File.WriteAllText(file, results.Markdown + "\n");
+            // Half an hour of figures is not lost because the last lab did not come up.
+            var tables = results.Markdown + (kind == Usual ? "\n\n" + results.SideBySide : "");
+            Console.WriteLine(tables);
+            if (file is not null) File.WriteAllText(file, tables + "\n");
         }
+
         return 0;
     }
 
-    private static bool TryOptions(ReadOnlySpan<string> arguments, out int runs, out double minutes, out string? file)
+    private static bool TryOptions(ReadOnlySpan<string> arguments, out Size size, out string? file)
     {
-        (runs, minutes, file) = (11, 1, null);
+        (size, file) = (default, null);
+        var (runs, minutes) = (0, 0.0);
         for (var i = 0; i < arguments.Length; i += 2)
         {
             var value = i + 1 < arguments.Length ? arguments[i + 1] : "";
@@ -106,11 +77,18 @@ internal static class BenchmarkCommand
                 "--out" => (file = value) != "",
                 _ => false,
             };
-            if (!understood)
-            {
-                return false;
-            }
+            if (!understood) return false;
         }
+
+        size = new Size(runs, minutes);
         return true;
+    }
+
+    /// <summary>What the command line says; 0: nothing.</summary>
+    private readonly struct Size(int runs, double minutes)
+    {
+        public int Runs(int usual = 11) => runs > 0 ? runs : usual;
+
+        public TimeSpan Minutes(double usual) => TimeSpan.FromMinutes(minutes > 0 ? minutes : usual);
     }
 }

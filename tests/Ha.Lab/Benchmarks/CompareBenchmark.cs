@@ -4,7 +4,7 @@ namespace Ha.Lab.Benchmarks;
 
 /// <summary>
 /// <c>bench compare</c>: what clients notice with this product, keepalived and Heartbeat, turn by turn by the same
-/// client on the same machine.
+/// client on the same machine. Each part has labs of its own: heartbeats each 5 ms would be in the others' figures.
 /// </summary>
 internal static class CompareBenchmark
 {
@@ -13,33 +13,74 @@ internal static class CompareBenchmark
     /// <summary>500 new connections a second.</summary>
     private static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(2);
 
-    internal static void Run(int runs, Results results)
+    internal static void Run(int runs, TimeSpan hold, Results results)
+    {
+        RunUsualTimes(runs, results);
+        RunShortestTimes(runs, results);
+        HoldBenchmark.RunBesideKeepalived(hold, results);
+        RunAtRest(runs, TimeSpan.FromMinutes(1), results);
+        ReturnBenchmark.Run(runs, results);
+    }
+
+    /// <summary>Heartbeats each 100 ms: a planned move, a death, a killed HAProxy.</summary>
+    internal static void RunUsualTimes(int runs, Results results)
     {
         using var ours = new Contestant(new HaApplianceSoftware(ReferenceHaproxy.Warm), TimerProfile.Fast, Pace);
         using var keepalived = new Contestant(new KeepalivedSoftware(), TimerProfile.Fast, Pace);
         using var heartbeat = new Contestant(new HeartbeatSoftware(), TimerProfile.Fast, Pace);
-        using var fast = new Contestant(new HaApplianceSoftware(ReferenceHaproxy.Warm), TimerProfile.Fastest, Pace);
-        using var fastKeepalived = new Contestant(new KeepalivedSoftware(), TimerProfile.Fastest, Pace);
-        Contestant[] usual = [ours, keepalived, heartbeat];
-        Contestant[] all = [.. usual, fast, fastKeepalived];
-        foreach (var contestant in all) contestant.ColdStart();
+        TurnByTurn(runs, [ours, keepalived, heartbeat], one =>
+        {
+            void Add(string what, double? value) => results.Add(what, one.Software.Name, value);
+            var handed = one.HandOver(Clients);
+            Add($"planned move: open connections cut, of {Clients}", handed.Cut);
+            Add("planned move: new connections that failed", handed.Failed);
+            Add("planned move: longest wait, ms", handed.LongestMs);
+            Add("nothing moves for as long: longest wait, ms", handed.CalmMs);
+            // Heartbeat does not watch its resources.
+            if (one != heartbeat) Add("HAProxy killed, ms", one.HaproxyKilled());
+            var (outage, told) = one.DeathWithWaitingClients(Clients);
+            Add($"node death: waiting clients that know of it after 1 s, of {Clients}", told);
+            Add("node death, heartbeats each 100 ms, ms", outage);
+        });
+    }
+
+    /// <summary>The shortest times of each: a death.</summary>
+    internal static void RunShortestTimes(int runs, Results results)
+    {
+        using var ours = new Contestant(new HaApplianceSoftware(ReferenceHaproxy.Warm), TimerProfile.Fastest, Pace);
+        using var keepalived = new Contestant(new KeepalivedSoftware(), TimerProfile.Fastest, Pace);
+        TurnByTurn(runs, [ours, keepalived],
+            one => results.Add("node death, fast profile, ms", one.Software.Name, one.Death().OutageMs));
+    }
+
+    /// <summary>The reference cluster's own times: memory and processor of the node that serves.</summary>
+    internal static void RunAtRest(int runs, TimeSpan time, Results results)
+    {
+        using var ours = new Contestant(new HaApplianceSoftware(), TimerProfile.Seed);
+        using var keepalived = new Contestant(new KeepalivedSoftware(), TimerProfile.Seed);
+        using var heartbeat = new Contestant(new HeartbeatSoftware(), TimerProfile.Seed);
+        Contestant[] all = [ours, keepalived, heartbeat];
+        foreach (var one in all) one.ColdStart();
+        for (var run = 0; run < runs; run++)
+        {
+            var before = Array.ConvertAll(all, static one => one.Cost());
+            LabClock.Pause(time / runs);
+            foreach (var (one, earlier) in all.Zip(before))
+            {
+                var cost = one.Cost();
+                results.Add("at rest: resident, MB", one.Software.Name, cost.ResidentMegabytes);
+                results.Add("at rest: processor, % of one core", one.Software.Name, cost.PercentSince(earlier));
+            }
+        }
+    }
+
+    private static void TurnByTurn(int runs, Contestant[] all, Action<Contestant> measure)
+    {
+        foreach (var one in all) one.ColdStart();
         for (var run = 0; run < runs; run++)
         {
             Console.Error.WriteLine($"run {run + 1} of {runs}, load {File.ReadAllText("/proc/loadavg").Trim()}");
-            foreach (var one in usual)
-            {
-                var name = one.Software.Name;
-                var handed = one.HandOver(Clients);
-                results.Add($"planned move: open connections cut, of {Clients}", name, handed.Cut);
-                results.Add("planned move: new connections that failed", name, handed.Failed);
-                results.Add("planned move: longest wait for an answer, ms", name, handed.LongestMs);
-                results.Add($"node death: clients that wait and know of it after 1 s, of {Clients}", name,
-                    one.DeathWithWaitingClients(Clients));
-                results.Add("node death, 100 ms between heartbeats: outage, ms", name, one.Death().OutageMs);
-            }
-
-            foreach (var one in (Contestant[])[fast, fastKeepalived])
-                results.Add("node death, shortest times: outage, ms", one.Software.Name, one.Death().OutageMs);
+            foreach (var one in all) measure(one);
         }
     }
 }

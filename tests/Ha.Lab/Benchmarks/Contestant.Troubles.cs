@@ -6,28 +6,27 @@ namespace Ha.Lab.Benchmarks;
 /// <summary>HAProxy or the agent itself fails on the active node.</summary>
 internal sealed partial class Contestant
 {
-    /// <summary>Every process of HAProxy on s1 is killed; it comes back there.</summary>
+    /// <summary>Every process of HAProxy on s1 is killed; afterwards s1 serves again.</summary>
     /// <returns>Outage, ms.</returns>
     internal double? HaproxyKilled()
     {
         using var probe = Ready();
         var from = LabClock.Now;
         Lab.S1.Kill("haproxy");
-        LabClock.WaitUntil(() => probe.Recording.Failures(from) > 0, Patience, () => "nobody misses HAProxy");
-        probe.WaitUntilServedBy(Lab.S1, Patience, TimeSpan.FromSeconds(1));
+        LabClock.WaitUntil(() => probe.LastFailure > from, Patience, () => "nobody misses HAProxy");
+        LabClock.WaitUntil(() => LabClock.Milliseconds(probe.LastFailure, probe.LastAnswer) > 500, Patience,
+            () => "the service does not come back");
         var outage = probe.Recording.LongestOutage(from)?.Milliseconds;
-        HaApplianceSoftware.ForgetFailures(Lab.S1);
+        Software.RepairHaproxy(Lab.S1);
         Settle(probe);
         return outage;
     }
 
     /// <summary>Every process of HAProxy on s1 is stopped (SIGSTOP); it is started anew there.</summary>
-    /// <param name="run">Number of the run: each meets the agent's looks at another moment of their second.</param>
     /// <returns>Until the agent's event says so, and the client's outage, ms.</returns>
-    internal (double? NoticedMs, double? OutageMs) HaproxyFrozen(int run)
+    internal (double? NoticedMs, double? OutageMs) HaproxyFrozen()
     {
         using var probe = Ready();
-        LabClock.Pause(TimeSpan.FromMilliseconds(run * 377 % 1000));
         var from = LabClock.Now;
         Lab.S1.Freeze("haproxy");
         LabClock.WaitUntil(() => probe.Recording.Failures(from) > 0, Patience, () => "nobody misses HAProxy");
@@ -36,7 +35,7 @@ internal sealed partial class Contestant
         var noticed = new HaNode(Lab.S1).Events.Where(e => e.Node == Lab.S1.Name && e.Subject == "haproxy"
                 && e.Kind is EventKind.ResourceDisturbed or EventKind.OperationFailed)
             .Select(e => (long?)(e.MonotonicMicroseconds * 1000)).FirstOrDefault(at => at > from);
-        HaApplianceSoftware.ForgetFailures(Lab.S1);
+        Software.RepairHaproxy(Lab.S1);
         Settle(probe);
         return (noticed is { } at ? LabClock.Milliseconds(from, at) : null, outage);
     }
@@ -74,7 +73,7 @@ internal sealed partial class Contestant
             ownership.WithSeveralOwners(from, LabClock.Now).Sum(one => one.Milliseconds),
             probe.Recording.LongestOutage(from)?.Milliseconds);
         if (frozen) Lab.S1.Kill(HaNode.AgentProcess);
-        Software.Start(Lab.S1);
+        Start(Lab.S1);
         Settle(probe);
         return loss;
     }

@@ -9,7 +9,14 @@ internal sealed partial class Contestant : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
 
+    /// <summary>Heartbeat announces a longer deadtime for the first seconds of its life.</summary>
+    private static readonly TimeSpan Youth = TimeSpan.FromSeconds(7);
+
+    /// <summary>So long after the new node serves a wait is still put down to the move.</summary>
+    private static readonly TimeSpan Aftermath = TimeSpan.FromMilliseconds(250);
+
     private readonly TimeSpan pace;
+    private long startedAt;
 
     /// <param name="software">What is measured.</param>
     /// <param name="timers">Its times.</param>
@@ -46,7 +53,7 @@ internal sealed partial class Contestant : IDisposable
         var from = LabClock.Now;
         foreach (var node in Lab.Nodes)
         {
-            Software.Start(node);
+            Start(node);
         }
         LabClock.WaitUntil(() => probe.LastAnswer > from, Patience, () => $"{Software.Name} does not start serving");
         Settle(probe);
@@ -66,7 +73,7 @@ internal sealed partial class Contestant : IDisposable
         Lab.S1.Boot();
         afterBoot?.Invoke(Lab.S1);
         var back = LabClock.Now;
-        Software.Start(Lab.S1);
+        Start(Lab.S1);
         Settle(probe);
         return failover with { FailbackMs = probe.Recording.LongestOutage(back)?.Milliseconds };
     }
@@ -91,16 +98,18 @@ internal sealed partial class Contestant : IDisposable
     {
         using var probe = Ready();
         using var clients = new ConnectedClients(Lab, count, TimeSpan.FromMilliseconds(500));
-        LabClock.WaitUntil(() => clients.Answers > 0, Patience, () => "connected clients get no answer");
+        LabClock.WaitUntil(() => clients.Answers > 1, Patience, () => "connected clients get no answer");
         var from = LabClock.Now;
         Software.Standby(Lab.S1);
-        probe.WaitUntilServedBy(Lab.S2, Patience, TimeSpan.FromSeconds(1));
+        probe.WaitUntilServedBy(Lab.S2, Patience);
+        LabClock.Pause(Aftermath);
+        var to = LabClock.Now;
         // Each has asked again by then.
-        LabClock.Pause(TimeSpan.FromSeconds(1));
+        LabClock.Pause(TimeSpan.FromMilliseconds(Math.Max(1000, LabClock.Milliseconds(from, to))));
         var recording = probe.Recording;
-        var handed = new HandedOver(clients.Cut,
-            recording.Records.Count(record => !record.IsAnswered && record.Start > from),
-            recording.LongestOutage(from)?.Milliseconds);
+        var handed = new HandedOver(clients.Cut, recording.Failures(from),
+            recording.Until(to).LongestOutage(from)?.Milliseconds,
+            recording.LongestOutage(LabClock.Now - (to - from))?.Milliseconds);
         clients.Dispose();
         Software.Return(Lab.S1);
         Settle(probe);
@@ -109,20 +118,21 @@ internal sealed partial class Contestant : IDisposable
 
     /// <summary>s1 dies while clients wait for an answer; then it comes back.</summary>
     /// <param name="count">How many wait.</param>
-    /// <returns>How many know a second after the service is back that nobody will answer them.</returns>
-    internal int DeathWithWaitingClients(int count)
+    /// <returns>The outage, and how many know a second after the death that nobody will answer them.</returns>
+    internal (double? OutageMs, int Told) DeathWithWaitingClients(int count)
     {
-        using var probe = Ready();
         using var clients = new WaitingClients(Lab.S1, count);
-        LabClock.Pause(TimeSpan.FromSeconds(3));
-        Lab.S1.Die();
-        probe.WaitUntilServedBy(Lab.S2, Patience, TimeSpan.Zero);
-        LabClock.Pause(TimeSpan.FromSeconds(1));
+        using var probe = Ready();
+        LabClock.Pause(TimeSpan.FromSeconds(2));
+        var from = Lab.S1.Die();
+        LabClock.Pause(TimeSpan.FromMilliseconds(Math.Max(0, 1000 - LabClock.Milliseconds(from, LabClock.Now))));
         var told = clients.Told;
+        probe.WaitUntilServedBy(Lab.S2, Patience);
+        var outage = probe.Recording.LongestOutage(from)?.Milliseconds;
         Lab.S1.Boot();
-        Software.Start(Lab.S1);
+        Start(Lab.S1);
         Settle(probe);
-        return told;
+        return (outage, told);
     }
 
     /// <summary>A group, or the address alone, moves to s2 on request, then back.</summary>
@@ -150,7 +160,7 @@ internal sealed partial class Contestant : IDisposable
         probe.WaitUntilServedBy(Lab.S2, Patience, TimeSpan.FromSeconds(1));
         var outage = probe.Recording.LongestOutage(from)?.Milliseconds;
         LabClock.WaitUntil(() => Software.HasStopped(Lab.S1), Patience, () => $"{Software.Name} does not stop");
-        Software.Start(Lab.S1);
+        Start(Lab.S1);
         Settle(probe);
         return outage;
     }
@@ -160,7 +170,7 @@ internal sealed partial class Contestant : IDisposable
     {
         Software.Stop(node);
         LabClock.WaitUntil(() => Software.HasStopped(node), Patience, () => $"{Software.Name} does not stop");
-        Software.Start(node);
+        Start(node);
     }
 
     /// <summary>s1 is cut off, so that s2 serves too; then the cut heals and s1 goes on alone.</summary>
@@ -180,18 +190,8 @@ internal sealed partial class Contestant : IDisposable
             probe.Recording.LongestOutage(healed)?.Milliseconds);
     }
 
-    /// <summary>Resident memory, MB, and CPU, per cent of one core, of the software on a node over some time.</summary>
-    internal (double Rss, double Cpu) Cost(LabNode node, TimeSpan time)
-    {
-        var before = CpuTicks(node);
-        var from = LabClock.Now;
-        LabClock.Pause(time);
-        var cpu = (CpuTicks(node) - before) / 100.0 / (LabClock.Milliseconds(from, LabClock.Now) / 1000) * 100;
-        var rss = node.Processes(Software.Process).Sum(pid => File.ReadLines($"/proc/{pid}/status")
-            .Where(l => l.StartsWith("VmRSS:", StringComparison.Ordinal))
-            .Sum(l => long.Parse(l.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1])));
-        return (rss / 1024.0, cpu);
-    }
+    /// <summary>What the software on s1 holds, and has used so far.</summary>
+    internal ProcessCost Cost() => ProcessCost.Of(Lab.S1.Processes(Software.Process));
 
     public void Dispose() => Lab.Dispose();
 
@@ -200,6 +200,9 @@ internal sealed partial class Contestant : IDisposable
     {
         var probe = new Probe(Lab, pace);
         Settle(probe);
+        var young = Youth.TotalMilliseconds - LabClock.Milliseconds(startedAt, LabClock.Now);
+        // What follows meets heartbeats and monitors at any moment of their second.
+        LabClock.Pause(TimeSpan.FromMilliseconds(Math.Max(0, young) + Random.Shared.Next(1000)));
         return probe;
     }
 
@@ -207,17 +210,13 @@ internal sealed partial class Contestant : IDisposable
     {
         probe.WaitUntilServedBy(Lab.S1, Patience, TimeSpan.FromSeconds(1));
         LabClock.WaitUntil(() => Software.IsSettled(Lab), Patience, () => $"{Software.Name} does not come to rest");
-        // Deadtime is announced longer for the first seconds of a node's life.
-        LabClock.Pause(TimeSpan.FromSeconds(6));
     }
 
-    /// <summary>User and system time of the software's processes, in hundredths of a second.</summary>
-    private double CpuTicks(LabNode node) => node.Processes(Software.Process).Sum(pid =>
+    private void Start(LabNode node)
     {
-        var stat = File.ReadAllText($"/proc/{pid}/stat");
-        var fields = stat[(stat.LastIndexOf(')') + 2)..].Split(' ');
-        return double.Parse(fields[11]) + double.Parse(fields[12]);
-    });
+        Software.Start(node);
+        startedAt = LabClock.Now;
+    }
 }
 
 /// <summary>What one node death cost.</summary>
@@ -231,7 +230,8 @@ internal sealed record Failover(long At, double? OutageMs, long? AnnouncedAt, do
 /// <param name="Cut">Connections that were open and broke.</param>
 /// <param name="Failed">New ones that got no answer.</param>
 /// <param name="LongestMs">The longest time without an answer.</param>
-internal sealed record HandedOver(int Cut, int Failed, double? LongestMs);
+/// <param name="CalmMs">The same in as long a time afterwards: what the machine and the client's pace make.</param>
+internal sealed record HandedOver(int Cut, int Failed, double? LongestMs, double? CalmMs);
 
 /// <summary>What the end of a cut cost.</summary>
 /// <param name="TwoOwnersMs">From the end of the cut until one node held the address, and only one ever

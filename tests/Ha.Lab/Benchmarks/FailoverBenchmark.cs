@@ -57,7 +57,7 @@ internal static class FailoverBenchmark
             Add("planned standby: outage", contestant.Standby());
             Add("graceful stop: outage", contestant.GracefulStop());
             Add("HAProxy killed: outage", contestant.HaproxyKilled());
-            var (noticed, outage) = contestant.HaproxyFrozen(run);
+            var (noticed, outage) = contestant.HaproxyFrozen();
             Add("HAProxy stopped (SIGSTOP): until noticed", noticed);
             Add("HAProxy stopped (SIGSTOP): outage", outage);
         }
@@ -126,23 +126,6 @@ internal static class FailoverBenchmark
             for (var run = 0; run < runs; run++)
             {
                 results.Add("node death, reference times: outage, ms", software.Name, contestant.Death().OutageMs);
-            }
-        }
-    }
-
-    /// <summary>Memory and CPU at rest with the reference cluster's own times.</summary>
-    internal static void RunIdle(TimeSpan time, Results results)
-    {
-        foreach (var software in (IClusterSoftware[])[new HaApplianceSoftware(), new HeartbeatSoftware()])
-        {
-            using var contestant = new Contestant(software, TimerProfile.Seed);
-            Console.Error.WriteLine($"idle {software.Name}");
-            results.Add("cold start to service, reference times, ms", software.Name, contestant.ColdStart());
-            foreach (var node in contestant.Lab.Nodes)
-            {
-                var (rss, cpu) = contestant.Cost(node, time);
-                results.Add("idle, reference times: memory (RSS), MB", software.Name, rss);
-                results.Add("idle, reference times: CPU, % of one core", software.Name, cpu);
             }
         }
     }

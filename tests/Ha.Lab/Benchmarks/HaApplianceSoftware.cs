@@ -8,14 +8,12 @@ namespace Ha.Lab.Benchmarks;
 /// <param name="haproxy">What HAProxy is.</param>
 internal sealed class HaApplianceSoftware(ReferenceHaproxy haproxy = ReferenceHaproxy.Script) : IClusterSoftware
 {
+    /// <summary>What the tables call it.</summary>
+    internal const string Product = "HaAppliance";
+
     private readonly Dictionary<LabNode, HaNode> nodes = [];
 
-    public string Name => haproxy switch
-    {
-        ReferenceHaproxy.Script => "HaAppliance",
-        ReferenceHaproxy.Cold => "HaAppliance, cold",
-        ReferenceHaproxy.Warm => "HaAppliance, warm",
-    };
+    public string Name => Product;
 
     public string Process => HaNode.AgentProcess;
 
@@ -40,7 +38,7 @@ internal sealed class HaApplianceSoftware(ReferenceHaproxy haproxy = ReferenceHa
     public void Return(LabNode node) => Command(node, CommandKind.Online);
 
     /// <summary>Forgets failures, or the third one would ban the node.</summary>
-    internal static void ForgetFailures(LabNode node) => Command(node, CommandKind.Cleanup);
+    public void RepairHaproxy(LabNode node) => Command(node, CommandKind.Cleanup);
 
     /// <summary>What moves when the service moves: of the warm example the address alone.</summary>
     internal string Group => haproxy switch

@@ -1,70 +1,120 @@
+using System.Text.Json;
 using Ha.Core.Contracts;
 using Ha.Lab.Clusters;
-using Ha.Lab.Watching;
 
 namespace Ha.Lab.Benchmarks;
 
 /// <summary>
-/// <c>bench hold</c>: whether the times of <c>ha-agent setup --fast</c> hold beside busy loops and an API that is asked
-/// 200 times a second: how late heartbeats leave, and whether a node is called dead that lives. Then the same with many
-/// resources, each watched once a second.
+/// Whether the times of <c>ha-agent setup --fast</c> hold beside four busy loops, an API that is asked 200 times a
+/// second, and agents that are made to collect garbage: is a node called dead that lives?
 /// </summary>
 internal static class HoldBenchmark
 {
-    private const string Software = "HaAppliance";
     private const string TokenFile = "/etc/ha.d/api-token";
     private const string Token = "ha_0123456789abcdef0123456789abcdef01234567";
-    private const double KeepaliveMs = 5;
+    private const string Title = "fast profile under load";
+    private const int Loops = 4;
 
     /// <summary>The API takes 50 requests a second of each.</summary>
     private const int Callers = 4;
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
 
-    internal static void Run(TimeSpan time, int loops, int resources, Results results)
+    /// <summary>The reference cluster, and keepalived with its shortest times in the same minutes.</summary>
+    internal static void RunBesideKeepalived(TimeSpan time, Results results)
     {
-        Measure("", cluster => { }, time, loops, results);
-        Measure($", {resources} monitors a second", cluster =>
-        {
-            foreach (var node in cluster.Nodes) MonitorBenchmark.Install(node.Node, resources);
-        }, time, loops, results);
+        using var keepalived = new Contestant(new KeepalivedSoftware(), TimerProfile.Fastest);
+        keepalived.ColdStart();
+        using var cluster = new ReferenceCluster(TimerProfile.Fastest, haproxy: ReferenceHaproxy.Warm);
+        var (from, to) = Measure(Title, cluster, time, results);
+        results.Add($"{Title}: false failovers", keepalived.Software.Name, keepalived.Lab.Vip.Ownership.Changes
+            .Count(change => change is { Node: "s2", Holds: true } && change.At > from && change.At < to));
     }
 
-    private static void Measure(
-        string with, Action<ReferenceCluster> install, TimeSpan time, int loops, Results results)
+    /// <summary><c>bench hold</c>: with many resources, each watched once a second.</summary>
+    internal static void RunWithMonitors(TimeSpan time, int resources, Results results)
     {
         using var cluster = new ReferenceCluster(TimerProfile.Fastest, haproxy: ReferenceHaproxy.Warm);
-        install(cluster);
+        foreach (var node in cluster.Nodes) MonitorBenchmark.Install(node.Node, resources);
+        Measure($"{Title}, {resources} monitors a second", cluster, time, results);
+    }
+
+    private static (long From, long To) Measure(string title, ReferenceCluster cluster, TimeSpan time, Results results)
+    {
         cluster.StartAgents();
         LabClock.WaitUntil(() => cluster.S1.Snapshot is { Transition: null } now
             && now.Groups.All(group => group.State == GroupState.Active),
             Patience, () => "not everything runs:\n" + cluster.Story);
         cluster.S1.Node.Write(TokenFile, Token + "\n", ClusterFiles.SecretMode);
         cluster.S1.StartApi(TokenFile);
-        LabClock.Pause(TimeSpan.FromSeconds(10));
-
-        using var wire = PacketCapture.AtPortOf(cluster.Lab.S2, LatenessBenchmark.IsStatus);
-        var busy = Enumerable.Range(0, loops).Select(_ => Command.Start(["sha256sum", "/dev/zero"])).ToList();
-        var (from, answers) = (LabClock.Now, AskFor(time, cluster));
-        var to = LabClock.Now;
-        foreach (var loop in busy)
+        using (var api = new RestClient(cluster.Lab.S1, Token))
         {
-            loop.Kill();
-            loop.Dispose();
+            LabClock.WaitUntil(() => api.TryGet("/api/v1/nodes") is { Status: System.Net.HttpStatusCode.OK },
+                Patience, () => "the API does not answer:\n" + cluster.Story);
         }
 
-        void Add(string what, double value) => results.Add($"fast times{with}: {what}", Software, value);
+        var from = LabClock.Now;
+        var standstills = Task.Run(() => CountStandstills(time));
+        var answers = UnderLoad(time, cluster);
+        var to = LabClock.Now;
+
+        void Add(string what, double value) => results.Add($"{title}: {what}", HaApplianceSoftware.Product, value);
+        var measured = cluster.Nodes.Select(static node =>
+            JsonSerializer.Deserialize(node.Cli("jitter", "--json").Output, HaJson.Default.JitterReport)!).ToList();
+        // From the start of the agents on, and also when the standby was called dead and nothing had to move.
+        var deaths = cluster.Nodes.SelectMany(static node =>
+            node.Events.Where(one => one.Kind == EventKind.NodeDead && one.Node == node.Node.Name)).ToList();
+        Add("false failovers", deaths.Count);
+        Add("times that a processor of the machine stood still for 15 ms", standstills.Result);
+        Add("longest silence of a node, ms",
+            measured.SelectMany(static one => one.Gaps).Max(static gaps => gaps.Histogram.LongestMs));
+        Add("garbage collections of both agents", measured.Sum(static one => one.GarbageCollections));
         Add("answers of the API a second", answers / LabClock.Milliseconds(from, to) * 1000);
-        foreach (var node in cluster.Nodes)
+        foreach (var node in cluster.Nodes) Console.Error.WriteLine(node.Cli("jitter").Output);
+        foreach (var death in deaths)
         {
-            var name = node.Node.Name;
-            var late = LatenessBenchmark.Lateness(wire.Frames, node.Node.Address, from, to, KeepaliveMs);
-            Add($"heartbeats of {name} seen", late.Values.Count);
-            Add($"lateness of {name}, 99.9 %, ms", late.Quantile(0.999));
-            Add($"lateness of {name}, most, ms", late.Quantile(1));
-            Add($"living nodes called dead by {name}", node.Events.Count(one => one.Kind == EventKind.NodeDead
-                && one.Node == name && one.MonotonicMicroseconds * 1000 > from));
-            Console.Error.WriteLine(node.Cli("jitter").Output);
+            var second = LabClock.Milliseconds(from, death.MonotonicMicroseconds * 1000) / 1000;
+            Console.Error.WriteLine($"second {second:0.000} of the load, {death.Node}: {death.Sentence}");
+        }
+
+        return (from, to);
+    }
+
+    // What even the highest priority has to wait for: a virtual machine's host, or the kernel itself.
+    private static int CountStandstills(TimeSpan time)
+    {
+        const string Line = "# Histogram Overflows:";
+        var said = Command.Try(["cyclictest", "--smp", "--priority=99", "--interval=2000", "--histogram=15000",
+            "--default-system", "--quiet", $"--duration={time.TotalSeconds:0}"], limit: time + Patience);
+        var counts = said.Output.Split('\n').FirstOrDefault(one => one.StartsWith(Line, StringComparison.Ordinal))
+            ?? throw new InvalidOperationException($"cyclictest has not measured: {said.Error}");
+        return counts[Line.Length..].Split(' ', StringSplitOptions.RemoveEmptyEntries).Sum(int.Parse);
+    }
+
+    private static int UnderLoad(TimeSpan time, ReferenceCluster cluster)
+    {
+        var busy = Enumerable.Range(0, Loops).Select(_ => Command.Start(["sha256sum", "/dev/zero"])).ToList();
+        using var end = new CancellationTokenSource();
+        // Each snapshot is made anew by the heartbeat loop, and is garbage at once.
+        var littering = new Thread(() =>
+        {
+            while (!end.Token.WaitHandle.WaitOne(TimeSpan.FromMilliseconds(50)))
+                foreach (var node in cluster.Nodes) _ = node.Snapshot;
+        });
+        littering.Start();
+        try
+        {
+            return AskFor(time, cluster);
+        }
+        finally
+        {
+            end.Cancel();
+            littering.Join();
+            foreach (var loop in busy)
+            {
+                loop.Kill();
+                loop.Dispose();
+            }
         }
     }
 
@@ -82,7 +132,7 @@ internal static class HoldBenchmark
             return new Thread(() =>
             {
                 using var api = new RestClient(cluster.Lab.S1, token);
-                for (var next = LabClock.Now; next < end; next += 20_000_000)
+                for (var next = LabClock.Now; LabClock.Now < end; next += 20_000_000)
                 {
                     LabClock.Pause(TimeSpan.FromMilliseconds(Math.Max(0, LabClock.Milliseconds(LabClock.Now, next))));
                     if (api.TryGet("/api/v1/nodes") is { Status: System.Net.HttpStatusCode.OK })

@@ -30,6 +30,9 @@ internal interface IClusterSoftware
     /// <summary>After <see cref="Standby"/>: the node takes its own resources back.</summary>
     void Return(LabNode node);
 
+    /// <summary>After HAProxy has failed on a node: all is as before there.</summary>
+    void RepairHaproxy(LabNode node) => node.Run("/etc/ha.d/resource.d/haproxy", "start");
+
     /// <summary>True when every node knows the other and no move is under way.</summary>
     bool IsSettled(Laboratory lab);
 }

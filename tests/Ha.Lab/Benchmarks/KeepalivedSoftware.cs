@@ -23,7 +23,8 @@ internal sealed class KeepalivedSoftware : IClusterSoftware
         // Below 100 ms it needs the priority of a real-time process; the limit that it gives itself then kills it on a
         // busy machine.
         var (interval, priority) = timers == TimerProfile.Fastest
-            ? ("0.01", "vrrp_rt_priority 50\n  vrrp_no_swap\n  vrrp_rlimit_rttime 1000000") : ("0.1", "");
+            ? ("0.01", "vrrp_rt_priority 50\n  vrrp_no_swap\n  vrrp_rlimit_rttime 1000000")
+            : (timers == TimerProfile.Seed ? "2" : "0.1", "");
         node.Write(HandOver, "0\n");
         node.Write(Configuration, $$"""
             global_defs {

@@ -27,9 +27,14 @@ internal sealed record Measured(string What, string Software, List<double?> Valu
         }
     }
 
+    /// <summary>The median, and behind it least and most where they differ.</summary>
+    internal string Cell => Text(Quantile(0.5))
+        + (Text(Quantile(0)) == Text(Quantile(1)) ? "" : $" ({Text(Quantile(0))} to {Text(Quantile(1))})")
+        + (Values.Count(static value => value is null) is > 0 and var lost ? $", {lost} without an end" : "");
+
     private static string Text(double value) => double.IsNaN(value)
         ? "-"
-        : value.ToString(value < 1 ? "0.00" : value < 20 ? "0.0" : "0", CultureInfo.InvariantCulture);
+        : value.ToString(value < 1 ? "0.##" : value < 20 ? "0.#" : "0", CultureInfo.InvariantCulture);
 }
 
 /// <summary>Collects figures and writes them as a markdown table.</summary>
@@ -51,7 +56,24 @@ internal sealed class Results
         Console.Error.WriteLine($"  {what}, {software}: {text}");
     }
 
-    /// <summary>The table.</summary>
+    /// <summary>A table of the medians, with a column for each software.</summary>
+    internal string SideBySide
+    {
+        get
+        {
+            var columns = rows.Select(static row => row.Software).Distinct().ToList();
+            static string Line(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |";
+            return string.Join('\n',
+            [
+                Line(["what", .. columns]),
+                "|---|" + string.Concat(columns.Select(static _ => "---:|")),
+                .. rows.GroupBy(static row => row.What).Select(same => Line([same.Key,
+                    .. columns.Select(software => same.FirstOrDefault(row => row.Software == software)?.Cell ?? "")])),
+            ]);
+        }
+    }
+
+    /// <summary>A table with every run.</summary>
     internal string Markdown => string.Join('\n',
         [
             "| what | software | least | median | most | runs | every run |",

@@ -52,6 +52,8 @@ internal static class ReturnBenchmark
                 .WithoutOwner(from, to).Sum(static span => span.Milliseconds)).ToList();
             results.Add($"a node returns to {2 * Groups} resources: longest outage of a group, ms", "HaAppliance",
                 outages.Max());
+            results.Add("… of the median group, ms", "HaAppliance", outages.Order().ElementAt(outages.Count / 2));
+            Console.Error.WriteLine("  of each group: " + string.Join(' ', outages.Select(static ms => (int)ms)));
             results.Add("… until all are at home, s", "HaAppliance", LabClock.Milliseconds(from, to) / 1000);
         }
     }
@@ -60,9 +62,13 @@ internal static class ReturnBenchmark
         WaitUntil(cluster, static group => group.ActiveOn is [var on] && on == HomeOf(group.Id));
 
     private static void WaitUntil(ReferenceCluster cluster, Func<GroupSnapshot, bool> condition) =>
-        LabClock.WaitUntil(() => cluster.S2.Snapshot is { Transition: null } now && now.Groups.Length == Groups
-            && now.Groups.All(group => group.State == GroupState.Active && condition(group)),
-            Patience, () => "the groups do not come to rest:\n" + cluster.Story);
+        LabClock.WaitUntil(() =>
+        {
+            // A snapshot of so many is work for the agent: as often as an API gets one, not more.
+            LabClock.Pause(TimeSpan.FromMilliseconds(100));
+            return cluster.S2.Snapshot is { Transition: null } now && now.Groups.Length == Groups
+                && now.Groups.All(group => group.State == GroupState.Active && condition(group));
+        }, Patience, () => "the groups do not come to rest:\n" + cluster.Story);
 
     private static IPAddress Address(int group) => new([10, 77, 0, (byte)(group + 1)]);
 

@@ -59,6 +59,8 @@ public sealed class ConnectedClients : IDisposable
     {
         var buffer = new byte[4096];
         client.Socket.ReceiveTimeout = 30_000;
+        // People do not ask in step: hundreds at once would be the longest wait of whoever comes behind them.
+        Thread.Sleep(pause * Array.IndexOf(clients, client) / clients.Length);
         while (!closed)
         {
             try

@@ -48,6 +48,9 @@ public sealed record ProbeRecording(IReadOnlyList<ProbeRecord> Records)
         return null;
     }
 
+    /// <summary>What had ended by an instant.</summary>
+    public ProbeRecording Until(long to) => new([.. Records.Where(r => r.End <= to)]);
+
     /// <summary>Requests begun after an instant that were not answered in time.</summary>
     public int Failures(long from) => Records.Count(r => !r.IsAnswered && r.Start >= from);
 
