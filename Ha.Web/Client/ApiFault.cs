@@ -13,6 +13,9 @@ public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, st
     /// <summary>Both parts as one text.</summary>
     public string Sentence => Detail.Length == 0 ? Title : $"{Title}: {Detail}";
 
+    /// <summary>Whether it only did not answer in time: its machine may be busy, and answer the next time.</summary>
+    public bool IsLate { get; init; }
+
     public static ApiFault OfStatus(HttpStatusCode status, string api) => status switch
     {
         HttpStatusCode.Unauthorized =>
@@ -53,8 +56,8 @@ public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, st
 
         return api.CertificateRefusal is { } refusal
             ? new ApiFault(ApiFaultKind.CertificateRefused, "Certificate not accepted", refusal)
-            : Unreachable(
-                api, error is OperationCanceledException ? "no answer in time" : error.GetBaseException().Message);
+            : error is OperationCanceledException ? Unreachable(api, "no answer in time") with { IsLate = true }
+            : Unreachable(api, error.GetBaseException().Message);
     }
 
     private static ApiFault Unreachable(ApiEndpoint api, string why) =>

@@ -12,6 +12,7 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
     public const int MaxTokenLength = 512;
     public const int TriesPerMinute = 10;
     private const int ChecksAtOnce = 8;
+    private const int MostRounds = 3;
 
     private readonly SemaphoreSlim checks = new(ChecksAtOnce);
 
@@ -57,20 +58,27 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
     private async Task<SignInRefusal?> VerifyAsync(string token, CancellationToken cancellationToken)
     {
         var session = new ApiSession(token);
-        var tries = apis.Select(api => session.VerifyAsync(api, cancellationToken)).ToList();
-        List<ApiFault> faults = [];
-        await foreach (var check in Task.WhenEach(tries))
+        for (var round = 1; ; round++)
         {
-            // An API whose agent is out of reach has accepted the token all the same; the dashboard tells the rest.
-            if (await check is not { } fault || fault.Kind == ApiFaultKind.NotReady)
+            List<ApiFault> faults = [];
+            await foreach (var check in Task.WhenEach(apis.Select(api => session.VerifyAsync(api, cancellationToken))))
             {
-                return null;
+                // An API whose agent is out of reach has accepted the token all the same; the dashboard tells the rest.
+                if (await check is not { } fault || fault.Kind == ApiFaultKind.NotReady)
+                {
+                    return null;
+                }
+
+                faults.Add(fault);
             }
 
-            faults.Add(fault);
+            // Operators sign in when their machines are in trouble, and there a first handshake takes seconds.
+            if (round == MostRounds || !faults.Exists(fault => fault.IsLate)
+                || faults.Exists(fault => fault.Kind != ApiFaultKind.Unreachable))
+            {
+                return Explain(faults);
+            }
         }
-
-        return Explain(faults);
     }
 
     public void Dispose()

@@ -1,0 +1,31 @@
+using System.Net;
+using System.Net.Sockets;
+using Ha.Web.Client;
+using Ha.Web.Security;
+
+namespace Ha.Web.Tests;
+
+/// <summary>The machines are so busy that no handshake with an API ends in time.</summary>
+public sealed class SlowSignInTests : IDisposable
+{
+    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory();
+
+    public void Dispose() => folder.Delete(recursive: true);
+
+    [Fact]
+    public async Task ApiDoesNotAnswerInTime_IsAskedAgain_ButNotForEver()
+    {
+        using var silent = new TcpListener(IPAddress.Loopback, 0);
+        silent.Start();
+        using var api = new ApiEndpoint(
+            new Uri($"https://{silent.LocalEndpoint}"), CertificatePins.Load(folder.FullName, []));
+        using var gate = new SignInGate([api]);
+
+        var refusal = await gate.CheckAsync("ha_0123456789abcdef", "127.0.0.1", CancellationToken.None);
+
+        Assert.EndsWith("no answer in time", Assert.Single(refusal!.Details), StringComparison.Ordinal);
+        var asked = 0;
+        for (; silent.Pending(); asked++) silent.AcceptSocket().Dispose();
+        Assert.InRange(asked, 2, 3);
+    }
+}
