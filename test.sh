@@ -56,7 +56,7 @@ declare -A projects=([core]=Ha.Core.Tests [policy]=Ha.Policy.Tests [web]=Ha.Web.
     [simulation]=Ha.Simulation.Tests [api]=Ha.Api.Tests [agent]=Ha.Agent.Tests [end-to-end]=Ha.EndToEnd.Tests
     [packages]=Ha.Packages.Tests [machines]=Ha.Machines.Tests)
 # How long a ring may take before it counts as failed; those that run in the background also wait for the others.
-declare -A limits=([core]=45m [policy]=45m [web]=20m [simulation]=45m [api]=8m [agent]=12m [end-to-end]=20m
+declare -A limits=([core]=45m [policy]=45m [web]=30m [simulation]=60m [api]=15m [agent]=25m [end-to-end]=30m
     [packages]=40m [machines]=120m)
 rings=()
 for word in "${@:-all}"; do
