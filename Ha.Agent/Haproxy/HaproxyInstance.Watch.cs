@@ -27,7 +27,7 @@ internal sealed partial class HaproxyInstance
     private Held held = new(0, null, null);
     private MonotonicTime nextLook, nextFiles;
     private HaproxyFiles? changedFiles;
-    private bool told;
+    private volatile bool told;
     private readonly BusyStory busy = new();
 
     private void Watch()

@@ -71,6 +71,9 @@ internal sealed partial class HaproxyInstance : IDisposable
         }
     }
 
+    /// <summary>Whether it runs, and nothing has been found wrong with it.</summary>
+    public bool Serves => IsRunning && !told;
+
     /// <summary>Why it may not answer requests in time although it is well; null when it should.</summary>
     public string? FindBusy()
     {

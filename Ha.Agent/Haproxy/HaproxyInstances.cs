@@ -97,6 +97,12 @@ internal sealed class HaproxyInstances(HaproxySurroundings surroundings) : IAgen
         }
     }
 
+    /// <summary>Whether one runs here, and nothing has been found wrong with it.</summary>
+    public bool Serves(string resource)
+    {
+        lock (gate) return byId.GetValueOrDefault(resource) is { Serves: true };
+    }
+
     /// <summary>Kills the processes of each that runs, as a fault of theirs would end them.</summary>
     public void KillProcesses()
     {

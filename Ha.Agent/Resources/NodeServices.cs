@@ -52,7 +52,7 @@ internal sealed class NodeServices : IDisposable
                 NodeOf = NodeWith, Changed = Clients.Changed, Paths = paths, IsLeaving = IsLeaving,
                 HardwareOf = node => Node(node)?.Hardware ?? [], HasClients = HasClients,
                 IsGone = node => Node(node) is { State: NodeState.Dead or NodeState.Left },
-                IsDeaf = node => Node(node) is { IsDeaf: true }, MovesAlone = MovesAlone, Comes = Clients.Expect,
+                IsDeaf = node => Node(node) is { IsDeaf: true }, IsServedOn = IsServedOn, Comes = Clients.Expect,
             }, PrepareKeeper);
         Clients.Start(() => Addresses.Managed);
         var programs = new ProgramRun(agent.Scripts, agent.Groups, agent.Shortages);
@@ -162,8 +162,14 @@ internal sealed class NodeServices : IDisposable
 
     private bool IsLeaving() => Node(agent.Node) is { State: NodeState.Leaving };
 
-    private bool MovesAlone(string address) => configured.Groups.Any(group =>
-        group.Resources.All(static one => one.IsVip) && group.Resources.Any(one => one.Id == address));
+    // Addresses alone leave their service behind, unless that is an HAProxy which has just failed.
+    private bool IsServedOn(string address)
+    {
+        var now = configured;
+        return now.GroupOf(address) is { } own && own.Resources.All(static one => one.IsVip)
+            && !now.Groups.Any(group => group is { IsClone: true, Resources: [{ IsHaproxy: true } haproxy] }
+                && !Haproxies.Serves(haproxy.Id) && HaproxyTurns.GroupsBefore(group, now).Contains(own));
+    }
 
     private bool HasClients(string node, string resource) =>
         agent.Publication.Current?.Snapshot.Groups.SelectMany(static group => group.Resources)

@@ -97,7 +97,7 @@ internal sealed partial class VirtualIpKeeper
         lock (vip.Gate)
         {
             // Where the service runs on, the next client may come before the other node has the address.
-            var mayCome = vip.WaitsFor is "" && outlets.MovesAlone(vip.Resource);
+            var mayCome = vip.WaitsFor is "" && outlets.IsServedOn(vip.Resource);
             if (lack is not null || (count == 0 && !mayCome)
                 || vip is not { Phase: AddressPhase.Held, Lost: null, AwayFor: null, Link.IsShared: true })
                 return resource.Run(vip, OperationKind.Stop);

@@ -109,8 +109,8 @@ internal sealed record KeeperOutlets(Func<bool> MayClaim, Action<ClusterInput> P
     /// <summary>Whether a node hears nobody at all.</summary>
     public Func<string, bool> IsDeaf { get; init; } = static _ => false;
 
-    /// <summary>Whether an address moves without its service, which so takes clients until the last moment.</summary>
-    public Func<string, bool> MovesAlone { get; init; } = static _ => false;
+    /// <summary>Whether the service behind an address goes on here, and takes clients until the last moment.</summary>
+    public Func<string, bool> IsServedOn { get; init; } = static _ => false;
 
     /// <summary>Told when an address is about to come from another node, with the index of its interface.</summary>
     public Action<IPAddress, int> Comes { get; init; } = static (_, _) => { };

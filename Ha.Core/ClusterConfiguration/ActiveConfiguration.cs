@@ -54,6 +54,9 @@ public sealed record ActiveConfiguration
     /// <summary>The group that a resource belongs to; null when it is not configured.</summary>
     public ResourceGroup? GroupOf(string resource) => resources.GetValueOrDefault(resource).Group;
 
+    /// <summary>The group that a constraint means by an id: that of the group itself, or of a member.</summary>
+    public ResourceGroup? GroupNamed(string id) => Groups.FirstOrDefault(group => group.Id == id) ?? GroupOf(id);
+
     /// <summary>How many resources there are.</summary>
     public int ResourceCount => resources.Count;
 

@@ -75,6 +75,9 @@ public sealed record ClusterState
     /// <summary>Groups that a real Heartbeat beside the members holds, or will take; mostly none.</summary>
     public ImmutableArray<string> HeldByHeartbeat { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>Services of which some members have loaded other files than others; mostly none.</summary>
+    public ImmutableArray<string> Drifting { get; init => field = value.IsDefault ? [] : value; } = [];
+
     /// <summary>What one node reported of a resource; null when it did not.</summary>
     public ResourceReport? Find(string node, string resource)
     {

@@ -93,8 +93,9 @@ public sealed class ClusterEngine
             quorum, arbiter, reach, own);
         var sharing = new HeartbeatSharing(options, step, peers, sender, events, running, local, views, intents,
             claims);
+        files = new ServiceFiles(options, step, peers, events, running, local, views);
         var cluster = new KnownCluster(options, step, departure, peers, running, local, fencer, joining, views, intents,
-            reach, checks, sharing, quorum);
+            reach, checks, sharing, quorum, files);
         var orderedFencings = new OrderedFencings();
         var handover = new AddressHandover(options, running, cluster, walk);
         var book = new CommandBook(step, peers, events, running, views, intents, sharing, cluster, orderedFencings);
@@ -114,7 +115,6 @@ public sealed class ClusterEngine
         yielding = new GivingWay(options, step, peers, events, running, local, hearing, views, sharing, own, pauses,
             authority, coordinator);
         var keys = new KeyChange(options, step, peers, events);
-        files = new ServiceFiles(options, step, peers, events, running, local, views);
         fencing = new FencingDriver(options, step, departure, peers, events, running, local, fencer, views, walk,
             quorum, authority, orderedFencings, book, orders, watch, work);
         var documents = new DocumentExchange(options, step, peers, sender, reader, views);

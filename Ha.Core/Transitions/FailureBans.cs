@@ -172,17 +172,15 @@ internal static class FailureBans
         return pause;
     }
 
-    private static IEnumerable<ResourceGroup> FollowersOf(ActiveConfiguration configuration, ResourceGroup clone)
+    /// <summary>The groups that run only where a copy of a clone does.</summary>
+    public static IEnumerable<ResourceGroup> FollowersOf(ActiveConfiguration configuration, ResourceGroup clone)
     {
         foreach (var colocation in configuration.Model.Colocations)
         {
-            if (colocation.Score < Score.Infinity || GroupNamed(configuration, colocation.Primary) != clone) continue;
-            if (GroupNamed(configuration, colocation.Dependent) is { IsClone: false } follower) yield return follower;
+            if (colocation.Score < Score.Infinity || configuration.GroupNamed(colocation.Primary) != clone) continue;
+            if (configuration.GroupNamed(colocation.Dependent) is { IsClone: false } follower) yield return follower;
         }
     }
-
-    private static ResourceGroup? GroupNamed(ActiveConfiguration configuration, string id) =>
-        configuration.Groups.FirstOrDefault(group => group.Id == id) ?? configuration.GroupOf(id);
 
     /// <summary>What speaks against one resource on one node.</summary>
     private sealed record Setback(string Resource, long AgeMs, long PauseMs, bool Works, string Why)

@@ -40,6 +40,7 @@ internal static class ModelBuilder
                 .. model.Locations, .. Pins(configuration, state), .. LongestServices(configuration, state),
                 .. bans.Constraints, .. HeldElsewhere(state),
             ],
+            Orders = bans.Orders,
             Settled = state.Settled.Where(placement => placement.Node is not null)
                 .ToImmutableSortedDictionary(one => one.Group, one => one.Node!, StringComparer.Ordinal),
             // What a node ran that is off is no more.

@@ -14,12 +14,12 @@ public sealed record NextTry(string Group, string Node, long WaitMs);
 
 /// <summary>
 /// What keeps groups from nodes besides the constraints of the configuration: health checks, what is missing and comes
-/// by itself, a network that works better elsewhere, and failures. All of that holds only as long as another node is
-/// left; what is given up then, and in which order, is decided here.
+/// by itself, a network that works better elsewhere, an HAProxy that is being started again, and failures. All of that
+/// holds only as long as another node is left; what is given up then, and in which order, is decided here.
 /// </summary>
 /// <remarks>
-/// Callers plan with <see cref="Constraints"/> and <see cref="Forgives"/>, then ask <see cref="Lift"/>, and plan again
-/// as long as that lifts anything; <see cref="Tries"/> belongs to the last plan.
+/// Callers plan with <see cref="Constraints"/>, <see cref="Orders"/> and <see cref="Forgives"/>, then ask
+/// <see cref="Lift"/>, and plan again as long as that lifts anything; <see cref="Tries"/> belongs to the last plan.
 /// </remarks>
 internal sealed class NodeBans
 {
@@ -34,6 +34,7 @@ internal sealed class NodeBans
     private readonly HashSet<(string Node, string Resource)> forgiven = [];
     private ImmutableArray<ConditionBan> conditions;
     private ImmutableArray<ConnectivityBan> connectivity;
+    private ImmutableArray<Detour> detours;
 
     public NodeBans(ActiveConfiguration configuration, ClusterState state)
     {
@@ -42,6 +43,7 @@ internal sealed class NodeBans
         conditions = ConditionBans.Find(configuration, state);
         failures = FailureBans.Find(configuration, state);
         connectivity = ConnectivityBans.Find(configuration, state);
+        detours = Detours.Find(configuration, state);
         foreach (var ban in failures)
         {
             if (IsFreeAtOnce(ban)) Forgive(ban);
@@ -63,7 +65,12 @@ internal sealed class NodeBans
             {
                 Id = $"failures-{ban.Group}", Resource = ban.Group, Node = ban.Node, Score = -Score.Infinity,
                 Why = ban.Why,
-            }));
+            }))
+        .Concat(detours.SelectMany(static detour => detour.Bans).Where(ban => !IsToldByOthers(ban)));
+
+    /// <summary>The orders of the configuration that hold.</summary>
+    public ImmutableArray<OrderConstraint> Orders => detours.IsEmpty ? configuration.Model.Orders
+        : configuration.Model.Orders.RemoveRange(detours.SelectMany(static detour => detour.Skipped));
 
     /// <summary>Whether what failed before with a resource on a node is passed over.</summary>
     public bool Forgives(string node, string resource) => forgiven.Count > 0 && forgiven.Contains((node, resource));
@@ -73,7 +80,7 @@ internal sealed class NodeBans
     /// <returns>False when nothing is left to lift, and the plan stands.</returns>
     public bool Lift(ClusterPlan plan)
     {
-        if (LiftConnectivity(plan)) return true;
+        if (LiftDetours(plan) || LiftConnectivity(plan)) return true;
         if (HealthBans.Lift(configuration, state, Health, plan) is { IsEmpty: false } lifted)
         {
             Overruled = [.. Overruled, .. lifted];
@@ -138,6 +145,18 @@ internal sealed class NodeBans
 
         return any;
     }
+
+    // Whatever else speaks against the other nodes weighs more than a short wait.
+    private bool LiftDetours(ClusterPlan plan)
+    {
+        var before = detours.Length;
+        detours = detours.RemoveAll(detour => IsNowhere(configuration, configuration.GroupNamed(detour.Group)!, plan));
+        return detours.Length < before;
+    }
+
+    // The failures that bar the node say more.
+    private bool IsToldByOthers(LocationConstraint ban) => !retried.Contains((ban.Resource, ban.Node!))
+        && failures.Any(failure => failure.Group == ban.Resource && failure.Node == ban.Node);
 
     // A better network is a reason to move, never one not to run.
     private bool LiftConnectivity(ClusterPlan plan)

@@ -30,6 +30,7 @@ public sealed class PlanFileTests
     [InlineData(ClusterMix.Drawn)]
     [InlineData(ClusterMix.Ties)]
     [InlineData(ClusterMix.Checks)]
+    [InlineData(ClusterMix.Warm)]
     public void PlanOfASeed_IsTheSameFromItsFile(ClusterMix mix)
     {
         for (ulong seed = 40; seed < 52; seed++)

@@ -37,6 +37,7 @@ public sealed class SeedTests
     [InlineData(ClusterMix.Drawn)]
     [InlineData(ClusterMix.Ties)]
     [InlineData(ClusterMix.Checks)]
+    [InlineData(ClusterMix.Warm)]
     public void DrawnClusters_HaveDocumentsThatHold(ClusterMix mix)
     {
         for (ulong seed = 1; seed <= 300; seed++)
@@ -67,10 +68,12 @@ public sealed class SeedTests
             mark => Assert.Equal(mix == ClusterMix.Troubles, batch.Coverage[mark] > 0));
     }
 
-    [Fact]
-    public void EnginesThatRationPlansAndReports_KeepEveryPromise()
+    [Theory]
+    [InlineData(ClusterMix.All, true)]
+    [InlineData(ClusterMix.Warm, false)]
+    public void EnginesThatRationPlansAndReports_AndWarmHaproxies_KeepEveryPromise(ClusterMix mix, bool large)
     {
-        var options = new SeedOptions { Mix = ClusterMix.All, Length = Micros.Hour / 10, Large = true };
+        var options = new SeedOptions { Mix = mix, Length = Micros.Hour / 10, Large = large };
         var batch = new SeedBatch();
 
         batch.Run(First, OtherSeeds, options);

@@ -28,6 +28,9 @@ public enum ClusterMix
 
     /// <summary>By turns one of the above, but for the profile of the speed figure.</summary>
     All = 5,
+
+    /// <summary>Addresses before an HAProxy that runs on every node; half of the runs are unattended.</summary>
+    Warm = 6,
 }
 
 /// <summary>What stands beside the seed: equal options and seeds give equal runs.</summary>

@@ -59,6 +59,7 @@ public static class SimulationRun
         if (options.Mix == ClusterMix.Ties) profile = TieDraw.Tie(new SplitMix64(seed ^ 0x71E5), profile);
         if (options.Mix == ClusterMix.Checks) profile = CheckDraw.Add(new SplitMix64(seed ^ 0xC4EC), profile);
         if (options.Mix == ClusterMix.Troubles) profile = Trouble(new SplitMix64(seed ^ 0x7B0B), profile);
+        if (options.Mix == ClusterMix.Warm) profile = TieDraw.Warm(new SplitMix64(seed ^ 0x3A53), profile);
         var plan = FaultPlan.Draw(root.Split(), profile, options.Length);
         plan = AdministrationDraw.Change(root.Split(), profile, plan);
         return (profile, AdministrationDraw.Confirm(root.Split(), profile, plan));

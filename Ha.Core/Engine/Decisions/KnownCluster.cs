@@ -20,7 +20,8 @@ namespace Ha.Core.Engine.Decisions;
 /// </summary>
 internal sealed class KnownCluster(EngineOptions options, EngineStep step, Departure departure, PeerTable peers,
     RunningConfiguration running, LocalResourceSet local, Fencer fencer, Joining joining, ViewAgreement views,
-    IntentBook intents, Reachability reach, NodeChecks checks, HeartbeatSharing sharing, QuorumWatch quorum)
+    IntentBook intents, Reachability reach, NodeChecks checks, HeartbeatSharing sharing, QuorumWatch quorum,
+    ServiceFiles files)
 {
     /// <summary>What this configuration keeps and what it does not (docs/authority.md).</summary>
     public string Promise =>
@@ -70,6 +71,7 @@ internal sealed class KnownCluster(EngineOptions options, EngineStep step, Depar
         HaveQuorum = quorum.Current.HaveQuorum,
         Intents = WithoutRefusing(intents.Current),
         HeldByHeartbeat = sharing.HeldByPeer(),
+        Drifting = [.. files.KnownDrift.Keys],
         At = at.Wall,
     };
 

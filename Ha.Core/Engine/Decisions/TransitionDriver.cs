@@ -180,9 +180,16 @@ internal sealed class TransitionDriver(EngineOptions options, EngineStep step, P
             // What failed says how; without that it was recalled, as by another configuration.
             if (!succeeded)
                 step.Cause = detail.Length > 0 ? $"on {action.Node}, {detail}" : $"{action.Title} was not carried out";
+            else if (EndsDetour(action, report))
+                step.Cause = $"{action.Resource} runs again on {action.Node}";
             book.NoteStepEnd(action, succeeded, detail);
         }
     }
+
+    // Addresses return because of this start, not because of the failure before it.
+    private bool EndsDetour(TransitionAction action, ResourceReport? report) =>
+        action.Kind == OperationKind.Start && Detours.HasFailed(report)
+        && running.Active.GroupOf(action.Resource) is { IsClone: true, Resources: [{ IsHaproxy: true }] };
 
     // A node no longer knows what a new configuration has taken away once that has ended there: what was under way has,
     // and so has what the node gave up by itself although it was ordered to end it. Of a member that has started again

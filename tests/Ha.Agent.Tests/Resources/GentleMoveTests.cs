@@ -129,7 +129,7 @@ public sealed class GentleMoveTests : IDisposable
             service.Listen();
             keeper = Host.Run(() => new VirtualIpKeeper(announcer, [], new KeeperOutlets(() => true, Posted.Enqueue)
             {
-                MovesAlone = static _ => true, HardwareOf = static node => [$"02:00:00:00:00:0{node}"],
+                IsServedOn = static _ => true, HardwareOf = static node => [$"02:00:00:00:00:0{node}"],
                 Paths = new ClientPaths(folder.File("paths")),
             }));
             addresses = new VirtualIps(new VirtualIpResource(routes, announcer), keeper);

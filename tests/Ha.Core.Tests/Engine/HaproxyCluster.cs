@@ -23,6 +23,10 @@ internal static class HaproxyCluster
     /// <param name="onFail">What follows the failure of an operation.</param>
     public static StoryCluster Warm(FailurePolicy onFail = FailurePolicy.Restart) => Started("warm.json", onFail);
 
+    /// <summary>The same with a document that was changed.</summary>
+    public static StoryCluster Warm(Func<ConfigurationDocument, ConfigurationDocument> change) =>
+        Started("warm.json", change: change);
+
     /// <summary>Both move together.</summary>
     public static StoryCluster Cold() => Started("cold.json");
 
@@ -38,7 +42,8 @@ internal static class HaproxyCluster
     public static OperatorCommand Ask(CommandKind kind) =>
         new() { Id = Guid.NewGuid().ToString("N"), Kind = kind, Actor = "anna", Reason = "tried out" };
 
-    private static StoryCluster Started(string example, FailurePolicy onFail = FailurePolicy.Restart)
+    private static StoryCluster Started(string example, FailurePolicy onFail = FailurePolicy.Restart,
+        Func<ConfigurationDocument, ConfigurationDocument>? change = null)
     {
         var cluster = new StoryCluster();
         var document = Documents.Good(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "examples", example)))
@@ -46,6 +51,7 @@ internal static class HaproxyCluster
             {
                 Version = new ConfigurationVersion(2, 0), OperationDefaults = new OperationDefaults { OnFail = onFail },
             };
+        document = change?.Invoke(document) ?? document;
         foreach (var name in cluster.Names)
             cluster[name].History = ConfigurationHistory.Empty.Adopt(document, "setup", cluster.Clock.Wall, "");
         cluster.StartAll();

@@ -57,19 +57,6 @@ public sealed class HaproxyStories
     }
 
     [Fact]
-    public void Warm_HaproxyDiesOnce_IsStartedInPlace_AddressStays()
-    {
-        var cluster = Warm();
-        cluster["s1"].TakeAway(Haproxy);
-
-        cluster.RunUntil(() => cluster["s1"].Runs(Haproxy), Long);
-        cluster.RunUntil(cluster.IsAtRest, Long);
-
-        Assert.Equal(["s1"], cluster.HoldersOf(Address));
-        Assert.DoesNotContain(cluster["s1"].Operations, one => one.Text == "Stop address");
-    }
-
-    [Fact]
     public void Warm_HaproxyCannotBeStartedAgain_AddressMovesInTheSameTransition_AndOnlyTheAddress()
     {
         var cluster = Warm();

@@ -58,6 +58,7 @@ public sealed class MonitorStories
         cluster["s1"].BreakHaproxy();
         cluster["s1"].TakeAway(Haproxy);
         cluster.RunUntil(() => cluster["s2"].Runs(Address), Long);
+        cluster.RunUntil(cluster.IsAtRest, Long);
         cluster["s1"].Fate = _ => null;
 
         cluster.Run(TimeSpan.FromMinutes(4));

@@ -89,6 +89,29 @@ internal static class TieDraw
         };
     }
 
+    /// <summary>Gives a drawn cluster groups of addresses that follow this product's own HAProxy.</summary>
+    /// <param name="random">A stream of its own: whatever else is drawn stays as it was.</param>
+    /// <param name="profile">The cluster.</param>
+    public static SimulationProfile Warm(SplitMix64 random, SimulationProfile profile)
+    {
+        var count = random.Next(1, 3);
+        var haproxies = SimulationProfile.Everywhere(count);
+        var groups = Enumerable.Range(0, count).Select(number => SimulationProfile.Group(
+            number, random.Next(0, profile.Nodes), scripts: 0, addresses: random.Next(1, 3))).ToImmutableArray();
+        var ties = ImmutableArray.CreateBuilder<GroupTie>();
+        foreach (var group in groups)
+        {
+            ties.Add(new GroupTie(TieKind.Together, group.Id, haproxies.Id));
+            if (random.Chance(3, 4)) ties.Add(new GroupTie(TieKind.AfterIfBoth, group.Id, haproxies.Id));
+        }
+
+        return profile with
+        {
+            Groups = groups.Add(haproxies), Ties = ties.ToImmutable(), ClonesAreHaproxy = true,
+            ResultsTogether = random.Chance(1, 2), Unattended = random.Chance(1, 2),
+        };
+    }
+
     // Each follows one that was there before it: nothing goes in a circle, and two nodes are always enough.
     private static void AddTies(
         SplitMix64 random, ImmutableArray<GroupTie>.Builder ties, string group, string other)

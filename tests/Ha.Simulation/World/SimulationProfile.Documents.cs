@@ -11,6 +11,9 @@ namespace Ha.Simulation.World;
 /// <summary>The cluster's first configuration, as a document that operators can edit.</summary>
 public sealed partial record SimulationProfile
 {
+    /// <summary>Whether what runs on every node is <c>builtin:haproxy</c> and no script.</summary>
+    public bool ClonesAreHaproxy { get; init; }
+
     /// <summary>What a document must fit.</summary>
     public ClusterFacts Facts => new([.. Names.Take(Nodes)], Deadtime, Keepalive);
 
@@ -25,6 +28,7 @@ public sealed partial record SimulationProfile
         foreach (var check in Checks) document = check.AddTo(document);
         return document with
         {
+            Resources = [.. document.Resources.Select(AsItsType)],
             Clones =
             [
                 .. Groups.Where(group => group.IsClone)
@@ -50,6 +54,10 @@ public sealed partial record SimulationProfile
             document, "haresources", DateTimeOffset.UnixEpoch, "imported at the start");
         return new KeptState(history, DocumentCompiler.Compile(document, [.. Names.Take(Nodes)]));
     }
+
+    private ConfiguredResource AsItsType(ConfiguredResource resource) =>
+        ClonesAreHaproxy && Groups.Any(group => group.IsClone && group.Resources[0].Id == resource.Id)
+            ? resource with { Type = "builtin:haproxy", Arguments = [] } : resource;
 
     private ConfiguredFencing Fencing() => new()
     {
