@@ -21,7 +21,15 @@ internal sealed class ClientPaths(string marker)
 {
     private const string Silent = "ha_silent_";
     private const string Passing = "ha_pass_";
-    private const int MostKnown = 4096;
+
+    /// <summary>So many take <c>nft</c> a fifth of a second, of the one that it gets.</summary>
+    private const int MostKnown = 16_384;
+
+    /// <summary>
+    /// New connections that are told from older ones: five minutes of 3,000 a second. Who comes later is served by the
+    /// former node. The kernel takes memory for those that have come, some 100 bytes each.
+    /// </summary>
+    private const int MostMet = 1 << 20;
 
     /// <summary>
     /// This host answers nobody who asks for an address, and does not speak as it when it asks itself.
@@ -74,21 +82,26 @@ internal sealed class ClientPaths(string marker)
         foreach (var one in known.Take(MostKnown))
         {
             clients.Append(clients.Length == 0 ? "elements = { " : ", ")
-                .Append(ClientConnection.Show(one.Client)).Append(" . ").Append(one.ClientPort);
+                .Append(ClientConnection.Show(one.Client)).Append(" . ").Append(one.ClientPort)
+                .Append(" . ").Append(one.OwnPort);
         }
 
         if (clients.Length > 0) clients.Append(" }");
         var seconds = ((long)longest.TotalSeconds + 60).ToString(CultureInfo.InvariantCulture);
         var to = $"{family} daddr {address} {(isFour ? "ip protocol" : "ip6 nexthdr")} tcp";
+        // A client may use one port of its own for several services at once.
+        var connection = $"{family} saddr . tcp sport . tcp dport";
+        // After a move there and back both nodes pass on: what neither knows must not go round between them.
+        var pass = $"ether saddr != {hardware} ether saddr set {link.HardwareText} ether daddr set {hardware}";
         return Run($$"""
             {{Remove("netdev", Passing + Hex(address))}}
             table netdev {{Passing + Hex(address)}} {
-              set met { type {{(isFour ? "ipv4_addr" : "ipv6_addr")}} . inet_service; flags dynamic,timeout;
-                timeout {{seconds}}s; size 65536; {{clients}} }
+              set met { type {{(isFour ? "ipv4_addr" : "ipv6_addr")}} . inet_service . inet_service;
+                flags dynamic,timeout; timeout {{seconds}}s; size {{MostMet}}; {{clients}} }
               chain in { type filter hook ingress device "{{link.Name}}" priority -500;
-                {{to}} tcp flags & (syn|ack) == syn update @met { {{family}} saddr . tcp sport } accept
-                {{to}} {{family}} saddr . tcp sport @met accept
-                {{to}} ether saddr set {{link.HardwareText}} ether daddr set {{hardware}} fwd to "{{link.Name}}"
+                {{to}} tcp flags & (syn|ack) == syn update @met { {{connection}} } accept
+                {{to}} {{connection}} @met accept
+                {{to}} {{pass}} fwd to "{{link.Name}}"
               }
             }
             """);

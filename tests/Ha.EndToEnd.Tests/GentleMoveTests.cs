@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
@@ -46,6 +47,35 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
             "rules of the packet filter are left");
         AssertNeverTwoOwners(begun);
         OutageMs(begun);
+    }
+
+    [Fact]
+    public void AddressesOfBothFamiliesMoveTogether_ClientsOfIpv6StayToo()
+    {
+        const string Six = "fd00:1::100";
+        Build(Quick, haproxy: ReferenceHaproxy.Warm);
+        foreach (var host in (LabHost[])[Cluster.Lab.Client, .. Cluster.Lab.Nodes])
+        {
+            host.Run("sysctl", "-q", "net.ipv6.conf.all.disable_ipv6=0");
+            host.Run("ip", "addr", "add", $"fd00:1::{host.Address.Split('.')[3]}/64", "dev", "eth0", "nodad");
+        }
+
+        foreach (var node in Cluster.Lab.Nodes) AddAddress(node, Six);
+        Cluster.StartAndServe();
+        WaitUntil(() => Cluster.Nodes.All(node => node.Snapshot is { Transition: null } now
+            && now.Groups.All(group => group.State == GroupState.Active)), "not everything runs");
+        using var four = new ConnectedClients(Cluster.Lab, Count);
+        using var six = new ConnectedClients(Cluster.Lab, Count, address: Six);
+
+        MoveTo(S2);
+
+        GoesOn(four, S1);
+        GoesOn(six, S1);
+        using var later = new ConnectedClients(Cluster.Lab, Count, address: Six);
+        GoesOn(later, S2);
+        MoveTo(S1);
+        GoesOn(six, S1);
+        GoesOn(later, S2);
     }
 
     [Fact]
@@ -98,6 +128,23 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
         S1.Node.Die();
 
         WaitUntil(() => clients.Cut == Count, "clients of a dead node wait in vain");
+    }
+
+    // The warm example with a second address in a group with the first.
+    private static void AddAddress(LabNode node, string address)
+    {
+        const string Document = "/var/lib/ha-appliance/cluster.json", Configuration = "/etc/haproxy/haproxy.cfg";
+        node.Write(Configuration,
+            node.Read(Configuration).Replace("bind *:80", "bind :::80 v4v6", StringComparison.Ordinal));
+        var document = JsonNode.Parse(node.Read(Document))!;
+        document["resources"]!.AsArray().Add(JsonNode.Parse($$"""
+            { "id": "six", "type": "builtin:vip", "parameters": { "address": "{{address}}" } }
+            """));
+        document["groups"] = JsonNode.Parse("""[ { "id": "both", "members": [ "address", "six" ] } ]""");
+        document["locations"]![0]!["resource"] = "both";
+        document["colocations"]![0]!["resource"] = "both";
+        document["orders"]![0]!["then"] = "both";
+        node.Write(Document, document.ToJsonString());
     }
 
     private void MoveTo(HaNode node)

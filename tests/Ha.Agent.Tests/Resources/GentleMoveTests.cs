@@ -61,6 +61,80 @@ public sealed class GentleMoveTests : IDisposable
         Wait.Until(() => !former.Has(address) && former.Tables.Length == 0, "the former node is as before");
     }
 
+    [Theory]
+    [InlineData("10.77.0.100")]
+    [InlineData("fd77::100")]
+    public void ClientUsesItsPortForAnotherServiceToo_ItsOlderConnectionGoesOn(string address)
+    {
+        former.Do(address, OperationKind.Start);
+        using var early = Connect(address);
+        using var served = former.Accept();
+        former.Do(address, OperationKind.Stop, counterpart: "2");
+        next.Do(address, OperationKind.Start, counterpart: "1");
+        Wait.Until(() => former.Tables.Contains("ha_silent_", StringComparison.Ordinal), "the former is silent");
+
+        var refused = Assert.Throws<SocketException>(
+            () => Connect(address, Port + 1, from: ((IPEndPoint)early.LocalEndPoint!).Port));
+
+        Assert.Equal(SocketError.ConnectionRefused, refused.SocketErrorCode);
+        AssertSpeaks(early, served);
+    }
+
+    [Fact]
+    public void TensOfThousandsComeWhileOneClientStays_TheLastOfThemReachesTheNewNodeToo()
+    {
+        var address = IPAddress.Parse("10.77.0.100");
+        former.Do($"{address}", OperationKind.Start);
+        using var early = Connect($"{address}");
+        using var served = former.Accept();
+        former.Do($"{address}", OperationKind.Stop, counterpart: "2");
+        next.Do($"{address}", OperationKind.Start, counterpart: "1");
+        Wait.Until(() => former.Tables.Contains("ha_silent_", StringComparison.Ordinal), "the former is silent");
+
+        client.Run(() =>
+        {
+            for (var i = 0; i < 70_000; i++)
+            {
+                // Nobody listens there: its first packet is all that there is of each.
+                using var knock = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+                using var to = new SocketAsyncEventArgs { RemoteEndPoint = new IPEndPoint(address, 1 + (i % 5000)) };
+                _ = knock.ConnectAsync(to);
+            }
+        });
+
+        using var late = Connect($"{address}");
+        using var servedByNext = next.Accept();
+        AssertSpeaks(late, servedByNext);
+        AssertSpeaks(early, served);
+    }
+
+    [Fact]
+    public void AddressMovedThereAndBack_AConnectionThatNeitherNodeHas_IsReset()
+    {
+        const string Address = "10.77.0.100";
+        former.Do(Address, OperationKind.Start);
+        using var forgotten = Connect(Address);
+        // Ended without a word, as by a reboot: TCP_REPAIR.
+        using (var served = former.Accept()) served.SetRawSocketOption(6, 19, BitConverter.GetBytes(1));
+        using var early = Connect(Address);
+        using var servedByFormer = former.Accept();
+        former.Do(Address, OperationKind.Stop, counterpart: "2");
+        next.Do(Address, OperationKind.Start, counterpart: "1");
+        Wait.Until(() => former.Tables.Contains("ha_silent_", StringComparison.Ordinal), "the former is silent");
+        using var late = Connect(Address);
+        using var servedByNext = next.Accept();
+        next.Do(Address, OperationKind.Stop, counterpart: "1");
+        former.Do(Address, OperationKind.Start, counterpart: "2");
+
+        forgotten.Send("?"u8);
+
+        Assert.True(forgotten.Poll(Patience, SelectMode.SelectRead), "nobody answers");
+        var reset = Assert.Throws<SocketException>(() => forgotten.Receive(new byte[1]));
+        Assert.Equal(SocketError.ConnectionReset, reset.SocketErrorCode);
+        AssertSpeaks(early, servedByFormer);
+        AssertSpeaks(late, servedByNext);
+    }
+
     [Fact]
     public void ServiceHasClosedWhileASlowClientStillReads_TheEndOfTheAnswerArrives()
     {
@@ -102,10 +176,12 @@ public sealed class GentleMoveTests : IDisposable
         Assert.Equal(1, to.Receive(new byte[1]));
     }
 
-    private Socket Connect(string address) => client.Run(() =>
+    private Socket Connect(string address, int port = Port, int from = 0) => client.Run(() =>
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        socket.Connect(IPAddress.Parse(address), Port);
+        socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, true);
+        socket.Bind(new IPEndPoint(IPAddress.IPv6Any, from));
+        socket.Connect(IPAddress.Parse(address), port);
         return socket;
     });
 

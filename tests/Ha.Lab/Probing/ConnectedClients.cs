@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Ha.Lab.Hosts;
@@ -19,13 +20,16 @@ public sealed class ConnectedClients : IDisposable
     /// <param name="lab">Where.</param>
     /// <param name="count">How many.</param>
     /// <param name="pause">How long each waits between an answer and the next question; null: 20 ms.</param>
-    public ConnectedClients(Laboratory lab, int count, TimeSpan? pause = null)
+    /// <param name="address">Which virtual address.</param>
+    public ConnectedClients(
+        Laboratory lab, int count, TimeSpan? pause = null, string address = Laboratory.VirtualAddress)
     {
         this.pause = pause ?? TimeSpan.FromMilliseconds(20);
         clients = NetworkNamespace.Run(lab.Client.Namespace, () => Enumerable.Range(0, count).Select(_ =>
         {
-            var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-            socket.Connect(Laboratory.VirtualAddress, 80);
+            var service = new IPEndPoint(IPAddress.Parse(address), 80);
+            var socket = new Socket(service.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+            socket.Connect(service);
             return new Client(socket);
         }).ToArray());
         foreach (var client in clients)
