@@ -35,6 +35,11 @@ internal sealed class MissedEvents(
     // What was said just before the view was agreed on is still on its way then.
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
+    // After so long without a question or an answer none follows any more.
+    private static readonly TimeSpan Over = TimeSpan.FromSeconds(5);
+
+    // Each page is compared with all of them: they are read from the disk once, not while groups move for each page.
+    private readonly List<JournalEntry> newest = [];
     private readonly ConcurrentQueue<PeerTold> heard = new();
     private readonly AutoResetEvent work = new(initialState: false);
     private readonly ConcurrentDictionary<string, bool> fetched = new(StringComparer.Ordinal);
@@ -82,7 +87,7 @@ internal sealed class MissedEvents(
     {
         while (!closed)
         {
-            work.WaitOne();
+            if (!work.WaitOne(newest.Count > 0 ? Over : Timeout.InfiniteTimeSpan)) newest.Clear();
             try
             {
                 if (wanted && !closed)
@@ -155,21 +160,17 @@ internal sealed class MissedEvents(
     private (KnownEvents Known, DateTimeOffset? Since) Look()
     {
         var known = new KnownEvents();
-        var newest = Newest();
-        foreach (var entry in newest) known.Add(entry.Event);
+        foreach (var entry in Newest()) known.Add(entry.Event);
         return (known, newest.Count < Window ? null : newest.Find(static entry => !entry.WasMissed)?.Event.At);
     }
 
     private List<JournalEntry> Newest()
     {
-        var found = new List<JournalEntry>();
-        for (var after = Math.Max(0, journal.LastPosition - Window); ;)
-        {
-            var page = journal.Read(after, Window);
-            if (page.IsEmpty) return found;
-            found.AddRange(page);
-            after = page[^1].Position;
-        }
+        var before = Math.Max(0, journal.LastPosition - Window);
+        newest.RemoveAll(entry => entry.Position <= before);
+        while (journal.Read(newest.Count > 0 ? newest[^1].Position : before, Window) is { IsEmpty: false } page)
+            newest.AddRange(page);
+        return newest;
     }
 
     private void Say(string peer, MissedEventsMessage message) => post(new TellPeer(peer, Topic,

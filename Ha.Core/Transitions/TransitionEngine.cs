@@ -21,7 +21,7 @@ public sealed class TransitionEngine(
     /// So many groups leave a node that serves them at once. Hundreds together would all be away until the last has
     /// come; the others wait where they run.
     /// </summary>
-    private const int MostMoves = 8;
+    private const int MostMoves = 4;
 
     private readonly StepState[] states = new StepState[graph.Actions.Length];
     private readonly HashSet<string> moving = FindMoving(graph);

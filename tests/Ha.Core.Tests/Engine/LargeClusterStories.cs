@@ -61,7 +61,7 @@ public sealed class LargeClusterStories
 
         var stops = cluster[from].Operations
             .Where(one => one.Text.StartsWith("Stop", StringComparison.OrdinalIgnoreCase));
-        Assert.Contains(stops.Take(8), one => one.Text.EndsWith(important, StringComparison.Ordinal));
+        Assert.Contains(stops.Take(4), one => one.Text.EndsWith(important, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -33,11 +33,11 @@ public sealed class TransitionEngineTests
     {
         var engine = Walk([.. Enumerable.Range(0, 200).SelectMany(group => Move(group, number: 2 * group))], limit: 30);
 
-        Assert.Equal([0, 2, 4, 6, 8, 10, 12, 14], engine.TakeReady().Select(action => action.Number));
+        Assert.Equal([0, 2, 4, 6], engine.TakeReady().Select(action => action.Number));
         Assert.True(engine.Complete(4, succeeded: true));
         Assert.Equal([5], engine.TakeReady().Select(action => action.Number));
         Assert.True(engine.Complete(5, succeeded: true));
-        Assert.Equal([16], engine.TakeReady().Select(action => action.Number));
+        Assert.Equal([8], engine.TakeReady().Select(action => action.Number));
     }
 
     [Fact]
