@@ -23,7 +23,7 @@ public sealed class WarmTests(ITestOutputHelper output) : ClusterStory(output)
 
         WeightReachesBothNodes();
         DriftIsToldAndHoldsUpAPlannedMove();
-        KilledHaproxyComesBackInPlace();
+        KilledHaproxyComesBack_TheOtherServesMeanwhile();
         NodeDeathMovesTheAddressOnly();
     }
 
@@ -48,14 +48,16 @@ public sealed class WarmTests(ITestOutputHelper output) : ClusterStory(output)
         Eventually(() => S1.Saw(EventKind.ConfigurationDriftEnded), "nobody notices that they are the same again");
     }
 
-    private void KilledHaproxyComesBackInPlace()
+    private void KilledHaproxyComesBack_TheOtherServesMeanwhile()
     {
         var killed = LabClock.Now;
         Assert.True(S1.Node.Kill("haproxy") > 0, "no HAProxy on s1");
-        Eventually(() => Probe.Recording.Failures(killed) > 0, "nobody misses HAProxy");
+        Eventually(() => Cluster.Lab.Vip.Ownership.Changes.Any(one => one is { Node: "s2", Holds: true }
+            && one.At > killed), "the address waits for the HAProxy of s1");
+        Eventually(() => Cluster.Lab.Vip.IsOnlyOn(S1.Node), "the address does not return");
         Probe.WaitUntilServedBy(S1.Node, Patience);
         OutageMs(killed);
-        AssertNoChangeOfOwner(killed);
+        AssertNeverTwoOwners(killed);
         Eventually(() => WeightOn(S1) == 5, "the HAProxy that was started anew does not know the weight");
         Eventually(() => Cluster.Nodes.All(one => one.Snapshot is { Transition: null }), "it does not come to rest");
     }

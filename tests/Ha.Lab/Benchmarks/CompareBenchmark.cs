@@ -36,8 +36,15 @@ internal static class CompareBenchmark
             Add("planned move: new connections that failed", handed.Failed);
             Add("planned move: longest wait, ms", handed.LongestMs);
             Add("nothing moves for as long: longest wait, ms", handed.CalmMs);
-            // Heartbeat does not watch its resources.
-            if (one != heartbeat) Add("HAProxy killed, ms", one.HaproxyKilled());
+            // Heartbeat starts HAProxy at each move, and does not watch it.
+            if (one != heartbeat)
+            {
+                var apart = one.HandOver(Clients, apart: true);
+                Add("planned move, a processor for the cluster software alone: longest wait, ms", apart.LongestMs);
+                Add("… nothing moves for as long: longest wait, ms", apart.CalmMs);
+                Add("HAProxy killed, ms", one.HaproxyKilled());
+            }
+
             var (outage, told) = one.DeathWithWaitingClients(Clients);
             Add($"node death: waiting clients that know of it after 1 s, of {Clients}", told);
             Add("node death, heartbeats each 100 ms, ms", outage);

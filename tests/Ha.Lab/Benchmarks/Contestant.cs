@@ -94,11 +94,13 @@ internal sealed partial class Contestant : IDisposable
 
     /// <summary>s1 hands over on request while clients are connected, then takes back.</summary>
     /// <param name="count">How many clients are connected.</param>
-    internal HandedOver HandOver(int count)
+    /// <param name="apart">Whether the cluster software and all the rest have processors of their own.</param>
+    internal HandedOver HandOver(int count, bool apart = false)
     {
         using var probe = Ready();
         using var clients = new ConnectedClients(Lab, count, TimeSpan.FromMilliseconds(500));
         LabClock.WaitUntil(() => clients.Answers > 1, Patience, () => "connected clients get no answer");
+        using var split = apart ? new ProcessorSplit(Lab, Software.Process) : null;
         var from = LabClock.Now;
         Software.Standby(Lab.S1);
         probe.WaitUntilServedBy(Lab.S2, Patience);
@@ -111,6 +113,7 @@ internal sealed partial class Contestant : IDisposable
             recording.Until(to).LongestOutage(from)?.Milliseconds,
             recording.LongestOutage(LabClock.Now - (to - from))?.Milliseconds);
         clients.Dispose();
+        split?.Dispose();
         Software.Return(Lab.S1);
         Settle(probe);
         return handed;

@@ -15,7 +15,8 @@ internal sealed record ProcessCost(long At, double ResidentMegabytes, long Proce
     internal double PercentSince(ProcessCost earlier) =>
         100.0 * (ProcessorNanoseconds - earlier.ProcessorNanoseconds) / (At - earlier.At);
 
-    private static string[] Threads(int pid) => UnlessEnded(() => Directory.GetDirectories($"/proc/{pid}/task"), []);
+    /// <summary>The folder of each thread in /proc.</summary>
+    internal static string[] Threads(int pid) => UnlessEnded(() => Directory.GetDirectories($"/proc/{pid}/task"), []);
 
     private static long Number(string file, int place) =>
         UnlessEnded(() => long.Parse(File.ReadAllText(file).Split(' ')[place]), 0);
