@@ -28,7 +28,7 @@ internal sealed class ProcessorSplit : IDisposable
     }
 
     // Clients that stay connected are threads of this program.
-    private IEnumerable<int> Processes() => new[] { lab.Client, lab.Gateway }.Concat(lab.Nodes)
+    private List<int> Processes() => new[] { lab.Client, lab.Gateway }.Concat(lab.Nodes)
         .SelectMany(host => Command.Run(["ip", "netns", "pids", host.Namespace])
             .Split('\n', StringSplitOptions.RemoveEmptyEntries))
         .Select(int.Parse).Append(Environment.ProcessId).ToList();
