@@ -41,6 +41,12 @@ public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, st
                 return known.Fault;
             }
 
+            // A limit that ends a call of the socket itself.
+            if (inner is SocketException { SocketErrorCode: SocketError.OperationAborted or SocketError.TimedOut })
+            {
+                return Late(api);
+            }
+
             if (inner is SocketException socket)
             {
                 return Unreachable(api, socket.SocketErrorCode switch
@@ -56,9 +62,11 @@ public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, st
 
         return api.CertificateRefusal is { } refusal
             ? new ApiFault(ApiFaultKind.CertificateRefused, "Certificate not accepted", refusal)
-            : error is OperationCanceledException ? Unreachable(api, "no answer in time") with { IsLate = true }
+            : error is OperationCanceledException ? Late(api)
             : Unreachable(api, error.GetBaseException().Message);
     }
+
+    private static ApiFault Late(ApiEndpoint api) => Unreachable(api, "no answer in time") with { IsLate = true };
 
     private static ApiFault Unreachable(ApiEndpoint api, string why) =>
         new(ApiFaultKind.Unreachable, $"{api.Name} out of reach", why);

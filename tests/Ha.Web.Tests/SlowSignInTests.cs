@@ -28,4 +28,16 @@ public sealed class SlowSignInTests : IDisposable
         for (; silent.Pending(); asked++) silent.AcceptSocket().Dispose();
         Assert.InRange(asked, 2, 3);
     }
+
+    [Theory]
+    [InlineData(SocketError.OperationAborted, true)]
+    [InlineData(SocketError.TimedOut, true)]
+    [InlineData(SocketError.ConnectionRefused, false)]
+    public void LimitEndsACallOfTheSocket_ThatIsLateAsWell(SocketError error, bool isLate)
+    {
+        using var api = new ApiEndpoint(new Uri("https://s1:8443"), CertificatePins.Load(folder.FullName, []));
+        var thrown = new TaskCanceledException("", new IOException("", new SocketException((int)error)));
+
+        Assert.Equal(isLate, ApiFault.OfException(thrown, api).IsLate);
+    }
 }
