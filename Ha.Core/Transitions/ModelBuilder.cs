@@ -79,7 +79,7 @@ internal static class ModelBuilder
         ResourceModel resource, ActiveConfiguration configuration, ClusterState state)
     {
         var pinned = state.Intents.Pins.ContainsKey(resource.Id)
-            && configuration.Groups.Any(group => group.Id == resource.Id);
+            && configuration.Groups.Any(group => group.Id == resource.Id && IsPinned(group, state));
         return pinned ? Loosen(resource) : resource;
     }
 
@@ -100,12 +100,17 @@ internal static class ModelBuilder
         };
 
     private static IEnumerable<LocationConstraint> Pins(ActiveConfiguration configuration, ClusterState state) =>
-        configuration.Groups.Where(group => state.Intents.Pins.ContainsKey(group.Id))
+        configuration.Groups.Where(group => IsPinned(group, state))
             .Select(group => new LocationConstraint
             {
                 Id = $"pin-{group.Id}", Resource = group.Id, Node = state.Intents.Pins[group.Id],
                 Score = Score.Infinity, Why = "was chosen by an operator",
             });
+
+    // A takeover names all groups, but what runs on every node has nowhere to go. Drawn to one node, its copies would
+    // change places when one fails, and nothing that follows them could be moved away.
+    private static bool IsPinned(ResourceGroup group, ClusterState state) => state.Intents.Pins.ContainsKey(group.Id)
+        && !(group.Resources[0].CloneOf?.Max >= state.Nodes.Length);
 
     // Two owners after a split: the one that has served longest keeps it, unless a preference says otherwise.
     private static IEnumerable<LocationConstraint> LongestServices(

@@ -32,6 +32,20 @@ public sealed class DetourStories
     }
 
     [Fact]
+    public void HaproxyDiesAfterATakeover_TheOtherOneIsLeftAlone_AndServes()
+    {
+        var cluster = Warm();
+        cluster["s2"].Ask(Ask(CommandKind.Takeover) with { Node = "s2" });
+        cluster.Run(Second);
+
+        Kill(cluster["s2"]);
+        cluster.Run(Second);
+
+        Assert.Equal(["s1"], cluster.HoldersOf(Address));
+        Assert.DoesNotContain(cluster["s1"].Operations, one => one.Text == "Stop haproxy");
+    }
+
+    [Fact]
     public void NoOrderNamesTheAddress_ItStaysAwayAllTheSameUntilHaproxyRuns()
     {
         var cluster = Warm(document => document with { Orders = [] });

@@ -57,6 +57,20 @@ public sealed class HaproxyStories
     }
 
     [Fact]
+    public void Warm_NodeHasTakenOverEverything_TheAddressCanBeMovedAwayAgain()
+    {
+        var cluster = Warm();
+        cluster["s2"].Ask(Ask(CommandKind.Takeover) with { Node = "s2" });
+        cluster.RunUntil(() => cluster["s2"].Runs(Address) && cluster.IsAtRest(), Long);
+
+        cluster["s1"].Ask(Ask(CommandKind.Move) with { Group = Address, To = "s1" });
+        cluster.Run(Second);
+
+        Assert.Equal(["s1"], cluster.HoldersOf(Address));
+        Assert.All(cluster["s1"].Snapshot.Operations, one => Assert.Equal(CommandState.Succeeded, one.State));
+    }
+
+    [Fact]
     public void Warm_HaproxyCannotBeStartedAgain_AddressMovesInTheSameTransition_AndOnlyTheAddress()
     {
         var cluster = Warm();
