@@ -167,7 +167,7 @@ internal sealed class NodeServices : IDisposable
     {
         var now = configured;
         return now.GroupOf(address) is { } own && own.Resources.All(static one => one.IsVip)
-            && !now.Groups.Any(group => group is { IsClone: true, Resources: [{ IsHaproxy: true } haproxy] }
+            && !now.Groups.Any(group => group.FindWarmHaproxy() is { } haproxy
                 && !Haproxies.Serves(haproxy.Id) && HaproxyTurns.GroupsBefore(group, now).Contains(own));
     }
 

@@ -169,6 +169,9 @@ public sealed record ResourceGroup
     /// <summary>Its resources in start order; stopped in reverse.</summary>
     public required ImmutableArray<ResourceDefinition> Resources { get; init; }
 
+    /// <summary>The HAProxy that this is a clone of; null when it is anything else.</summary>
+    public ResourceDefinition? FindWarmHaproxy() => IsClone && Resources is [{ IsHaproxy: true } only] ? only : null;
+
     /// <summary>Place of a resource in the start order; -1 when it is not of this group.</summary>
     public int IndexOf(string resource)
     {

@@ -26,7 +26,7 @@ internal static class Detours
         var detours = ImmutableArray<Detour>.Empty;
         foreach (var clone in configuration.Groups)
         {
-            if (clone is not { IsClone: true, Resources: [{ IsHaproxy: true } haproxy] }) continue;
+            if (clone.FindWarmHaproxy() is not { } haproxy) continue;
             // Whoever has loaded other files would serve something else: a short wait is the lesser evil.
             if (!haproxy.Restarts || !haproxy.IsManaged || state.Drifting.Contains(haproxy.Id)) continue;
             var members = state.Nodes.Where(static node => node.Presence == NodePresence.Member)

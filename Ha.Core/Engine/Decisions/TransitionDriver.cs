@@ -189,7 +189,7 @@ internal sealed class TransitionDriver(EngineOptions options, EngineStep step, P
     // Addresses return because of this start, not because of the failure before it.
     private bool EndsDetour(TransitionAction action, ResourceReport? report) =>
         action.Kind == OperationKind.Start && Detours.HasFailed(report)
-        && running.Active.GroupOf(action.Resource) is { IsClone: true, Resources: [{ IsHaproxy: true }] };
+        && running.Active.GroupOf(action.Resource)?.FindWarmHaproxy() is not null;
 
     // A node no longer knows what a new configuration has taken away once that has ended there: what was under way has,
     // and so has what the node gave up by itself although it was ordered to end it. Of a member that has started again
