@@ -257,6 +257,22 @@ public sealed class SafetyCheckerTests
     }
 
     [Fact]
+    public void AddressFoundGoneDuringAPause_ExcusesAStartAboveItOnlyUntilTheAgentHasReadThat()
+    {
+        var books = new CheckerBooks().Talk(1).ProbeAll();
+        books.Do(0, OperationKind.Start, books.Vip);
+        books.Checker.Paused(books.Now, 0);
+        books.Do(0, OperationKind.Monitor, books.Vip, OperationOutcome.NotRunning);
+        books.Checker.Resumed(books.Now, 0, unnoticed: 0);
+        books.Do(0, OperationKind.Start, books.Haproxy).Do(0, OperationKind.Stop, books.Haproxy);
+        books.Checker.CaughtUp(0);
+
+        var broken = CheckerBooks.Broken(() => books.Do(0, OperationKind.Start, books.Haproxy));
+
+        Assert.Equal("S8 group order", broken.Rule);
+    }
+
+    [Fact]
     public void AddressStoppedBeforeHaproxy_IsFound()
     {
         var books = new CheckerBooks().Talk(1).ProbeAll();

@@ -14,7 +14,7 @@ public sealed class GroupOrderRule(ClusterBooks cluster, HandsOffRule handsOff) 
         if (handsOff.IsLeftAlone(Places[resource].Group)) return;
         for (var earlier = Places[resource].FirstOfGroup; earlier < resource; earlier++)
         {
-            if (AreAddressesTogether(earlier, resource)) continue;
+            if (AreAddressesTogether(earlier, resource) || Nodes[node].Unread[earlier]) continue;
             if (Nodes[node].Known[earlier] == KnownState.Running && Nodes[node].UnderWay[earlier] != OperationKind.Stop)
                 continue;
             Fail("S8 group order", now,
@@ -34,7 +34,7 @@ public sealed class GroupOrderRule(ClusterBooks cluster, HandsOffRule handsOff) 
         if (handsOff.IsLeftAlone(group)) return;
         for (var later = resource + 1; later < Places.Length && Places[later].Group == group; later++)
         {
-            if (AreAddressesTogether(resource, later) || Nodes[node].CouldNotStop[later]
+            if (AreAddressesTogether(resource, later) || Nodes[node].CouldNotStop[later] || Nodes[node].Unread[later]
                 || (Nodes[node].Known[later] != KnownState.Running
                     && Nodes[node].UnderWay[later] != OperationKind.Start)) continue;
             Fail("S8 group order", now,

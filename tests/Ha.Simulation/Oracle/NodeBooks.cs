@@ -63,6 +63,12 @@ public sealed class NodeBooks(int resources)
 
     public KnownState[] Known { get; } = new KnownState[resources];
 
+    /// <summary>Its agent stands still, or has not yet read all that came meanwhile.</summary>
+    public bool IsBehind { get; set; }
+
+    /// <summary>A look found it changed while the agent stood still: it acts on packets before it reads that.</summary>
+    public bool[] Unread { get; } = new bool[resources];
+
     public OperationKind?[] UnderWay { get; } = new OperationKind?[resources];
 
     public void BeginLife(uint generation)
@@ -109,15 +115,26 @@ public sealed class NodeBooks(int resources)
             OperationKind.Announce or OperationKind.Cancel or OperationKind.Fence =>
                 throw new InvalidOperationException($"{kind} changes no resource"),
         };
-        Known[resource] = runs ? KnownState.Running : KnownState.Stopped;
+        var found = runs ? KnownState.Running : KnownState.Stopped;
+        Unread[resource] |=
+            IsBehind && kind is OperationKind.Probe or OperationKind.Monitor && found != Known[resource];
+        Known[resource] = found;
         if (MayBeActive[resource] && !runs) GoneAt[resource] = now;
         MayBeActive[resource] = runs;
         // A life that has looked, or stopped it, answers for what an earlier one held.
         if (!runs) HeldWhenLost[resource] = false;
     }
 
+    /// <summary>The agent has read all that waited for it.</summary>
+    public void CatchUp()
+    {
+        IsBehind = false;
+        Array.Clear(Unread);
+    }
+
     private void Forget()
     {
+        CatchUp();
         Array.Clear(StartedInThisLife);
         Array.Clear(Probed);
         Array.Clear(Unresolved);

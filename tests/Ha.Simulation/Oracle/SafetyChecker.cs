@@ -108,13 +108,20 @@ public sealed class SafetyChecker
     public void ShutdownAsked(int node) => nodes[node].ShutdownAsked = nodes[node].GivesUp = true;
 
     /// <summary>The agent stops running for a while.</summary>
-    public void Paused(long now, int node) => hearing.Paused(now, node);
+    public void Paused(long now, int node)
+    {
+        nodes[node].IsBehind = true;
+        hearing.Paused(now, node);
+    }
 
     /// <summary>The agent runs again.</summary>
     /// <param name="now">World time.</param>
     /// <param name="node">The node.</param>
     /// <param name="unnoticed">What of the pause its own loop could not tell from sleeping, in microseconds.</param>
     public void Resumed(long now, int node, long unnoticed) => hearing.Resumed(now, node, unnoticed);
+
+    /// <summary>The agent has read all that came during its pause.</summary>
+    public void CaughtUp(int node) => nodes[node].CatchUp();
 
     /// <summary>An agent asked its machine for an operation.</summary>
     public void OperationAsked(long now, int node, RunOperation asked)

@@ -71,6 +71,7 @@ public sealed partial class SimulatedNode
 
         if (stalled) Input(now, StallDrained.Instance);
         while (State == AgentState.Running && waiting.TryDequeue(out var input)) Step(now, input);
+        world.Checker.CaughtUp(Index);
         Input(now, TimeAdvanced.Instance);
     }
 }
