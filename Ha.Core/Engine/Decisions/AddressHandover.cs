@@ -46,7 +46,7 @@ internal sealed class AddressHandover(
         {
             if (action is { Kind: OperationKind.Stop, UnderWay: false } && !needed.Contains(action.Number)
                 && !IsAddress(action.Resource) && !cluster.MayRunOn(options.Nodes.IndexOf(action.Node))
-                && (isMoving || cluster.HasClientsLeft(action.Node)))
+                && (isMoving || cluster.HasClientsLeft(action.Node)) && !IsSecondCopy(action))
                 later.Add(action.Number);
             else
                 needed.UnionWith(action.After);
@@ -56,6 +56,11 @@ internal sealed class AddressHandover(
     }
 
     private bool IsAddress(string resource) => running.Active.Find(resource) is { IsVip: true };
+
+    // After a split: what may run on one node only does not wait for clients.
+    private bool IsSecondCopy(TransitionAction stop) =>
+        running.Active.GroupOf(stop.Resource) is not { IsClone: true }
+        && options.Nodes.Any(node => node != stop.Node && cluster.MayBeActiveOn(node, stop.Resource));
 
     private bool Drains(string node, string resource) =>
         cluster.ReportOf(options.Nodes.IndexOf(node), resource)?.Drain is not null;

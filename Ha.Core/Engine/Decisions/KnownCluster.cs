@@ -135,6 +135,14 @@ internal sealed class KnownCluster(EngineOptions options, EngineStep step, Depar
     public bool HasClientsLeft(string node) => node == options.LocalNode ? local.AnyDrain
         : peers.Find(options.Nodes.IndexOf(node))?.Report?.Resources.Any(static one => one.Drain is not null) == true;
 
+    /// <summary>Whether a member has told that a resource runs there, begins or ends, or has failed.</summary>
+    public bool MayBeActiveOn(string node, string resource)
+    {
+        var index = options.Nodes.IndexOf(node);
+        return views.Current!.Contains(index)
+            && ReportOf(index, resource) is { State: not (ResourceState.Stopped or ResourceState.Unknown) };
+    }
+
     /// <summary>What a node has told of a resource; null when nothing.</summary>
     public ResourceReport? ReportOf(int node, string resource)
     {

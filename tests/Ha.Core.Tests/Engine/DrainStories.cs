@@ -102,6 +102,23 @@ public sealed class DrainStories
         Assert.Equal(["Stop address: s2"], S1.Counterparts);
     }
 
+    [Fact]
+    public void SplitHeals_TheSecondCopyOfAServiceEndsAtOnce_AlthoughClientsAreLeftOnItsNode()
+    {
+        var split = new StoryCluster();
+        split.StartAll();
+        split.RunUntil(() => split["s1"].Runs(StoryCluster.Proxy), Long);
+        split.CutBoth("s1", "s2");
+        split["s1"].Ask(Ask(CommandKind.Standby) with { Node = "s2" });
+        split.RunUntil(() => split["s2"].Runs(StoryCluster.Proxy), Long);
+        split["s2"].Serves(StoryCluster.Group, 12);
+
+        split.HealAll();
+        split.Run(3 * Second);
+
+        Assert.Equal(["s1"], split.HoldersOf(StoryCluster.Proxy));
+    }
+
     private void Move(string to)
     {
         S1.Ask(Ask(CommandKind.Move) with { Group = Address, To = to });
