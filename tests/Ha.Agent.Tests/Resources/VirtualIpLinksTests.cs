@@ -167,8 +167,9 @@ public sealed class VirtualIpLinksTests : KeeperOnAHost
         Do(vip, OperationKind.Start);
 
         // A busy machine may take longer than the debounce to bring the carrier back: that was no short loss.
-        while (LoseCarrierForAMoment() >= TimeSpan.FromSeconds(1))
+        for (var tries = 1; LoseCarrierForAMoment() >= TimeSpan.FromSeconds(1); tries++)
         {
+            Assert.True(tries < 10, "ten times the carrier was not back within a second: the machine is too busy");
             Thread.Sleep(InterfaceWatch.Calm + TimeSpan.FromSeconds(1));
             posted.Clear();
         }
