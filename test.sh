@@ -27,6 +27,8 @@ run_seeds() {
     dotnet build "$root/tests/Ha.Simulation" -c Release -p:Analyze=false -v quiet --nologo
     # A fifth less processor time: worlds are short-lived, and die before a collection with this much room.
     export DOTNET_GCgen0size=0x4000000
+    # A tenth less again, once the runtime has counted how the code is called: that pays after some hundred seeds.
+    if ((10#$count >= 1000)); then export DOTNET_TieredPGO=1; fi
     exec dotnet "$root/artifacts/bin/Ha.Simulation/release/Ha.Simulation.dll" --seeds "$count" --hours 0.1 --profile all \
         "$@"
 }
