@@ -176,6 +176,7 @@ internal sealed class PeerWatch(EngineOptions options, EngineStep step, PeerTabl
         peer.Reason = "was stopped";
         peer.Past.LeftSince = peer.Echo.SentAt;
         peer.Past.LeftUnseen = step.IsStalled;
+        peer.MayHaveStarted = false;
         peer.ForgetLife();
         arbiter.AskSoon();
         step.Cause = $"{peer.Name} was stopped";

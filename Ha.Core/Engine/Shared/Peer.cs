@@ -64,7 +64,9 @@ internal sealed class Peer
     /// <summary>The view it says it is in.</summary>
     public ViewId AnnouncedView { get; set; }
 
-    /// <summary>It has acted in a view of its own, and has not told since what it runs.</summary>
+    /// <summary>
+    /// It has acted in a view of its own, and has not told since what it runs. That outlasts a life: resources do.
+    /// </summary>
     public bool MayHaveStarted { get; set; }
 
     /// <summary>Its last report; null before the first of this life.</summary>
@@ -119,7 +121,6 @@ internal sealed class Peer
     public void ForgetLife()
     {
         AnnouncedView = ViewId.None;
-        MayHaveStarted = false;
         HearsNobody = false;
         ClaimsOurs = false;
         Past.UnprovenSince = null;

@@ -53,6 +53,28 @@ public sealed class ServiceGuardStories
         cluster.RunUntil(() => cluster["s2"].Runs(StoryCluster.Proxy) && !cluster["s1"].Runs(StoryCluster.Proxy), Long);
     }
 
+    [Fact]
+    public void OtherNodeActedAloneAndRestartsBeforeItCouldTell_NothingIsStartedThatItMayRun()
+    {
+        var cluster = Alone();
+        cluster["s2"].Start();
+        cluster.Run(Soon);
+        cluster.CutBoth("s1", "s2");
+        cluster.RunUntil(() => cluster["s2"].Runs(StoryCluster.Proxy), Long);
+        cluster.Largest = 420;
+        cluster.HealAll();
+        cluster.Run(TimeSpan.FromSeconds(1));
+
+        cluster["s2"].KillAgent();
+        cluster["s2"].Start();
+        cluster["s1"].TakeAway(StoryCluster.Proxy);
+        cluster.Run(Soon);
+
+        Assert.Equal(["s2"], cluster.HoldersOf(StoryCluster.Proxy));
+        cluster.Largest = int.MaxValue;
+        cluster.RunUntil(() => cluster.HoldersOf(StoryCluster.Proxy).SequenceEqual(["s1"]), Long);
+    }
+
     private static StoryCluster Alone()
     {
         var cluster = new StoryCluster();
