@@ -78,6 +78,13 @@ public sealed class Hearing
         long? sentAt = null)
     {
         var observer = observers[receiver];
+        // A life with a lower number is believed only when the one before it is missed.
+        if (currentLife && observer.Received[sender].IsAfter(generation))
+        {
+            observer.DoubtsUntil = Math.Max(observer.DoubtsUntil,
+                Math.Max(observer.LastIn[sender], observer.Misled[sender]) + Micros.From(profile.Deadtime));
+        }
+
         if (!observer.Received[sender].IsNew(generation, sequence, currentLife)) return false;
         if (observer.Clock(now) - observer.LastIn[sender] >= threshold) observer.SilentUntil[sender] = now;
         observer.LastIn[sender] = observer.Clock(now);
@@ -184,14 +191,14 @@ public sealed class Hearing
     /// <summary>How long an agent has been running in its present life, pauses not counted.</summary>
     public long RunningTime(long now, int node) => observers[node].Clock(now);
 
-    /// <summary>Whether all running agents hear each other on time and none is paused.</summary>
+    /// <summary>Whether all running agents hear and believe each other on time and none is paused.</summary>
     public bool IsSettled(long now)
     {
         var fresh = (3 * Micros.From(profile.Keepalive)) + (300 * Micros.Millisecond);
         for (var a = 0; a < profile.Nodes; a++)
         {
             if (!observers[a].Alive) continue;
-            if (!observers[a].Runs) return false;
+            if (!observers[a].Runs || observers[a].Clock(now) < observers[a].DoubtsUntil) return false;
             for (var b = 0; b < profile.Nodes; b++)
             {
                 if (a != b && observers[b].Alive && now - heardAt[a, b] > fresh) return false;
@@ -231,6 +238,8 @@ public sealed class Hearing
         public bool Runs { get; set; }
 
         public long RunningSince { get; set; }
+
+        public long DoubtsUntil { get; set; }
 
         public long[] LastIn { get; }
 
@@ -277,23 +286,6 @@ public sealed class Hearing
             }
 
             return null;
-        }
-    }
-
-    /// <summary>The newest status of one sender that an agent has seen.</summary>
-    private sealed class NewestStatus
-    {
-        private uint life;
-        private ulong newest;
-
-        public bool IsNew(uint generation, ulong sequence, bool isCurrent)
-        {
-            // A machine that was set back counts its lives from there.
-            if (isCurrent && generation < life) (life, newest) = (generation, 0);
-            if (generation < life || (generation == life && sequence <= newest)) return false;
-            life = generation;
-            newest = sequence;
-            return true;
         }
     }
 }
