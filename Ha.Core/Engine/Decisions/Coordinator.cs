@@ -20,9 +20,6 @@ internal sealed class Coordinator(EngineOptions options, EngineStep step, PeerTa
     PlanningPace pace, TransitionWalk walk, Pauses pauses, Authority authority, KnownCluster cluster,
     CommandBook book, ServiceGuard guard, PlacementStory story, TransitionDriver driver, AddressHandover handover)
 {
-    /// <summary>How many plans may replace each other before one is walked to its end.</summary>
-    private const int MostReplaced = 4;
-
     /// <summary>Where each group belongs, and why; empty on the others.</summary>
     public ImmutableArray<GroupPlacement> Placements { get; private set; } = [];
 
@@ -111,8 +108,7 @@ internal sealed class Coordinator(EngineOptions options, EngineStep step, PeerTa
         return decided;
     }
 
-    private ClusterState Situation() =>
-        cluster.State(step.Now) with { Settled = walk.Replaced > MostReplaced ? walk.FirstDecision : [] };
+    private ClusterState Situation() => cluster.State(step.Now) with { Settled = walk.Settled };
 
     private TransitionPlan Plan(ClusterState state)
     {

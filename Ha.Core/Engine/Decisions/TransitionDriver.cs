@@ -23,6 +23,7 @@ internal sealed class TransitionDriver(EngineOptions options, EngineStep step, P
     /// <summary>Goes on with the present transition, or begins one that leads where everything belongs.</summary>
     public void Walk(TransitionPlan decided, ImmutableArray<GroupPlacement> placements)
     {
+        var wasBound = !walk.Settled.IsEmpty;
         if (walk.Current is not null)
         {
             TakeResults();
@@ -32,7 +33,12 @@ internal sealed class TransitionDriver(EngineOptions options, EngineStep step, P
             else if (walk.Current.Finished) Complete();
         }
 
-        if (walk.Current is null && walk.RecallIsAnswered()) Begin(decided, placements);
+        if (walk.Current is null && walk.RecallIsAnswered())
+        {
+            if (decided.Graph.IsEmpty) Rest(placements, wasBound);
+            else Begin(decided, placements);
+        }
+
         if (walk.Current is not null) orders.Issue();
     }
 
@@ -75,15 +81,17 @@ internal sealed class TransitionDriver(EngineOptions options, EngineStep step, P
         return true;
     }
 
+    // A plan that was bound by an earlier decision has not heeded what came after that: the next one does.
+    private void Rest(ImmutableArray<GroupPlacement> placements, bool wasBound)
+    {
+        walk.Rest();
+        if (wasBound) step.Decide();
+        else if (IsSettled()) book.Judge(placements);
+    }
+
     private void Begin(TransitionPlan decided, ImmutableArray<GroupPlacement> placements)
     {
         var graph = decided.Graph;
-        if (graph.IsEmpty)
-        {
-            if (IsSettled()) book.Judge(placements);
-            return;
-        }
-
         var why = $"{step.Cause}; so {PlanSentence.Of(running.Active, placements, graph)}";
         var begun = walk.Begin(graph, placements, why, running.Active.BatchLimit);
         step.Show();

@@ -18,15 +18,19 @@ namespace Ha.Core.Engine.Execution;
 internal sealed class TransitionWalk(EngineOptions options, EngineStep step, PeerTable peers, MessageSender sender,
     EventLog events, LocalResourceSet local, ViewAgreement views)
 {
+    /// <summary>How many plans may replace each other before one is walked to its end.</summary>
+    private const int MostReplaced = 4;
+
     // Starts that were ordered and recalled, of nodes that have not answered yet.
     private readonly HashSet<(int Node, string Resource)> recalledStarts = [];
+    private ImmutableArray<GroupPlacement> firstDecision = [];
     private long orderedIn;
 
     /// <summary>
     /// Where groups belong depends on what runs, and so on how far a plan has come: two plans may replace each other
-    /// without end. What was decided first holds then until it is reached.
+    /// without end. What was decided first holds then until it is reached; otherwise this is empty.
     /// </summary>
-    public ImmutableArray<GroupPlacement> FirstDecision { get; private set; } = [];
+    public ImmutableArray<GroupPlacement> Settled => Replaced > MostReplaced ? firstDecision : [];
 
     /// <summary>How many plans have replaced each other before one was walked to its end.</summary>
     public int Replaced { get; private set; }
@@ -73,7 +77,7 @@ internal sealed class TransitionWalk(EngineOptions options, EngineStep step, Pee
     {
         Last++;
         Placements = placements;
-        if (Replaced == 0) FirstDecision = placements;
+        if (Replaced == 0) firstDecision = placements;
         BegunBy = step.Cause;
         return Current = new TransitionEngine(Last, $"{views.Current!.Id}/{Last}", why, graph, step.At, batchLimit);
     }
@@ -84,6 +88,9 @@ internal sealed class TransitionWalk(EngineOptions options, EngineStep step, Pee
         Replaced = 0;
         End();
     }
+
+    /// <summary>A plan had nothing to do: that is an end, too.</summary>
+    public void Rest() => Replaced = 0;
 
     /// <summary>Another view: who was ordered something in the old one obeys it no more.</summary>
     public void Forget()
