@@ -27,13 +27,11 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
     private const int MaxProposalsOfOneId = 4;
     private static readonly TimeSpan LongestRepeatPause = TimeSpan.FromMilliseconds(500);
 
+    private readonly ViewConfirmations confirmations = new(options, step, peers);
     private MembershipView? proposal;
     private ulong acknowledgements;
     private ViewId promised;
     private ImmutableArray<Member> promisedMembers = [];
-    private ulong confirmed;
-    private MonotonicTime confirmedBy;
-    private MonotonicTime confirmedAt;
     private int proposalsSent;
 
     /// <summary>The view that this node is in; null when in none.</summary>
@@ -131,10 +129,8 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
             throw new InvariantBrokenException($"view {agreed.Id} is installed without a promise (newest {promised})");
         Current = agreed;
         joining.End();
-        confirmedAt = default;
         proposal = null;
-        confirmed = PeerTable.Bit(peers.LocalIndex);
-        confirmedBy = step.At + (options.Keepalive * 4);
+        confirmations.Begin();
         NextDeadline = MonotonicTime.Never;
         Learn(agreed.Id.Epoch);
     }
@@ -170,7 +166,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
         if (step.At < NextDeadline) return;
         NextDeadline = MonotonicTime.Never;
         if (proposal is not null) SendView(ViewPhase.Propose, proposal);
-        else if (IsCoordinator && !AllConfirmed()) SendView(ViewPhase.Commit, Current!);
+        else if (IsCoordinator && !confirmations.AreComplete(Current!)) SendView(ViewPhase.Commit, Current!);
     }
 
     /// <summary>
@@ -188,12 +184,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
     }
 
     /// <summary>Since when it is known here that every member is in the view; null while it is not.</summary>
-    public MonotonicTime? ConfirmedSince()
-    {
-        if (!AllConfirmed()) return null;
-        if (confirmedAt == default) confirmedAt = step.At;
-        return confirmedAt;
-    }
+    public MonotonicTime? ConfirmedSince() => confirmations.CompleteSince(Current!);
 
     private bool IsAsWanted()
     {
@@ -203,13 +194,11 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
             if (Current!.Contains(peer.Index) && !Current.Contains(peer.Member)) return false;
             if (Current.Contains(peer.Member) != joining.MayJoin(peer, Current)) return false;
             // It had installed this view and is in another one now.
-            if (joining.MayJoin(peer, Current) && (confirmed & PeerTable.Bit(peer.Index)) != 0
-                && peer.AnnouncedView != Current.Id)
+            if (joining.MayJoin(peer, Current) && confirmations.Has(peer) && peer.AnnouncedView != Current.Id)
                 return false;
         }
 
-        // A member that acknowledged and never came in has meanwhile promised something newer: ask anew.
-        return Current!.Coordinator == peers.LocalIndex && (step.At < confirmedBy || AllConfirmed());
+        return Current!.Coordinator == peers.LocalIndex && !confirmations.AreInVain(Current, HighestEpoch);
     }
 
     private MembershipView? Propose()
@@ -281,18 +270,6 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
         {
             if (peer != from && joining.IsBefore(peer.Index, from.Index) && joining.MayJoin(peer, Current))
                 return false;
-        }
-
-        return true;
-    }
-
-    private bool AllConfirmed()
-    {
-        foreach (var peer in peers)
-        {
-            if (!Current!.Contains(peer.Member)) continue;
-            if (peer.AnnouncedView == Current.Id) confirmed |= PeerTable.Bit(peer.Index);
-            if ((confirmed & PeerTable.Bit(peer.Index)) == 0) return false;
         }
 
         return true;
