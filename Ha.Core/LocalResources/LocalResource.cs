@@ -79,6 +79,9 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
     /// <summary>Whether it runs or may run here.</summary>
     public bool MayRun => State != ResourceState.Stopped || Busy is { Kind: OperationKind.Start };
 
+    /// <summary>Whether nothing is left of it here: not even clients that it has left behind.</summary>
+    public bool IsOver => !MayRun && Busy is null && Drain is null;
+
     /// <summary>Whether an order can be carried out at once.</summary>
     public bool IsIdle => Busy is null && RetryAt == MonotonicTime.Never;
 

@@ -162,7 +162,7 @@ internal sealed partial class LocalResourceSet
     /// </summary>
     public void DropPendingOrders()
     {
-        resources.RemoveAll(static one => one is { IsOrphan: true, MayRun: false, Busy: null });
+        resources.RemoveAll(static one => one is { IsOrphan: true, IsOver: true });
         foreach (var resource in resources)
         {
             if (resource.Next is not { } next) continue;
@@ -260,7 +260,7 @@ internal sealed partial class LocalResourceSet
             }
         }
 
-        foreach (var gone in former.Where(one => one.MayRun || one.Busy is not null))
+        foreach (var gone in former.Where(static one => !one.IsOver))
         {
             gone.IsOrphan = true;
             resources.Add(gone);

@@ -75,6 +75,24 @@ public sealed class DrainStories
     }
 
     [Fact]
+    public void AddressIsRemovedFromTheConfigurationDuringAStandby_TheOperationEndsWithTheLastClient()
+    {
+        S1.Clients = 12;
+        S2.Ask(Ask(CommandKind.Standby) with { Node = "s1" });
+        cluster.RunUntil(() => S2.Runs(Address), Long);
+
+        var document = S1.History.Current!.Document;
+        ConfiguredCluster.Configure(cluster, "s1", new() { Version = document.Version });
+        cluster.Run(Long);
+
+        Assert.False(S2.Runs(Address));
+        Assert.Equal(CommandState.Running, AskedState());
+        S1.Serves(Address, 0);
+        cluster.Run(Second);
+        Assert.Equal(CommandState.Succeeded, AskedState());
+    }
+
+    [Fact]
     public void AgentIsStopped_ItEndsAfterTheLastClient()
     {
         S1.Clients = 12;
