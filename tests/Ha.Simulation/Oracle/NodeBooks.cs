@@ -9,6 +9,9 @@ public sealed class NodeBooks(int resources)
 
     public bool Alive { get; private set; }
 
+    /// <summary>When its agent's present life began.</summary>
+    public long LifeSince { get; set; }
+
     public long LastOperation { get; set; }
 
     public long LastEventNumber { get; set; }
@@ -38,6 +41,9 @@ public sealed class NodeBooks(int resources)
 
     /// <summary>Whether its agent started it in its present life: an earlier one had not left it running.</summary>
     public bool[] StartedInThisLife { get; } = new bool[resources];
+
+    /// <summary>When it was last started there while it was not active.</summary>
+    public long[] ActiveSince { get; } = new long[resources];
 
     /// <summary>When it was last found gone, or stopped, there; 0: never.</summary>
     public long[] GoneAt { get; } = new long[resources];

@@ -106,7 +106,8 @@ public sealed class OwnershipRule(ClusterBooks cluster, HandsOffRule handsOff, C
         {
             if (other == node || !Nodes[other].MayBeActive[resource]) continue;
             // Whoever has left is gone for all that did not hear it come back.
-            var isUnknown = Nodes[other].StartedInThisLife[resource] && !Hearing.HeardPresentLife(node, other);
+            var isUnknown = Nodes[other].StartedInThisLife[resource] ? !Hearing.HeardPresentLife(node, other)
+                : RestartsBesideUntold(Nodes[node], Nodes[other], resource);
             var excused = !Profile.ExcludesTwoOwners && (isUnknown || (Nodes.Length == 2
                 ? Hearing.MayHoldForLost(now, node, other) : Hearing.AnyoneMayHoldForLost(now)));
             if (excused || handsOff.IsKeptUnknownTo(now, node, other, resource)) continue;
@@ -118,6 +119,10 @@ public sealed class OwnershipRule(ClusterBooks cluster, HandsOffRule handsOff, C
                 + (Profile.ExcludesTwoOwners ? "" : ", though they hear each other"));
         }
     }
+
+    // Both agents found it running, and the other has not told yet: a restart in place adds no owner (ServiceGuard).
+    private static bool RestartsBesideUntold(NodeBooks node, NodeBooks other, int resource) =>
+        node.DecidesAlone && other.ActiveSince[resource] < node.LifeSince && node.GoneAt[resource] > node.LifeSince;
 
     private struct Overlap
     {

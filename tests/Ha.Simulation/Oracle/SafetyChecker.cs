@@ -72,6 +72,7 @@ public sealed class SafetyChecker
         Cluster.LastLifeChange = now;
         books.IsSetBack = false;
         books.BeginLife(generation);
+        books.LifeSince = now;
         hearing.LifeStarted(now, node);
         Confirmations.ForgetConfirmationsOf(node);
     }
@@ -228,6 +229,7 @@ public sealed class SafetyChecker
         if (place.Position == 0) Ties.CheckStartedAfter(now, node, place.Group);
         quorum.CheckMajority(now, node, resource);
         if (!place.IsClone) ownership.CheckOwnership(now, node, place, resource);
+        if (!books.MayBeActive[resource]) books.ActiveSince[resource] = now;
         books.StartedInThisLife[resource] |= !books.MayBeActive[resource];
         books.MayBeActive[resource] = true;
         // Ordered before it was told that it has to leave.
