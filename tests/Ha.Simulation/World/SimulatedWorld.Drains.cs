@@ -18,10 +18,14 @@ public sealed partial class SimulatedWorld
     private void LeaveClients(SimulatedNode node, OperationRun run)
     {
         if (run.Outcome != OperationOutcome.Succeeded) return;
-        // They are among its own again.
-        if (run.Kind == OperationKind.Start
-            && drains.Find(one => one.Resource == run.Resource.Id && IsOpen(one, node)) is { } back)
-            EndDrain(back);
+        // After a start they are among its own again; a second stop cuts them off.
+        if (run.Kind is OperationKind.Start or OperationKind.Stop
+            && drains.Find(one => one.Resource == run.Resource.Id && IsOpen(one, node)) is { } open)
+        {
+            EndDrain(open);
+            return;
+        }
+
         if (run is not { Kind: OperationKind.Stop, Counterpart: not null } || clients.Chance(1, 2)) return;
         var drain = new SimulatedDrain(
             node.Index, node.Generation, run.Resource.Id, now + clients.Next(1_000, 20_000_000));
