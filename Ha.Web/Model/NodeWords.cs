@@ -24,6 +24,15 @@ public static class NodeWords
             ? VerdictAppearance.Sentence(against, cluster) : "Ready to take over";
     }
 
+    /// <summary>The clients that all addresses together have left behind there; null when there are none.</summary>
+    public static ClientDrain? ClientsLeft(ClusterSnapshot cluster, NodeSnapshot node)
+    {
+        var left = cluster.Groups.SelectMany(group => group.Resources).SelectMany(resource => resource.Nodes)
+            .Where(on => on.Node == node.Name).Select(on => on.Drain).OfType<ClientDrain>()
+            .Where(drain => drain.Connections > 0).ToList();
+        return left.Count == 0 ? null : new(left.Sum(drain => drain.Connections), left.Max(drain => drain.Until));
+    }
+
     /// <summary>Whether it could run what it does not run.</summary>
     public static IEnumerable<StandIn> StandInsOf(ClusterSnapshot cluster, NodeSnapshot node) =>
         cluster.Groups.SelectMany(group => StandIns.Of(cluster, group)).Where(one => one.Node == node.Name);

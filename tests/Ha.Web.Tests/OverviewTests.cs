@@ -35,6 +35,16 @@ public sealed class OverviewTests
     }
 
     [Fact]
+    public async Task AddressHasMoved_TheNodeItLeftSaysHowManyClientsStay()
+    {
+        var left = new ClientDrain(12, SampleCluster.Then.AddMinutes(4));
+
+        var html = await RenderAsync(Live(AtRest.WithClientsLeft("s2", left)));
+
+        Assert.Equal(1, Count(html, "12 clients stay connected here, for 4 min at most"));
+    }
+
+    [Fact]
     public async Task NoResourcesConfigured_SaysHowToAddThem()
     {
         var html = await RenderAsync(Live(AtRest with { Groups = [] }));
