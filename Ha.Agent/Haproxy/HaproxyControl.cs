@@ -116,6 +116,20 @@ internal sealed partial class HaproxyControl(
     public SocketAnswer Ask(params IEnumerable<string> commands) =>
         line.Ask(settings.Socket, settings.CheckTimeout, commands);
 
+    /// <summary>
+    /// When a worker's start or reload began, which is before HAProxy read any file. The worker's process can be
+    /// seconds younger than that. Null if the worker does not answer, or reports whole seconds only.
+    /// </summary>
+    public DateTimeOffset? StartTime(int worker)
+    {
+        var info = Ask("show info float").Text;
+        var seconds = HaproxyLoad.Field(info, "Start_time_sec");
+        return WorkerOf(info) == worker && seconds.Contains('.')
+            && decimal.TryParse(seconds, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var time)
+            && time <= uint.MaxValue
+            ? DateTimeOffset.UnixEpoch.AddTicks((long)(time * TimeSpan.TicksPerSecond)) : null;
+    }
+
     private static OperationResult NotReloaded(string why) =>
         OperationResult.Failed($"HAProxy was not reloaded and goes on as it was: {why}");
 

@@ -176,7 +176,7 @@ internal sealed partial class HaproxyInstance
     private string? Loaded(HaproxySettings now, HaproxyLook look, HaproxyFilesCheck? check)
     {
         var loaded = look.HasJustRead && check is { Hash: { } hash, Files.HaveChanged: false } ? hash
-            : LoadedContent.Find(now, surroundings.Environment, look.Worker);
+            : LoadedContent.Find(now, surroundings.Environment, look.Worker, Control(now).StartTime(look.Worker));
         if (loaded is not null) LoadedContent.Keep(now, look.Worker, loaded);
         return loaded;
     }

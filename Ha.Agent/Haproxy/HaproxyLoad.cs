@@ -17,16 +17,19 @@ internal static class HaproxyLoad
     };
 
     /// <summary>A number of <c>show info</c>; 0 when it is not there.</summary>
-    public static long Number(string info, string name)
+    public static long Number(string info, string name) =>
+        long.TryParse(Field(info, name), NumberStyles.None, CultureInfo.InvariantCulture, out var value) ? value : 0;
+
+    /// <summary>A field of <c>show info</c>; empty when it is not there.</summary>
+    public static ReadOnlySpan<char> Field(string info, string name)
     {
         foreach (var line in info.AsSpan().EnumerateLines())
         {
-            if (line.StartsWith(name, StringComparison.Ordinal) && line[name.Length..].StartsWith(": ")
-                && long.TryParse(line[(name.Length + 2)..],
-                    NumberStyles.None, CultureInfo.InvariantCulture, out var value)) return value;
+            if (line.StartsWith(name, StringComparison.Ordinal) && line[name.Length..].StartsWith(": "))
+                return line[(name.Length + 2)..];
         }
 
-        return 0;
+        return [];
     }
 
     /// <summary>Whether all connections of the process are used up, from <c>show info</c>: asked each second.</summary>

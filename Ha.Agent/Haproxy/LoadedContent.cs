@@ -37,8 +37,10 @@ internal static class LoadedContent
     /// <param name="settings">Which HAProxy.</param>
     /// <param name="environment">NAME=value entries that it gets.</param>
     /// <param name="worker">Process id of the worker.</param>
+    /// <param name="started">When HAProxy began to load its configuration; null if it does not report that.</param>
     /// <returns>Null when that has ended, or nothing can be read.</returns>
-    public static string? Find(HaproxySettings settings, IEnumerable<string> environment, int worker)
+    public static string? Find(
+        HaproxySettings settings, IEnumerable<string> environment, int worker, DateTimeOffset? started)
     {
         var begin = RunningProcess.BeginOf(worker);
         if (begin == 0) return null;
@@ -48,7 +50,7 @@ internal static class LoadedContent
             var files = HaproxyFiles.Find(settings.Config, environment);
             var hash = files.Hash();
             if (files.HaveChanged && round < Rounds) continue;
-            if (hash is null || AreOlder(files, begin)) return hash;
+            if (hash is null || AreOlder(files, started ?? EstimateStart(begin))) return hash;
             return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"older than {hash}")));
         }
     }
@@ -85,11 +87,16 @@ internal static class LoadedContent
 
     private static string PathOf(HaproxySettings settings) => settings.Socket + ".loaded";
 
-    private static bool AreOlder(HaproxyFiles files, long begin)
+    // Too late by design: a reload right after an edit must not look like a file that was not loaded.
+    private static DateTimeOffset EstimateStart(long begin)
     {
         var up = double.Parse(File.ReadAllText("/proc/uptime").Split(' ')[0], CultureInfo.InvariantCulture);
-        var began = DateTimeOffset.UtcNow - TimeSpan.FromSeconds(up - (begin / 100.0)) + Coarseness;
-        var limit = (began - DateTimeOffset.UnixEpoch).Ticks * 100;
+        return DateTimeOffset.UtcNow - TimeSpan.FromSeconds(up - (begin / 100.0)) + Coarseness;
+    }
+
+    private static bool AreOlder(HaproxyFiles files, DateTimeOffset started)
+    {
+        var limit = (started - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick;
         return files.Paths.All(path => FileStatus.LastChange(path) <= limit);
     }
 }

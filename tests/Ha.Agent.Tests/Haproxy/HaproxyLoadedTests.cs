@@ -102,6 +102,33 @@ public sealed class HaproxyLoadedTests : IDisposable
     }
 
     [Fact]
+    public void FileChangesAfterHaproxyReadItAndBeforeTheWorkerStarts_ItCountsAsNotLoaded()
+    {
+        Started();
+        // HAProxy runs this script while it parses its configuration, so the edit falls exactly into that interval.
+        var (script, trigger) = (bench.File("edit.lua"), bench.File("edit-once"));
+        File.WriteAllText(script, $"""
+            if os.remove("{trigger}") then
+              local parsed = os.clock()
+              while os.clock() < parsed + 0.02 do end -- older kernels stamp files with a 10 ms clock
+              local config = io.open("{bench.Config}", "a")
+              config:write("# edited\n")
+              config:close()
+            end
+            """);
+        File.AppendAllText(bench.Config, $"global\n  lua-load {script}\n");
+        Assert.Null(bench.Reload());
+        var loaded = bench.ToldHash;
+        File.WriteAllText(trigger, "");
+
+        bench.Signal(bench.Status().Process!.MasterPid, ReloadByHand);
+
+        Wait.Until(() => bench.ToldHash != loaded && bench.Status().Configuration.Hash != loaded,
+            "the new worker and the edit are both seen", 50);
+        Assert.False(bench.Status().Configuration.IsLoaded);
+    }
+
+    [Fact]
     public void CertificateInAListIsRenewedHere_TheHashChanges_AndADamagedOneIsFoundWithinSeconds()
     {
         var (list, certificate) = (bench.File("certs.list"), bench.File("www.pem"));
