@@ -114,7 +114,8 @@ internal sealed class Joining(EngineOptions options, EngineStep step, PeerTable 
     // them: the cluster goes on, and the other one waits for the files.
     private bool IsLeftOut(Peer peer, MembershipView? view)
     {
-        if (peer.AnnouncedView.Exists) return false;
+        // A new member announces the view a round trip later. Judging by that alone would evict and admit it in turn.
+        if (peer.AnnouncedView.Exists || view?.Contains(peer.Member) == true) return false;
         var (anyMember, isLater) = (view is not null, false);
         foreach (var one in peers)
         {

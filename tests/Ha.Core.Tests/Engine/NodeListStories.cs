@@ -97,7 +97,10 @@ public sealed class NodeListStories
         cluster.RunUntil(() => cluster.HoldersOf(StoryCluster.Proxy).Any(), Long);
         Rewrite(cluster, "s1", [.. all]);
         cluster[further].Start();
-        cluster.Run(TimeSpan.FromSeconds(5));
+        cluster.Run(TimeSpan.FromSeconds(1));
+        var views = Told(cluster, EventKind.ViewInstalled).Count;
+        cluster.Run(TimeSpan.FromSeconds(4));
+        Assert.Equal(views, Told(cluster, EventKind.ViewInstalled).Count);
         AssertGuarded(cluster);
 
         Rewrite(cluster, "s2", [.. all]);
