@@ -37,6 +37,9 @@ public sealed record CommandLine
     /// <summary>Whether failing plans are shrunk.</summary>
     public bool Shrink { get; init; }
 
+    /// <summary>Whether a batch prints the few seeds that reach all of its coverage marks.</summary>
+    public bool Cover { get; init; }
+
     /// <summary>Whether the trace of a replay is printed as it happens.</summary>
     public bool Trace { get; init; }
 
@@ -67,6 +70,7 @@ public sealed record CommandLine
           --save FILE     with --replay: write the plan to this file, shrunk when --shrink is given
           --trace         with --replay or --plan: print every line of the trace, not only the last ones of a failure
           --shrink        take faults out of a failing plan as long as it still fails
+          --cover         print a few seeds of the batch that together reach all of its coverage marks
           --help          this text
 
         Exit codes: 0 every promise was kept, 1 a promise was broken, 2 the command line is wrong.
@@ -83,6 +87,7 @@ public sealed record CommandLine
         {
             var name = arguments[i];
             if (name is "--shrink") parsed = parsed with { Shrink = true };
+            else if (name is "--cover") parsed = parsed with { Cover = true };
             else if (name is "--large") parsed = parsed with { Options = parsed.Options with { Large = true } };
             else if (name is "--trace") parsed = parsed with { Trace = true };
             else if (name is "--help" or "-h") parsed = parsed with { Help = true };

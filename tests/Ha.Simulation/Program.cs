@@ -40,7 +40,7 @@ if (line.Plan is { } path)
     return report.Outcome(run, line) ? 0 : 1;
 }
 
-var batch = new SeedBatch();
+var batch = new SeedBatch { Cover = line.Cover ? new SeedCover() : null };
 batch.Run(
     line.First, line.Seeds, line.Options, line.Jobs,
     soFar => Console.Error.WriteLine(Report.Progress(soFar, line)));

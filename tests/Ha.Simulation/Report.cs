@@ -69,6 +69,8 @@ public sealed class Report(TextWriter output)
 
         if (batch.Failures.Count > 0 && line.Shrink) Outcome(batch.Failures[0], line);
         Coverage(batch);
+        if (batch.Cover is { } cover)
+            output.WriteLine($"seeds that reach the same marks: {string.Join(", ", cover.Choose())}");
         var hours = batch.Simulated / (double)Micros.Hour;
         output.WriteLine(
             $"{line.Seeds} seeds, {batch.Failed} failed; {hours:0} simulated hours "

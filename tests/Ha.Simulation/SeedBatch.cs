@@ -22,6 +22,9 @@ public sealed class SeedBatch
     /// <summary>What all runs together reached.</summary>
     public Coverage Coverage { get; } = new();
 
+    /// <summary>Receives the marks of each run, if it is set.</summary>
+    public SeedCover? Cover { get; init; }
+
     /// <summary>Simulated microseconds of all runs.</summary>
     public long Simulated { get; private set; }
 
@@ -70,6 +73,7 @@ public sealed class SeedBatch
             if (reached.LongestOverlap > Coverage.LongestOverlap) Worst = Worst with { Overlap = result.Seed };
             if (reached.LongestOutage > Coverage.LongestOutage) Worst = Worst with { Outage = result.Seed };
             Coverage.Add(reached);
+            Cover?.Add(result.Seed, reached);
             Done++;
             Simulated += result.Simulated;
             Hash += result.TraceHash;
