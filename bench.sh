@@ -26,6 +26,8 @@
 #                                                    and requests, with 200 monitors a second
 #   ./bench.sh transitions [--runs 1000]             forced transitions in a row: what they leave behind
 #   ./bench.sh soak     [--minutes 10]               side by side with a real Heartbeat
+#   ./bench.sh components [TEST]                     API, dashboard and virtual IPs alone: all timing tests, or those
+#                                                    whose name contains TEST
 # With --shield as the last word the lab gets nearly all of a busy machine's processor (cgroup version 1).
 set -euo pipefail
 root=$(cd "$(dirname "$0")" && pwd)
@@ -33,7 +35,14 @@ root=$(cd "$(dirname "$0")" && pwd)
 . "$root/packaging/prepare.sh"
 need_root
 need_dotnet
+if [ "${1:-}" = components ]; then
+    need_packages chromium-headless-shell iproute2
+    step "building the tests" compile build "$root/HaAppliance.sln" -c Release
+    # One project at a time, so that no measurement disturbs another.
+    exec dotnet test "$root/HaAppliance.sln" -c Release --no-build -m:1 --logger "console;verbosity=detailed" \
+        --filter "Category=Benchmark${2:+&FullyQualifiedName~$2}"
+fi
 need_packages cluster-glue fence-agents haproxy heartbeat iproute2 ipmitool iputils-arping iputils-ping keepalived \
     nftables openipmi procps psmisc python3 resource-agents rt-tests util-linux
-publish_programs "$root"
-exec dotnet "$root/artifacts/programs/ha-lab/ha-lab.dll" bench "$@"
+use_native_lab
+exec dotnet "$lab" bench "$@"

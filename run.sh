@@ -1,32 +1,63 @@
 #!/usr/bin/env bash
-# The reference scenario on this machine: nodes in namespaces, HAProxy, REST, dashboard. Ctrl-C ends and removes it.
-#   ./run.sh [--fast] [--warm] [--nodes N]  start, with 2 nodes (or 3, 4); --fast: heartbeats each 100 ms, dead after 400 ms
-#                                  instead of 2 s / 30 s; --warm: HAProxy runs on every node, watched, and only the address moves
-#   ./run.sh exec NODE COMMAND…    run a command on a node, for example: ./run.sh exec s1 ha-agent status
-#   ./run.sh kill|start|cut NODE   a node dies, comes back, loses its network;  ./run.sh heal: links work again
-#   ./run.sh stop                  end it from another terminal
+# Runs a demo cluster on this machine: nodes in namespaces, HAProxy, REST and dashboard. Ctrl-C stops and removes it.
+#   ./run.sh [OPTION...]           start the cluster
+#       --fast                     heartbeats every 100 ms and a deadtime of 400 ms, instead of 2 s and 30 s
+#       --warm                     HAProxy runs on every node, and only the virtual IP moves
+#       --nodes 2|3|4              number of nodes (default 2)
+#       --native                   compile the programs ahead of time, as in the package; takes several minutes more
+#   ./run.sh exec NODE COMMAND...  run a command on a node, for example: ./run.sh exec s1 ha-agent status
+#   ./run.sh kill|start|cut NODE   kill a node, start it again, or cut its network
+#   ./run.sh heal                  restore all network links
+#   ./run.sh stop                  stop the cluster from another terminal
 set -euo pipefail
 root=$(cd "$(dirname "$0")" && pwd)
 # shellcheck source=packaging/prepare.sh
 . "$root/packaging/prepare.sh"
-need_root
-need_dotnet
-lab=$root/artifacts/programs/ha-lab/ha-lab.dll
+lab=$root/artifacts/publish/Ha.Lab/release/ha-lab.dll
+
+usage() {
+    sed -n '2,/^set /s/^# \{0,1\}//p' "$0"
+}
+
 case "${1:-}" in
-"" | --fast | --warm | --nodes)
-    need_packages haproxy iproute2 nftables iputils-ping iputils-arping procps util-linux
-    publish_programs "$root"
-    exec dotnet "$lab" up "$@"
+-h | --help)
+    usage
+    exit
     ;;
 exec | kill | start | cut | heal | stop)
+    need_root
+    need_dotnet
     if [ ! -f "$lab" ]; then
-        echo "the reference scenario does not run: start it with ./run.sh in another terminal" >&2
+        echo "$0: the demo cluster is not running; start it with ./run.sh in another terminal" >&2
         exit 3
     fi
     exec dotnet "$lab" "$@"
     ;;
-*)
-    sed -n '2,7s/^# \{0,1\}//p' "$0" >&2
-    exit 2
-    ;;
 esac
+
+# Checked here, so that a typing error does not cost a build.
+options=()
+native=
+while [ $# -gt 0 ]; do
+    case "$1 ${2:-}" in
+    "--fast "* | "--warm "*) options+=("$1") ;;
+    "--native "*) native=1 ;;
+    "--nodes "[234])
+        options+=("$1" "$2")
+        shift
+        ;;
+    *)
+        echo "$0: '$*' is not a valid command or option" >&2
+        usage >&2
+        exit 2
+        ;;
+    esac
+    shift
+done
+
+need_root
+need_dotnet
+need_packages haproxy iproute2 nftables iputils-ping iputils-arping procps util-linux
+if [ -n "$native" ]; then use_native_lab; else publish_programs; fi
+echo "[$(elapsed)] starting the cluster"
+exec dotnet "$lab" up "${options[@]}"

@@ -1,5 +1,6 @@
-# Shared by run.sh and test.sh: what a machine needs before the project can run on it. Sourced, not run.
-# shellcheck shell=bash
+# Installs and builds what run.sh, test.sh, bench.sh and package.sh need. Sourced, not run.
+# The script that sources it sets $root to the top folder of the repository.
+# shellcheck shell=bash disable=SC2154,SC2034
 
 need_root() {
     if [ "$(id -u)" -ne 0 ]; then
@@ -16,6 +17,40 @@ need_dotnet() {
     export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 MSBUILDDISABLENODEREUSE=1
 }
 
+# elapsed : minutes and seconds from the start of the script.
+elapsed() {
+    printf '%d:%02d' $((SECONDS / 60)) $((SECONDS % 60))
+}
+
+# step LABEL COMMAND... : runs a long command and shows that it progresses. Its output appears only if it fails.
+# With step_log=FILE in front, the output is kept in that file.
+step() {
+    local label=$1 log=${step_log:-$(mktemp)} code=0 ticker
+    shift
+    echo "[$(elapsed)] $label"
+    show_progress "$label" "$log" &
+    ticker=$!
+    "$@" >"$log" 2>&1 || code=$?
+    kill "$ticker" 2>/dev/null || true
+    wait "$ticker" 2>/dev/null || true
+    if [ "$code" -ne 0 ]; then
+        { grep -E '\berror\b' "$log" | sort -u || tail -n 20 "$log"; } | head -n 40 >&2
+        echo "$0: $label failed with exit code $code; the whole output is in $log" >&2
+    elif [ -z "${step_log:-}" ]; then
+        rm -f "$log"
+    fi
+    return "$code"
+}
+
+# show_progress LABEL LOG : a line every 10 seconds, with the project that was compiled last. Ends with the script.
+show_progress() {
+    local last
+    while sleep 10 >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do
+        last=$(sed -n 's/^ *\([A-Za-z.]*\) -> .*/\1/p' "$2" | tail -n 1)
+        echo "[$(elapsed)]   still $1${last:+ ($last is done)}"
+    done
+}
+
 # need_packages NAME... : installs the Debian packages that are missing; a second try when the first breaks off.
 need_packages() {
     local missing=() name
@@ -28,20 +63,17 @@ need_packages() {
         return
     fi
     need_root
-    echo "installing Debian packages: ${missing[*]}"
-    local log
-    log=$(mktemp)
+    echo "[$(elapsed)] missing on this machine: ${missing[*]}"
+    step "installing Debian packages" install_packages "${missing[@]}" || exit 1
+}
+
+install_packages() {
     for _ in 1 2; do
-        if apt-get update >"$log" 2>&1 && DEBIAN_FRONTEND=noninteractive \
-            apt-get install -y --no-install-recommends "${missing[@]}" >>"$log" 2>&1; then
-            rm -f "$log"
+        if apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@"; then
             return
         fi
     done
-    tail -n 20 "$log" >&2
-    rm -f "$log"
-    echo "$0: these packages could not be installed: ${missing[*]}" >&2
-    exit 1
+    return 1
 }
 
 runtime_identifier() {
@@ -55,45 +87,61 @@ runtime_identifier() {
     esac
 }
 
-# publish_programs ROOT [NAME...] : ha-agent (native code), ha-api, ha-web and ha-lab, or only some of them, into
-# ROOT/artifacts/programs.
-publish_programs() {
-    local root=$1 rid log name
-    shift
-    rid=$(runtime_identifier)
-    log=$(mktemp)
-    [ $# -gt 0 ] || set -- ha-agent ha-api ha-web ha-lab
-    for name in "$@"; do
-        case "$name" in
-        ha-agent)
-            need_packages gcc zlib1g-dev
-            publish_one "$root" Ha.Agent "$name" -r "$rid"
-            ;;
-        ha-api) publish_one "$root" Ha.Api "$name" -r "$rid" --no-self-contained -p:PublishReadyToRun=true ;;
-        ha-web) publish_one "$root" Ha.Web "$name" -r "$rid" --no-self-contained -p:PublishReadyToRun=true ;;
-        ha-lab) publish_one "$root" tests/Ha.Lab "$name" -r "$rid" --no-self-contained -p:PublishReadyToRun=true ;;
-        esac
-    done
-    rm -f "$log"
+# compile ARGUMENT... : dotnet, with settings under which the C# compiler needs less processor time.
+compile() {
+    DOTNET_TieredPGO=0 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=0x8000000 dotnet "$@"
 }
 
-# publish_one ROOT PROJECT NAME OPTION... : skipped when nothing is newer than the last time.
-publish_one() {
-    local root=$1 project=$2 name=$3
-    shift 3
-    local target=$root/artifacts/programs/$name stamp=$root/artifacts/programs/$name.stamp
-    if [ -f "$stamp" ] && [ -z "$(find "$root/Ha.Core" "$root/$project" "$root"/Directory.* "$root/global.json" \
-        -newer "$stamp" -type f -print -quit)" ]; then
+# unless_current STAMP SOURCES LABEL COMMAND... : runs a step, unless none of the folders in SOURCES (separated by
+# spaces, relative to $root) has changed after its last success.
+unless_current() {
+    local stamp=$1 sources
+    read -ra sources <<<"$2"
+    shift 2
+    if [ -f "$stamp" ] && [ -z "$(cd "$root" && find "${sources[@]}" Directory.* global.json \
+        -newer "$stamp" -print -quit)" ]; then
         return
     fi
-    mkdir -p "$root/artifacts/programs"
-    touch "$stamp.new" # what changes while it is built is newer
-    echo "publishing $name"
-    if ! dotnet publish "$root/$project" -c Release --artifacts-path "$root/artifacts/publishing" -o "$target" \
-        -p:Analyze=false "-p:PathMap=$root/=/_/" "$@" >"$log" 2>&1; then
-        cat "$log" >&2
-        echo "$0: $project cannot be published" >&2
-        exit 1
-    fi
+    mkdir -p "$(dirname "$stamp")"
+    touch "$stamp.new" # a file that changes during the step is newer than this
+    step "$@" || return
     mv "$stamp.new" "$stamp"
+}
+
+# publish_programs [OPTION...] : ha-agent, ha-api, ha-web and ha-lab for the JIT compiler, in artifacts/publish.
+publish_programs() {
+    unless_current "$root/artifacts/publish/stamp" \
+        "Ha.Core Ha.Agent Ha.Api Ha.Web tests/Ha.Lab packaging/systemd packaging/examples" "building the programs" \
+        compile publish "$root/tests/Ha.Lab/programs.slnf" -c Release -p:Analyze=false "$@"
+}
+
+# publish_native NAME... : programs compiled ahead of time, in artifacts/programs: ha-agent as native code, the others
+# as ReadyToRun. The lab uses those that HA_LAB_NATIVE lists.
+publish_native() {
+    local name precompiled=(--no-self-contained -p:PublishReadyToRun=true)
+    publish_programs || return
+    for name in "$@"; do
+        case "$name" in
+        ha-agent) need_packages gcc zlib1g-dev && publish_one Ha.Agent "$name" ;;
+        ha-api) publish_one Ha.Api "$name" "${precompiled[@]}" ;;
+        ha-web) publish_one Ha.Web "$name" "${precompiled[@]}" ;;
+        ha-lab) publish_one tests/Ha.Lab "$name" "${precompiled[@]}" ;;
+        esac || return
+    done
+}
+
+# publish_one PROJECT NAME OPTION... : for this machine's processor, with the Ha.Core that publish_programs has built.
+publish_one() {
+    local project=$1 name=$2
+    shift 2
+    unless_current "$root/artifacts/programs/$name.stamp" "Ha.Core $project" "compiling $name ahead of time" \
+        compile publish "$root/$project" -c Release -r "$(runtime_identifier)" --no-dependencies \
+        -p:BuildProjectReferences=false -p:Analyze=false -o "$root/artifacts/programs/$name" "$@"
+}
+
+# use_native_lab : builds all programs ahead of time, makes the lab use them, and sets $lab to its assembly.
+use_native_lab() {
+    publish_native ha-agent ha-api ha-web ha-lab
+    export HA_LAB_NATIVE="ha-agent ha-api ha-web"
+    lab=$root/artifacts/programs/ha-lab/ha-lab.dll
 }

@@ -1,18 +1,13 @@
 # What both packages install, as a tree of files. Sourced by package.sh.
 # shellcheck shell=bash
 
-# publish_for_package ROOT : ha-agent as everywhere; ha-api and ha-web, which find one copy of .NET beside them.
+# publish_for_package : ha-agent as everywhere; ha-api and ha-web, which find one copy of .NET beside them.
 publish_for_package() {
-    local root=$1 rid log
-    publish_programs "$root" ha-agent
-    rid=$(runtime_identifier)
-    log=$(mktemp)
-    mkdir -p "$root/artifacts/programs/package"
-    local shared=(-r "$rid" --no-self-contained -p:PublishReadyToRun=true -p:DebugType=none
+    publish_native ha-agent
+    local shared=(--no-self-contained -p:PublishReadyToRun=true
         -p:AppHostDotNetSearch=AppRelative -p:AppHostRelativeDotNet=../dotnet)
-    publish_one "$root" Ha.Api package/ha-api "${shared[@]}"
-    publish_one "$root" Ha.Web package/ha-web "${shared[@]}"
-    rm -f "$log"
+    publish_one Ha.Api package/ha-api "${shared[@]}"
+    publish_one Ha.Web package/ha-web "${shared[@]}"
 }
 
 # fill_tree ROOT TREE : everything below / that the packages bring.
@@ -99,7 +94,7 @@ copy_documentation() {
     cp "$root"/docs/*.md "$root"/docs/*.json "$target/"
     cp "$root"/packaging/examples/* "$target/examples/"
     cp "$root"/packaging/monitoring/* "$target/monitoring/"
-    rm -f "$target"/{lab,performance,simulation,architecture,dependencies,wire-format}.md
+    rm -f "$target"/{lab,testing,performance,simulation,architecture,dependencies,wire-format}.md
     write_licences "$root" "$target/licences"
     find "$target" -type f -exec chmod 644 {} +
 }
@@ -114,7 +109,7 @@ write_licences() {
     {
         printf 'HaAppliance itself: HaAppliance.txt; .NET: dotnet-LICENSE.txt, dotnet-notices.txt\n'
         printf 'Packages of others inside it:\n\n'
-        find "$root/artifacts/programs/package" "$root/artifacts/publishing/bin/Ha.Agent" -name '*.deps.json' -exec \
+        find "$root/artifacts/programs/package" "$root"/artifacts/bin/Ha.Agent/release_* -name '*.deps.json' -exec \
             grep -hB 1 '"type": "package"' {} + | sed -n 's/^ *"\(.*\)\/\(.*\)": {/\1 \2/p' | sort -u |
             while read -r name version; do
                 printf '%-52s %-10s %s\n' "$name" "$version" "$(licence_of "$name" "$version" "$target")"

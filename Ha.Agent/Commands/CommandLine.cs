@@ -73,7 +73,7 @@ internal static partial class CommandLine
         });
     }
 
-    private static RootCommand Tree()
+    internal static RootCommand Tree()
     {
         var root = new RootCommand("The cluster agent of HaAppliance, and the command line to it");
         foreach (var option in new Option[] { ConfigDirectory, StateDirectory, RuntimeDirectory, Node })

@@ -2,10 +2,11 @@ using System.Diagnostics;
 
 namespace Ha.Agent.Tests;
 
-/// <summary>The built <c>ha-agent</c> beside the tests.</summary>
+/// <summary>The native <c>ha-agent</c> under test.sh; otherwise the JIT build beside the tests.</summary>
 internal static class AgentProgram
 {
-    public static string Path { get; } = System.IO.Path.Combine(AppContext.BaseDirectory, "ha-agent");
+    public static string Path { get; } =
+        System.IO.Path.Combine(Lab.Clusters.Programs.Native("ha-agent") ?? AppContext.BaseDirectory, "ha-agent");
 
     public static Process Start(string program, IEnumerable<string> arguments, string directory = "/")
     {

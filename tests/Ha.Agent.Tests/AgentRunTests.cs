@@ -265,10 +265,14 @@ public sealed class AgentRunTests
         Assert.Equal(0, node.Ask("config", "set", file, "--wait").Code);
 
         node.WaitForEvent(EventKind.CheckFailed);
-        Assert.Contains("\n  one  UNHEALTHY", node.Ask("checks").Output, StringComparison.Ordinal);
+        // An event is published before the snapshot that shows it.
+        Wait.Until(() => node.Ask("checks").Output.Contains("\n  one  UNHEALTHY", StringComparison.Ordinal),
+            "the check is shown as failed");
         File.WriteAllText(ready, "");
         node.WaitForEvent(EventKind.CheckRecovered);
-        Assert.Contains("\"state\":\"healthy\"", node.Ask("checks", "--json").Output, StringComparison.Ordinal);
+        Wait.Until(
+            () => node.Ask("checks", "--json").Output.Contains("\"state\":\"healthy\"", StringComparison.Ordinal),
+            "the check is shown as healthy");
         Assert.Equal(0, node.Ask("config", "rollback", "1.0", "--wait", "--force").Code);
         Assert.Contains("No health checks are configured", node.Ask("checks").Output, StringComparison.Ordinal);
         Assert.Equal(0, LonelyNode.Terminate(agent));

@@ -103,6 +103,8 @@ public sealed class ConfigurationVerbTests
         node.WaitUntilItAnswers(agent);
         Assert.True(IsTold());
 
+        // The agent answers before it has joined, and rejects commands until then.
+        Wait.Until(() => node.WaitUntilItAnswers(agent).View is not null, "the agent has joined again");
         Assert.Equal(0, node.Ask("config", "set", on, "--expect", "2.0", "--wait").Code);
         Wait.Until(() => !IsTold(), "status names it no longer");
         Assert.Equal(0, LonelyNode.Terminate(agent));

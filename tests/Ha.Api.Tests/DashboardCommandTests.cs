@@ -5,7 +5,8 @@ using Ha.Web.Client;
 namespace Ha.Api.Tests;
 
 /// <summary>No button without a public endpoint: what the dashboard sends is what the document describes.</summary>
-public sealed class DashboardCommandTests(SharedApi shared) : IClassFixture<SharedApi>
+[Collection(ReadOnlyApi.Name)]
+public sealed class DashboardCommandTests(SharedApi shared)
 {
     public static TheoryData<string> Commands =>
     [

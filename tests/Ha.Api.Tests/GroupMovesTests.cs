@@ -3,7 +3,8 @@ using System.Net;
 namespace Ha.Api.Tests;
 
 /// <summary>How long a group was away when it moved.</summary>
-public sealed class GroupMovesTests
+[Collection(ReadOnlyApi.Name)]
+public sealed class GroupMovesTests(SharedApi shared)
 {
     private static readonly string Path = $"/api/v1/groups/{Uri.EscapeDataString(Sample.Group)}/moves";
 
@@ -32,7 +33,7 @@ public sealed class GroupMovesTests
     [Fact]
     public async Task GroupThatIsNotThere_IsAProblem()
     {
-        await using var api = await ApiApplication.StartAsync();
+        var api = shared.Api;
 
         await ApiApplication.ProblemAsync(
             await api.Client.GetAsync("/api/v1/groups/other/moves"), HttpStatusCode.NotFound, "unknown-group");

@@ -11,7 +11,8 @@ namespace Ha.Api.Tests;
 /// However many events there are, a page costs what it shows, and so does removing the oldest: both go along an index
 /// from its end, and neither reads nor sorts the rest.
 /// </summary>
-public sealed class HistorySizeTests(SharedApi shared) : IClassFixture<SharedApi>
+[Collection(ReadOnlyApi.Name)]
+public sealed class HistorySizeTests(SharedApi shared)
 {
     [Theory]
     [InlineData(null, null, null)]

@@ -12,6 +12,7 @@ namespace Ha.Api.Tests;
 /// How long the first page of a long history takes. <c>HA_HISTORY_EVENTS=10000000</c> in front of the command makes it
 /// as long as docs/performance.md says.
 /// </summary>
+[Trait(Category.Name, Category.Benchmark)]
 public sealed class HistorySpeedTests(ITestOutputHelper output)
 {
     private const int Runs = 31;

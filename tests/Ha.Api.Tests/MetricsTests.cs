@@ -3,12 +3,13 @@ using System.Net;
 namespace Ha.Api.Tests;
 
 /// <summary>What Prometheus reads.</summary>
-public sealed class MetricsTests
+[Collection(ReadOnlyApi.Name)]
+public sealed class MetricsTests(SharedApi shared)
 {
     [Fact]
     public async Task EachState_IsASeriesOfItsOwn()
     {
-        await using var api = await ApiApplication.StartAsync();
+        var api = shared.Api;
 
         using var response = await api.Client.GetAsync("/metrics");
         var lines = (await response.Content.ReadAsStringAsync()).Split('\n');
@@ -70,7 +71,7 @@ public sealed class MetricsTests
     [Fact]
     public async Task NamesOfTheCluster_AreForThoseWithAToken()
     {
-        await using var api = await ApiApplication.StartAsync();
+        var api = shared.Api;
 
         await ApiApplication.ProblemAsync(
             await api.Anonymous.GetAsync("/metrics"), HttpStatusCode.Unauthorized, "unauthorized");

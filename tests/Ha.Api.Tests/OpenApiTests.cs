@@ -3,7 +3,8 @@ using System.Text.Json;
 
 namespace Ha.Api.Tests;
 
-public sealed class OpenApiTests(SharedApi shared) : IClassFixture<SharedApi>
+[Collection(ReadOnlyApi.Name)]
+public sealed class OpenApiTests(SharedApi shared)
 {
     private static readonly string[] Verbs = ["get", "put", "post", "delete", "head", "patch", "options"];
 

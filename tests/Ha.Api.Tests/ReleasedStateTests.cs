@@ -10,12 +10,13 @@ public sealed class ReleasedStateTests
     private const string Webhooks = "/api/v1/webhooks";
 
     [Fact]
-    public async Task Token_Events_Operations_AndWebhooks_AreThere()
+    public async Task Of046c8d14_Token_Events_Operations_AndWebhooks_AreThere()
     {
         await using var receiver = await Receiver.StartAsync();
         // The files are as old as the release: nothing of them may be out of date here.
         await using var api = await ApiApplication.StartAsync(
-            ["--Api:HistoryDays=36500", "--Webhooks:AllowLoopback=true"], withAgent: false, before: Restore);
+            ["--Api:HistoryDays=36500", "--Webhooks:AllowLoopback=true"], withAgent: false,
+            before: api => Restore(api, "046c8d14"));
         using var client = api.NewClient(Token);
 
         Assert.DoesNotContain("API token", api.Output.ToString(), StringComparison.Ordinal);
@@ -37,11 +38,44 @@ public sealed class ReleasedStateTests
         Assert.DoesNotContain(api.Logged, line => line.Contains("damaged", StringComparison.Ordinal));
     }
 
-    private static void Restore(ApiApplication api)
+    [Fact]
+    public async Task OfDb4ea691_Users_AuditLog_Events_Operations_AndWebhooks_AreThere()
+    {
+        await using var api = await ApiApplication.StartAsync(
+            ["--Api:HistoryDays=36500"], withAgent: false, before: api => Restore(api, "db4ea691"));
+        using var anna = api.NewClient("ha_Qy-qWqqklpDCwrgI-AKOgjbKdkRanQIAv1-W03px8Ic");
+        using var removed = api.NewClient("ha_0WhE4DJ45eDxykJAloo0QdWnwrgobr-0RdvQExaL6zs");
+
+        var users = await api.GetAsync("/api/v1/people", HaJson.Default.PagePerson);
+        Assert.Equal(["anna: Read Operate Configure", "prometheus: Read"],
+            users.Items.Select(static user => $"{user.Name}: {string.Join(' ', user.Rights)}"));
+        Assert.Equal("anna", (await ReadAsync(anna, "/api/v1/session", HaJson.Default.Caller)).Name);
+        using var refused = await removed.GetAsync("/api/v1/session");
+        Assert.Equal(HttpStatusCode.Unauthorized, refused.StatusCode);
+
+        var audit = (await api.GetAsync("/api/v1/audit", HaJson.Default.PageAuditEntry)).Items;
+        Assert.Equal([202, 403, 202, 202, 201, 201, 204, 201, 201, 201], audit.Select(static entry => entry.Status));
+        Assert.Equal((10, "anna", "PUT /api/v1/nodes/s2/mode", "disk replacement"),
+            (audit[0].Id, audit[0].Actor, audit[0].Request, audit[0].Reason));
+
+        var events = await ReadAsync(anna, "/api/v1/events?limit=500", HaJson.Default.PageClusterEvent);
+        Assert.Equal(82, events.Items.Length);
+        var operations = await ReadAsync(anna, "/api/v1/operations", HaJson.Default.PageCommandSnapshot);
+        Assert.Equal(
+            [CommandKind.Standby, CommandKind.Move, CommandKind.Move, CommandKind.SetServer, CommandKind.Configure],
+            operations.Items.Select(static operation => operation.Kind));
+        var webhooks = (await ReadAsync(anna, Webhooks, ApiJson.Shared.PageWebhook)).Items;
+        Assert.Equal(
+            [("https://pager.example/hook", WebhookFormat.Signed), ("https://chat.example/hook", WebhookFormat.Slack)],
+            webhooks.Select(static webhook => (webhook.Url, webhook.Format)));
+        Assert.DoesNotContain(api.Logged, line => line.Contains("damaged", StringComparison.Ordinal));
+    }
+
+    private static void Restore(ApiApplication api, string release)
     {
         Directory.CreateDirectory(api.StateFile(""));
         foreach (var file in Directory.EnumerateFiles(
-            Path.Combine(AppContext.BaseDirectory, "releases/046c8d14/var/lib/ha-api/api")))
+            Path.Combine(AppContext.BaseDirectory, $"releases/{release}/var/lib/ha-api/api")))
         {
             var copy = api.StateFile(Path.GetFileName(file));
             File.Copy(file, copy);

@@ -2,7 +2,8 @@ using System.Net;
 
 namespace Ha.Api.Tests;
 
-public sealed class ResourceResultsTests
+[Collection(ReadOnlyApi.Name)]
+public sealed class ResourceResultsTests(SharedApi shared)
 {
     private static readonly ResourceResult Result = new()
     {
@@ -26,7 +27,7 @@ public sealed class ResourceResultsTests
     [Fact]
     public async Task AResourceThatNothingWasDoneTo_HasNone_AnUnknownOneIsNotFound()
     {
-        await using var api = await ApiApplication.StartAsync();
+        var api = shared.Api;
         var known = Sample.Cluster().Groups[0].Resources[0].Id;
 
         var page = await api.GetAsync(

@@ -7,7 +7,8 @@ using Ha.Api.Security;
 namespace Ha.Api.Tests;
 
 /// <summary>What docs/security.md says of ha-api is so.</summary>
-public sealed class SecurityDocumentTests(SharedApi shared) : IClassFixture<SharedApi>
+[Collection(ReadOnlyApi.Name)]
+public sealed class SecurityDocumentTests(SharedApi shared)
 {
     private static readonly string Text =
         File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs", "security.md"));

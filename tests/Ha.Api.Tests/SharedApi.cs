@@ -1,6 +1,6 @@
 namespace Ha.Api.Tests;
 
-/// <summary>One running program for those tests of a class that leave nothing behind in it.</summary>
+/// <summary>One running program for tests that leave nothing behind in it.</summary>
 public sealed class SharedApi : IAsyncLifetime
 {
     internal ApiApplication Api { get; private set; } = null!;

@@ -2,7 +2,8 @@ using System.Net;
 
 namespace Ha.Api.Tests;
 
-public sealed class SnapshotTests(SharedApi shared) : IClassFixture<SharedApi>
+[Collection(ReadOnlyApi.Name)]
+public sealed class SnapshotTests(SharedApi shared)
 {
     private static readonly string GroupPath = $"/api/v1/groups/{Uri.EscapeDataString(Sample.Group)}";
 

@@ -3,14 +3,15 @@ using System.Net;
 namespace Ha.Api.Tests;
 
 /// <summary>Whoever asks a node over REST whether somebody must get up.</summary>
-public sealed class VerdictTests
+[Collection(ReadOnlyApi.Name)]
+public sealed class VerdictTests(SharedApi shared)
 {
     private const string Path = "/api/v1/verdict";
 
     [Fact]
     public async Task ServiceRunsAndTheOtherNodeIsReady_AllIsWell()
     {
-        await using var api = await ApiApplication.StartAsync();
+        var api = shared.Api;
 
         var verdict = await api.GetAsync(Path, HaJson.Default.ClusterVerdict);
 
@@ -58,7 +59,7 @@ public sealed class VerdictTests
     [Fact]
     public async Task WithoutATokenOrWithAParameterThatNobodyReads_ItIsRefused()
     {
-        await using var api = await ApiApplication.StartAsync();
+        var api = shared.Api;
 
         await ApiApplication.ProblemAsync(
             await api.Anonymous.GetAsync(Path), HttpStatusCode.Unauthorized, "unauthorized");

@@ -12,6 +12,7 @@ namespace Ha.EndToEnd.Tests;
 public sealed class ChangeoverTests(ITestOutputHelper output)
 {
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void HeartbeatOnThePreferredNode_GroupsMoveByEitherSidesCommands_AndNeverHaveTwoOwners()
     {
         using var pair = new MixedPair();

@@ -12,6 +12,7 @@ public sealed class ConfigurationTests(ITestOutputHelper output) : ClusterStory(
     private const string File = "/run/new.json";
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void DocumentGivenToAnyNode_IsAdoptedByAll_AndByTheOneThatWasAway_AndNoClientNotices()
     {
         BuildAndServe(Calm, nodes: 3);

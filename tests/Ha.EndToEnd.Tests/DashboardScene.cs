@@ -3,6 +3,7 @@ using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.Running;
+using Ha.Tests;
 using Microsoft.Playwright;
 
 namespace Ha.EndToEnd.Tests;
@@ -51,15 +52,7 @@ public sealed class DashboardScene : IAsyncDisposable
     {
         var scene = new DashboardScene(timers ?? ClusterStory.Quick, prepare ?? (static _ => { }));
         scene.playwright = await Playwright.CreateAsync();
-        scene.browser = await scene.playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
-        {
-            ExecutablePath = "/usr/bin/chromium",
-            Args =
-            [
-                "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-                "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage",
-            ],
-        });
+        scene.browser = await Chromium.LaunchAsync(scene.playwright);
         Assertions.SetDefaultExpectTimeout(LimitMs);
         return scene;
     }

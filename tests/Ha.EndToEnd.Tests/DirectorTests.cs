@@ -42,6 +42,7 @@ public sealed class DirectorTests(ITestOutputHelper output) : ClusterStory(outpu
         """;
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void LineOfHaresources_FailedServerLeavesTheTable_AndReturns_AndTheTableMovesWithTheAddress()
     {
         Build(Calm);

@@ -35,6 +35,7 @@ public sealed class DrillTests(ITestOutputHelper output) : ClusterStory(output)
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void OtherNodeCouldNotTakeOver_NothingIsDone()
     {
         BuildAndServe(Quick, haproxy: ReferenceHaproxy.Warm);

@@ -9,6 +9,7 @@ namespace Ha.EndToEnd.Tests;
 public sealed class FailoverTests(ITestOutputHelper output) : ClusterStory(output)
 {
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void SeedFilesAsTheyAre_BothNodesStarted_ServiceAtOnce()
     {
         Build(timers: null);
@@ -53,6 +54,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : ClusterStory(outpu
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void ActiveNodeDies_OtherServes_AndServiceReturnsWithTheNode()
     {
         BuildAndServe(Quick);
@@ -82,6 +84,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : ClusterStory(outpu
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void GracefulStop_HandsOverWithoutWaitingForDeadtime()
     {
         BuildAndServe(timers: null);

@@ -13,6 +13,7 @@ public sealed class FencingTests(ITestOutputHelper output) : ClusterStory(output
 {
     // One lab for several facts: it takes longer to build than each of them.
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void HeartbeatsAreCut_PowerIsCut_AnOperatorFences_NeverTwoOwners()
     {
         BuildAndServe(Quick);

@@ -14,6 +14,7 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
     private const int Count = 20;
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void AddressMovesThereAndBack_WhoIsConnectedStays_WhoComesReachesTheNewNode()
     {
         BuildAndServe(Quick, haproxy: ReferenceHaproxy.Warm);

@@ -15,6 +15,7 @@ public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterStory
     private const int UdpChecksum = 40;
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void LinkCutForEightSecondsAndHealed_PreferredNodeKeepsServing_AndTheOtherGivesWay()
     {
         BuildAndServe(Quick);

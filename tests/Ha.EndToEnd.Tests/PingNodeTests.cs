@@ -9,6 +9,7 @@ namespace Ha.EndToEnd.Tests;
 public sealed class PingNodeTests(ITestOutputHelper output) : ClusterStory(output)
 {
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void GatewayIsCutFromTheNodeThatServes_TheOtherServes_AndAfterTheHealTheGroupGoesHomeOnce()
     {
         BuildAndServe(Calm);

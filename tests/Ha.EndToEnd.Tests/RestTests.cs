@@ -15,6 +15,7 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterStory(output)
     private const string ApiProcess = "ha-api";
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void TakeoverOverRest_IsAccepted_AndTheOperationSucceedsWithItsSteps()
     {
         BuildAndServe(Quick);
@@ -72,6 +73,7 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterStory(output)
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void NodeDies_WebhookOfTheSurvivorTellsIt_Signed()
     {
         BuildAndServe(Quick);

@@ -12,6 +12,7 @@ public sealed class SerialTests(ITestOutputHelper output) : ClusterStory(output)
     private const string Medium = "serial " + SerialCable.Port;
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void NetworkIsCutButTheCableLives_NobodyTakesOver_AndAPulledCableIsToldAndComesBack()
     {
         Build(Calm);

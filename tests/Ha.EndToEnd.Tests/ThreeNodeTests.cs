@@ -33,6 +33,7 @@ public sealed class ThreeNodeTests(ITestOutputHelper output) : ClusterStory(outp
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void ServingNodeIsCutOff_ItStopsForWantOfQuorum_AndTheMajorityServes()
     {
         BuildAndServe(Quick, nodes: 3);

@@ -10,6 +10,7 @@ public sealed class WaitingClientsTests(ITestOutputHelper output) : ClusterStory
     private const int Count = 50;
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void ActiveNodeDies_EveryClientThatWaitsForAnAnswerIsToldSo()
     {
         BuildAndServe(Quick);

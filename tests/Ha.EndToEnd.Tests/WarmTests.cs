@@ -14,6 +14,7 @@ public sealed class WarmTests(ITestOutputHelper output) : ClusterStory(output)
 
     // One lab for several facts: it takes longer to build than each of them.
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public void ServerIsWeighted_ConfigurationsDiffer_HaproxyIsKilled_NodeDies_TheServiceGoesOn()
     {
         BuildAndServe(TimerProfile.Fast, haproxy: ReferenceHaproxy.Warm);

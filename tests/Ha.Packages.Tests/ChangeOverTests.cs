@@ -31,8 +31,8 @@ public sealed class ChangeOverTests(ITestOutputHelper output) : PackageStory
     public void FilesOfAReleasedVersion_ServeOnWithThePackage()
     {
         S1.Boot();
-        S1.Shell(
-            "cp -r /run/lab/releases/046c8d14/. / && chmod -R go= /etc/ha.d/authkeys /var/lib/ha-api /var/lib/ha-web");
+        S1.Shell("cp -r /run/lab/releases/046c8d14/{etc,var} / "
+            + "&& chmod -R go= /etc/ha.d/authkeys /var/lib/ha-api /var/lib/ha-web");
         S1.Host.Write("/usr/local/sbin/ticket", Ticket, (UnixFileMode)0b111_101_101);
         S1.Host.Write("/etc/haproxy/haproxy.cfg", ClusterFiles.Reference("node/etc/haproxy/haproxy.cfg"));
         // An administrator's own settings: nobody can be asked about them here.

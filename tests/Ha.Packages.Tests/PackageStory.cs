@@ -44,16 +44,23 @@ public abstract class PackageStory : IDisposable
     /// <returns>What the first server's setup said.</returns>
     protected string FollowReadme()
     {
-        var readme = File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "README.md"));
-        var lines = readme.Split("**Two servers in five minutes.**")[1].Split("```\n")[1].Trim().Split('\n');
         // Where an operator has put the package.
-        var install = $"cd /run/lab/packages; {lines[0]}";
+        var install = $"cd /run/lab/packages; {ReadmeCommands[0]}";
         Parallel.Invoke(() => S1.Shell(install), () => S2.Shell(install));
         Assert.Equal("inactive\ninactive\ninactive\n",
             S1.Try("systemctl", "is-active", "ha-agent", "ha-api", "ha-web").Output);
-        using var setup = S1.Start("bash", "-c", lines[1]);
+        return SetUpAsTheReadmeSays();
+    }
+
+    /// <summary>The README's step after the installation.</summary>
+    protected string SetUpAsTheReadmeSays()
+    {
+        using var setup = S1.Start("bash", "-c", ReadmeCommands[1]);
         return JoinAsToldBy(setup);
     }
+
+    private static string[] ReadmeCommands => File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "README.md"))
+        .Split("**Two servers in five minutes.**")[1].Split("```\n")[1].Trim().Split('\n');
 
     /// <summary>The same, asked for step by step on a terminal.</summary>
     protected string SetUpBothByAnswers()

@@ -2,13 +2,13 @@ using Ha.Lab;
 
 namespace Ha.Packages.Tests;
 
-/// <summary>The released version 046c8d14, put in place by hand as its own pages told it.</summary>
+/// <summary>The released versions: 046c8d14, installed by hand as its manual says, and the package db4ea691.</summary>
 internal static class Release
 {
-    /// <summary>What its API lets in: the token of tests/releases.</summary>
+    /// <summary>The API token of 046c8d14 in tests/releases.</summary>
     public const string Token = "ha_dWYam0DsvjUh_9UkntRg6kyIg3__XROKm_-uC750mOk";
 
-    /// <summary>What docs/upgrade.md says about the units that came with it.</summary>
+    /// <summary>What docs/upgrade.md says about the units of 046c8d14.</summary>
     public const string UseUnitsOfThePackage = """
         set -e
         rm /etc/systemd/system/ha-agent.service /etc/systemd/system/ha-api.service
@@ -17,16 +17,20 @@ internal static class Release
         """;
 
     private const string Commit = "046c8d14";
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
+    private const string PackagedCommit = "db4ea691";
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(30);
 
-    // Its programs are made of the repository's history, once.
-    private static readonly Lazy<CommandResult> Made = new(() => Command.Try(
-        ["bash", Path.Combine(PodmanMachine.Repository, "tests/releases/install.sh"), Commit], limit: Limit));
+    /// <summary>Installs db4ea691 with apt.</summary>
+    public static void InstallPackageOn(Server server)
+    {
+        Build(PackagedCommit);
+        server.Shell($"apt-get install -y /run/lab/released/{PackagedCommit}/ha-appliance_*.deb");
+    }
 
-    /// <summary>Installs and starts it on a server that has its configuration. It needs .NET there.</summary>
+    /// <summary>Installs and starts 046c8d14 on a server that has its configuration. It needs .NET there.</summary>
     public static void StartOn(Server server)
     {
-        if (Made.Value.ExitCode != 0) throw new InvalidOperationException(Made.Value.ToString());
+        Build(Commit);
         server.Shell($"""
             set -e
             ln -s /run/lab/dotnet /usr/share/dotnet
@@ -37,5 +41,13 @@ internal static class Release
             systemctl daemon-reload
             systemctl enable --now --quiet ha-agent ha-api
             """);
+    }
+
+    // The script builds each release once.
+    private static void Build(string commit)
+    {
+        var script = Path.Combine(PodmanMachine.Repository, "tests/releases/install.sh");
+        var built = Command.Try(["bash", script, commit], limit: Limit);
+        if (built.ExitCode != 0) throw new InvalidOperationException(built.ToString());
     }
 }

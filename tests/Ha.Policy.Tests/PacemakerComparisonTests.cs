@@ -42,10 +42,12 @@ public sealed class PacemakerComparisonTests(ITestOutputHelper output)
     public void ChangedClusterThatOnceDifferedIsPlannedAlike(ulong seed) => PlansAlike(PolicyCase.RunChanged(seed));
 
     [Fact]
+    [Trait(Category.Name, Category.Extended)]
     public void OfRandomClusters_NinetyNineInAHundredArePlannedAsPacemakerPlansThem() =>
         NearlyAllAreEqual(PolicyCase.RunAll(first: 1, Cases, seed => PolicyCase.Run(seed)));
 
     [Fact]
+    [Trait(Category.Name, Category.Extended)]
     public void OfClustersChangedAtRandom_NinetyNineInAHundredArePlannedAsPacemakerPlansThem() =>
         NearlyAllAreEqual(PolicyCase.RunAll(first: 1, ChangedCases, PolicyCase.RunChanged));
 

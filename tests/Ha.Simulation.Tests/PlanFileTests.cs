@@ -14,13 +14,21 @@ public sealed class PlanFileTests
 
     [Theory]
     [MemberData(nameof(Regressions))]
-    public void ScheduleThatFailedOnce_KeepsEveryPromise(string name)
+    public void ScheduleThatFailedOnce_KeepsEveryPromise(string name) => AssertPasses(name, offsets: 0);
+
+    // Most of what was found is a race: the neighbours of the seed count as well.
+    [Theory]
+    [MemberData(nameof(Regressions))]
+    [Trait(Category.Name, Category.Extended)]
+    public void ScheduleThatFailedOnce_KeepsEveryPromiseOnNeighbouringSeeds(string name) =>
+        AssertPasses(name, 1, 2, 3, 4, 5, 6, 7);
+
+    private static void AssertPasses(string name, params ulong[] offsets)
     {
         var file = PlanFile.Read(Path.Combine(Folder, name + ".json"));
-        for (ulong other = 0; other < 8; other++)
+        foreach (var offset in offsets)
         {
-            // Most of what was found is a race: the neighbours of the seed count as well.
-            var result = SimulationRun.Of(file.Cluster, file.Plan, file.Seed + other);
+            var result = SimulationRun.Of(file.Cluster, file.Plan, file.Seed + offset);
 
             Assert.True(result.Violation is null, Report.Failure(result, new SeedOptions()));
         }
@@ -31,6 +39,7 @@ public sealed class PlanFileTests
     [InlineData(ClusterMix.Ties)]
     [InlineData(ClusterMix.Checks)]
     [InlineData(ClusterMix.Warm)]
+    [Trait(Category.Name, Category.Extended)]
     public void PlanOfASeed_IsTheSameFromItsFile(ClusterMix mix)
     {
         for (ulong seed = 40; seed < 52; seed++)

@@ -11,8 +11,13 @@ namespace Ha.Simulation.Tests;
 /// Failures that seeds have found, shrunk to the few faults that matter and told in words. Each runs on several network
 /// seeds, because most of them were races.
 /// </summary>
-public sealed class ScenarioTests
+public abstract class ScenarioTests(ulong firstSeed, ulong lastSeed)
 {
+    public sealed class OnTheFirstSeed() : ScenarioTests(1, 1);
+
+    [Trait(Category.Name, Category.Extended)]
+    public sealed class OnMoreSeeds() : ScenarioTests(2, 8);
+
     private static readonly SimulationProfile TwoNodes = new();
     private static readonly ResourceGroup Reference = TwoNodes.Groups[0];
     private static readonly string Group = Reference.Id;
@@ -214,11 +219,11 @@ public sealed class ScenarioTests
         Assert.Equal(alone.Select(result => result.OperationsHash), attacked.Select(result => result.OperationsHash));
     }
 
-    private static List<SimulationResult> Run(SimulationProfile profile, params Fault[] faults)
+    private List<SimulationResult> Run(SimulationProfile profile, params Fault[] faults)
     {
         var plan = FaultPlan.Of(profile, faults);
         var results = new List<SimulationResult>();
-        for (ulong seed = 1; seed <= 8; seed++)
+        for (var seed = firstSeed; seed <= lastSeed; seed++)
         {
             var result = SimulationRun.Of(profile, plan, seed);
             Assert.True(result.Violation is null, Report.Failure(result, new SeedOptions { Nodes = profile.Nodes }));

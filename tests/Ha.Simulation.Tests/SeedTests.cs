@@ -7,8 +7,8 @@ using Ha.Simulation.World;
 namespace Ha.Simulation.Tests;
 
 /// <summary>
-/// The gate: 800 drawn clusters of one simulated hour each, safety checked at every step and liveness in every calm
-/// phase. A failure prints its seed; each one found becomes a named scenario in <see cref="ScenarioTests"/>.
+/// Drawn clusters, with safety checked at every step and liveness in every calm phase: a few in the gate, 1,800 in the
+/// full run. A failure prints its seed; each one found becomes a named scenario in <see cref="ScenarioTests"/>.
 /// </summary>
 public sealed class SeedTests
 {
@@ -20,6 +20,36 @@ public sealed class SeedTests
     private const ulong First = 1;
 
     [Fact]
+    public void CoveringSeeds_KeepEveryPromiseAndReachEveryMark()
+    {
+        var coverage = new Coverage();
+
+        // From ./test.sh seeds 800 --cover. A minority comes to rest only in a longer run.
+        foreach (var seed in (ulong[])[80, 186, 351, 453, 520, 571, 673])
+            coverage.Add(Passing(seed, new SeedOptions { Mix = ClusterMix.All, Length = Micros.Hour / 10 }).Coverage);
+        coverage.Add(Passing(602, new SeedOptions()).Coverage);
+
+        var missed = Coverage.Required.Concat(Coverage.OfTroubles).Where(mark => coverage[mark] == 0).ToList();
+        Assert.True(missed.Count == 0,
+            $"These seeds do not reach {string.Join(", ", missed)}. Choose others: see docs/simulation.md.");
+    }
+
+    [Theory]
+    [InlineData(ClusterMix.Drawn, false)]
+    [InlineData(ClusterMix.Ties, false)]
+    [InlineData(ClusterMix.Checks, false)]
+    [InlineData(ClusterMix.Troubles, false)]
+    [InlineData(ClusterMix.Warm, false)]
+    [InlineData(ClusterMix.Drawn, true)]
+    public void OneSeedOfEachProfile_KeepsEveryPromiseAndRepeatsItself(ClusterMix mix, bool large)
+    {
+        var options = new SeedOptions { Mix = mix, Length = Micros.Hour / 10, Large = large };
+
+        Assert.Equal(Passing(First, options).TraceHash, Passing(First, options).TraceHash);
+    }
+
+    [Fact]
+    [Trait(Category.Name, Category.Extended)]
     public void EverySeed_KeepsEveryPromiseAndReachesEveryMark()
     {
         var batch = new SeedBatch();
@@ -55,6 +85,7 @@ public sealed class SeedTests
     [InlineData(ClusterMix.Ties, OtherSeeds)]
     [InlineData(ClusterMix.Checks, OtherSeeds)]
     [InlineData(ClusterMix.Troubles, OtherSeeds)]
+    [Trait(Category.Name, Category.Extended)]
     public void ShortSeedsOfOtherClusters_KeepEveryPromise(ClusterMix mix, int seeds)
     {
         var options = new SeedOptions { Mix = mix, Length = Micros.Hour / 10 };
@@ -71,6 +102,7 @@ public sealed class SeedTests
     [Theory]
     [InlineData(ClusterMix.All, true)]
     [InlineData(ClusterMix.Warm, false)]
+    [Trait(Category.Name, Category.Extended)]
     public void EnginesThatRationPlansAndReports_AndWarmHaproxies_KeepEveryPromise(ClusterMix mix, bool large)
     {
         var options = new SeedOptions { Mix = mix, Length = Micros.Hour / 10, Large = large };
@@ -86,6 +118,7 @@ public sealed class SeedTests
     [InlineData(3)]
     [InlineData(1500)]
     [InlineData(77_777)]
+    [Trait(Category.Name, Category.Extended)]
     public void SameSeed_GivesTheSameRun(ulong first)
     {
         for (var seed = first; seed < first + 8; seed++)
@@ -112,6 +145,7 @@ public sealed class SeedTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Extended)]
     public void FailingPlan_IsShrunkToTheFaultsThatMatter()
     {
         var failures = new List<SimulationResult>();
@@ -130,5 +164,12 @@ public sealed class SeedTests
             Assert.Equal(failed.Violation!.Rule, small.Violation?.Rule);
             Assert.InRange(small.Plan.Faults.Length, 1, 12);
         }
+    }
+
+    private static SimulationResult Passing(ulong seed, SeedOptions options)
+    {
+        var result = SimulationRun.Seed(seed, options);
+        Assert.True(result.Violation is null, Report.Failure(result, options));
+        return result;
     }
 }

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>Whether everybody can use the page, in each of its states.</summary>
-public sealed class AccessibilityTests(Browser browser) : DashboardStory(browser)
+public sealed class AccessibilityTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
     [Fact]
     public async Task Overview_HasNoViolationsInAnyState()
@@ -15,7 +15,7 @@ public sealed class AccessibilityTests(Browser browser) : DashboardStory(browser
         await page.GetByRole(AriaRole.Alert).WaitForAsync();
         await page.AssertAccessibleAsync("sign-in refused");
 
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
         await page.AssertAccessibleAsync("overview at rest");
 
         await page.GetByRole(AriaRole.Button, new() { Name = "Put s1 in standby …" }).ClickAsync();

@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>Who is told when something breaks.</summary>
-public sealed class AlertsPageTests(Browser browser) : DashboardStory(browser)
+public sealed class AlertsPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
     private static readonly Webhook Slack = new()
     {
@@ -15,6 +15,7 @@ public sealed class AlertsPageTests(Browser browser) : DashboardStory(browser)
     };
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task NobodyIsTold_AChannelIsAddedAndTested()
     {
         Answer(_ => Results.Json(Slack, ApiSession.Json, statusCode: 201));

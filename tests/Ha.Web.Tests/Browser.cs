@@ -1,3 +1,4 @@
+using Ha.Tests;
 using Microsoft.Playwright;
 
 namespace Ha.Web.Tests;
@@ -14,15 +15,7 @@ public sealed class Browser : IAsyncLifetime
     {
         Assertions.SetDefaultExpectTimeout(LimitMs);
         playwright = await Playwright.CreateAsync();
-        browser = await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
-        {
-            ExecutablePath = "/usr/bin/chromium",
-            Args =
-            [
-                "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-                "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage",
-            ],
-        });
+        browser = await Chromium.LaunchAsync(playwright);
     }
 
     public async Task<IPage> OpenAsync(Uri address, Action<BrowserNewContextOptions>? change = null)
@@ -43,18 +36,14 @@ public sealed class Browser : IAsyncLifetime
     }
 
     /// <summary>Signs in and waits until the page answers to clicks.</summary>
-    public static async Task SignInAsync(IPage page, string token = FakeApi.Token)
+    public static async Task SignInAsync(IPage page, string token)
     {
-        // On a busy machine the first connection to an API can take longer than ha-web waits for it.
-        var unreachable = page.GetByText("No node's API can be used.");
-        do
-        {
-            await page.GetByLabel("API token").FillAsync(token);
-            await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
-            await page.GetByRole(AriaRole.Button, new() { Name = "standby …" }).Or(unreachable).First.WaitForAsync();
-        }
-        while (await unreachable.IsVisibleAsync());
-        await page.Locator("button:enabled", new() { HasText = "standby …" }).First.WaitForAsync();
+        await page.GetByLabel("API token").FillAsync(token);
+        await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
+        var ready = page.Locator("button:enabled", new() { HasText = "standby …" });
+        var refusal = page.GetByText("No node's API can be used.");
+        await ready.Or(refusal).First.WaitForAsync();
+        if (await refusal.IsVisibleAsync()) Assert.Fail($"The sign-in failed: {await page.InnerTextAsync("body")}");
     }
 
     /// <summary>Ends what a test has opened: pages whose dashboard is gone go on looking for it.</summary>

@@ -3,9 +3,10 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>What a person does with the dashboard, and what the page does when something dies.</summary>
-public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
+public sealed class BrowserTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task WrongToken_IsRefusedAndTheRightOneLetsIn()
     {
         var page = await Browser.OpenAsync(Dashboard.Address);
@@ -13,20 +14,21 @@ public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
         await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("This token is not accepted.");
 
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
 
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "192.168.1.100" })).ToBeVisibleAsync();
         var cookie = Assert.Single(await page.Context.CookiesAsync(), one =>
             one.Name.StartsWith("ha-web-", StringComparison.Ordinal)
             && !one.Name.Contains("form", StringComparison.Ordinal));
         Assert.Equal((true, SameSiteAttribute.Lax), (cookie.HttpOnly, cookie.SameSite));
-        Assert.DoesNotContain(FakeApi.Token, cookie.Value, StringComparison.Ordinal);
+        Assert.DoesNotContain(Token, cookie.Value, StringComparison.Ordinal);
 
         await page.GetByRole(AriaRole.Button, new() { Name = "Sign out" }).ClickAsync();
         await Assertions.Expect(page.GetByLabel("API token")).ToBeVisibleAsync();
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task EveryAnswer_ForbidsInlineCodeFramesAndOtherHosts()
     {
         var outside = new List<string>();
@@ -46,7 +48,7 @@ public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
                 violations.Add(line.Text);
             }
         };
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
         var answer = await page.GotoAsync("/");
         var policy = await answer!.HeaderValueAsync("content-security-policy");
 
@@ -62,10 +64,11 @@ public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task ChangeInTheCluster_IsSeenWithoutReload()
     {
         var page = await Browser.OpenAsync(Dashboard.Address);
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
         await Assertions.Expect(page.GetByText("on s1", new() { Exact = true })).ToBeVisibleAsync();
 
         await ShowAsync(SampleCluster.AtRest("s1", DateTimeOffset.UtcNow).WithStandby("s1", "s2"));
@@ -80,6 +83,7 @@ public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task Standby_ByKeyboardOnly_AsksFirstCarriesTheReasonAndTellsTheOutcome()
     {
         var now = DateTimeOffset.UtcNow;
@@ -87,7 +91,7 @@ public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
         Answer(_ => FakeApi.Accepted(running));
         var page = await Browser.OpenAsync(Dashboard.Address);
         await page.GetByLabel("API token").FocusAsync();
-        await page.Keyboard.TypeAsync(FakeApi.Token);
+        await page.Keyboard.TypeAsync(Token);
         await page.Keyboard.PressAsync("Enter");
         var opener = page.Locator("button:enabled", new() { HasText = "Put s1 in standby …" });
         await opener.WaitForAsync();
@@ -135,7 +139,7 @@ public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
         Answer(_ => FakeApi.Accepted(
             SampleCluster.Operation("op-1", CommandState.Running, DateTimeOffset.UtcNow)));
         var page = await Browser.OpenAsync(Dashboard.Address);
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
         var opener = page.GetByRole(AriaRole.Button, new() { Name = "Put s1 in standby …" });
         await opener.ClickAsync();
         var dialog = page.GetByRole(AriaRole.Dialog, new() { Name = "Put s1 in standby?" });
@@ -159,7 +163,7 @@ public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
         Answer(_ =>
             FakeApi.Problem(409, "No other node could take the resources", "Bring another node online first."));
         var page = await Browser.OpenAsync(Dashboard.Address);
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
         await page.GetByRole(AriaRole.Button, new() { Name = "Move to s2 …" }).ClickAsync();
         var dialog = page.GetByRole(AriaRole.Dialog, new() { Name = "Move 192.168.1.100 to s2?" });
 
@@ -172,10 +176,11 @@ public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task ApiOfItsNodeKilled_ThePageGoesOnViaTheOther()
     {
         var page = await Browser.OpenAsync(Dashboard.Address);
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
         var (killed, other, name) = await page.Locator(".live strong").InnerTextAsync() == "s1"
             ? (First, Second, "s2") : (Second, First, "s1");
 
@@ -190,7 +195,7 @@ public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
     public async Task AllApisGone_ThePageSaysSoKeepsThePictureAndTakesNoClicks()
     {
         var page = await Browser.OpenAsync(Dashboard.Address);
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
 
         await First.DisposeAsync();
         await Second.DisposeAsync();
@@ -205,7 +210,7 @@ public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
     public async Task DashboardKilledAndStartedAgain_ThePageComesBackByItselfStillSignedIn()
     {
         var page = await Browser.OpenAsync(Dashboard.Address);
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
 
         await Dashboard.KillAsync();
         await Assertions.Expect(page.Locator("#circuit-banner"))
@@ -237,7 +242,7 @@ public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
     {
         var page = await Browser.OpenAsync(
             Dashboard.Address, options => options.ViewportSize = new ViewportSize { Width = width, Height = height });
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
 
         await Assertions.Expect(page.Locator(".node-row").Last).ToBeInViewportAsync(new() { Ratio = 1 });
         var bottom = await page.EvaluateAsync<int>("document.querySelector('main').getBoundingClientRect().bottom");
@@ -249,7 +254,7 @@ public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
     {
         var page = await Browser.OpenAsync(
             Dashboard.Address, options => options.ViewportSize = new ViewportSize { Width = 390, Height = 844 });
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
 
         var hero = await page.Locator(".hero").BoundingBoxAsync();
         Assert.InRange(hero!.Y, 0, 150);
@@ -257,6 +262,7 @@ public sealed class BrowserTests(Browser browser) : DashboardStory(browser)
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task Phone_NeedsNoSidewaysScrolling()
     {
         var page = await OpenAsync("/");

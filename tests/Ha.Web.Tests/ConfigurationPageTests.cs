@@ -3,11 +3,12 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>The page of the cluster configuration: nothing holds before it was checked and confirmed.</summary>
-public sealed class ConfigurationPageTests(Browser browser) : DashboardStory(browser)
+public sealed class ConfigurationPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
     private const string Present = """{"options":{"batchLimit":1}}""";
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task DocumentIsEdited_MistakesAreToldWhileTyping_AndTheDifferenceBeforeItHolds()
     {
         Prepare();

@@ -17,6 +17,9 @@ internal sealed class DashboardProcess : IAsyncDisposable
 
     public Uri Address { get; private set; } = new($"http://127.0.0.1:{FreePort()}");
 
+    /// <summary>Whether a test has killed or frozen it.</summary>
+    public bool WasDisturbed { get; private set; }
+
     /// <summary>What it has used of the processor so far.</summary>
     public TimeSpan ProcessorTime
     {
@@ -45,9 +48,9 @@ internal sealed class DashboardProcess : IAsyncDisposable
     /// <summary>
     /// Below the ports that the kernel gives away by itself: nobody gets it while the dashboard is dead.
     /// </summary>
-    private static int FreePort()
+    public static int FreePort()
     {
-        while (true)
+        for (var attempt = 1; ; attempt++)
         {
             var port = Random.Shared.Next(10_000, 30_000);
             try
@@ -56,9 +59,10 @@ internal sealed class DashboardProcess : IAsyncDisposable
                 probe.Start();
                 return port;
             }
-            catch (SocketException taken) when (taken.SocketErrorCode == SocketError.AddressAlreadyInUse)
+            catch (SocketException taken)
+                when (taken.SocketErrorCode == SocketError.AddressAlreadyInUse && attempt < 100)
             {
-                // Somebody else's: another one.
+                // The port is in use: try another one.
             }
         }
     }
@@ -110,6 +114,7 @@ internal sealed class DashboardProcess : IAsyncDisposable
     /// </summary>
     public void Freeze()
     {
+        WasDisturbed = true;
         using var stop = Process.Start("kill", ["-STOP", $"{process!.Id}"]);
         stop.WaitForExit();
     }
@@ -117,6 +122,7 @@ internal sealed class DashboardProcess : IAsyncDisposable
     /// <summary>Ends it as a crash would.</summary>
     public async Task KillAsync()
     {
+        WasDisturbed = true;
         if (this.process is { } process)
         {
             process.Kill(entireProcessTree: true);

@@ -8,7 +8,9 @@ namespace Ha.Web.Tests;
 /// What open dashboards cost, and how soon a change is on the screen. <c>HA_DASHBOARDS=50</c> in front of the command
 /// opens as many as docs/performance.md says.
 /// </summary>
-public sealed class DashboardSpeedTests(Browser browser, ITestOutputHelper output) : DashboardStory(browser)
+[Trait(Category.Name, Category.Benchmark)]
+public sealed class DashboardSpeedTests(Browser browser, DashboardSite site, ITestOutputHelper output)
+    : DashboardStory(browser, site)
 {
     private const int Changes = 21;
 

@@ -2,10 +2,15 @@ using Microsoft.Playwright;
 
 namespace Ha.Web.Tests;
 
-/// <summary>The real ha-web in a real browser, against two APIs of this process; new ones for each test.</summary>
-public abstract class DashboardStory(Browser browser) : IClassFixture<Browser>, IAsyncLifetime
+/// <summary>The real ha-web in a real browser, against two APIs of this process that are new for each test.</summary>
+[Collection(InTheBrowser.Name)]
+[Trait(Category.Name, Category.Extended)]
+public abstract class DashboardStory(Browser browser, DashboardSite site) : IAsyncLifetime
 {
     private protected Browser Browser { get; } = browser;
+
+    /// <summary>ha-web keeps its state by token, so a new token hides all that earlier tests left there.</summary>
+    private protected string Token { get; } = $"token-{Guid.NewGuid():N}";
 
     private protected FakeApi First { get; private set; } = default!;
 
@@ -38,7 +43,7 @@ public abstract class DashboardStory(Browser browser) : IClassFixture<Browser>, 
     private protected async Task<IPage> OpenAsync(string path, ColorScheme scheme = ColorScheme.Light)
     {
         var page = await Browser.OpenAsync(Dashboard.Address, options => options.ColorScheme = scheme);
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
         if (path != "/")
         {
             await page.GotoAsync(path);
@@ -50,16 +55,15 @@ public abstract class DashboardStory(Browser browser) : IClassFixture<Browser>, 
     public async Task InitializeAsync()
     {
         var now = DateTimeOffset.UtcNow;
-        First = await FakeApi.StartAsync(SampleCluster.AtRest("s1", now));
-        Second = await FakeApi.StartAsync(SampleCluster.AtRest("s2", now), "127.0.0.2");
+        First = await site.StartApiAsync(0, SampleCluster.AtRest("s1", now), Token);
+        Second = await site.StartApiAsync(1, SampleCluster.AtRest("s2", now), Token);
         First.History = Second.History = SampleCluster.Story(now);
-        Dashboard = await DashboardProcess.StartAsync(First.Address, Second.Address);
+        Dashboard = await site.DashboardAsync();
     }
 
     public async Task DisposeAsync()
     {
         await Browser.CloseAllAsync();
-        await Dashboard.DisposeAsync();
         await First.DisposeAsync();
         await Second.DisposeAsync();
     }

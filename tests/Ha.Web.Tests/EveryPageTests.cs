@@ -8,7 +8,7 @@ namespace Ha.Web.Tests;
 /// Every page in the states that all pages have. With <c>HA_WEB_PICTURES=DIRECTORY</c> each is also taken as a picture,
 /// at three widths, for somebody to look at.
 /// </summary>
-public sealed class EveryPageTests(Browser browser) : DashboardStory(browser)
+public sealed class EveryPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
     private static readonly string? Pictures = Environment.GetEnvironmentVariable("HA_WEB_PICTURES");
     private static readonly int[] Widths = [1440, 1024, 390];

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
@@ -20,20 +21,23 @@ namespace Ha.Web.Tests;
 /// </summary>
 internal sealed partial class FakeApi : IAsyncDisposable
 {
-    public const string Token = "hunter2-hunter2-hunter2";
+    public const string DefaultToken = "hunter2-hunter2-hunter2";
 
     private readonly WebApplication app;
+    private readonly string token;
     private readonly CancellationTokenSource stop = new();
     private readonly ConcurrentQueue<ReceivedCommand> commands = new();
     private volatile ClusterSnapshot snapshot;
     private volatile bool aliveSigns = true;
-    private volatile X509Certificate2 certificate = NewCertificate();
+    private volatile X509Certificate2 certificate;
     private Task pulse = Task.CompletedTask;
     private bool stopped;
 
-    private FakeApi(WebApplication app, ClusterSnapshot snapshot)
+    private FakeApi(WebApplication app, ClusterSnapshot snapshot, string token, X509Certificate2 certificate)
     {
         this.app = app;
+        this.token = token;
+        this.certificate = certificate;
         this.snapshot = snapshot;
     }
 
@@ -108,21 +112,23 @@ internal sealed partial class FakeApi : IAsyncDisposable
 
     private IHubContext<FakeHub> Hub => app.Services.GetRequiredService<IHubContext<FakeHub>>();
 
-    /// <param name="snapshot">What it shows.</param>
-    /// <param name="host">Address of this machine that it listens on.</param>
-    public static async Task<FakeApi> StartAsync(ClusterSnapshot snapshot, string host = "127.0.0.1")
+    /// <summary>Starts it on a port that the kernel chooses.</summary>
+    public static Task<FakeApi> StartAsync(ClusterSnapshot snapshot) =>
+        StartAsync(snapshot, new IPEndPoint(IPAddress.Loopback, 0), DefaultToken, NewCertificate());
+
+    public static async Task<FakeApi> StartAsync(
+        ClusterSnapshot snapshot, IPEndPoint endpoint, string token, X509Certificate2 certificate)
     {
         var reference = new FakeApiReference();
         var builder = WebApplication.CreateBuilder();
         builder.Logging.ClearProviders();
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.Zero);
-        // The kernel chooses the port when it is bound: one that was free a moment before may be taken by then.
-        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(System.Net.IPAddress.Parse(host), 0, listen =>
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(endpoint, listen =>
             listen.UseHttps(https => https.ServerCertificateSelector = (_, _) => reference.Api!.certificate)));
         builder.Services.AddSignalR().AddJsonProtocol(json => json.PayloadSerializerOptions = ApiSession.Json);
         builder.Services.AddSingleton(reference);
         var program = builder.Build();
-        var api = new FakeApi(program, snapshot);
+        var api = new FakeApi(program, snapshot, token, certificate);
         reference.Api = api;
         api.Map();
         await program.StartAsync();
@@ -168,7 +174,7 @@ internal sealed partial class FakeApi : IAsyncDisposable
         stop.Dispose();
     }
 
-    private static X509Certificate2 NewCertificate()
+    public static X509Certificate2 NewCertificate()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=ha-api test", key, HashAlgorithmName.SHA256);

@@ -25,7 +25,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
         first.History = [SampleCluster.Event(2, "two"), SampleCluster.Event(1, "one")];
         second.History = [SampleCluster.Event(3, "three"), SampleCluster.Event(2, "two"),
             SampleCluster.Event(1, "one")];
-        await using var feed = NewFeed(FakeApi.Token);
+        await using var feed = NewFeed(FakeApi.DefaultToken);
         await Waiting.ForAsync(() =>
             feed.View is { State: FeedState.Live, Events.Length: 2, Alive: not null }, "live via s1");
 
@@ -41,7 +41,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     [Fact]
     public async Task AgentBehindTheApiHangs_TheFeedGoesOnViaTheOther()
     {
-        await using var feed = NewFeed(FakeApi.Token);
+        await using var feed = NewFeed(FakeApi.DefaultToken);
         await Waiting.ForAsync(() => feed.View is { State: FeedState.Live, Snapshot.Node: "s1" }, "live via s1");
 
         first.AliveSigns = false;
@@ -53,7 +53,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     [Fact]
     public async Task AgentBehindTheApiStops_TheFeedGoesOnViaTheOther()
     {
-        await using var feed = NewFeed(FakeApi.Token);
+        await using var feed = NewFeed(FakeApi.DefaultToken);
         await Waiting.ForAsync(() => feed.View is { State: FeedState.Live, Snapshot.Node: "s1" }, "live via s1");
 
         first.AgentRuns = false;
@@ -65,7 +65,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     [Fact]
     public async Task EventsLeftOutByTheHub_AreReadFromTheHistory()
     {
-        await using var feed = NewFeed(FakeApi.Token);
+        await using var feed = NewFeed(FakeApi.DefaultToken);
         await Waiting.ForAsync(() => feed.View.Events is { IsEmpty: true }, "empty history");
         first.History = [SampleCluster.Event(1, "one")];
 
@@ -77,7 +77,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     [Fact]
     public async Task PushedEvent_ShowsUpOnceThoughHistoryHasItToo()
     {
-        await using var feed = NewFeed(FakeApi.Token);
+        await using var feed = NewFeed(FakeApi.DefaultToken);
         await Waiting.ForAsync(() => feed.View.Events is not null, "history");
 
         await first.PushAsync(SampleCluster.Event(1, "one"));
@@ -92,7 +92,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     {
         first.HistoryFailure = () => FakeApi.Problem(503, "The database cannot be used now", "The disk is full.");
         first.History = [SampleCluster.Event(1, "one")];
-        await using var feed = NewFeed(FakeApi.Token);
+        await using var feed = NewFeed(FakeApi.DefaultToken);
 
         await Waiting.ForAsync(() => feed.View.EventsFault is not null, "the fault");
         Assert.Equal(
@@ -114,7 +114,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     [Fact]
     public async Task ChangedCertificate_IsRefusedByTheFeed()
     {
-        await using (var feed = NewFeed(FakeApi.Token))
+        await using (var feed = NewFeed(FakeApi.DefaultToken))
         {
             await Waiting.ForAsync(() => feed.View.State == FeedState.Live, "live via s1");
         }
@@ -122,7 +122,8 @@ public sealed class FeedFailoverTests : IAsyncLifetime
         first.ShowAnotherCertificate();
         ImmutableArray<ApiEndpoint> only = [Endpoints(first.Address).Single()];
         await using var newer = new ClusterFeed(
-            only, new ApiSession(FakeApi.Token).FollowAsync, TimeProvider.System, NullLogger<ClusterFeed>.Instance);
+            only, new ApiSession(FakeApi.DefaultToken).FollowAsync, TimeProvider.System,
+            NullLogger<ClusterFeed>.Instance);
 
         await Waiting.ForAsync(() => newer.View.Apis[0].Fault is not null, "a fault");
         Assert.Equal(ApiFaultKind.CertificateRefused, newer.View.Apis[0].Fault!.Kind);
@@ -136,7 +137,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
         second.OnCommand = _ => FakeApi.Accepted(operation);
         await first.DisposeAsync();
 
-        var outcome = await new ApiSession(FakeApi.Token).CommandAsync(
+        var outcome = await new ApiSession(FakeApi.DefaultToken).CommandAsync(
             apis, ClusterCommand.SetMode("s1", NodeMode.Standby, "patching"), "key-1", CancellationToken.None);
 
         Assert.Equal("op-1", Assert.IsType<CommandOutcome.Accepted>(outcome).Operation.Id);
@@ -150,7 +151,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     {
         first.OnCommand = _ => Microsoft.AspNetCore.Http.Results.Json(SampleCluster.AtRest("s1").Nodes[0]);
 
-        var outcome = await new ApiSession(FakeApi.Token).CommandAsync(
+        var outcome = await new ApiSession(FakeApi.DefaultToken).CommandAsync(
             apis, ClusterCommand.SetMode("s1", NodeMode.Active, ""), "key-1", CancellationToken.None);
 
         Assert.IsType<CommandOutcome.Done>(outcome);
@@ -162,7 +163,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     {
         first.OnCommand = _ => FakeApi.Problem(409, "The node is in standby", "Set it active first.");
 
-        var outcome = await new ApiSession(FakeApi.Token).CommandAsync(
+        var outcome = await new ApiSession(FakeApi.DefaultToken).CommandAsync(
             apis, ClusterCommand.TakeOver("s2", ""), "key-1", CancellationToken.None);
 
         var fault = Assert.IsType<CommandOutcome.Refused>(outcome).Fault;
@@ -175,7 +176,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     {
         using var gate = new SignInGate(apis);
 
-        Assert.Null(await gate.CheckAsync(FakeApi.Token, "10.0.0.1", CancellationToken.None));
+        Assert.Null(await gate.CheckAsync(FakeApi.DefaultToken, "10.0.0.1", CancellationToken.None));
         var refusal = await gate.CheckAsync("wrong", "10.0.0.1", CancellationToken.None);
         Assert.Equal("This token is not accepted.", refusal!.Title);
         Assert.NotNull(await gate.CheckAsync("line\nbreak", "10.0.0.1", CancellationToken.None));
@@ -186,7 +187,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
 
         var tooMany = await gate.CheckAsync("wrong", "10.0.0.1", CancellationToken.None);
         Assert.StartsWith("More than 10 tries", tooMany!.Title, StringComparison.Ordinal);
-        Assert.Null(await gate.CheckAsync(FakeApi.Token, "10.0.0.1", CancellationToken.None));
+        Assert.Null(await gate.CheckAsync(FakeApi.DefaultToken, "10.0.0.1", CancellationToken.None));
     }
 
     [Fact]
@@ -194,11 +195,11 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     {
         using var gate = new SignInGate(apis);
         await first.DisposeAsync();
-        Assert.Null(await gate.CheckAsync(FakeApi.Token, "10.0.0.1", CancellationToken.None));
+        Assert.Null(await gate.CheckAsync(FakeApi.DefaultToken, "10.0.0.1", CancellationToken.None));
 
         await second.DisposeAsync();
 
-        var refusal = await gate.CheckAsync(FakeApi.Token, "10.0.0.1", CancellationToken.None);
+        var refusal = await gate.CheckAsync(FakeApi.DefaultToken, "10.0.0.1", CancellationToken.None);
         Assert.Equal("No node's API can be used.", refusal!.Title);
         Assert.Equal(2, refusal.Details.Length);
         Assert.All(refusal.Details, detail => Assert.Contains("connection refused", detail, StringComparison.Ordinal));

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>The page of HAProxy: what each node tells, and what can be asked of servers.</summary>
-public sealed class HaproxyPageTests(Browser browser) : DashboardStory(browser)
+public sealed class HaproxyPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
     [Fact]
     public async Task HaproxyIsAnOrdinaryService_ThePageSaysWhereItsStateIs()
@@ -42,6 +42,7 @@ public sealed class HaproxyPageTests(Browser browser) : DashboardStory(browser)
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task ServerIsDrainedForAnHour_ThePlanComesFirst_AndTheWishIsShown()
     {
         var now = DateTimeOffset.UtcNow;

@@ -3,9 +3,10 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>What happened, found again: incidents, events, and what operators asked for.</summary>
-public sealed class HistoryPageTests(Browser browser) : DashboardStory(browser)
+public sealed class HistoryPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task NodeDiedAndTheServiceMoved_OneLineOpensIntoItsStepsWithTheirTimes()
     {
         var page = await OpenAsync("/history");

@@ -6,7 +6,7 @@ using static Ha.Web.Tests.RenderedPage;
 namespace Ha.Web.Tests;
 
 /// <summary>The page of nodes and resources.</summary>
-public sealed class NodesPageTests(Browser browser) : DashboardStory(browser)
+public sealed class NodesPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
     private static readonly CheckSnapshot Answers = new()
     {
@@ -108,6 +108,7 @@ public sealed class NodesPageTests(Browser browser) : DashboardStory(browser)
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task MaintenanceIsBegun_ThePlanComesFirst()
     {
         Answer(_ => FakeApi.Accepted(

@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>Who may come in, what they may do, and what they did.</summary>
-public sealed class PeoplePageTests(Browser browser) : DashboardStory(browser)
+public sealed class PeoplePageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
     private static readonly Person Anna = new()
     {
@@ -13,6 +13,7 @@ public sealed class PeoplePageTests(Browser browser) : DashboardStory(browser)
     };
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task SomebodyGetsAToken_ItIsShownOnce()
     {
         First.People = Second.People = [Anna];
@@ -65,7 +66,7 @@ public sealed class PeoplePageTests(Browser browser) : DashboardStory(browser)
         First.Caller = Second.Caller = new Caller("carla", [Right.Read]);
 
         var page = await Browser.OpenAsync(Dashboard.Address);
-        await page.GetByLabel("API token").FillAsync(FakeApi.Token);
+        await page.GetByLabel("API token").FillAsync(Token);
         await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
 
         await Assertions.Expect(page.GetByText("carla may look, not operate")).ToBeVisibleAsync();

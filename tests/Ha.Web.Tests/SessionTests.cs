@@ -4,13 +4,14 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>Whoever signs out is out: in every tab, and with every copy of the cookie.</summary>
-public sealed class SessionTests(Browser browser) : DashboardStory(browser)
+public sealed class SessionTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task SignOutInOneTab_EndsTheOther_AndTheOldCookieOpensNothing_AlsoAfterARestart()
     {
         var page = await Browser.OpenAsync(Dashboard.Address);
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
         var other = await page.Context.NewPageAsync();
         await other.GotoAsync(Dashboard.Address.AbsoluteUri);
         await Assertions.Expect(other.GetByRole(AriaRole.Heading, new() { Name = "192.168.1.100" })).ToBeVisibleAsync();
@@ -41,7 +42,7 @@ public sealed class SessionTests(Browser browser) : DashboardStory(browser)
         {
             Content = new FormUrlEncodedContent(new Dictionary<string, string>
             {
-                ["_handler"] = "sign-in", ["Token"] = FakeApi.Token, ["more"] = new string('x', more),
+                ["_handler"] = "sign-in", ["Token"] = Token, ["more"] = new string('x', more),
                 ["__RequestVerificationToken"] =
                     page.Split("name=\"__RequestVerificationToken\" value=\"")[1].Split('"')[0],
             }),

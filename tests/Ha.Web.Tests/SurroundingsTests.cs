@@ -7,7 +7,7 @@ namespace Ha.Web.Tests;
 
 /// <summary>What stands around a dashboard: a proxy that ends TLS, a second dashboard on the same host, links from
 /// alerts.</summary>
-public sealed class SurroundingsTests(Browser browser) : DashboardStory(browser)
+public sealed class SurroundingsTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
     [Fact]
     public async Task ProxyThatEndsTls_WhoComesByHttpsStaysOnIt_AndHisCookieIsSecure()
@@ -44,11 +44,11 @@ public sealed class SurroundingsTests(Browser browser) : DashboardStory(browser)
     {
         await using var other = await DashboardProcess.StartAsync(Second.Address, First.Address);
         var page = await Browser.OpenAsync(Dashboard.Address);
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
 
         var second = await page.Context.NewPageAsync();
         await second.GotoAsync(other.Address.AbsoluteUri);
-        await Browser.SignInAsync(second);
+        await Browser.SignInAsync(second, Token);
         foreach (var one in new[] { page, second })
         {
             await one.ReloadAsync();
@@ -64,7 +64,7 @@ public sealed class SurroundingsTests(Browser browser) : DashboardStory(browser)
         alert.Start();
         var serving = ServeAsync(alert, $"<!DOCTYPE html><title>Alert</title><a href=\"{Dashboard.Address}\">Open</a>");
         var page = await Browser.OpenAsync(Dashboard.Address);
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
 
         await page.GotoAsync($"http://localhost:{((IPEndPoint)alert.LocalEndpoint).Port}/");
         await page.GetByRole(AriaRole.Link, new() { Name = "Open" }).ClickAsync();
@@ -81,7 +81,7 @@ public sealed class SurroundingsTests(Browser browser) : DashboardStory(browser)
             BaseAddress = Dashboard.Address,
         };
 
-    private static async Task<HttpResponseMessage> SignInAsync(HttpClient client, string address)
+    private async Task<HttpResponseMessage> SignInAsync(HttpClient client, string address)
     {
         using var form = await client.GetAsync(address);
         var page = await form.Content.ReadAsStringAsync();
@@ -89,7 +89,7 @@ public sealed class SurroundingsTests(Browser browser) : DashboardStory(browser)
         {
             Content = new FormUrlEncodedContent(new Dictionary<string, string>
             {
-                ["_handler"] = "sign-in", ["Token"] = FakeApi.Token,
+                ["_handler"] = "sign-in", ["Token"] = Token,
                 ["__RequestVerificationToken"] =
                     page.Split("name=\"__RequestVerificationToken\" value=\"")[1].Split('"')[0],
             }),

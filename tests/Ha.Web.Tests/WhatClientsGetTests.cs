@@ -4,12 +4,13 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>What the page says while something is wrong that once left it green.</summary>
-public sealed class WhatClientsGetTests(Browser browser) : DashboardStory(browser)
+public sealed class WhatClientsGetTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
     private static readonly ServiceConfiguration Broken = new("haproxy", "", "/etc/haproxy/haproxy.cfg is refused by "
         + "haproxy -c: parsing [/etc/haproxy/haproxy.cfg:24] : unknown keyword 'bnd' in 'frontend' section.");
 
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task AllIsWell_ThePageAndTheTabAnswerWhetherSomebodyMustGetUp()
     {
         var page = await SignedInAsync();
@@ -137,14 +138,14 @@ public sealed class WhatClientsGetTests(Browser browser) : DashboardStory(browse
         await Assertions.Expect(page.Locator(".live .age")).ToHaveTextAsync(Pattern("^[4-9][.0-9]* s ago$"));
         await Assertions.Expect(page).ToHaveTitleAsync(Pattern("^. No contact · "));
         await page.GetByRole(AriaRole.Link, new() { Name = "Go on with 127.0.0.2" }).ClickAsync();
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
         await Assertions.Expect(Verdict(page)).ToContainTextAsync("192.168.1.100 runs on s1");
     }
 
     private async Task<IPage> SignedInAsync()
     {
         var page = await Browser.OpenAsync(Dashboard.Address);
-        await Browser.SignInAsync(page);
+        await Browser.SignInAsync(page, Token);
         return page;
     }
 

@@ -7,9 +7,10 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>Asking before acting.</summary>
-public sealed class WhatIfPageTests(Browser browser) : DashboardStory(browser)
+public sealed class WhatIfPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
     [Fact]
+    [Trait(Category.Name, Category.Smoke)]
     public async Task OneNodeDies_ThePageTellsWhatClientsNoticeAndWhy()
     {
         First.OnSimulate = Second.OnSimulate = request => Results.Json(Death(request), ApiSession.Json);

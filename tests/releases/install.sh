@@ -1,36 +1,59 @@
 #!/usr/bin/env bash
-# install.sh COMMIT : makes artifacts/releases/COMMIT, the files that a released version has on a node, of the repository's
-# history and as its own packaging/README.md tells it. What is there already is left alone.
+# install.sh [COMMIT] : builds a release, or all of them, from the repository's history into artifacts/releases/COMMIT,
+# with that release's own scripts. A release that is there already is left alone.
 set -euo pipefail
 repository=$(cd "$(dirname "$0")/../.." && pwd)
+releases=$repository/artifacts/releases
+
+# This release has no package: the result is the files that its packaging/README.md puts on a node.
+build_046c8d14() {
+    local source=$1 target=$2 name
+    # shellcheck source=packaging/prepare.sh
+    . "$source/packaging/prepare.sh"
+    need_dotnet
+    publish_programs "$source" ha-agent ha-api
+    mkdir -p "$target/usr/lib/ha-appliance" "$target/usr/sbin" "$target/etc/systemd/system"
+    cp "$source/artifacts/programs/ha-agent/ha-agent" "$target/usr/lib/ha-appliance/"
+    cp -r "$source/artifacts/programs/ha-api" "$target/usr/lib/ha-appliance/"
+    for name in ha-agent hb_standby hb_takeover cl_status; do
+        ln -s /usr/lib/ha-appliance/ha-agent "$target/usr/sbin/$name"
+    done
+    cp "$source"/packaging/systemd/ha-{agent,api}.service "$target/etc/systemd/system/"
+    # That ha-api does not start under systemd without this, so every installation has the correction.
+    sed -i 's/^RestrictAddressFamilies=.*/& AF_NETLINK/' "$target/etc/systemd/system/ha-api.service"
+}
+
+build_package() {
+    local source=$1 target=$2
+    PACKAGE_COMPRESSION=none "$source/package.sh" --deb
+    mv "$source/artifacts/packages" "$target"
+}
+
+if [ $# -eq 0 ]; then
+    for folder in "$repository"/tests/releases/*/; do bash "$0" "$(basename "$folder")"; done
+    exit
+fi
+
 # However many digits were typed: the tests look for eight.
 commit=${1:0:8}
-target=$repository/artifacts/releases/$commit
+target=$releases/$commit
+mkdir -p "$releases"
+# test.sh starts this build early; a test that needs the release waits here until it has ended.
+if [ -z "${HA_RELEASE_LOCKED:-}" ]; then
+    HA_RELEASE_LOCKED=1 exec flock --close "$target.lock" bash "$0" "$commit"
+fi
 [ ! -e "$target" ] || exit 0
 if ! git -C "$repository" cat-file -e "$commit^{commit}" 2>/dev/null; then
-    echo "$0: this clone has no commit $commit (git fetch --unshallow brings it)" >&2
+    echo "$0: this clone has no commit $commit; run 'git fetch --unshallow'" >&2
     exit 1
 fi
 
-source=$repository/artifacts/releases/source-$commit
-mkdir -p "$source"
-git -C "$repository" archive "$commit" Ha.Core Ha.Agent Ha.Api packaging Directory.Build.props Directory.Packages.props \
-    global.json | tar -x -C "$source"
-# shellcheck source=packaging/prepare.sh
-. "$source/packaging/prepare.sh"
-need_dotnet
-publish_programs "$source" ha-agent ha-api
-
-root=$target.new
-rm -rf "$root"
-mkdir -p "$root/usr/lib/ha-appliance" "$root/usr/sbin" "$root/etc/systemd/system"
-cp "$source/artifacts/programs/ha-agent/ha-agent" "$root/usr/lib/ha-appliance/"
-cp -r "$source/artifacts/programs/ha-api" "$root/usr/lib/ha-appliance/"
-for name in ha-agent hb_standby hb_takeover cl_status; do
-    ln -s /usr/lib/ha-appliance/ha-agent "$root/usr/sbin/$name"
-done
-cp "$source"/packaging/systemd/ha-{agent,api}.service "$root/etc/systemd/system/"
-# Without it that ha-api never ran under systemd: whoever has it there has mended its unit.
-sed -i 's/^RestrictAddressFamilies=.*/& AF_NETLINK/' "$root/etc/systemd/system/ha-api.service"
-mv "$root" "$target"
+source=$releases/source-$commit
+rm -rf "$source" "$target.new"
+mkdir "$source"
+git -C "$repository" archive "$commit" | tar -x -C "$source"
+# A compiler server would run at the priority of the build that started it, and would outlive this one.
+export UseSharedCompilation=false DOTNET_TieredPGO=0 DOTNET_GCgen0size=0x8000000
+if [ "$commit" = 046c8d14 ]; then build_046c8d14 "$source" "$target.new"; else build_package "$source" "$target.new"; fi
+mv "$target.new" "$target"
 rm -rf "$source"

@@ -16,7 +16,7 @@ internal static class LoopbackPort
 
     public static int Free()
     {
-        while (true)
+        for (var attempt = 1; ; attempt++)
         {
             var port = First + (int)((uint)Interlocked.Increment(ref next) % Count);
             using var probe = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
@@ -25,7 +25,8 @@ internal static class LoopbackPort
                 probe.Bind(new IPEndPoint(IPAddress.Loopback, port));
                 return port;
             }
-            catch (SocketException taken) when (taken.SocketErrorCode == SocketError.AddressAlreadyInUse)
+            catch (SocketException taken)
+                when (taken.SocketErrorCode == SocketError.AddressAlreadyInUse && attempt < Count)
             {
                 // Somebody else's: the next one.
             }

@@ -161,8 +161,10 @@ public sealed class OwnOcfAgentsTests : IDisposable
         var bin = Directory.CreateDirectory(folder.File("bin")).FullName;
         string[] names =
             ["ha-agent", "ha-agent.dll", "ha-agent.runtimeconfig.json", "Ha.Core.dll", "System.CommandLine.dll"];
-        foreach (var name in names)
-            File.Copy(Path.Combine(AppContext.BaseDirectory, name), Path.Combine(bin, name));
+        // The native build consists of the first file alone.
+        var built = Path.GetDirectoryName(AgentProgram.Path)!;
+        foreach (var name in names.Where(name => File.Exists(Path.Combine(built, name))))
+            File.Copy(Path.Combine(built, name), Path.Combine(bin, name));
         var script = folder.File(type);
         File.Copy(Path.Combine(AppContext.BaseDirectory, $"ocf/haappliance/{type}"), script);
         const UnixFileMode everybody = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute

@@ -15,6 +15,7 @@ namespace Ha.Agent.Tests.Resources;
 /// by the peer. How fast that was is printed.
 /// </summary>
 [Collection(MeasuredAlone.Name)]
+[Trait(Category.Name, Category.Benchmark)]
 public sealed class VirtualIpSpeedTests : IDisposable
 {
     private const int Rounds = 51;

@@ -13,9 +13,9 @@ public sealed class ReleasedStateTests : IDisposable
 {
     private readonly TemporaryFolder node = new();
 
-    public ReleasedStateTests()
+    private void Restore(string commit)
     {
-        var release = Path.Combine(AppContext.BaseDirectory, "releases/046c8d14");
+        var release = Path.Combine(AppContext.BaseDirectory, "releases", commit);
         foreach (var file in Directory.EnumerateFiles(release, "*", SearchOption.AllDirectories))
         {
             var copy = node.File(Path.GetRelativePath(release, file));
@@ -36,6 +36,7 @@ public sealed class ReleasedStateTests : IDisposable
     [Fact]
     public void ClusterConfiguration_IsRead_WithItsHistoryAndWhatOperatorsWant()
     {
+        Restore("046c8d14");
         var start = ConfigurationFiles.Read(State, Bootstrap, TimeProvider.System);
 
         // The files that it was once made from lie beside it still.
@@ -53,37 +54,62 @@ public sealed class ReleasedStateTests : IDisposable
     }
 
     [Fact]
-    public void Haresources_MeanTheSameDocument_ToNodesOfBothVersions()
+    public void ClusterThatSetupCreated_IsRead_WithItsHistoryPinsAndServerStates()
     {
+        Restore("db4ea691");
+        var start = ConfigurationFiles.Read(State, Bootstrap, TimeProvider.System);
+
+        Assert.Equal([("1.0", "imported at the start"), ("2.0", "HAProxy on both nodes")],
+            start.History.Records.Select(one => (one.Version.ToString(), one.Reason)).Order());
+        Assert.StartsWith("cb56e7748f0d", start.Active!.Hash, StringComparison.Ordinal);
+        Assert.Equal(["address", "lbs"], start.Active.Groups.Select(group => group.Id).Order());
+        Assert.Equal(["s2"], start.Intents.Standby);
+        Assert.Equal("s1", start.Intents.Pins["address"]);
+        var server = Assert.Single(start.Intents.ServersOf("lb"));
+        Assert.Equal(("hello", "gateway", 5), (server.Backend, server.Server, server.Weight));
+    }
+
+    [Theory]
+    [InlineData("046c8d14", "e9f1b92e5a02")]
+    [InlineData("db4ea691", "4edd8668a3fe")]
+    public void Haresources_MeanTheSameDocument_ToNodesOfBothVersions(string release, string hash)
+    {
+        Restore(release);
         File.Delete(ConfigurationFiles.DocumentPath(State));
 
         var start = ConfigurationFiles.Read(State, Bootstrap, TimeProvider.System);
 
-        Assert.StartsWith("e9f1b92e5a02", start.Active!.Hash, StringComparison.Ordinal);
+        Assert.StartsWith(hash, start.Active!.Hash, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void Node_IsTheSame_InALaterLife()
+    [Theory]
+    [InlineData("046c8d14", 1797726554)]
+    [InlineData("db4ea691", 1798279193)]
+    public void Node_IsTheSame_InALaterLife(string release, uint generation)
     {
+        Restore(release);
         var runtime = Directory.CreateDirectory(node.File("run")).FullName;
         var identity = new NodeIdentity(new AgentPaths(Configuration, State, runtime, "s1"), "s1", Bootstrap.HaCf);
 
         Assert.Equal([null, null], identity.Warnings);
-        Assert.True(identity.Generation > 1797726554);
+        Assert.True(identity.Generation > generation);
         Assert.Equal(File.ReadAllBytes(Path.Combine(State, "uuid")), identity.Uuid.ToByteArray(bigEndian: true));
     }
 
-    [Fact]
-    public void Journal_IsReadToItsEnd_AndGoesOnThere()
+    [Theory]
+    [InlineData("046c8d14", 134, "haproxy stopped on s2 in 11 ms")]
+    [InlineData("db4ea691", 82, "lb stopped on s2 in 11 ms")]
+    public void Journal_IsReadToItsEnd_AndGoesOnThere(string release, int count, string last)
     {
+        Restore(release);
         var reports = new List<StorageReport>();
         using var journal = new EventJournal(new JournalOptions(Path.Combine(State, "journal")), reports.Add);
 
         var events = journal.Read(after: 0, limit: 1000);
-        Assert.Equal(Enumerable.Range(1, 134).Select(number => (long)number), events.Select(one => one.Position));
-        Assert.Equal("haproxy stopped on s2 in 11 ms", events[^1].Event.Sentence);
+        Assert.Equal(Enumerable.Range(1, count).Select(number => (long)number), events.Select(one => one.Position));
+        Assert.Equal(last, events[^1].Event.Sentence);
         journal.Append(events[^1].Event);
-        Assert.Equal(135, journal.LastPosition);
+        Assert.Equal(count + 1, journal.LastPosition);
         Assert.Empty(reports);
     }
 }

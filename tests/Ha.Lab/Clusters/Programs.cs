@@ -14,14 +14,22 @@ public static class Programs
     private static Lazy<IReadOnlyDictionary<string, string>> AllPublished { get; } =
         new(static () => new SortedDictionary<string, string>
         {
-            ["ha-agent"] = Folder("ha-agent"),
-            ["ha-api"] = Folder("ha-api"),
-            ["ha-web"] = Folder("ha-web"),
+            ["ha-agent"] = Folder("ha-agent", "Ha.Agent"),
+            ["ha-api"] = Folder("ha-api", "Ha.Api"),
+            ["ha-web"] = Folder("ha-web", "Ha.Web"),
         });
 
-    private static string Folder(string name)
+    /// <summary>
+    /// The folder of a program that was compiled ahead of time, if <c>HA_LAB_NATIVE</c> lists it; otherwise null
+    /// (docs/testing.md).
+    /// </summary>
+    public static string? Native(string name) =>
+        (Environment.GetEnvironmentVariable("HA_LAB_NATIVE") ?? "").Split(' ').Contains(name)
+            ? Path.Combine(RepositoryRoot, "artifacts", "programs", name) : null;
+
+    private static string Folder(string name, string project)
     {
-        var folder = Path.Combine(RepositoryRoot, "artifacts", "programs", name);
+        var folder = Native(name) ?? Path.Combine(RepositoryRoot, "artifacts", "publish", project, "release");
         return Directory.Exists(folder)
             ? folder
             : throw new DirectoryNotFoundException(

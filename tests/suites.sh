@@ -1,0 +1,190 @@
+# Prepares, runs and reports the suites in $suites. $tier selects their tests: gate, rest or whole. Sourced by test.sh.
+# shellcheck shell=bash disable=SC2154,SC2034
+
+declare -A projects=([core]=Ha.Core.Tests [policy]=Ha.Policy.Tests [simulation]=Ha.Simulation.Tests [api]=Ha.Api.Tests
+    [web]=Ha.Web.Tests [agent]=Ha.Agent.Tests [end-to-end]=Ha.EndToEnd.Tests [packages]=Ha.Packages.Tests
+    [machines]=Ha.Machines.Tests)
+usual_suites=(core policy simulation api web agent end-to-end)
+extended_suites=(core policy simulation web agent end-to-end)
+# These only compute, so they run at idle priority beside the others, which mostly wait.
+computing_suites=(core policy simulation)
+
+# The categories are explained in tests/Shared/Category.cs. The rest repeats the property tests with more input.
+declare -A filters=([gate]='(Category!=Extended&Category!=Benchmark)|Category=Smoke'
+    [rest]='(Category=Extended&Category!=Smoke&Category!=Benchmark)|Category=Property'
+    [whole]='Category!=Benchmark')
+# A suite that hangs fails after this time.
+declare -A limits=([core]=45m [policy]=45m [simulation]=60m [api]=15m [web]=30m [agent]=25m [end-to-end]=30m
+    [packages]=40m [machines]=120m)
+
+results=$root/artifacts/test-results
+native_compiler=
+passed=0
+failed=0
+
+# selected SUITE... : whether this run includes at least one of them.
+selected() {
+    local suite
+    for suite in "$@"; do
+        if [[ " ${suites[*]} " == *" $suite "* ]]; then return; fi
+    done
+    return 1
+}
+
+install_tools() {
+    local names=()
+    if selected agent end-to-end; then
+        names+=(cluster-glue curl e2fsprogs etcd-server fence-agents haproxy heartbeat iproute2 ipmitool iputils-arping
+            iputils-ping ipvsadm kmod ldirectord libxml2-utils nfs-kernel-server nftables nginx-light openipmi openssl
+            procps psmisc python3 resource-agents socat systemd util-linux)
+    fi
+    if selected packages; then
+        # The last line is what package.sh needs: two builds side by side cannot both call apt.
+        names+=(containernetworking-plugins curl haproxy heartbeat iproute2 iptables kmod mmdebstrap nftables podman
+            podman-compose resource-agents runc systemd util-linux
+            binutils git lowdown man-db rpm)
+    fi
+    if selected machines; then
+        names+=(cpio e2fsprogs iproute2 mmdebstrap openipmi qemu-system-x86 qemu-utils systemd util-linux xz-utils)
+    fi
+    if selected agent end-to-end machines packages; then names+=(gcc zlib1g-dev); fi
+    if selected policy; then names+=(pacemaker-cli-utils); fi
+    if selected web end-to-end; then names+=(chromium-headless-shell); fi
+    need_packages "${names[@]}"
+}
+
+# apt mostly waits for the network and the disk, so it runs beside the compiler.
+build_and_install() {
+    local target=HaAppliance.sln installer code=0
+    if [ ${#suites[@]} -eq 1 ] && selected core policy simulation api web; then target=tests/${projects[${suites[0]}]}; fi
+    install_tools &
+    installer=$!
+    step_log=$results/build.log step "building with analyzers" compile build "$target" -c Release || code=$?
+    wait "$installer" || code=$?
+    if [ "$code" -eq 0 ] && [ "$target" = HaAppliance.sln ]; then publish_programs --no-build || code=$?; fi
+    return "$code"
+}
+
+# The native compiler uses little more than one processor, so it runs beside the suites that do not need the agent.
+start_native_agent() {
+    selected agent end-to-end machines packages || return 0
+    publish_native ha-agent >/dev/null &
+    native_compiler=$!
+    export HA_LAB_NATIVE=ha-agent
+}
+
+# prepare SUITE : waits for the programs that it runs, or builds them.
+prepare() {
+    case "$1" in agent | end-to-end | machines | packages) ;; *) return ;; esac
+    if [ -n "$native_compiler" ]; then
+        echo "[$(elapsed)] waiting for the native ha-agent"
+        wait "$native_compiler" || return
+        native_compiler=
+    fi
+    if [ "$1" = packages ]; then
+        PACKAGE_COMPRESSION=none step "building the packages" ./package.sh
+    elif [ "$1" = end-to-end ] && [ "$tier" != gate ]; then
+        publish_native ha-api ha-web && HA_LAB_NATIVE="ha-agent ha-api ha-web"
+    fi
+}
+
+# run SUITE : leaves its output, its results, and its exit code and duration in $results.
+run() {
+    local suite=$1 began=$SECONDS code=0 project=${projects[$1]}
+    # Test processes call new methods all the time. By default that postpones the optimization of hot ones for ever.
+    DOTNET_TieredPGO=0 DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=0x200 \
+        timeout --kill-after=30s "${limits[$suite]}" dotnet test "artifacts/bin/$project/release/$project.dll" --nologo \
+        --filter "${filters[$tier]}" --results-directory "$results" --logger "trx;LogFileName=$suite.trx" \
+        --logger "console;verbosity=minimal" >"$results/$suite.log" 2>&1 || code=$?
+    echo "$code $((SECONDS - began))" >"$results/$suite.end"
+}
+
+# count SUITE ATTRIBUTE : one counter of a suite's result file; empty when there is none.
+count() {
+    [ ! -f "$results/$1.trx" ] || sed -n "s/.*<Counters .*\\b$2=\"\\([0-9]*\\)\".*/\\1/p" "$results/$1.trx" | head -n 1
+}
+
+# slowest SUITE : its ten slowest tests, with their seconds.
+slowest() {
+    sed -n 's/.*<UnitTestResult .* testName="[A-Za-z.]*\.Tests\.\([^"]*\)".* duration="\([0-9:.]*\)".*/\2 \1/p' \
+        "$results/$1.trx" | sed 's/&quot;/"/g' | LC_ALL=C sort -r | awk 'NR <= 10 {
+            split($1, time, ":")
+            printf "  %7.1f s  %.150s\n", time[1] * 3600 + time[2] * 60 + time[3], substr($0, length($1) + 2)
+        }'
+}
+
+summary=()
+# report SUITE : prints its result and adds it to the totals.
+report() {
+    local suite=$1 code=1 seconds=0 ok total bad
+    [ ! -f "$results/$suite.end" ] || read -r code seconds <"$results/$suite.end"
+    ok=$(count "$suite" passed)
+    total=$(count "$suite" total)
+    # A skipped test counts as failed; so does a suite without tests, or one that broke off after its last test.
+    bad=$((${total:-0} - ${ok:=0}))
+    if [ "$bad" -eq 0 ] && { [ "$code" -ne 0 ] || [ "$ok" -eq 0 ]; }; then bad=1; fi
+    if [ "$bad" -ne 0 ] && [ -f "$results/$suite.log" ]; then cat "$results/$suite.log"; fi
+    passed=$((passed + ok))
+    failed=$((failed + bad))
+    summary+=("$(printf '%-11s %5d s  %5d tests passed, failures: %d' "$suite" "$seconds" "$ok" "$bad")")
+    echo "[$(elapsed)] ${summary[-1]}"
+    if [ -n "$total" ]; then slowest "$suite"; fi
+}
+
+# run_background SUITE... : with the processor time that the other suites leave.
+run_background() {
+    chrt --idle --pid 0 "$BASHPID" || true
+    # First, because the package suite waits for them; it reports a failure of this build itself.
+    if selected packages; then tests/releases/install.sh || true; fi
+    for suite in "$@"; do run "$suite"; done
+}
+
+# end_tree PID : ends a process of this script, and all below it.
+end_tree() {
+    local children
+    children=$(cat "/proc/$1/task/"*/children 2>/dev/null) || true
+    kill "$1" 2>/dev/null || true
+    for child in $children; do end_tree "$child"; done
+}
+
+run_suites() {
+    local suite background=() foreground=() worker=
+    need_dotnet
+    if selected agent end-to-end packages machines; then need_root; fi
+    if [ "$tier" != gate ]; then export HA_PROPERTY_TIMES=${HA_PROPERTY_TIMES:-30}; fi
+    rm -rf "$results"
+    mkdir -p "$results"
+    trap 'for job in $(jobs -p); do end_tree "$job"; done' EXIT
+    if ! build_and_install; then
+        echo "0 passed, 1 failed"
+        exit 1
+    fi
+    summary+=("$(printf '%-11s %5d s' build "$SECONDS")")
+    start_native_agent
+
+    for suite in "${suites[@]}"; do
+        if [[ " ${computing_suites[*]} " == *" $suite "* ]]; then background+=("$suite"); else foreground+=("$suite"); fi
+    done
+    if [ ${#foreground[@]} -eq 0 ]; then
+        foreground=("${background[@]}")
+        background=()
+    else
+        run_background "${background[@]}" >"$results/background.log" 2>&1 &
+        worker=$!
+    fi
+    for suite in "${foreground[@]}"; do
+        if prepare "$suite"; then
+            echo "[$(elapsed)] running $suite"
+            run "$suite"
+        fi
+        report "$suite"
+    done
+    if [ -n "$worker" ]; then wait "$worker" || true; fi
+    for suite in "${background[@]}"; do report "$suite"; done
+
+    echo
+    printf '%s\n' "${summary[@]}"
+    printf '%-11s %5d s  details: %s\n' total "$SECONDS" "${results#"$root"/}"
+    echo "$passed passed, $failed failed"
+    [ "$failed" -eq 0 ]
+}
