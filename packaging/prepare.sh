@@ -111,8 +111,8 @@ unless_current() {
 # publish_programs [OPTION...] : ha-agent, ha-api, ha-web and ha-lab for the JIT compiler, in artifacts/publish.
 publish_programs() {
     unless_current "$root/artifacts/publish/stamp" \
-        "Ha.Core Ha.Agent Ha.Api Ha.Web tests/Ha.Lab packaging/systemd packaging/examples" "building the programs" \
-        compile publish "$root/tests/Ha.Lab/programs.slnf" -c Release -p:Analyze=false "$@"
+        "Ha.Core Ha.Agent Ha.Api Ha.Web tests/Ha.Lab tests/Ha.Simulation packaging/systemd packaging/examples" \
+        "building the programs" compile publish "$root/tests/Ha.Lab/programs.slnf" -c Release -p:Analyze=false "$@"
 }
 
 # publish_native NAME... : programs compiled ahead of time, in artifacts/programs: ha-agent as native code, the others

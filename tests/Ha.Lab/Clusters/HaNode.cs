@@ -32,8 +32,12 @@ public sealed class HaNode(LabNode node)
     public Daemon? Web { get; private set; }
 
     /// <summary>Starts the agent; its files must be installed already.</summary>
-    public void StartAgent() =>
-        Agent = node.StartDaemon("ha-agent", "/run/lab/ha-agent/ha-agent", "run", "--foreground");
+    public void StartAgent()
+    {
+        string[] warmUp = Programs.Native(AgentProcess) is null
+            ? ["env", "DOTNET_STARTUP_HOOKS=/run/lab/warm-up/Ha.Simulation.dll"] : [];
+        Agent = node.StartDaemon("ha-agent", [.. warmUp, "/run/lab/ha-agent/ha-agent", "run", "--foreground"]);
+    }
 
     /// <summary>
     /// Starts the agent as systemd does with packaging/systemd/ha-agent.service: again 100 ms after a failure, never

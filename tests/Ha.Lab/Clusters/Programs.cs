@@ -17,6 +17,7 @@ public static class Programs
             ["ha-agent"] = Folder("ha-agent", "Ha.Agent"),
             ["ha-api"] = Folder("ha-api", "Ha.Api"),
             ["ha-web"] = Folder("ha-web", "Ha.Web"),
+            ["warm-up"] = Folder("warm-up", "Ha.Simulation"),
         });
 
     /// <summary>
