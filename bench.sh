@@ -38,9 +38,11 @@ need_dotnet
 if [ "${1:-}" = components ]; then
     need_packages chromium-headless-shell iproute2
     step "building the tests" compile build "$root/HaAppliance.sln" -c Release
-    # One project at a time, so that no measurement disturbs another.
-    exec dotnet test "$root/HaAppliance.sln" -c Release --no-build -m:1 --logger "console;verbosity=detailed" \
-        --filter "Category=Benchmark${2:+&FullyQualifiedName~$2}"
+    for project in Ha.Agent.Tests Ha.Api.Tests Ha.Web.Tests; do
+        dotnet test "$root/artifacts/bin/$project/release/$project.dll" --nologo --logger "console;verbosity=detailed" \
+            --filter "Category=Benchmark${2:+&FullyQualifiedName~$2}"
+    done
+    exit
 fi
 need_packages cluster-glue fence-agents haproxy heartbeat iproute2 ipmitool iputils-arping iputils-ping keepalived \
     nftables openipmi procps psmisc python3 resource-agents rt-tests util-linux

@@ -61,7 +61,7 @@ case "$*" in
 "") tier=gate suites=("${usual_suites[@]}") ;;
 unit) tier=gate suites=(core) ;;
 full) tier=whole suites=("${usual_suites[@]}" packages) ;;
-"full --skip-gate") tier=rest suites=("${extended_suites[@]}" packages) ;;
+"full --skip-gate") tier=rest suites=("${usual_suites[@]}" packages) ;;
 *)
     tier=whole suites=()
     for word in "$@"; do

@@ -5,7 +5,6 @@ declare -A projects=([core]=Ha.Core.Tests [policy]=Ha.Policy.Tests [simulation]=
     [web]=Ha.Web.Tests [agent]=Ha.Agent.Tests [end-to-end]=Ha.EndToEnd.Tests [packages]=Ha.Packages.Tests
     [machines]=Ha.Machines.Tests)
 usual_suites=(core policy simulation api web agent end-to-end)
-extended_suites=(core policy simulation web agent end-to-end)
 # These only compute, so they run at idle priority beside the others, which mostly wait.
 computing_suites=(core policy simulation)
 
@@ -92,8 +91,10 @@ prepare() {
 run() {
     local suite=$1 began=$SECONDS code=0 project=${projects[$1]}
     # Test processes call new methods all the time. By default that postpones the optimization of hot ones for ever.
+    # They also compile so much that write protection of the compiled code costs seconds.
     DOTNET_TieredPGO=0 DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=0x200 \
-        timeout --kill-after=30s "${limits[$suite]}" dotnet test "artifacts/bin/$project/release/$project.dll" --nologo \
+        DOTNET_EnableWriteXorExecute=0 timeout --kill-after=30s "${limits[$suite]}" \
+        dotnet test "artifacts/bin/$project/release/$project.dll" --nologo \
         --filter "${filters[$tier]}" --results-directory "$results" --logger "trx;LogFileName=$suite.trx" \
         --logger "console;verbosity=minimal" >"$results/$suite.log" 2>&1 || code=$?
     echo "$code $((SECONDS - began))" >"$results/$suite.end"
@@ -120,9 +121,11 @@ report() {
     [ ! -f "$results/$suite.end" ] || read -r code seconds <"$results/$suite.end"
     ok=$(count "$suite" passed)
     total=$(count "$suite" total)
-    # A skipped test counts as failed; so does a suite without tests, or one that broke off after its last test.
+    # A skipped test counts as failed; so does a suite that broke off after its last test, or that ran none.
     bad=$((${total:-0} - ${ok:=0}))
-    if [ "$bad" -eq 0 ] && { [ "$code" -ne 0 ] || [ "$ok" -eq 0 ]; }; then bad=1; fi
+    if [ "$bad" -eq 0 ] && [ "$code" -ne 0 ]; then bad=1; fi
+    # Only the API suite may have all of its tests in the gate.
+    if [ "$bad" -eq 0 ] && [ "$ok" -eq 0 ] && [ "$tier $suite" != "rest api" ]; then bad=1; fi
     if [ "$bad" -ne 0 ] && [ -f "$results/$suite.log" ]; then cat "$results/$suite.log"; fi
     passed=$((passed + ok))
     failed=$((failed + bad))

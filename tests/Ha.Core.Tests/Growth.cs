@@ -16,9 +16,10 @@ internal static class Growth
     {
         read(2000);
 
-        // Both sizes in each pass, and the best pass: who else uses the machine slows down some passes, a square all.
-        var time = Enumerable.Range(0, Passes)
-            .Min(_ => ProcessorTime(() => read(2000)) / ProcessorTime(() => read(200)));
+        // One pass within the bound decides: other load slows down some passes, quadratic growth all of them.
+        var time = double.MaxValue;
+        for (var pass = 0; pass < Passes && time >= MostTime; pass++)
+            time = Math.Min(time, ProcessorTime(() => read(2000)) / ProcessorTime(() => read(200)));
         return (Allocated.Least(() => read(2000)) / (double)Allocated.Least(() => read(200)), time);
     }
 
