@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the code and runs the tests (docs/testing.md). The last line is 'N passed, N failed'.
 #   ./test.sh                      the gate: every feature once, within 15 minutes
-#   ./test.sh unit                 the tests of Ha.Core: under a minute after a build; needs no root
+#   ./test.sh unit                 the tests of Ha.Core: about a minute after a build; needs no root
 #   ./test.sh full                 every test that needs no virtual machine, the package included
 #   ./test.sh full --skip-gate     the same, without the tests that the gate runs
 #   ./test.sh SUITE...             whole suites: core, policy, simulation, api, web, agent, end-to-end (these seven
