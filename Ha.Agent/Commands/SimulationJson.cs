@@ -78,6 +78,7 @@ internal static class SimulationJson
 
     private static void WriteTransition(Utf8JsonWriter json, SimulatedTransition transition)
     {
+        var prerequisites = transition.Decided.Graph.ExpandPrerequisites();
         json.WriteStartArray();
         foreach (var action in transition.Decided.Graph.Actions)
         {
@@ -88,7 +89,7 @@ internal static class SimulationJson
             json.WriteString("node", action.Node);
             json.WriteNumber("intervalMs", action.IntervalMs);
             json.WriteStartArray("after");
-            foreach (var number in action.After) json.WriteNumberValue(number);
+            foreach (var number in prerequisites[action.Number]) json.WriteNumberValue(number);
             json.WriteEndArray();
             json.WriteEndObject();
         }

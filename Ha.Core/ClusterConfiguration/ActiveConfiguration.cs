@@ -36,11 +36,13 @@ public sealed record ActiveConfiguration
         {
             field = value;
             resources = IndexOf(value);
+            groups = value.DistinctBy(static group => group.Id).ToDictionary(static group => group.Id);
         }
     }
 
     // Asked thousands of times for each plan.
     private readonly Dictionary<string, Entry> resources = [];
+    private readonly Dictionary<string, ResourceGroup> groups = [];
 
     /// <summary>Fencing, watchdog and arbiter.</summary>
     public SafetySettings Safety { get; init; } = new();
@@ -55,7 +57,10 @@ public sealed record ActiveConfiguration
     public ResourceGroup? GroupOf(string resource) => resources.GetValueOrDefault(resource).Group;
 
     /// <summary>The group that a constraint means by an id: that of the group itself, or of a member.</summary>
-    public ResourceGroup? GroupNamed(string id) => Groups.FirstOrDefault(group => group.Id == id) ?? GroupOf(id);
+    public ResourceGroup? GroupNamed(string id) => groups.GetValueOrDefault(id) ?? GroupOf(id);
+
+    /// <summary>The position of a resource in configured order; -1 when it is not configured.</summary>
+    public int PositionOf(string resource) => resources.TryGetValue(resource, out var entry) ? entry.Place : -1;
 
     /// <summary>How many resources there are.</summary>
     public int ResourceCount => resources.Count;
@@ -73,6 +78,17 @@ public sealed record ActiveConfiguration
         foreach (var report in reports)
         {
             if (report.Id == resource) return report;
+        }
+
+        return null;
+    }
+
+    /// <summary>Like <see cref="ClusterState.Find"/>, but in constant time.</summary>
+    public ResourceReport? ReportOf(string resource, ClusterState state, string node)
+    {
+        foreach (var situation in state.Nodes)
+        {
+            if (situation.Name == node) return ReportOf(resource, situation.Resources);
         }
 
         return null;

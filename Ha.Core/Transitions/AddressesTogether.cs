@@ -21,25 +21,30 @@ internal static class AddressesTogether
         ImmutableArray<TransitionAction> actions, ActiveConfiguration configuration)
     {
         var together = actions.ToBuilder();
-        // Of an action those that it need not wait for any more, but whatever waits for it must.
-        var beside = new SortedDictionary<int, ImmutableArray<int>>();
+        // The action that an action was last collected for, plus one: no edge is added or followed twice.
+        var collectedFor = new int[actions.Length];
+        var open = new Stack<int>();
         foreach (var action in actions)
         {
-            ImmutableArray<int> friends = IsAddress(action, configuration)
-                ? [.. action.After.Where(one => AreTogether(actions[one], action, configuration))] : [];
-            if (friends.IsEmpty && !action.After.Any(beside.ContainsKey)) continue;
-            var others = action.After.RemoveRange(friends);
-            ImmutableSortedSet<int> after =
-            [
-                .. others,
-                .. friends.SelectMany(one => together[one].After),
-                // What watches one address does not wait for the others.
-                .. others.Where(one => actions[one].Resource != action.Resource)
-                    .SelectMany(one => beside.GetValueOrDefault(one, [])),
-            ];
-            together[action.Number] = action with { After = [.. after] };
-            if (!friends.IsEmpty)
-                beside[action.Number] = [.. friends, .. friends.SelectMany(one => beside.GetValueOrDefault(one, []))];
+            ImmutableArray<int> companions = IsAddress(action, configuration)
+                ? [.. action.After.Where(number => AreTogether(actions[number], action, configuration))] : [];
+            if (companions.IsEmpty && action.After.All(number => together[number].With.IsEmpty)) continue;
+            var after = action.After.Except(companions).ToList();
+            // The monitor of one address does not wait for the others.
+            foreach (var number in after)
+            {
+                if (actions[number].Resource != action.Resource) open.Push(number);
+            }
+
+            while (open.TryPop(out var number))
+            {
+                if (collectedFor[number] == action.Number + 1) continue;
+                collectedFor[number] = action.Number + 1;
+                after.Add(number);
+                foreach (var companion in together[number].With) open.Push(companion);
+            }
+
+            together[action.Number] = action with { After = [.. after.Distinct().Order()], With = companions };
         }
 
         return together.ToImmutable();
@@ -60,17 +65,20 @@ internal static class AddressesTogether
         var undisturbed = new HashSet<(string Node, string Resource)>();
         var starts = Of(plan, ActionKind.Start);
         var stops = Of(plan, ActionKind.Stop);
-        foreach (var (node, resource) in stops.Where(starts.Contains))
+        var restarted = stops.Where(starts.Contains)
+            .Select(stop => (stop.Node, Group: configuration.GroupOf(stop.Resource)))
+            .Where(static one => one.Group is { IsClone: false }).DistinctBy(static one => (one.Node, one.Group!.Id));
+        foreach (var (node, group) in restarted)
         {
-            if (configuration.GroupOf(resource) is not { IsClone: false } group || !IsWell(node, resource)) continue;
-            var own = group.IndexOf(resource);
-            var first = own;
-            while (first > 0 && group.Resources[first - 1].IsVip) first--;
-            if (group.Resources[first..own].Any(IsChanged) && !group.Resources[..first].Any(IsChanged)
-                && !relations.FollowedBy(group.Id).Where(other => other != group.Id)
-                    .SelectMany(other => configuration.Groups.First(one => one.Id == other).Resources).Any(IsChanged))
+            // The first change in the group must be to an address, and only addresses may lie in between.
+            var run = group!.Resources.SkipWhile(resource => !IsChanged(resource))
+                .TakeWhile(static resource => resource.IsVip).Skip(1)
+                .Where(resource => starts.Contains((node, resource.Id)) && stops.Contains((node, resource.Id))
+                    && IsWell(node, resource.Id)).ToList();
+            if (run.Count > 0 && !relations.FollowedBy(group.Id).Where(other => other != group.Id)
+                .SelectMany(other => configuration.GroupNamed(other)!.Resources).Any(IsChanged))
             {
-                undisturbed.Add((node, resource));
+                undisturbed.UnionWith(run.Select(resource => (node, resource.Id)));
             }
 
             bool IsChanged(ResourceDefinition one) =>
@@ -81,7 +89,7 @@ internal static class AddressesTogether
 
         bool IsWell(string node, string resource) =>
             configuration.Find(resource) is { IsVip: true } definition
-            && state.Find(node, resource) is { State: ResourceState.Started, Busy: null } report
+            && configuration.ReportOf(resource, state, node) is { State: ResourceState.Started, Busy: null } report
             && report.History.All(one => one.IsLastFailure
                 || (one.Digest == definition.Digest && !OperationText.IsFailure(one.Kind, one.Outcome)));
     }

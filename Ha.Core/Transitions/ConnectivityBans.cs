@@ -28,8 +28,7 @@ internal static class ConnectivityBans
     /// <summary>Finds all bans.</summary>
     public static ImmutableArray<ConnectivityBan> Find(ActiveConfiguration configuration, ClusterState state)
     {
-        ImmutableArray<NodeSituation> nodes = [.. state.Nodes
-            .Where(static node => node is { Presence: NodePresence.Member, Connectivity.Moves: true })];
+        var nodes = Compared(state);
         if (nodes.Length < 2) return [];
         var bans = ImmutableArray.CreateBuilder<ConnectivityBan>();
         foreach (var group in configuration.Groups)
@@ -40,7 +39,7 @@ internal static class ConnectivityBans
                 foreach (var other in nodes)
                 {
                     if (other == node || other.Leaving || state.Intents.Standby.Contains(other.Name)
-                        || !IsWorse(node, other, group, nodes)) continue;
+                        || !IsWorse(configuration, node, other, group, nodes)) continue;
                     bans.Add(new ConnectivityBan(group.Id, node.Name,
                         $"sees {node.Connectivity}, {other.Name} sees {other.Connectivity}"));
                     break;
@@ -51,18 +50,28 @@ internal static class ConnectivityBans
         return bans.ToImmutable();
     }
 
-    private static bool IsWorse(
+    /// <summary>Whether a node has lost a ping node that another one reaches.</summary>
+    public static bool HasLostPingNodes(ClusterState state, NodeSituation node)
+    {
+        var nodes = Compared(state);
+        return nodes.Contains(node) && nodes.Any(other => IsBehind(node, other, nodes));
+    }
+
+    private static ImmutableArray<NodeSituation> Compared(ClusterState state) =>
+        [.. state.Nodes.Where(static node => node is { Presence: NodePresence.Member, Connectivity.Moves: true })];
+
+    private static bool IsBehind(NodeSituation node, NodeSituation other, ImmutableArray<NodeSituation> nodes) =>
+        Count(node, other, nodes, static state => state == PingState.Dead)
+            > Count(other, node, nodes, static state => state != PingState.Answers);
+
+    private static bool IsWorse(ActiveConfiguration configuration,
         NodeSituation node, NodeSituation other, ResourceGroup group, ImmutableArray<NodeSituation> nodes)
     {
-        if (Runs(node, group))
-        {
-            return node.IsConnectivitySteady && other.IsConnectivitySteady
-                && Count(node, other, nodes, static state => state == PingState.Dead)
-                    > Count(other, node, nodes, static state => state != PingState.Answers);
-        }
+        if (Runs(configuration, node, group))
+            return node.IsConnectivitySteady && other.IsConnectivitySteady && IsBehind(node, other, nodes);
 
         // Who has nothing to lose can wait until it is certain.
-        return Runs(other, group)
+        return Runs(configuration, other, group)
             ? Count(node, other, nodes, static state => state != PingState.Answers)
                 > Count(other, node, nodes, static state => state == PingState.Dead)
             : Count(node, other, nodes, static state => state is PingState.Dead or PingState.Returning)
@@ -96,17 +105,7 @@ internal static class ConnectivityBans
         return null;
     }
 
-    private static bool Runs(NodeSituation node, ResourceGroup group)
-    {
-        foreach (var report in node.Resources)
-        {
-            if (report.State is not (ResourceState.Started or ResourceState.Starting)) continue;
-            foreach (var resource in group.Resources)
-            {
-                if (resource.Id == report.Id) return true;
-            }
-        }
-
-        return false;
-    }
+    private static bool Runs(ActiveConfiguration configuration, NodeSituation node, ResourceGroup group) =>
+        group.Resources.Any(resource => configuration.ReportOf(resource.Id, node.Resources)?.State
+            is ResourceState.Started or ResourceState.Starting);
 }

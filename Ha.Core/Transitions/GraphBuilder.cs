@@ -16,6 +16,9 @@ namespace Ha.Core.Transitions;
 internal sealed class GraphBuilder(
     ActiveConfiguration configuration, ClusterState state, List<(string Node, string Resource)> stopped)
 {
+    private static readonly ILookup<string, TransitionAction> NoActions =
+        Enumerable.Empty<TransitionAction>().ToLookup(static action => action.Group);
+
     private readonly List<TransitionAction> actions = [];
 
     // Number of a step -> numbers of the actions that stand for it.
@@ -23,9 +26,13 @@ internal sealed class GraphBuilder(
 
     // What is done or looked for whatever the plan says, by group; the probes among it by their number.
     private readonly Dictionary<(string Node, string Resource), int> probes = [];
-    private ILookup<string, TransitionAction> underWay =
-        Enumerable.Empty<TransitionAction>().ToLookup(one => one.Group);
+    private ILookup<string, TransitionAction> underWay = NoActions;
+    private ILookup<string, TransitionAction> underWayByResource = NoActions;
     private GroupRelations? relations;
+
+    // The first stop of each resource on each node, and the announcement of each address.
+    private readonly Dictionary<(string Node, string Resource), int> stops = [];
+    private readonly Dictionary<string, int?> announcements = new(StringComparer.Ordinal);
 
     // What the plan starts or stops.
     private HashSet<(string Node, string Resource)> changed = [];
@@ -37,10 +44,12 @@ internal sealed class GraphBuilder(
         AwaitProbes();
         underWay = actions.Where(one => one.Kind != OperationKind.Announce)
             .ToLookup(one => one.Group, StringComparer.Ordinal);
+        underWayByResource = underWay.SelectMany(static group => group)
+            .ToLookup(static action => action.Resource, StringComparer.Ordinal);
         var undisturbed = AddressesTogether.Undisturbed(plan, state, configuration, Relations);
         changed = [.. plan.Steps.Where(one => one.Kind is ActionKind.Start or ActionKind.Stop)
             .Select(one => (one.Node, one.Resource)).Except(undisturbed)];
-        var stuck = SurplusOwners.FindStuck(configuration, state, plan)
+        var stuck = new SurplusOwners(configuration, state, plan).FindStuck()
             .SelectMany(group => group.Resources).Select(one => one.Id).ToHashSet(StringComparer.Ordinal);
         StopFormer(plan);
         foreach (var step in plan.Steps)
@@ -64,39 +73,36 @@ internal sealed class GraphBuilder(
             }
 
             standsFor[step.Number] = [Add(kind, step.Node, step.Resource, step.IntervalMs,
-                [.. UnderWayBefore(step, kind).Union(StopOfFormer(step, kind)).Union(after).Order()],
+                [.. UnderWayBefore(step, kind, after).Union(StopOfFormer(step, kind)).Union(after).Order()],
                 IsUnderWay(step, kind))];
         }
 
         AnnounceKept();
         return new TransitionGraph(
-            AddressesTogether.Apply(ReadyFirst.Apply(actions, state), configuration));
+            AddressesTogether.Apply(ReadyFirst.Apply(actions, configuration, state), configuration));
     }
 
     // Before any node has told of a clone, the plan speaks of its copies by number; nodes know it by its name alone.
-    private ImmutableArray<PlanStep> Named(ImmutableArray<PlanStep> steps)
-    {
-        for (var i = 0; i < steps.Length; i++)
-        {
-            var (name, plain) = (steps[i].Resource, HistoryReader.PlainName(steps[i].Resource));
-            if (name != plain && configuration.Find(name) is null && configuration.Find(plain) is not null)
-                steps = steps.SetItem(i, steps[i] with { Resource = plain });
-        }
-
-        return steps;
-    }
+    private ImmutableArray<PlanStep> Named(ImmutableArray<PlanStep> steps) => ImmutableArray.CreateRange(steps, step =>
+        configuration.Find(step.Resource) is null && HistoryReader.PlainName(step.Resource) is var plain
+        && configuration.Find(plain) is not null ? step with { Resource = plain } : step);
 
     // Of one group on one node in the order of the list; an address that is kept elsewhere waits for that only.
     private void StopWhateverThePlan()
     {
-        var numbers = new List<int>();
+        if (stopped.Count == 0) return;
+        var stopping = stopped.ToLookup(static one => one.Resource, static one => one.Node, StringComparer.Ordinal);
+        // The stops that no later one waits for yet.
+        var open = new Dictionary<(string Node, string Group), List<int>>();
         foreach (var (node, resource) in stopped)
         {
-            var group = configuration.GroupOf(resource)?.Id ?? "";
-            ImmutableArray<int> after = AnnounceFirst(resource) is { } announced ? [announced]
-                : [.. numbers.Where(one => actions[one].Node == node && actions[one].Group == group)];
-            numbers.Add(Add(OperationKind.Stop, node, resource, 0, after,
-                underWay: state.Find(node, resource)?.Busy == OperationKind.Stop));
+            var key = (node, configuration.GroupOf(resource)?.Id ?? "");
+            if (!open.TryGetValue(key, out var earlier)) open.Add(key, earlier = []);
+            var announced = AnnounceFirst(resource, stopping[resource]);
+            var stop = Add(OperationKind.Stop, node, resource, 0, announced is { } first ? [first] : [.. earlier],
+                underWay: ReportOf(node, resource)?.Busy == OperationKind.Stop);
+            if (announced is null) earlier.Clear();
+            earlier.Add(stop);
         }
     }
 
@@ -104,6 +110,7 @@ internal sealed class GraphBuilder(
     // has ended.
     private void StopFormer(ClusterPlan plan)
     {
+        ILookup<(string, string), PlanStep>? planned = null;
         foreach (var node in state.Nodes.Where(node => node.Presence == NodePresence.Member))
         {
             foreach (var group in node.Resources.Where(one => one.FormerGroup.Length > 0)
@@ -113,15 +120,15 @@ internal sealed class GraphBuilder(
                 var isHeld = false;
                 foreach (var report in group.Reverse())
                 {
-                    if (actions.Find(one => one.Kind == OperationKind.Stop && one.Node == node.Name
-                        && one.Resource == report.Id) is { } underWay) after = [underWay.Number];
+                    if (stops.TryGetValue((node.Name, report.Id), out var begun)) after = [begun];
                     isHeld |= report.StopFailure is not null;
-                    if (plan.Steps.FirstOrDefault(one => one.Kind == ActionKind.Stop && one.Node == node.Name
-                        && one.Resource == report.Id) is not { After.IsEmpty: true } step) continue;
+                    planned ??= plan.Steps.Where(static one => one.Kind == ActionKind.Stop)
+                        .ToLookup(static one => (one.Node, one.Resource));
+                    if (planned[(node.Name, report.Id)].FirstOrDefault() is not { After.IsEmpty: true } step) continue;
                     if (!isHeld)
                     {
                         after = [Add(OperationKind.Stop, node.Name, report.Id, 0, after,
-                            IsUnderWay(step, OperationKind.Stop))];
+                            report.Busy == OperationKind.Stop)];
                     }
 
                     standsFor[step.Number] = after;
@@ -154,36 +161,46 @@ internal sealed class GraphBuilder(
         && !state.Intents.Maintenance && !configuration.NodesInMaintenance.Contains(node.Name)
         && !report.History.Any(one => !one.IsLastFailure && OperationText.IsFailure(one.Kind, one.Outcome));
 
-    private IEnumerable<int> UnderWayBefore(PlanStep step, OperationKind kind)
+    // A step inherits the waits of the member before it, or each probe would be an edge of every member.
+    private IEnumerable<int> UnderWayBefore(PlanStep step, OperationKind kind, ImmutableArray<int> after)
     {
-        if (underWay.Count == 0) return [];
+        if (underWay.Count == 0 || kind is not (OperationKind.Start or OperationKind.Stop)) return [];
         var group = configuration.GroupOf(step.Resource);
-        var first = kind == OperationKind.Start ? UnderWayBeforeStart(step, group)
-            : kind == OperationKind.Stop && group is not null ? UnderWayBeforeStop(step, group) : [];
+        var sibling = after.Select(number => actions[number]).LastOrDefault(
+            action => action.Kind == kind && action.Node == step.Node && action.Group == group?.Id);
+        var first = kind == OperationKind.Start ? UnderWayBeforeStart(step, group, sibling)
+            : group is not null ? UnderWayBeforeStop(step, group, sibling) : [];
         return first.Select(one => one.Number);
     }
 
     // A resource whose stop is still under way starts nowhere before its end. Of what runs on every node only the
     // copy beside it counts.
-    private IEnumerable<TransitionAction> UnderWayBeforeStart(PlanStep step, ResourceGroup? group) =>
-        underWay[group?.Id ?? ""].Where(one => one.Kind == OperationKind.Probe || one.Resource == step.Resource)
-            .Concat(Of(group is null ? [] : Relations.FollowedBy(group.Id)).Where(one =>
-                one.Kind == OperationKind.Probe
-                && (one.Node == step.Node || configuration.GroupOf(one.Resource) is { IsClone: false })));
+    private IEnumerable<TransitionAction> UnderWayBeforeStart(
+        PlanStep step, ResourceGroup? group, TransitionAction? sibling) =>
+        sibling is not null ? underWayByResource[step.Resource]
+            : underWay[group?.Id ?? ""].Where(one => one.Kind == OperationKind.Probe || one.Resource == step.Resource)
+                .Concat(Of(group is null ? [] : Relations.FollowedBy(group.Id)).Where(one =>
+                    one.Kind == OperationKind.Probe
+                    && (one.Node == step.Node || configuration.GroupOf(one.Resource) is { IsClone: false })));
 
     // The same service under its former id would be in the way.
     private IEnumerable<int> StopOfFormer(PlanStep step, OperationKind kind) =>
-        kind == OperationKind.Start && state.Find(step.Node, step.Resource) is { Replaces: { Length: > 0 } former }
-            ? actions.Where(one => one.Kind == OperationKind.Stop && one.Node == step.Node && one.Resource == former)
-                .Select(static one => one.Number) : [];
+        kind == OperationKind.Start && ReportOf(step.Node, step.Resource) is { Replaces: { Length: > 0 } former }
+        && stops.TryGetValue((step.Node, former), out var stop) ? [stop] : [];
 
     // Nothing stops before what started after it has, or is known to run no more; nor before the answer of a probe of
     // its own: a node that has both orders at once drops the first.
-    private IEnumerable<TransitionAction> UnderWayBeforeStop(PlanStep step, ResourceGroup group) =>
-        underWay[group.Id].Where(one => group.IndexOf(one.Resource) > group.IndexOf(step.Resource)
-                || (one.Kind == OperationKind.Probe && one.Resource == step.Resource))
-            .Concat(Of(Relations.StoppedBefore(group.Id).Where(other => other != group.Id)))
-            .Where(one => one.Node == step.Node);
+    private IEnumerable<TransitionAction> UnderWayBeforeStop(
+        PlanStep step, ResourceGroup group, TransitionAction? sibling)
+    {
+        var first = configuration.PositionOf(group.Resources[0].Id);
+        var own = configuration.PositionOf(step.Resource) - first;
+        var last = sibling is null ? group.Resources.Length - 1 : configuration.PositionOf(sibling.Resource) - first;
+        var followers = sibling is null ? Relations.StoppedBefore(group.Id).Where(other => other != group.Id) : [];
+        return group.Resources.Take(last + 1).Skip(own + 1).SelectMany(later => underWayByResource[later.Id])
+            .Concat(underWayByResource[step.Resource].Where(static one => one.Kind == OperationKind.Probe))
+            .Concat(Of(followers)).Where(one => one.Node == step.Node);
+    }
 
     private IEnumerable<TransitionAction> Of(IEnumerable<string> groups) =>
         groups.SelectMany(one => underWay[one]);
@@ -210,7 +227,7 @@ internal sealed class GraphBuilder(
     // Nor where a monitor has failed and nothing may be done about it: its node goes on watching at its interval,
     // and ordered anew it would be run, and fail, at once, without end.
     private bool IsWatchedAlready(PlanStep step) => step.Kind == ActionKind.Monitor
-        && state.Find(step.Node, step.Resource) is { } report
+        && ReportOf(step.Node, step.Resource) is { } report
         && report.History.Any(one => one is { Kind: OperationKind.Monitor, IsLastFailure: false }
             && one.IntervalMs == step.IntervalMs
             && (one.Outcome == OperationOutcome.Succeeded ? report.State == ResourceState.Started
@@ -219,17 +236,15 @@ internal sealed class GraphBuilder(
 
     private bool IsUnderWay(PlanStep step, OperationKind kind) =>
         kind is OperationKind.Probe or OperationKind.Start or OperationKind.Stop
-        && state.Find(step.Node, step.Resource)?.Busy == kind;
+        && ReportOf(step.Node, step.Resource)?.Busy == kind;
 
     // Two nodes answer for the address: the network hears who keeps it, so that clients have left the other before
     // anything is stopped there.
-    private int? AnnounceFirst(string resource)
+    private int? AnnounceFirst(string resource, IEnumerable<string> stopping)
     {
         if (configuration.Find(resource) is not { IsVip: true }) return null;
-        if (actions.Find(one => one.Kind == OperationKind.Announce && one.Resource == resource) is { } announced)
-            return announced.Number;
-        var stopping = stopped.Where(one => one.Resource == resource).Select(one => one.Node);
-        return KeeperOf(resource, [.. stopping]) is { } keeper
+        if (announcements.TryGetValue(resource, out var announced)) return announced;
+        return announcements[resource] = KeeperOf(resource, [.. stopping]) is { } keeper
             ? Add(OperationKind.Announce, keeper, resource, 0, [], underWay: false) : null;
     }
 
@@ -242,10 +257,10 @@ internal sealed class GraphBuilder(
             foreach (var resource in group.Resources)
             {
                 if (!resource.IsVip || group.IsClone) continue;
-                var stops = planned[resource.Id].Where(static one => one.Kind == OperationKind.Stop).ToList();
-                if (stops.Count == 0 || planned[resource.Id].Any(one => one.Kind == OperationKind.Start)) continue;
-                if (KeeperOf(resource.Id, [.. stops.Select(stop => stop.Node)]) is { } keeper)
-                    Add(OperationKind.Announce, keeper, resource.Id, 0, [.. stops.Select(stop => stop.Number)],
+                var ending = planned[resource.Id].Where(static one => one.Kind == OperationKind.Stop).ToList();
+                if (ending.Count == 0 || planned[resource.Id].Any(one => one.Kind == OperationKind.Start)) continue;
+                if (KeeperOf(resource.Id, [.. ending.Select(stop => stop.Node)]) is { } keeper)
+                    Add(OperationKind.Announce, keeper, resource.Id, 0, [.. ending.Select(stop => stop.Number)],
                         underWay: false);
             }
         }
@@ -253,11 +268,14 @@ internal sealed class GraphBuilder(
 
     private string? KeeperOf(string resource, ImmutableArray<string> stopping) =>
         state.Nodes.FirstOrDefault(node => node.Presence == NodePresence.Member && !stopping.Contains(node.Name)
-            && state.Find(node.Name, resource)?.State == ResourceState.Started)?.Name;
+            && ReportOf(node.Name, resource)?.State == ResourceState.Started)?.Name;
+
+    private ResourceReport? ReportOf(string node, string resource) => configuration.ReportOf(resource, state, node);
 
     private int Add(OperationKind kind, string node, string resource, long intervalMs, ImmutableArray<int> after,
         bool underWay)
     {
+        if (kind == OperationKind.Stop) stops.TryAdd((node, resource), actions.Count);
         actions.Add(new TransitionAction
         {
             Number = actions.Count,

@@ -14,14 +14,15 @@ public static class GroupPlacements
         ActiveConfiguration configuration, ClusterState state, ClusterPlan plan)
     {
         var members = plan.Placements.ToLookup(one => GroupOf(configuration, one)?.Id);
+        var ends = plan.EndState.ToLookup(static place => place.Resource, StringComparer.Ordinal);
         return
         [
-            .. configuration.Groups.Select(group => Read(configuration, group, [.. members[group.Id]], state, plan)),
+            .. configuration.Groups.Select(group => Read(configuration, group, [.. members[group.Id]], state, ends)),
         ];
     }
 
     private static GroupPlacement Read(ActiveConfiguration configuration, ResourceGroup group, List<Placement> members,
-        ClusterState state, ClusterPlan plan)
+        ClusterState state, ILookup<string, ResourcePlace> endState)
     {
         var blocked = members.Find(one => one.Blocked);
         // The first member leads; one that cannot run while the first can is the more urgent news. A clone has a copy
@@ -29,7 +30,7 @@ public static class GroupPlacements
         var telling = blocked ?? members.Find(one => (one.Node is null) != group.IsClone) ?? members.FirstOrDefault();
         var leading = group.Resources[0].Id;
         // It has its place, and still nothing of it runs when all is done: something keeps it from starting.
-        var ends = plan.EndState.FirstOrDefault(one => one.Resource == leading)?.Nodes ?? [];
+        var ends = endState[leading].FirstOrDefault()?.Nodes ?? [];
         if (ends.IsEmpty && blocked is null && telling?.Node is not null)
             return new GroupPlacement(group.Id, [], Blocked: false, WhyNotNow(configuration, state));
         return new GroupPlacement(group.Id,

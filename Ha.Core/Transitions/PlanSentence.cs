@@ -47,7 +47,8 @@ internal static class PlanSentence
     // Where only some of a group are touched, they are named.
     private static string Subject(ResourceGroup group, List<TransitionAction> changes)
     {
-        var touched = group.Resources.Where(one => changes.Exists(action => action.Resource == one.Id)).ToList();
+        var touched = group.Resources.IntersectBy(changes.Select(static action => action.Resource), one => one.Id)
+            .ToList();
         return touched.Count == group.Resources.Length || touched.Count == 0 ? group.Id
             : string.Join(" and ", touched.Select(one => one.Id));
     }

@@ -1,3 +1,4 @@
+using Ha.Core.ClusterConfiguration;
 using Ha.Core.Contracts;
 
 namespace Ha.Core.Transitions;
@@ -6,66 +7,111 @@ namespace Ha.Core.Transitions;
 /// What moves is stopped only when what it needs runs at its new place: an address goes to a node whose HAProxy is
 /// still being started only after that start, and stays where it is when the start fails. Pure.
 /// </summary>
-internal static class ReadyFirst
+internal sealed class ReadyFirst
 {
+    private readonly List<TransitionAction> actions;
+
+    // For each group and node, the starts outside the group that its first start there waits for.
+    private readonly Dictionary<(string Group, string Node), List<int>> groupNeeds = [];
+    private readonly int[] seenIn;
+    private readonly Queue<int> open = new();
+    private int search;
+
+    private ReadyFirst(List<TransitionAction> actions) => (this.actions, seenIn) = (actions, new int[actions.Count]);
+
     /// <summary>Lets stops wait for starts at the new place, and numbers the actions anew.</summary>
     /// <param name="actions">A graph: whatever an action waits for comes before it.</param>
+    /// <param name="configuration">What is configured.</param>
     /// <param name="state">What is: only what is well where it runs can wait.</param>
-    public static ImmutableArray<TransitionAction> Apply(List<TransitionAction> actions, ClusterState state)
+    public static ImmutableArray<TransitionAction> Apply(
+        List<TransitionAction> actions, ActiveConfiguration configuration, ClusterState state)
     {
+        var graph = new ReadyFirst(actions);
         var changed = false;
-        foreach (var stop in actions.ToList())
+        foreach (var (number, start) in graph.FindMoves())
         {
-            if (stop.Kind != OperationKind.Stop || stop.UnderWay
-                || state.Find(stop.Node, stop.Resource) is not { State: ResourceState.Started }) continue;
-            var start = actions.Find(one => one.Kind == OperationKind.Start && one.Resource == stop.Resource
-                && one.Node != stop.Node && !one.UnderWay && one.After.Contains(stop.Number));
-            if (start is null) continue;
+            var stop = actions[number];
+            if (configuration.ReportOf(stop.Resource, state, stop.Node) is not { State: ResourceState.Started })
+                continue;
+            ImmutableArray<int> needed = [.. graph.Needs(start).Union(graph.groupNeeds[(start.Group, start.Node)])
+                .Where(first => !graph.DependsOn(first, number))];
+            if (needed.IsEmpty) continue;
+            actions[number] = stop with { After = stop.After.AddRange(needed) };
+            changed = true;
+        }
+
+        return changed ? graph.Renumber() : [.. actions];
+    }
+
+    // Each stop that has not begun, with the start on another node that waits for it.
+    private SortedDictionary<int, TransitionAction> FindMoves()
+    {
+        var moves = new SortedDictionary<int, TransitionAction>();
+        foreach (var start in actions.Where(static action => action.Kind == OperationKind.Start))
+        {
+            if (!groupNeeds.ContainsKey((start.Group, start.Node)))
+                groupNeeds.Add((start.Group, start.Node), [.. Needs(start)]);
+            if (start.UnderWay) continue;
             foreach (var number in start.After)
             {
-                var first = actions[number];
-                if (first.Kind != OperationKind.Start || first.Node != start.Node
-                    || DependsOn(actions, number, stop.Number)) continue;
-                actions[stop.Number] = actions[stop.Number] with { After = actions[stop.Number].After.Add(number) };
-                changed = true;
+                if (actions[number] is { Kind: OperationKind.Stop, UnderWay: false } stop
+                    && stop.Resource == start.Resource && stop.Node != start.Node) moves.TryAdd(number, start);
             }
         }
 
-        return changed ? Renumber(actions) : [.. actions];
+        return moves;
     }
 
-    private static bool DependsOn(List<TransitionAction> actions, int number, int other)
+    // Starts in the same group are left out: they wait for all stops of the group.
+    private IEnumerable<int> Needs(TransitionAction start) => start.After.Where(number =>
+        actions[number] is { Kind: OperationKind.Start } first && first.Node == start.Node
+        && first.Group != start.Group);
+
+    // Breadth first: in a chain that moves as a whole, the stop is two edges away.
+    private bool DependsOn(int number, int other)
     {
-        var seen = new bool[actions.Count];
-        var open = new Stack<int>([number]);
-        while (open.TryPop(out var next))
+        search++;
+        open.Clear();
+        open.Enqueue(number);
+        while (open.TryDequeue(out var next))
         {
-            if (next == other) return true;
-            if (seen[next]) continue;
-            seen[next] = true;
-            foreach (var before in actions[next].After) open.Push(before);
+            foreach (var before in actions[next].After)
+            {
+                if (before == other) return true;
+                if (seenIn[before] == search) continue;
+                seenIn[before] = search;
+                open.Enqueue(before);
+            }
         }
 
         return false;
     }
 
     // Of those that may come next always the first: what nothing has changed keeps its order.
-    private static ImmutableArray<TransitionAction> Renumber(List<TransitionAction> actions)
+    private ImmutableArray<TransitionAction> Renumber()
     {
+        var followers = actions.SelectMany(static action => action.After, static (action, first) => (action, first))
+            .ToLookup(static edge => edge.first, static edge => edge.action.Number);
+        var waits = actions.Select(static action => action.After.Length).ToArray();
+        var ready = new PriorityQueue<int, int>(actions.Where(static action => action.After.IsEmpty)
+            .Select(static action => (action.Number, action.Number)));
         var numbers = new int[actions.Count];
-        Array.Fill(numbers, -1);
         var ordered = ImmutableArray.CreateBuilder<TransitionAction>(actions.Count);
-        while (ordered.Count < actions.Count)
+        while (ready.TryDequeue(out var next, out _))
         {
-            var next = actions.Find(one => numbers[one.Number] < 0 && one.After.All(before => numbers[before] >= 0))
-                ?? throw new InvalidOperationException("the actions wait for each other in a circle");
-            numbers[next.Number] = ordered.Count;
-            ordered.Add(next with
+            numbers[next] = ordered.Count;
+            ordered.Add(actions[next] with
             {
-                Number = ordered.Count, After = [.. next.After.Select(before => numbers[before]).Distinct().Order()],
+                Number = ordered.Count,
+                After = [.. actions[next].After.Select(before => numbers[before]).Distinct().Order()],
             });
+            foreach (var follower in followers[next])
+            {
+                if (--waits[follower] == 0) ready.Enqueue(follower, follower);
+            }
         }
 
-        return ordered.MoveToImmutable();
+        return ordered.Count == actions.Count ? ordered.MoveToImmutable()
+            : throw new InvalidOperationException("the actions wait for each other in a circle");
     }
 }

@@ -129,6 +129,11 @@ public sealed class TransitionEngine(
             if (states[before] != StepState.Succeeded) return false;
         }
 
+        foreach (var companion in action.With)
+        {
+            if (states[companion] is StepState.Pending or StepState.Cancelled) return false;
+        }
+
         states[action.Number] = StepState.Running;
         running++;
         ready.Add(action);
@@ -181,7 +186,8 @@ public sealed class TransitionEngine(
         foreach (var action in Graph.Actions)
         {
             if (states[action.Number] == StepState.Pending
-                && action.After.Any(one => states[one] is StepState.Failed or StepState.Cancelled))
+                && (action.After.Any(one => states[one] is StepState.Failed or StepState.Cancelled)
+                    || action.With.Any(companion => states[companion] == StepState.Cancelled)))
             {
                 states[action.Number] = StepState.Cancelled;
             }

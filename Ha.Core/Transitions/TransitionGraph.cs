@@ -27,6 +27,12 @@ public sealed record TransitionAction
     /// <summary>Numbers of the actions that must have succeeded before; all smaller than its own.</summary>
     public required ImmutableArray<int> After { get; init; }
 
+    /// <summary>
+    /// Numbers of the actions that must have begun before, but need not have ended: addresses of one group start and
+    /// stop together. All are smaller than its own.
+    /// </summary>
+    public ImmutableArray<int> With { get; init; } = [];
+
     /// <summary>True when it was ordered by an earlier transition and only its end is awaited.</summary>
     public bool UnderWay { get; init; }
 
@@ -63,12 +69,34 @@ public sealed record TransitionGraph(ImmutableArray<TransitionAction> Actions)
         var actions = ImmutableArray.CreateBuilder<TransitionAction>();
         foreach (var action in Actions)
         {
-            if (!isWanted(action) || !action.After.All(numbers.ContainsKey)) continue;
+            if (!isWanted(action) || !action.After.Concat(action.With).All(numbers.ContainsKey)) continue;
             numbers[action.Number] = actions.Count;
-            actions.Add(action with { Number = actions.Count, After = [.. action.After.Select(one => numbers[one])] });
+            actions.Add(action with
+            {
+                Number = actions.Count,
+                After = [.. action.After.Select(number => numbers[number])],
+                With = [.. action.With.Select(number => numbers[number])],
+            });
         }
 
         return new TransitionGraph(actions.ToImmutable());
+    }
+
+    /// <summary>
+    /// For each action, all that must have succeeded before it begins: its own prerequisites, and those of the actions
+    /// that it goes with. The result can have n * n numbers, so it is for output only.
+    /// </summary>
+    public ImmutableArray<ImmutableSortedSet<int>> ExpandPrerequisites()
+    {
+        var all = ImmutableArray.CreateBuilder<ImmutableSortedSet<int>>(Actions.Length);
+        foreach (var action in Actions)
+        {
+            var inherited = action.With.Select(number => all[number])
+                .Aggregate(ImmutableSortedSet<int>.Empty, static (left, right) => left.Union(right));
+            all.Add(inherited.Union(action.After));
+        }
+
+        return all.MoveToImmutable();
     }
 
     /// <summary>One line an action, with its prerequisites, for operators and golden tests.</summary>
@@ -80,6 +108,7 @@ public sealed record TransitionGraph(ImmutableArray<TransitionAction> Actions)
             text.Append(action.Number).Append(": ").Append(action.Title);
             if (action.UnderWay) text.Append(" (under way)");
             if (action.After.Length > 0) text.Append(" after ").AppendJoin(", ", action.After);
+            if (action.With.Length > 0) text.Append(" with ").AppendJoin(", ", action.With);
             text.Append('\n');
         }
 

@@ -35,12 +35,12 @@ public static class TransitionPlanner
             }
 
             var known = stopped.Count;
-            stopped.AddRange(UnwantedStops(state, plan).Where(one => !stopped.Contains(one)));
+            stopped.AddRange([.. UnwantedStops(state, plan).Except(stopped)]);
             // Who is surplus can be said only when it is known who will be left.
             if (stopped.Count == known)
             {
-                stopped.AddRange(SurplusOwners.Find(configuration, state, plan, [.. stopped])
-                    .Where(one => !stopped.Contains(one)));
+                var surplus = new SurplusOwners(configuration, state, plan).Find([.. stopped]);
+                stopped.AddRange([.. surplus.Except(stopped)]);
             }
 
             if (stopped.Count == known || pass == MaxPasses)
@@ -54,12 +54,11 @@ public static class TransitionPlanner
     }
 
     private static IEnumerable<(string Node, string Resource)> UnwantedStops(ClusterState state, ClusterPlan plan) =>
-        from node in state.Nodes
-        where node.Presence == NodePresence.Member
-        from report in node.Resources
-        where report.Busy == OperationKind.Stop && !plan.Steps.Any(step =>
-            step.Kind == ActionKind.Stop && step.Node == node.Name && step.Resource == report.Id)
-        select (node.Name, report.Id);
+        state.Nodes.Where(static node => node.Presence == NodePresence.Member)
+            .SelectMany(static node => node.Resources.Where(static report => report.Busy == OperationKind.Stop)
+                .Select(report => (node.Name, report.Id)))
+            .Except(plan.Steps.Where(static step => step.Kind == ActionKind.Stop)
+                .Select(static step => (step.Node, step.Resource)));
 }
 
 /// <summary>What was decided and how it is reached.</summary>

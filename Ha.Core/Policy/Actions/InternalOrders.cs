@@ -58,15 +58,16 @@ internal sealed class InternalOrders(ActionSet actions)
     {
         Instance? previous = null;
         Instance? lastActive = null;
-        var begun = new List<Instance>();
+        Instance? lastBegun = null;
         foreach (var member in group.Members)
         {
             Add(member);
             // One that was started together with those before it may run while they are still being started.
-            foreach (var one in begun)
-                actions.Order(one, ActionKind.Start, member, ActionKind.Start, OrderEffect.Order);
+            // The last of them stands for all, and a member that has yet to start passes the order on.
+            if (lastBegun is not null && previous!.IsActive)
+                actions.Order(lastBegun, ActionKind.Start, member, ActionKind.Start, OrderEffect.Order);
             if (member.Reports.StartPending && !actions.Cluster.Options.Pacemaker.TakesBegunStartForDone)
-                begun.Add(member);
+                lastBegun = member;
             var first = previous is null;
             Around(group, member, ActionKind.Stop,
                 OrderEffect.ShowsFirst | (first ? OrderEffect.Order : OrderEffect.None),

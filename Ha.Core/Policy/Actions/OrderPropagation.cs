@@ -10,6 +10,9 @@ namespace Ha.Core.Policy.Actions;
 internal sealed class OrderPropagation
 {
     private readonly Queue<PlannedAction> queue = new();
+    // A point of a group or clone costs as much as all its members, so it waits until they have settled.
+    private readonly Queue<PlannedAction> points = new();
+    private readonly HashSet<PlannedAction> withChangedParts = [];
     private readonly OrderUpdate update;
     private readonly ColocationBlocks blocks;
 
@@ -24,15 +27,18 @@ internal sealed class OrderPropagation
         var run = new OrderPropagation();
         foreach (var action in actions.All) run.blocks.Block(action);
         for (var i = actions.All.Count - 1; i >= 0; i--) run.Enqueue(actions.All[i]);
-        while (run.queue.TryDequeue(out var action))
+        while (run.queue.TryDequeue(out var action) || run.points.TryDequeue(out action))
         {
             action.IsQueued = false;
+            if (run.withChangedParts.Remove(action)) run.EnqueueFollowers(action);
             run.Look(action);
         }
     }
 
     private void Look(PlannedAction then)
     {
+        // This makes the beginning of a group required when the action of a member is.
+        if (then is { IsEnd: false, Resource.Kind: ResourceKind.Group }) _ = ActionState.Of(then, node: null);
         var possible = 0;
         for (var i = then.Before.Count - 1; i >= 0; i--)
         {
@@ -48,7 +54,7 @@ internal sealed class OrderPropagation
                 continue;
             }
 
-            var state = ActionState.Of(first, Place(then));
+            var state = IsOwnGroup(first, then, ordering) ? default : ActionState.Of(first, Place(then));
             if (ordering.Has(OrderEffect.OneOfSeveral) && state.Runnable) possible++;
             update.Apply(first, then, state, ordering);
         }
@@ -59,6 +65,11 @@ internal sealed class OrderPropagation
             Changed(then);
         }
     }
+
+    // The order between a group's beginning and its member does not depend on the state of all other members.
+    private static bool IsOwnGroup(PlannedAction first, PlannedAction then, Ordering ordering) =>
+        first.Resource is { Kind: ResourceKind.Group } group && then.Resource?.Parent == group
+        && !ordering.Has(~(OrderEffect.Order | OrderEffect.ShowsFirst));
 
     private static NodeView? Place(PlannedAction action) =>
         action is { Kind: ActionKind.Start, IsEnd: false, Resource: { Kind: ResourceKind.Group } group }
@@ -82,7 +93,7 @@ internal sealed class OrderPropagation
     {
         if (!action.Runnable) blocks.Block(action);
         Enqueue(action);
-        foreach (var ordering in action.After) Enqueue(ordering.Then);
+        EnqueueFollowers(action);
         // The points of what it is part of are judged by their parts.
         for (var whole = action.Resource?.Parent; whole is not null; whole = whole.Parent)
         {
@@ -90,15 +101,20 @@ internal sealed class OrderPropagation
             {
                 if (point.Kind != action.Kind) continue;
                 Enqueue(point);
-                foreach (var ordering in point.After) Enqueue(ordering.Then);
+                withChangedParts.Add(point);
             }
         }
+    }
+
+    private void EnqueueFollowers(PlannedAction action)
+    {
+        foreach (var ordering in action.After) Enqueue(ordering.Then);
     }
 
     private void Enqueue(PlannedAction action)
     {
         if (action.IsQueued) return;
         action.IsQueued = true;
-        queue.Enqueue(action);
+        (action.Resource is { Kind: not ResourceKind.Primitive } ? points : queue).Enqueue(action);
     }
 }

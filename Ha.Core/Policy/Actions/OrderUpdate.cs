@@ -56,6 +56,8 @@ internal sealed class OrderUpdate(Action<PlannedAction> changed)
                 break;
             case ResourceKind.Group:
                 UpdateOne(first, then, state, effect);
+                // Members are primitives, which have no end point.
+                if (then.IsEnd) break;
                 foreach (var member in then.Resource!.Members)
                 {
                     if (ActionSet.Last(member, then.Kind, then.Node, end: then.IsEnd) is { } own)

@@ -27,13 +27,14 @@ internal static class PlanWriter
             numbers[action.Number] = count++;
         }
 
-        var seen = new int[actions];
+        var prerequisites = new Prerequisites(numbers);
         var steps = ImmutableArray.CreateBuilder<PlanStep>(count);
         foreach (var action in sequence)
         {
+            var after = prerequisites.Of(action);
             if (!IsStep(action)) continue;
             var step = new PlanStep(steps.Count, action.Kind, action.Resource?.StepName ?? "", action.Node!.Name,
-                action.IntervalMs, Prerequisites(action, numbers, seen));
+                action.IntervalMs, after);
             if (Demotes(action))
             {
                 steps.Add(step with { Demotes = true });
@@ -44,29 +45,6 @@ internal static class PlanWriter
         }
 
         return steps.MoveToImmutable();
-    }
-
-    // What only marks a point is looked through: its own prerequisites count instead.
-    private static ImmutableArray<int> Prerequisites(PlannedAction action, int[] numbers, int[] seen)
-    {
-        var found = new List<int>();
-        var open = new Stack<PlannedAction>();
-        open.Push(action);
-        var mark = action.Number + 1;
-        while (open.TryPop(out var one))
-        {
-            foreach (var ordering in one.Before)
-            {
-                var earlier = ordering.First;
-                if (seen[earlier.Number] == mark || !Sequence.Holds(ordering)) continue;
-                seen[earlier.Number] = mark;
-                if (numbers[earlier.Number] >= 0) found.Add(numbers[earlier.Number]);
-                else open.Push(earlier);
-            }
-        }
-
-        found.Sort();
-        return [.. found];
     }
 
     private static bool Demotes(PlannedAction action) =>

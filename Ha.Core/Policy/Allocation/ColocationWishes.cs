@@ -9,7 +9,14 @@ internal sealed class ColocationWishes(WorkingCluster cluster)
     // A node that wishes have made impossible where they may do no harm: further wishes do not count there.
     private const int Spoilt = -100 * Score.Infinity;
 
+    // Dependents that one colocation may visit over all paths. Their number can grow exponentially with the resources.
+    private readonly int visitBudget = Math.Max(64, 16_384 / Math.Max(1, cluster.PrimitiveCount));
+
     private readonly HashSet<Instance> merging = [];
+    private readonly HashSet<Instance> visitedBeyondBudget = [];
+    private readonly int[] trial = new int[cluster.Nodes.Length];
+    private int visitsLeft;
+    private bool hasChoice;
 
     /// <summary>Lets the wishes of dependents, and of their dependents, influence where their primary goes.</summary>
     public void Heed(Instance primary)
@@ -17,7 +24,8 @@ internal sealed class ColocationWishes(WorkingCluster cluster)
         foreach (var colocation in primary.WithThis)
         {
             if (!colocation.HasInfluence) continue;
-            var scores = Merge(colocation, Scores(primary), Share(colocation), withoutHarm: false);
+            var scores = Scores(primary);
+            MergeFrom(colocation.Whole, scores, new Weight(colocation.NodeAttribute, Share(colocation), false), true);
             foreach (var node in cluster.Nodes)
             {
                 var difference = scores[node.Index] <= -Score.Infinity ? -Score.Infinity
@@ -60,7 +68,8 @@ internal sealed class ColocationWishes(WorkingCluster cluster)
         {
             if (!colocation.HasInfluence) continue;
             var before = Scores(clone);
-            var scores = Merge(colocation, before, Share(colocation), withoutHarm: true);
+            var scores = Scores(clone);
+            MergeFrom(colocation.Whole, scores, new Weight(colocation.NodeAttribute, Share(colocation), true), true);
             foreach (var node in cluster.Nodes)
             {
                 var difference = scores[node.Index] - before[node.Index];
@@ -77,13 +86,11 @@ internal sealed class ColocationWishes(WorkingCluster cluster)
         Array.Fill(pull, -Score.Infinity);
         pull[node.Index] = 0;
         foreach (var colocation in clone.ThisWith)
-            pull = Merge(colocation.Primary, pull,
-                new Weight(colocation.NodeAttribute, Share(colocation), false), false);
+            MergeFrom(colocation.Primary, pull, new Weight(colocation.NodeAttribute, Share(colocation), false), false);
         foreach (var colocation in clone.WithThis)
         {
             if (colocation.HasInfluence)
-                pull = Merge(colocation.Whole, pull,
-                    new Weight(colocation.NodeAttribute, Share(colocation), true), false);
+                MergeFrom(colocation.Whole, pull, new Weight(colocation.NodeAttribute, Share(colocation), true), false);
         }
 
         return pull[node.Index];
@@ -91,59 +98,68 @@ internal sealed class ColocationWishes(WorkingCluster cluster)
 
     private int[] Scores(Instance primary) => [.. cluster.Nodes.Select(node => primary.Scores[node.Index])];
 
-    private static decimal Share(Colocation colocation) => (decimal)colocation.Score / Score.Infinity;
+    private static decimal Share(Colocation colocation) =>
+        colocation.Score == Score.Infinity ? 1 : (decimal)colocation.Score / Score.Infinity;
 
-    private int[] Merge(Colocation colocation, int[] scores, decimal factor, bool withoutHarm) =>
-        Merge(colocation.Whole, scores, new Weight(colocation.NodeAttribute, factor, withoutHarm), heeds: true);
+    private void MergeFrom(Instance source, int[] scores, Weight weight, bool heeds)
+    {
+        var candidates = 0;
+        foreach (var node in cluster.Nodes) candidates += node.CanRun && scores[node.Index] > -Score.Infinity ? 1 : 0;
+        (visitsLeft, hasChoice) = (visitBudget, candidates > 1);
+        visitedBeyondBudget.Clear();
+        Merge(source, scores, weight, heeds);
+    }
 
     // Dependents of dependents count as the constraint between these says, and against a node when the first does.
     // When the wishes would leave no node at all they are not heeded.
-    private int[] Merge(Instance source, int[] scores, Weight weight, bool heeds)
+    private void Merge(Instance source, int[] scores, Weight weight, bool heeds)
     {
-        if (!merging.Add(source)) return scores;
+        if (!merging.Add(source)) return;
         // A group wishes by its first member, and is followed by way of its last.
         var isGroup = source is { Kind: ResourceKind.Group, Members.Count: > 0 };
-        var work = isGroup ? Merge(source.Members[0], scores, weight, heeds) : Add(source, scores, weight);
-        if (AnyAvailable(work))
+        if (isGroup) Merge(source.Members[0], scores, weight, heeds);
+        var work = isGroup ? scores : Add(source, scores, weight);
+        var isAvailable = AnyAvailable(work);
+        if (isAvailable || !heeds)
         {
-            foreach (var next in (isGroup ? source.Members[^1] : source).WithThis)
-            {
-                if (!next.HasInfluence) continue;
-                var further = new Weight(next.NodeAttribute, Math.Sign(weight.Factor) * Share(next),
-                    weight.WithoutHarm);
-                work = Merge(next.Whole, work, further, heeds: true);
-            }
-        }
-        else if (heeds)
-        {
-            merging.Remove(source);
-            return scores;
-        }
-
-        for (var node = 0; node < work.Length && weight.WithoutHarm; node++)
-        {
-            if (work[node] == Spoilt) work[node] = 1;
+            work.CopyTo(scores, 0);
+            if (isAvailable) MergeDependents(isGroup ? source.Members[^1] : source, scores, weight);
+            if (weight.WithoutHarm) scores.AsSpan().Replace(Spoilt, 1);
         }
 
         merging.Remove(source);
-        return work;
     }
 
+    private void MergeDependents(Instance primary, int[] scores, Weight weight)
+    {
+        foreach (var next in primary.WithThis)
+        {
+            if (!next.HasInfluence || !MayVisit(next)) continue;
+            var factor = Math.Sign(weight.Factor) * Share(next);
+            Merge(next.Whole, scores, new Weight(next.NodeAttribute, factor, weight.WithoutHarm), heeds: true);
+        }
+    }
+
+    // Beyond the budget a dependent counts once, and only if it can rule out one of several nodes.
+    private bool MayVisit(Colocation next) => --visitsLeft >= 0
+        || (hasChoice && next.Score >= Score.Infinity && visitedBeyondBudget.Add(next.Whole));
+
+    // The result is valid until the next call.
     private int[] Add(Instance source, int[] scores, Weight weight)
     {
-        var work = (int[])scores.Clone();
+        scores.CopyTo(trial, 0);
         foreach (var node in cluster.Nodes)
         {
-            if (work[node.Index] == Spoilt) continue;
+            if (trial[node.Index] == Spoilt) continue;
             var wish = BestWish(source, node, weight.Attribute);
             // Being unwanted where one must not be together is no reason to come.
-            if (weight.Factor < 0 && wish < 0) continue;
-            var sum = Score.Add(work[node.Index], Weigh(wish, weight.Factor));
-            if (weight.WithoutHarm && sum < 0 && work[node.Index] >= 0) sum = work[node.Index] > 0 ? Spoilt : 0;
-            work[node.Index] = sum;
+            if (wish < 0 && weight.Factor < 0) continue;
+            var sum = Score.Add(trial[node.Index], Weigh(wish, weight.Factor));
+            if (weight.WithoutHarm && sum < 0 && trial[node.Index] >= 0) sum = trial[node.Index] > 0 ? Spoilt : 0;
+            trial[node.Index] = sum;
         }
 
-        return work;
+        return trial;
     }
 
     private int BestWish(Instance dependent, NodeView node, string attribute)
@@ -161,6 +177,7 @@ internal sealed class ColocationWishes(WorkingCluster cluster)
 
     private static int Weigh(int wish, decimal factor)
     {
+        if (wish == 0 || factor == 1) return wish;
         var product = wish * factor;
         if (product == 0) return 0;
         var weighed = decimal.Round(product, MidpointRounding.AwayFromZero);

@@ -57,8 +57,14 @@ internal static class FailureTimeouts
         && (record.IsLastFailure || record.ExitCode != record.ExpectedExitCode);
 
     /// <summary>What is counted for a resource on a node.</summary>
-    public static IEnumerable<FailCount> Of(WorkingCluster cluster, Instance resource, NodeView node) =>
-        cluster.Model.FailCounts.Where(one => one.NodeId == node.Model.Id && Matches(resource, one.Resource));
+    public static IEnumerable<FailCount> Of(WorkingCluster cluster, Instance resource, NodeView node)
+    {
+        if (cluster.Model.FailCounts.IsEmpty) return [];
+        cluster.FailCountsByName ??= cluster.Model.FailCounts
+            .ToLookup(static count => HistoryReader.PlainName(count.Resource), StringComparer.Ordinal);
+        return cluster.FailCountsByName[HistoryReader.PlainName(resource.Id)]
+            .Where(count => count.NodeId == node.Model.Id && Matches(resource, count.Resource));
+    }
 
     private static bool Matches(Instance resource, string name) =>
         name == resource.Id || name == resource.ReportedName

@@ -7,6 +7,9 @@ namespace Ha.Core.Policy.History;
 /// <summary>Finds out from the nodes' reports what runs where, and what has failed.</summary>
 internal sealed class HistoryReader(WorkingCluster cluster)
 {
+    // The instances of anonymous clones, by the id that nodes report them under.
+    private ILookup<string, Instance>? cloned;
+
     public static void Read(WorkingCluster cluster)
     {
         var reader = new HistoryReader(cluster);
@@ -42,12 +45,9 @@ internal sealed class HistoryReader(WorkingCluster cluster)
     private Instance Candidate(ResourceHistory history, NodeView node)
     {
         if (cluster.FindPrimitive(history.Resource) is { } exact) return exact;
-        var plain = PlainName(history.Resource);
-        foreach (var primitive in cluster.Primitives)
-        {
-            if (primitive.OfClone is { Clone.Unique: false } && primitive.Model.Id == plain) return primitive;
-        }
-
+        cloned ??= cluster.Primitives.Where(static primitive => primitive.OfClone is { Clone.Unique: false })
+            .ToLookup(static primitive => primitive.Model.Id, StringComparer.Ordinal);
+        if (cloned[PlainName(history.Resource)].FirstOrDefault() is { } first) return first;
         var orphan = InstanceTree.Orphan(cluster, history.Resource, history.Agent);
         cluster.Add(orphan);
         cluster.Remarks.Add($"{history.Resource} is not configured but {node.Name} reports it");

@@ -45,6 +45,11 @@ internal sealed class WorkingCluster
 
     public IEnumerable<Instance> Primitives => Resources.SelectMany(resource => resource.Primitives);
 
+    public int PrimitiveCount => primitives.Count;
+
+    /// <summary>The model's fail counts by resource name, without the instance number of a clone.</summary>
+    public ILookup<string, FailCount>? FailCountsByName { get; set; }
+
     public NodeView? NodeById(string id) => nodesById.GetValueOrDefault(id);
 
     public NodeView? NodeByName(string name) => nodesByName.GetValueOrDefault(name);

@@ -139,11 +139,12 @@ public sealed class TiedGroupsTests
     private static bool Waits(TransitionGraph graph, string later, string earlier)
     {
         var first = graph.Actions.Single(action => action.Title == earlier).Number;
+        var prerequisites = graph.ExpandPrerequisites();
         var open = new Stack<int>([graph.Actions.Single(action => action.Title == later).Number]);
         while (open.TryPop(out var next))
         {
             if (next == first) return true;
-            foreach (var before in graph.Actions[next].After) open.Push(before);
+            foreach (var before in prerequisites[next]) open.Push(before);
         }
 
         return false;
