@@ -2,6 +2,7 @@ using Ha.Core.Contracts;
 using Ha.Core.Engine.Execution;
 using Ha.Core.Engine.Shared;
 using Ha.Core.Inputs;
+using Ha.Core.Time;
 using Ha.Core.Transitions;
 
 namespace Ha.Core.Engine.Decisions;
@@ -15,19 +16,26 @@ namespace Ha.Core.Engine.Decisions;
 internal sealed class AddressHandover(
     EngineOptions options, RunningConfiguration running, KnownCluster cluster, TransitionWalk walk)
 {
+    private (TransitionGraph? Graph, ILookup<(OperationKind, string), string>? Nodes) index;
+
     /// <summary>
     /// Of a stop the node that takes the address, of a start the node that serves its clients on; null when there is
     /// none.
     /// </summary>
-    public string? CounterpartOf(TransitionAction action)
+    /// <param name="action">An action of the present transition.</param>
+    /// <param name="now">The time of this step.</param>
+    public string? CounterpartOf(TransitionAction action, ClusterTime now)
     {
         if (action.Kind is not (OperationKind.Stop or OperationKind.Start)
             || !IsAddress(action.Resource)) return null;
         var isStop = action.Kind == OperationKind.Stop;
         var opposite = isStop ? OperationKind.Start : OperationKind.Stop;
-        var other = walk.Current!.Graph.Actions.FirstOrDefault(one =>
-            one.Kind == opposite && one.Resource == action.Resource && one.Node != action.Node)?.Node;
-        if (isStop || (other is not null && Drains(other, action.Resource))) return other;
+        var graph = walk.Current!.Graph;
+        if (!ReferenceEquals(index.Graph, graph))
+            index = (graph, graph.Actions.ToLookup(static one => (one.Kind, one.Resource), static one => one.Node));
+        var other = index.Nodes![(opposite, action.Resource)].FirstOrDefault(node => node != action.Node);
+        if (isStop) return other is not null && MayDrain(action, cluster.State(now)) ? other : null;
+        if (other is not null && Drains(other, action.Resource)) return other;
         // It has moved on since: packets go from one to the next.
         return options.Nodes.FirstOrDefault(node => node != action.Node && Drains(node, action.Resource));
     }
@@ -49,10 +57,19 @@ internal sealed class AddressHandover(
                 && (isMoving || cluster.HasClientsLeft(action.Node)) && !IsSecondCopy(action))
                 later.Add(action.Number);
             else
-                needed.UnionWith(action.After);
+                needed.UnionWith(action.After.Concat(action.With));
         }
 
         return later.Count == 0 ? planned : planned.Where(action => !later.Contains(action.Number));
+    }
+
+    private bool MayDrain(TransitionAction stop, ClusterState state)
+    {
+        var node = state.Nodes.First(situation => situation.Name == stop.Node);
+        var group = running.Active.GroupOf(stop.Resource)!;
+        return !ConnectivityBans.HasLostPingNodes(state, node) && DrainObstacle.Find(running.Active, group,
+            resource => running.Active.ReportOf(resource, node.Resources)?.State,
+            check => node.Checks.FirstOrDefault(report => report.Id == check)?.State) is null;
     }
 
     private bool IsAddress(string resource) => running.Active.Find(resource) is { IsVip: true };

@@ -160,7 +160,7 @@ internal sealed class Orders(EngineOptions options, EngineStep step, Departure d
             [.. actions.Where(action => ExecutorOf(action) == index && !action.UnderWay)
                 .Select(action => new OrderedAction(
                     action.Number, action.Kind == OperationKind.Fence ? action.Node : action.Resource, action.Kind,
-                    IsUrgent(action), action.IntervalMs) { Counterpart = handover.CounterpartOf(action) })],
+                    IsUrgent(action), action.IntervalMs) { Counterpart = handover.CounterpartOf(action, step.Now) })],
             local.Releases, local.Setbacks);
         if (order.Actions.IsEmpty) return;
         if (index == peers.LocalIndex)

@@ -1,4 +1,5 @@
 using Ha.Core.Contracts;
+using Ha.Core.Tests.ClusterConfiguration;
 using static Ha.Core.Tests.Engine.HaproxyCluster;
 
 namespace Ha.Core.Tests.Engine;
@@ -135,6 +136,38 @@ public sealed class DrainStories
         split.Run(3 * Second);
 
         Assert.Equal(["s1"], split.HoldersOf(StoryCluster.Proxy));
+    }
+
+    [Theory]
+    [InlineData("""{ "group": "address" }""")]
+    [InlineData("""{ "attribute": "primary" }""")]
+    public void HealthCheckFailsOnTheOwner_ItsClientsAreNotDrained(string effect)
+    {
+        var checks = Documents.Good(Documents.With("address", $$"""
+            "checks": [ { "id": "primary", "type": "file", "parameters": { "path": "/run/primary" }, "fall": 1,
+              "interval": "1s", "timeout": "1s", "effect": {{effect}} } ]
+            """)).Checks;
+        var pair = Warm(document => document with { Checks = checks });
+        pair["s1"].Clients = 12;
+
+        pair["s1"].Trouble = static _ => "read-only";
+        pair.Run(3 * Second);
+        pair["s1"].Ask(Ask(CommandKind.Move) with { Group = Address, To = "s2" });
+        pair.RunUntil(() => pair["s2"].Runs(Address), Long);
+
+        Assert.Empty(pair["s1"].Counterparts);
+        Assert.Empty(pair["s2"].Counterparts);
+    }
+
+    [Fact]
+    public void ServiceThatTheAddressFollowsHasFailed_ItsClientsAreNotDrained()
+    {
+        S1.Clients = 12;
+
+        S1.BreakHaproxy();
+        cluster.RunUntil(() => S2.Runs(Address), Long);
+
+        Assert.Empty(S1.Counterparts);
     }
 
     private void Move(string to)

@@ -1,0 +1,49 @@
+using Ha.Core.ClusterConfiguration;
+using Ha.Core.Contracts;
+using Ha.Core.Policy.Model;
+using Ha.Core.Resources;
+
+namespace Ha.Core.Transitions;
+
+/// <summary>
+/// The reason why a node can no longer serve the clients of a virtual IP correctly. Such a node does not drain: a reset
+/// client reconnects to the new owner, while a drained one would get errors for minutes.
+/// </summary>
+/// <param name="Id">The health check or the resource.</param>
+/// <param name="IsCheck">True for a check that fails, false for a resource that does not run.</param>
+public sealed record DrainObstacle(string Id, bool IsCheck)
+{
+    /// <summary>Finds the first obstacle on one node; null if it may drain.</summary>
+    /// <param name="configuration">The cluster configuration.</param>
+    /// <param name="group">The group of the virtual IP.</param>
+    /// <param name="resourceState">The state of a resource on that node.</param>
+    /// <param name="checkState">The state of a health check on that node.</param>
+    public static DrainObstacle? Find(ActiveConfiguration configuration, ResourceGroup group,
+        Func<string, ResourceState?> resourceState, Func<string, CheckState?> checkState)
+    {
+        var needed = GroupsNeededBy(configuration, group);
+        // A location rule can make any attribute the reason for the move.
+        var failing = configuration.Checks.FirstOrDefault(check =>
+            (check.Group is null ? check.Attribute is not null : needed.Exists(other => other.Id == check.Group))
+            && checkState(check.Id) is { } state && CheckReport.VerdictOf(state) == CheckVerdict.Unhealthy);
+        if (failing is not null) return new DrainObstacle(failing.Id, IsCheck: true);
+        // A service that is stopping closes its connections itself, and needs the address for that.
+        var missing = needed.SelectMany(static other => other.Resources).FirstOrDefault(resource =>
+            !resource.IsVip && resourceState(resource.Id) is not (ResourceState.Started or ResourceState.Stopping));
+        return missing is null ? null : new DrainObstacle(missing.Id, IsCheck: false);
+    }
+
+    // The group itself, and all that must run on the same node for it, directly or not.
+    private static List<ResourceGroup> GroupsNeededBy(ActiveConfiguration configuration, ResourceGroup group)
+    {
+        var primaries = configuration.Model.Colocations
+            .Where(static colocation => colocation is { Score: >= Score.Infinity, NodeAttribute: "#uname" })
+            .ToLookup(colocation => configuration.GroupNamed(colocation.Dependent)?.Id,
+                colocation => configuration.GroupNamed(colocation.Primary), StringComparer.Ordinal);
+        List<ResourceGroup> needed = [group];
+        HashSet<string> seen = [group.Id];
+        for (var i = 0; i < needed.Count; i++)
+            needed.AddRange(primaries[needed[i].Id].OfType<ResourceGroup>().Where(primary => seen.Add(primary.Id)));
+        return needed;
+    }
+}
