@@ -1,4 +1,5 @@
 using System.Buffers.Text;
+using Ha.Agent.Netlink;
 
 namespace Ha.Agent.Clients;
 
@@ -7,22 +8,32 @@ namespace Ha.Agent.Clients;
 /// walks its whole table, however empty: milliseconds, and most of what a node without clients would cost.
 /// </summary>
 /// <remarks>Belongs to one thread, and tells of that thread's network.</remarks>
-internal sealed class Arrivals
+internal sealed class Arrivals : IDisposable
 {
     // Places in the line of TCP, which has the order of RFC 1213.
     private const int PassiveOpens = 5;
     private const int CurrentlyEstablished = 8;
 
-    private readonly byte[] text = new byte[8192];
+    private readonly KernelFile counters = new("/proc/thread-self/net/snmp", 8192);
+    private readonly KernelFile trackedConnections = KernelFile.TrackedConnections();
     private long? accepted;
+    private long tracked;
 
     /// <summary>False when nobody who has come since the last question can be connected still.</summary>
     public bool AnyNew()
     {
         var line = ReadLine();
-        var before = accepted;
-        accepted = Number(line, PassiveOpens);
-        return accepted is null || (accepted != before && Number(line, CurrentlyEstablished) != 0);
+        var before = (accepted, tracked);
+        // A connection to a container changes no TCP counter of the host.
+        (accepted, tracked) = (Number(line, PassiveOpens), trackedConnections.ReadNumber());
+        return accepted is null || tracked != before.tracked
+            || (accepted != before.accepted && Number(line, CurrentlyEstablished) != 0);
+    }
+
+    public void Dispose()
+    {
+        counters.Dispose();
+        trackedConnections.Dispose();
     }
 
     private static long? Number(ReadOnlySpan<byte> line, int place)
@@ -35,18 +46,11 @@ internal sealed class Arrivals
         return null;
     }
 
+    // Empty when the file is hidden: then anybody may have come.
     private ReadOnlySpan<byte> ReadLine()
     {
-        try
-        {
-            using var file = File.OpenHandle("/proc/thread-self/net/snmp");
-            var all = text.AsSpan(0, RandomAccess.Read(file, text, 0));
-            var title = "\nTcp: "u8;
-            return all.LastIndexOf(title) is >= 0 and var at ? all[(at + title.Length)..] : [];
-        }
-        catch (Exception hidden) when (hidden is IOException or UnauthorizedAccessException)
-        {
-            return []; // then anybody may have come
-        }
+        var all = counters.Read();
+        var title = "\nTcp: "u8;
+        return all.LastIndexOf(title) is >= 0 and var at ? all[(at + title.Length)..] : [];
     }
 }

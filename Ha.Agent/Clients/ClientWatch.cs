@@ -13,7 +13,7 @@ namespace Ha.Agent.Clients;
 
 /// <summary>
 /// Sees to it that a client which waits for an answer of a node that died hears of it. While this node holds virtual
-/// IPs, the others learn once a second which connections to them are open; when it gets one from another node, it tells
+/// IPs, the others learn which connections to them are open; when it gets one from another node, it tells
 /// the clients that this one has left behind. On a thread of its own: neither the heartbeat nor a takeover waits.
 /// </summary>
 /// <param name="publication">Says who is a member.</param>
@@ -21,11 +21,20 @@ namespace Ha.Agent.Clients;
 internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bool> post) : IDisposable
 {
     private const int MostWaiting = 1024;
+
+    // Followed by an address: the sender cannot forward its packets. Older versions ignore the message.
+    private const string Abandoned = "abandoned ";
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
+
+    // A new connection is told at the second of these looks: with the pause between messages, within 250 ms.
+    private static readonly TimeSpan QuickLookInterval = TimeSpan.FromMilliseconds(70);
+
+    // The quick looks go on for so long after a SYN, for its handshake.
+    private static readonly TimeSpan HandshakeTime = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan LongestSleep = TimeSpan.FromMinutes(1);
 
     // Messages leave one by one, so that no heartbeat waits for a row of them.
-    private static readonly TimeSpan SayPause = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan SayPause = TimeSpan.FromMilliseconds(5);
 
     // The death that brought an address here is in the next snapshot.
     private static readonly TimeSpan NewsPause = TimeSpan.FromMilliseconds(20);
@@ -33,6 +42,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
 
     private readonly ConcurrentQueue<PeerTold> heard = new();
     private readonly ConcurrentQueue<(UInt128 Address, int InterfaceIndex)> expected = new();
+    private readonly ConcurrentQueue<(string Peer, IPAddress Address)> abandoned = new();
     private readonly Microsoft.Win32.SafeHandles.SafeFileHandle wake = LoopCalls.NewEvent();
     private readonly ToldClients own = new();
     private readonly PeersClients peers = new();
@@ -43,6 +53,9 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
 
     // Those of which clients are connected here: also when another node has taken the address.
     private HashSet<UInt128> served = [];
+
+    // Addresses that have left, and whose connections are still in the kernel's tables.
+    private readonly HashSet<UInt128> departed = [];
     private Func<IReadOnlyList<ManagedAddress>> addresses = static () => [];
 
     // Addresses to which nobody was connected at the last look; none when somebody was.
@@ -54,6 +67,10 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private string problem = "";
     private uint series;
     private MonotonicTime lookAt = MonotonicTime.Never;
+    private MonotonicTime quickLookAt = MonotonicTime.Never;
+    private MonotonicTime quickLooksUntil;
+    private SynAlarm? alarm;
+    private bool anyArrived;
     private MonotonicTime sayAt;
     private MonotonicTime newsUntil;
     private volatile bool closed;
@@ -83,6 +100,14 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         Changed();
     }
 
+    /// <summary>Any thread: packets cannot be forwarded to a node that drains, so its clients are reset.</summary>
+    public void Abandon(string peer, IPAddress address)
+    {
+        if (abandoned.Count >= MostWaiting) return;
+        abandoned.Enqueue((peer, address));
+        Changed();
+    }
+
     /// <summary>Any thread: a virtual IP was claimed or given back.</summary>
     public void Changed() => LoopCalls.Signal(wake);
 
@@ -95,20 +120,40 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         thread?.Join();
         tickling?.Dispose();
         table?.Dispose();
+        arrivals.Dispose();
+        alarm?.Dispose();
         wake.Dispose();
     }
 
     private void Work()
     {
-        Span<PollEntry> waits = stackalloc PollEntry[1];
+        Span<PollEntry> waits = stackalloc PollEntry[3];
         while (!closed)
         {
             var now = LoopClocks.Monotonic;
             waits[0] = new PollEntry { Descriptor = (int)wake.DangerousGetHandle(), Events = Libc.PollIn };
-            LoopCalls.Poll(waits, MonotonicTime.Min(Next(now), now + LongestSleep) - now);
+            var isAsleep = quickLookAt == MonotonicTime.Never && served.Count > 0;
+            waits[1] = new PollEntry { Descriptor = isAsleep ? alarm!.Four : -1, Events = Libc.PollIn };
+            waits[2] = new PollEntry { Descriptor = isAsleep ? alarm!.Six : -1, Events = Libc.PollIn };
+            var due = MonotonicTime.Min(Next(now), now + LongestSleep);
+            LoopCalls.Poll(waits, MonotonicTime.Min(due, quickLookAt) - now);
             if (waits[0].Returned != 0) LoopCalls.Clear(wake);
-            if (!closed) Turn(LoopClocks.Monotonic);
+            now = LoopClocks.Monotonic;
+            if (waits[1].Returned != 0 || waits[2].Returned != 0) quickLookAt = now + QuickLookInterval;
+            var isQuickLook = IsQuickLookDue(now);
+            if (!closed && (isQuickLook || waits[0].Returned != 0 || now >= due)) Turn(now, isQuickLook);
         }
+    }
+
+    // Without new clients this reads two counters and allocates nothing.
+    private bool IsQuickLookDue(MonotonicTime now)
+    {
+        if (now < quickLookAt) return false;
+        if (alarm!.Reset()) quickLooksUntil = now + HandshakeTime;
+        var isDue = (anyArrived |= arrivals.AnyNew()) || own.HasUntold;
+        quickLookAt = served.Count > 0 && (isDue || now < quickLooksUntil) ? now + QuickLookInterval
+            : MonotonicTime.Never;
+        return isDue;
     }
 
     private MonotonicTime Next(MonotonicTime now)
@@ -119,33 +164,30 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         return now < newsUntil ? MonotonicTime.Min(next, now + NewsPause) : next;
     }
 
-    private void Turn(MonotonicTime now)
+    private void Turn(MonotonicTime now, bool isQuickLook)
     {
         while (heard.TryDequeue(out var told))
         {
             if (ClientNews.Read(told.Text) is { } news) peers.Hear(told.Peer, news, now);
+            else if (told.Text.StartsWith(Abandoned, StringComparison.Ordinal)) EndDrain(told);
+        }
+
+        while (abandoned.TryDequeue(out var drain))
+        {
+            peers.Abandon(drain.Peer, RawSocketAddress.AddressOf(drain.Address), now);
+            sayings.Enqueue(Abandoned + drain.Address);
         }
 
         while (expected.TryDequeue(out var next))
             WaysBack.Prepare(peers.ClientsOf(next.Address).Select(ClientConnection.AddressOf), next.InterfaceIndex);
 
-        var before = held;
-        held = Held();
-        served = [.. held.Keys, .. addresses().Where(static vip => vip.Phase == AddressPhase.Draining)
-            .Select(static vip => RawSocketAddress.AddressOf(vip.Settings.Address))];
-        if (before.Keys.Any(one => !held.ContainsKey(one))) lookAt = now;
-        if (held.Keys.Any(one => !before.ContainsKey(one)))
-        {
-            newsUntil = now + NewsPatience;
-            lookAt = MonotonicTime.Min(lookAt, now + LookInterval);
-        }
-
+        NoteAddresses(now);
         if (publication.Current?.Snapshot is { View: { } view } cluster)
         {
             foreach (var (peer, connections) in peers.Take(held.ContainsKey, peer => IsGone(cluster, view, peer), now))
                 (tickling ??= new Tickling()).Add(peer, connections, now);
             Tickle(now);
-            if (now >= lookAt) Look(cluster, view, now);
+            if (now >= lookAt || isQuickLook) Look(cluster, view, now, isQuick: now < lookAt);
         }
         else
         {
@@ -155,6 +197,35 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         }
 
         Say(now);
+    }
+
+    private void EndDrain(PeerTold told)
+    {
+        if (!IPAddress.TryParse(told.Text.AsSpan(Abandoned.Length), out var address)) return;
+        foreach (var vip in addresses())
+            vip.IsDrainAbandoned |= vip.Left?.To == told.Peer && vip.Settings.Address.Equals(address);
+    }
+
+    private void NoteAddresses(MonotonicTime now)
+    {
+        var (heldBefore, servedBefore) = (held, served);
+        held = Held();
+        served = [.. held.Keys, .. addresses().Where(static vip => vip.Phase == AddressPhase.Draining)
+            .Select(static vip => RawSocketAddress.AddressOf(vip.Settings.Address))];
+        if (served.Count > 0) alarm ??= new SynAlarm();
+        servedBefore.ExceptWith(served);
+        departed.UnionWith(servedBefore);
+        departed.ExceptWith(served);
+        if (servedBefore.Count > 0 || heldBefore.Keys.Any(address => !held.ContainsKey(address))) lookAt = now;
+        HashSet<UInt128> arrived = [.. held.Keys.Where(address => !heldBefore.ContainsKey(address))];
+        if (arrived.Count == 0) return;
+        newsUntil = now + NewsPatience;
+        lookAt = MonotonicTime.Min(lookAt, now + LookInterval);
+        quickLookAt = MonotonicTime.Min(quickLookAt, now + QuickLookInterval);
+        // For programs on this node the address is local from here on: the former owner's packets are dropped.
+        var local = new HashSet<ClientConnection>();
+        if (TryQuery(connections => connections.AbortLocalClients(arrived, local, ToldClients.MostConnections))
+            && local.Count > 0) (tickling ??= new Tickling()).AddLocal(local, now);
     }
 
     private Dictionary<UInt128, HeldAddress> Held()
@@ -172,35 +243,60 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         return found;
     }
 
-    private void Look(ClusterSnapshot cluster, ViewSnapshot view, MonotonicTime now)
+    private void Look(ClusterSnapshot cluster, ViewSnapshot view, MonotonicTime now, bool isQuick)
     {
-        lookAt = now + SayPause;
+        if (!isQuick) lookAt = now + SayPause;
         // What was found last is not all said yet.
         if (sayings.Count > 0) return;
         var others = addresses().Select(static vip => RawSocketAddress.AddressOf(vip.Settings.Address))
             .Where(one => !served.Contains(one));
         var wanted = own.Wanted(served, others);
         open.Clear();
-        if (!AnyListens(cluster)) own.Forget();
+        var isListened = AnyListens(cluster);
+        if (!isListened) own.Forget();
         else if (TryRead(wanted))
         {
             if (view.Id != toldIn) own.BeginAnew(((ulong)cluster.Generation << 32) | ++series);
             toldIn = view.Id;
-            foreach (var news in own.Look(open)) sayings.Enqueue(news.ToText());
+            foreach (var news in own.Look(open, isQuick)) sayings.Enqueue(news.ToText());
+            // Listing very many connections takes long; it gets a fifth of one CPU at most.
+            quickLookAt = MonotonicTime.Max(quickLookAt, now + ((LoopClocks.Monotonic - now) * 5));
             if (own.IsLeaving) return;
         }
 
-        lookAt = served.Count > 0 ? now + LookInterval : MonotonicTime.Never;
+        anyArrived = false;
+        if (!isListened) unused = [];
+        if (isQuick) return;
+        ForgetDeparted();
+        lookAt = served.Count + departed.Count > 0 ? now + LookInterval : MonotonicTime.Never;
+    }
+
+    // Only when another node has the address: if it came back here instead, the connections would go on.
+    private void ForgetDeparted()
+    {
+        if (departed.Count == 0) return;
+        var absent = addresses().Where(static vip => vip.Phase == AddressPhase.Absent && vip.Settings.Scope is null)
+            .ToLookup(static vip => RawSocketAddress.AddressOf(vip.Settings.Address));
+        departed.RemoveWhere(address => !absent.Contains(address));
+        HashSet<UInt128> taken = [.. departed.Where(address =>
+            absent[address].All(static vip => vip.Told is { IsOwn: false, Hardware.Length: > 0 }))];
+        departed.ExceptWith(taken);
+        if (taken.Count > 0) TryQuery(connections => connections.Forget(taken, PeersClients.MostConnections));
     }
 
     private bool TryRead(IReadOnlySet<UInt128> wanted)
     {
-        if (!arrivals.AnyNew() && unused.SetEquals(wanted)) return true;
-        unused = [];
+        if (!(anyArrived |= arrivals.AnyNew()) && unused.SetEquals(wanted)) return true;
+        var isRead = TryQuery(connections => connections.Read(wanted, open, 2 * ToldClients.MostConnections));
+        unused = isRead && open.Count == 0 ? [.. wanted] : [];
+        return isRead;
+    }
+
+    private bool TryQuery(Action<ConnectionTable> query)
+    {
         try
         {
-            (table ??= new ConnectionTable()).Read(wanted, open, 2 * ToldClients.MostConnections);
-            if (open.Count == 0) unused = [.. wanted];
+            query(table ??= new ConnectionTable());
             problem = "";
             return true;
         }

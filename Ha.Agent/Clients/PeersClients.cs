@@ -45,6 +45,15 @@ internal sealed class PeersClients
         }
     }
 
+    /// <summary>Treats a node's clients of an address as cut off: their packets do not reach it any more.</summary>
+    public void Abandon(string peer, UInt128 address, MonotonicTime now)
+    {
+        if (!peers.TryGetValue(peer, out var known)) return;
+        known.EndedAt = now;
+        foreach (var connection in known.Connections.Keys.Where(connection => connection.Own == address).ToList())
+            known.Connections[connection] = true;
+    }
+
     /// <summary>Who is connected to an address on another node.</summary>
     public IEnumerable<UInt128> ClientsOf(UInt128 address) => peers.Values
         .SelectMany(static known => known.Connections.Keys).Where(one => one.Own == address)

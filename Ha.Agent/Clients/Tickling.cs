@@ -54,6 +54,15 @@ internal sealed class Tickling : IDisposable
         }
     }
 
+    /// <summary>
+    /// Adds clients on this host. They are not reported, because some have connected to this node already; a tickle
+    /// leaves those intact.
+    /// </summary>
+    public void AddLocal(IEnumerable<ClientConnection> connections, MonotonicTime now)
+    {
+        foreach (var connection in connections) due.Enqueue((connection, 0), now);
+    }
+
     /// <summary>Sends what is due.</summary>
     /// <param name="held">The virtual IPs that this node holds now: nothing leaves from another one.</param>
     /// <param name="now">The time.</param>

@@ -33,6 +33,9 @@ internal sealed class ToldClients
     /// <summary>An address has left, and what is cut off is not all told yet.</summary>
     public bool IsLeaving => leaving.Count > 0;
 
+    /// <summary>The last look found connections that are not told yet.</summary>
+    public bool HasUntold { get; private set; }
+
     /// <summary>Everything is told again.</summary>
     /// <param name="next">Greater than all before, also than those of earlier lives.</param>
     public void BeginAnew(ulong next)
@@ -45,6 +48,7 @@ internal sealed class ToldClients
     public void Forget()
     {
         known.Clear();
+        HasUntold = false;
         leaving.Clear();
         justLeft.Clear();
     }
@@ -65,13 +69,17 @@ internal sealed class ToldClients
 
     /// <summary>Compares what is open with what was told.</summary>
     /// <param name="open">The connections to the wanted addresses.</param>
+    /// <param name="isQuick">
+    /// True between the regular looks: only connections that have lasted from one look to the next are told. The end of
+    /// a connection can wait, because a needless tickle does no harm.
+    /// </param>
     /// <returns>What is to be told.</returns>
-    public List<ClientNews> Look(IReadOnlySet<ClientConnection> open)
+    public List<ClientNews> Look(IReadOnlySet<ClientConnection> open, bool isQuick = false)
     {
         var news = new List<ClientNews>();
         var ended = known.Keys.Where(one => !open.Contains(one)).ToList();
         foreach (var one in ended.Where(one => !known[one])) known.Remove(one);
-        Say(news, ClientChange.Closed, ended.Where(known.ContainsKey), one => known.Remove(one));
+        if (!isQuick) Say(news, ClientChange.Closed, ended.Where(known.ContainsKey), one => known.Remove(one));
 
         var lasting = known.Where(static one => !one.Value).Select(static one => one.Key).ToList();
         // Of an address that has gone those that were told as cut are still open to the kernel here.
@@ -79,9 +87,10 @@ internal sealed class ToldClients
             .Take(MostConnections - known.Count).ToList();
         foreach (var one in fresh) known.Add(one, false);
         Say(news, ClientChange.Cut, known.Keys.Where(IsCut).ToList(), one => known.Remove(one));
-        if (fresh.Count <= FewConnections) lasting.AddRange(fresh);
+        if (!isQuick && fresh.Count <= FewConnections) lasting.AddRange(fresh);
         Say(news, ClientChange.Opened, lasting.Where(one => !IsCut(one)), one => known[one] = true);
         justLeft.Clear();
+        HasUntold = known.ContainsValue(false);
         if (!known.Keys.Any(IsCut)) leaving.Clear();
         return news;
     }

@@ -48,8 +48,8 @@ internal sealed class ArpAnnouncer : IDisposable
             ObjectDisposedException.ThrowIf(closed, this);
             errno = Send(announcement);
             announcement.Left = rhythm.Count - 1;
-            running[address] = announcement;
-            Plan(address, announcement, Stopwatch.GetTimestamp());
+            running[KeyOf(address, link.Index)] = announcement;
+            Plan(KeyOf(address, link.Index), announcement, Stopwatch.GetTimestamp());
         }
 
         changed.Set();
@@ -57,9 +57,11 @@ internal sealed class ArpAnnouncer : IDisposable
     }
 
     /// <summary>Ends the repeats for an address.</summary>
-    public void Cancel(IPAddress address)
+    /// <param name="address">The address.</param>
+    /// <param name="interfaceIndex">Its interface; matters for a link-local address only.</param>
+    public void Cancel(IPAddress address, int interfaceIndex = 0)
     {
-        lock (gate) running.Remove(address);
+        lock (gate) running.Remove(KeyOf(address, interfaceIndex));
     }
 
     public void Dispose()
@@ -76,6 +78,9 @@ internal sealed class ArpAnnouncer : IDisposable
         changed.Dispose();
         socket.Dispose();
     }
+
+    private static IPAddress KeyOf(IPAddress address, int interfaceIndex) =>
+        address.IsIPv6LinkLocal ? new IPAddress(address.GetAddressBytes(), interfaceIndex) : address;
 
     private static long Ticks(TimeSpan time) => (long)(time.TotalSeconds * Stopwatch.Frequency);
 

@@ -7,19 +7,24 @@ namespace Ha.Agent.Netlink;
 /// <summary>
 /// Asks the kernel for the open TCP connections to some addresses (NETLINK_SOCK_DIAG). Used by one thread at a time.
 /// </summary>
-internal sealed unsafe class ConnectionTable : IDisposable
+internal sealed class ConnectionTable : IDisposable
 {
-    private const int DiagnosisProtocol = 4;
-    private const int AnswerBytes = 32 * 1024;
     private const ushort ByFamily = 20;
-    private const ushort Error = 2;
-    private const ushort Done = 3;
-    private const ushort RequestDump = 0x301;
+    private const ushort DestroySocket = 21;
     private const ushort FilterAttribute = 1;
     private const byte Tcp = 6;
 
+    // Conditions of a filter: on the socket's local address, on its remote address.
+    private const byte LocalIs = 7;
+    private const byte RemoteIs = 8;
+
     // ESTABLISHED, FIN_WAIT1, CLOSE_WAIT, LAST_ACK: in all of them the client has not heard of an end.
     private const uint ClientWaits = (1 << 1) | (1 << 4) | (1 << 8) | (1 << 9);
+
+    // ESTABLISHED, FIN_WAIT1, FIN_WAIT2: a client's socket in these states can still receive.
+    private const uint LocalClientWaits = (1 << 1) | (1 << 4) | (1 << 5);
+
+    private const uint AllStates = 0xFFF;
 
     /// <summary>Only those that a program of this host serves still: ESTABLISHED and CLOSE_WAIT.</summary>
     public const uint Served = (1 << 1) | (1 << 8);
@@ -39,105 +44,132 @@ internal sealed unsafe class ConnectionTable : IDisposable
     /// <summary>With more addresses the kernel tells all connections, and they are chosen here.</summary>
     private const int MostFiltered = 64;
 
-    private readonly byte[] answers = new byte[AnswerBytes];
-    private readonly byte[] request = new byte[128 + (MostFiltered * (ConditionBytes + 16 + JumpBytes))];
-    private readonly int descriptor;
-    private uint sequence;
+    private readonly NetlinkSocket socket = new(NetlinkSocket.SocketDiagnosis);
+    private readonly NatTable translated = new();
 
-    /// <exception cref="NetlinkException">The kernel refuses the socket.</exception>
-    public ConnectionTable()
-    {
-        descriptor = Libc.Socket(Libc.Netlink, Libc.Raw | Libc.SocketCloseOnExec, DiagnosisProtocol);
-        if (descriptor < 0)
-            throw new NetlinkException($"cannot ask for open connections: {Errno.Text(Marshal.GetLastPInvokeError())}");
-        // The kernel answers within the call; the limit is for the day that it does not (struct timeval).
-        Span<byte> limit = stackalloc byte[16];
-        limit.Clear();
-        MemoryMarshal.Write(limit[8..], 200_000L);
-        _ = Libc.SetOption(descriptor, Libc.SocketLevel, Libc.ReceiveTimeout, limit);
-    }
+    private delegate void Visitor(ReadOnlySpan<byte> entry, ClientConnection connection);
 
-    /// <summary>Finds the connections to some addresses.</summary>
+    /// <summary>Finds the connections to some addresses: those of sockets, and those that this host translates.
+    /// </summary>
     /// <param name="addresses">The addresses.</param>
     /// <param name="found">Receives the connections.</param>
     /// <param name="most">No more than that are added.</param>
     /// <param name="states">Bits of the states of TCP that count.</param>
+    /// <param name="ignoredNatClients">Clients whose translated connections are left out.</param>
     /// <exception cref="NetlinkException">The kernel does not tell.</exception>
-    public void Read(
-        IReadOnlySet<UInt128> addresses, HashSet<ClientConnection> found, int most, uint states = ClientWaits)
+    public void Read(IReadOnlySet<UInt128> addresses, HashSet<ClientConnection> found, int most,
+        uint states = ClientWaits, IReadOnlySet<UInt128>? ignoredNatClients = null)
     {
         if (addresses.Count == 0) return;
-        // A service that listens for both families has its IPv4 clients among those of IPv6.
-        if (addresses.Any(ClientConnection.IsFour)) Read(Libc.InterNetwork, addresses, found, most, states);
-        Read(Libc.InterNetwork6, addresses, found, most, states);
+        Visit(addresses, LocalIs, states, (_, connection) =>
+        {
+            // A client that uses the address as its source is on this host, and no other node can reach it.
+            if (connection.Client != connection.Own && found.Count < most) found.Add(connection);
+        });
+        translated.Read(addresses, found, most, ignoredNatClients);
     }
 
-    public void Dispose() => _ = Libc.Close(descriptor);
+    /// <summary>
+    /// Handles programs on this host, or in its containers, that were connected to another node under addresses that
+    /// are local now. Their sockets are aborted where possible: an IPv6 socket keeps its route to the former owner, so
+    /// it would not get the reset after a tickle.
+    /// </summary>
+    /// <param name="addresses">The addresses that this node has just taken.</param>
+    /// <param name="remaining">Receives the connections that need a tickle instead.</param>
+    /// <param name="max">No more than that are handled.</param>
+    /// <exception cref="NetlinkException">The kernel does not tell.</exception>
+    public void AbortLocalClients(IReadOnlySet<UInt128> addresses, HashSet<ClientConnection> remaining, int max)
+    {
+        var stranded = new Dictionary<ClientConnection, byte[]>();
+        Visit(addresses, RemoteIs, LocalClientWaits, (entry, local) =>
+        {
+            if (stranded.Count < max)
+                stranded[new(local.Client, local.ClientPort, local.Own, local.OwnPort)] = AbortRequest(entry);
+        });
+        if (stranded.Count > 0)
+        {
+            // Some may have connected to this node already.
+            var served = new HashSet<ClientConnection>();
+            translated.Read(addresses, served, int.MaxValue);
+            foreach (var connection in served) stranded.Remove(connection);
+            Visit(addresses, LocalIs, AllStates, (_, connection) => stranded.Remove(connection));
+        }
 
-    private void Read(
-        int family, IReadOnlySet<UInt128> addresses, HashSet<ClientConnection> found, int most, uint states)
+        remaining.UnionWith(stranded.Where(client => !TryAbort(client.Value)).Select(static client => client.Key));
+        translated.ReadMasqueraded(addresses, remaining, max);
+    }
+
+    /// <summary>
+    /// Aborts sockets that are bound to the addresses, as <c>ss --kill</c> does: both ends get an error. Does nothing
+    /// on a kernel without CONFIG_INET_DIAG_DESTROY.
+    /// </summary>
+    /// <exception cref="NetlinkException">The kernel does not tell.</exception>
+    public void Abort(IReadOnlySet<UInt128> addresses, Func<ClientConnection, bool> isChosen, int max)
+    {
+        var requests = new List<byte[]>();
+        Visit(addresses, LocalIs, ClientWaits | LocalClientWaits, (entry, connection) =>
+        {
+            if (requests.Count < max && isChosen(connection)) requests.Add(AbortRequest(entry));
+        });
+        foreach (var request in requests) TryAbort(request);
+    }
+
+    /// <summary>Drops all state of connections to addresses that another node holds. A later drain would wait for it.
+    /// </summary>
+    /// <exception cref="NetlinkException">The kernel does not tell.</exception>
+    public void Forget(IReadOnlySet<UInt128> addresses, int max)
+    {
+        translated.Forget(addresses, max);
+        Abort(addresses, static _ => true, max);
+    }
+
+    public void Dispose()
+    {
+        socket.Dispose();
+        translated.Dispose();
+    }
+
+    // With the socket's cookie: without it, the kernel would take the listener for a connection that has just closed.
+    private static byte[] AbortRequest(ReadOnlySpan<byte> entry)
+    {
+        var request = new byte[QuestionBytes];
+        (request[0], request[1]) = (entry[0], Tcp);
+        entry.Slice(4, QuestionBytes - 8).CopyTo(request.AsSpan(8));
+        return request;
+    }
+
+    private bool TryAbort(byte[] request) =>
+        socket.Exchange(socket.Begin(DestroySocket, NetlinkSocket.Command, request)) == Errno.None;
+
+    private void Visit(IReadOnlySet<UInt128> addresses, byte side, uint states, Visitor visit)
+    {
+        // A service that listens for both families has its IPv4 clients among those of IPv6.
+        if (addresses.Any(ClientConnection.IsFour)) Visit(Libc.InterNetwork, addresses, side, states, visit);
+        Visit(Libc.InterNetwork6, addresses, side, states, visit);
+    }
+
+    private void Visit(int family, IReadOnlySet<UInt128> addresses, byte side, uint states, Visitor visit)
     {
         Span<byte> question = stackalloc byte[QuestionBytes];
         question.Clear();
         question[0] = (byte)family;
         question[1] = Tcp;
         MemoryMarshal.Write(question[4..], states);
-        var message = new NetlinkMessage(request, ByFamily, RequestDump, ++sequence, question);
+        var message = socket.Begin(ByFamily, NetlinkSocket.Dump, question);
         if (addresses.Count <= MostFiltered)
         {
             Span<byte> filter = stackalloc byte[MostFiltered * (ConditionBytes + 16 + JumpBytes)];
-            message.Add(FilterAttribute, filter[..WriteFilter(filter, addresses)]);
+            message.Add(FilterAttribute, filter[..WriteFilter(filter, addresses, side)]);
         }
 
-        var bytes = message.Finish();
-        fixed (byte* data = bytes)
+        var errno = socket.Exchange(message, body =>
         {
-            if (Libc.SendTo(descriptor, data, (nuint)bytes.Length, 0, null, 0) < 0)
-                throw Refused(Marshal.GetLastPInvokeError());
-        }
-
-        while (true)
-        {
-            nint length;
-            fixed (byte* into = answers) length = Libc.Receive(descriptor, into, AnswerBytes, 0);
-            if (length < 0)
-            {
-                var errno = Marshal.GetLastPInvokeError();
-                if (errno == Errno.Interrupted) continue;
-                throw Refused(errno);
-            }
-
-            if (IsLast(answers.AsSpan(0, (int)length), addresses, found, most)) return;
-        }
-    }
-
-    private bool IsLast(
-        ReadOnlySpan<byte> datagram, IReadOnlySet<UInt128> addresses, HashSet<ClientConnection> found, int most)
-    {
-        while (datagram.Length >= NetlinkMessage.HeaderLength)
-        {
-            var size = MemoryMarshal.Read<int>(datagram);
-            if (size < NetlinkMessage.HeaderLength || size > datagram.Length) throw Refused(Errno.InvalidArgument);
-            var message = datagram[..size];
-            datagram = datagram[Math.Min(NetlinkMessage.Padded(size), datagram.Length)..];
-            // An answer to a question that timed out earlier.
-            if (MemoryMarshal.Read<uint>(message[8..]) != sequence) continue;
-            var type = MemoryMarshal.Read<ushort>(message[4..]);
-            var body = message[NetlinkMessage.HeaderLength..];
-            if (type is Error or Done)
-            {
-                var errno = body.Length >= 4 ? -MemoryMarshal.Read<int>(body) : Errno.None;
-                return errno == Errno.None ? true : throw Refused(errno);
-            }
-
-            if (type != ByFamily || body.Length < ConnectionBytes || found.Count >= most) continue;
+            if (body.Length < ConnectionBytes) return;
             var one = new ClientConnection(Address(body[0], body[8..]), BinaryPrimitives.ReadUInt16BigEndian(body[4..]),
                 Address(body[0], body[24..]), BinaryPrimitives.ReadUInt16BigEndian(body[6..]));
-            // Who speaks from the address itself is on this host, and moves with nobody.
-            if (one.Client != one.Own && addresses.Contains(one.Own)) found.Add(one);
-        }
-
-        return false;
+            if (addresses.Contains(side == LocalIs ? one.Own : one.Client)) visit(body, one);
+        });
+        if (errno != Errno.None) throw Refused(errno);
     }
 
     private static UInt128 Address(byte family, ReadOnlySpan<byte> bytes) => family == Libc.InterNetwork
@@ -145,13 +177,13 @@ internal sealed unsafe class ConnectionTable : IDisposable
         : BinaryPrimitives.ReadUInt128BigEndian(bytes);
 
     /// <summary>
-    /// Writes "the own address is this one, or that one, …" for the kernel: each condition is followed by a jump to the
+    /// Writes "the address is this one, or that one, …" for the kernel: each condition is followed by a jump to the
     /// end, and leads past that jump when it does not hold. Past the end means no.
     /// </summary>
     /// <returns>Length of the filter.</returns>
-    private static int WriteFilter(Span<byte> filter, IReadOnlySet<UInt128> addresses)
+    private static int WriteFilter(Span<byte> filter, IReadOnlySet<UInt128> addresses, byte side)
     {
-        const byte jump = 1, sourceIs = 7;
+        const byte jump = 1;
         static int Length(UInt128 address) => ConditionBytes + (ClientConnection.IsFour(address) ? 4 : 16);
         var total = addresses.Sum(static one => Length(one) + JumpBytes) - JumpBytes;
         var at = 0;
@@ -162,7 +194,7 @@ internal sealed unsafe class ConnectionTable : IDisposable
             var length = Length(address);
             // struct inet_diag_bc_op, then inet_diag_hostcond: family, prefix length, any port, address.
             var condition = filter.Slice(at, length);
-            condition[0] = sourceIs;
+            condition[0] = side;
             condition[1] = (byte)length;
             MemoryMarshal.Write(condition[2..], (ushort)(length + JumpBytes));
             condition[4] = (byte)(isFour ? Libc.InterNetwork : Libc.InterNetwork6);

@@ -57,7 +57,9 @@ internal ref struct NetlinkMessage
         {
             var size = MemoryMarshal.Read<ushort>(attributes);
             if (size < AttributeHeaderLength || size > attributes.Length) return default;
-            if (MemoryMarshal.Read<ushort>(attributes[2..]) == wanted) return attributes[AttributeHeaderLength..size];
+            // The two highest bits are flags: nested, network byte order.
+            if ((MemoryMarshal.Read<ushort>(attributes[2..]) & 0x3FFF) == wanted)
+                return attributes[AttributeHeaderLength..size];
             attributes = attributes[Math.Min(Padded(size), attributes.Length)..];
         }
 

@@ -10,6 +10,7 @@ internal sealed unsafe partial class RouteSocket
     private const ushort NewNeighbour = 28;
     private const ushort GetNeighbour = 30;
     private const ushort NeighbourAddress = 1;
+    private const ushort NeighbourHardware = 2;
     private const ushort Incomplete = 0x01;
     private const byte InUse = 0x01;
 
@@ -34,7 +35,16 @@ internal sealed unsafe partial class RouteSocket
 
     /// <summary>Addresses behind an interface for which packets wait until somebody says who has them.</summary>
     /// <exception cref="NetlinkException">The kernel did not answer.</exception>
-    public List<IPAddress> ListAwaitedNeighbours(int interfaceIndex)
+    public List<IPAddress> ListAwaitedNeighbours(int interfaceIndex) =>
+        ListNeighbours(interfaceIndex, static body => (MemoryMarshal.Read<ushort>(body.AsSpan(8)) & Incomplete) != 0);
+
+    /// <summary>The addresses that the kernel has learnt for some hardware addresses behind an interface.</summary>
+    /// <exception cref="NetlinkException">The kernel did not answer.</exception>
+    public List<IPAddress> ListAddressesOf(IReadOnlyCollection<string> hardware, int interfaceIndex) =>
+        ListNeighbours(interfaceIndex, body => NetlinkMessage.Find(body.AsSpan(12), NeighbourHardware)
+            is { Length: 6 } found && hardware.Contains(NeighbourFrames.Text(found)));
+
+    private List<IPAddress> ListNeighbours(int interfaceIndex, Func<byte[], bool> isWanted)
     {
         Span<byte> fixedPart = stackalloc byte[12];
         fixedPart.Clear();
@@ -42,10 +52,8 @@ internal sealed unsafe partial class RouteSocket
         const ushort flags = Request | Acknowledge | Dump;
         foreach (var body in Ask(GetNeighbour, flags, fixedPart, 0, default, NewNeighbour, "list neighbours"))
         {
-            var message = body.AsSpan();
-            if (MemoryMarshal.Read<int>(message[4..]) != interfaceIndex
-                || (MemoryMarshal.Read<ushort>(message[8..]) & Incomplete) == 0) continue;
-            var address = NetlinkMessage.Find(message[12..], NeighbourAddress);
+            if (MemoryMarshal.Read<int>(body.AsSpan(4)) != interfaceIndex || !isWanted(body)) continue;
+            var address = NetlinkMessage.Find(body.AsSpan(12), NeighbourAddress);
             if (address.Length is 4 or 16) found.Add(new IPAddress(address));
         }
 

@@ -15,6 +15,7 @@ internal sealed unsafe class TickleSocket : IDisposable
     private const int SegmentBytes = 20;
     private const int PseudoHeaderBytes = 40;
     private const byte Acknowledgement = 0x10;
+    private const byte Synchronize = 0x02;
 
     private readonly int four = Open(Libc.InterNetwork);
     private readonly int six = Open(Libc.InterNetwork6);
@@ -35,14 +36,10 @@ internal sealed unsafe class TickleSocket : IDisposable
         // Each time, so that nothing leaves from an address that has gone.
         var errno = Libc.Bind(descriptor, from);
         if (errno != Errno.None) return errno;
-        Span<byte> segment = stackalloc byte[SegmentBytes];
-        Write(segment, to);
-        fixed (byte* data = segment, address = client)
-        {
-            var sent = Libc.SendTo(
-                descriptor, data, SegmentBytes, Libc.MessageDontWait, address, (uint)client.Length);
-            return sent < 0 ? Marshal.GetLastPInvokeError() : Errno.None;
-        }
+        // Connection tracking (NAT, firewalls) drops three of four plain ACKs as out of the window, but passes a
+        // SYN-ACK. A client answers that too (RFC 5961, section 4); the plain ACK is for those that do not.
+        errno = Send(descriptor, client, to, Acknowledgement);
+        return Send(descriptor, client, to, Synchronize | Acknowledgement) == Errno.None ? Errno.None : errno;
     }
 
     public void Dispose()
@@ -51,14 +48,26 @@ internal sealed unsafe class TickleSocket : IDisposable
         if (six >= 0) _ = Libc.Close(six);
     }
 
-    /// <summary>Writes the segment: sequence and acknowledgement number 0, flag ACK.</summary>
-    internal static void Write(Span<byte> segment, ClientConnection to)
+    private static int Send(int descriptor, ReadOnlySpan<byte> client, ClientConnection to, byte flags)
+    {
+        Span<byte> segment = stackalloc byte[SegmentBytes];
+        Write(segment, to, flags);
+        fixed (byte* data = segment, address = client)
+        {
+            var sent = Libc.SendTo(
+                descriptor, data, SegmentBytes, Libc.MessageDontWait, address, (uint)client.Length);
+            return sent < 0 ? Marshal.GetLastPInvokeError() : Errno.None;
+        }
+    }
+
+    /// <summary>Writes the segment, with sequence and acknowledgement number 0.</summary>
+    private static void Write(Span<byte> segment, ClientConnection to, byte flags)
     {
         segment.Clear();
         BinaryPrimitives.WriteUInt16BigEndian(segment, to.OwnPort);
         BinaryPrimitives.WriteUInt16BigEndian(segment[2..], to.ClientPort);
         segment[12] = SegmentBytes / 4 << 4;
-        segment[13] = Acknowledgement;
+        segment[13] = flags;
 
         Span<byte> summed = stackalloc byte[PseudoHeaderBytes + SegmentBytes];
         summed.Clear();

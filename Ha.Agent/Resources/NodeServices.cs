@@ -53,6 +53,8 @@ internal sealed class NodeServices : IDisposable
                 HardwareOf = node => Node(node)?.Hardware ?? [], HasClients = HasClients,
                 IsGone = node => Node(node) is { State: NodeState.Dead or NodeState.Left },
                 IsDeaf = node => Node(node) is { IsDeaf: true }, IsServedOn = IsServedOn, Comes = Clients.Expect,
+                FindObstacle = new DrainObstacles(agent.Node, () => this.configured, agent.Publication).Find,
+                AbandonClients = Clients.Abandon,
             }, PrepareKeeper);
         Clients.Start(() => Addresses.Managed);
         var programs = new ProgramRun(agent.Scripts, agent.Groups, agent.Shortages);

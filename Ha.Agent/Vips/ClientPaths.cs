@@ -1,155 +1,129 @@
-using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using System.Text;
+using Ha.Agent.Interop;
 using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
 
 namespace Ha.Agent.Vips;
 
 /// <summary>
-/// The packet filter (nftables) while an address is on two nodes: its former one must not be found by new clients, its
-/// new one passes packets of connections that it has not seen begin. One table for each address and task, named after
-/// both; nothing else of the host is touched.
+/// Installs and removes what a drain changes on the host: the nftables tables of <see cref="DrainRules"/>, and
+/// <c>accept_local</c> of an interface. Used by one thread at a time.
 /// </summary>
 /// <remarks>
-/// Each call runs <c>nft</c> once. A file says that there may be tables, so that the next life of an agent that was
-/// killed removes them (<see cref="RemoveLeftOvers"/>).
+/// A marker file records that there may be changes, so that an agent that was killed undoes them when it starts again
+/// (<see cref="RemoveLeftOvers"/>). It lists the interfaces whose <c>accept_local</c> was switched on.
 /// </remarks>
 /// <param name="marker">That file.</param>
-internal sealed class ClientPaths(string marker)
+internal sealed class ClientPaths(string marker) : IDisposable
 {
-    private const string Silent = "ha_silent_";
-    private const string Passing = "ha_pass_";
+    // NFT_MSG_GETTABLE of the subsystem nftables, and NFTA_TABLE_NAME.
+    private const ushort GetTables = 0xA01;
+    private const ushort TableName = 1;
 
-    /// <summary>So many take <c>nft</c> a fifth of a second, of the one that it gets.</summary>
-    private const int MostKnown = 16_384;
+    private static readonly string[] Prefixes =
+        [DrainRules.SilentPrefix, DrainRules.ForwardingPrefix, DrainRules.LocalPrefix];
 
-    /// <summary>
-    /// New connections that are told from older ones: five minutes of 3,000 a second. Who comes later is served by the
-    /// former node. The kernel takes memory for those that have come, some 100 bytes each.
-    /// </summary>
-    private const int MostMet = 1 << 20;
+    private readonly HashSet<string> acceptingLocal = new(StringComparer.Ordinal);
+    private NetlinkSocket? netfilter;
 
-    /// <summary>
-    /// This host answers nobody who asks for an address, and does not speak as it when it asks itself.
-    /// </summary>
-    /// <param name="address">The address.</param>
-    /// <param name="linkLocal">The interface's own IPv6 address; null: IPv4, or there is none.</param>
-    /// <returns>What went wrong; null: nothing.</returns>
-    public string? Silence(IPAddress address, IPAddress? linkLocal)
+    /// <summary>Replaces a table, and runs further commands in the same transaction.</summary>
+    /// <returns>The error; null on success.</returns>
+    public string? Install(FilterTable table, string commands = "") => Run(table.Removal + table.Definition + commands);
+
+    /// <summary>Removes tables, whether or not they exist.</summary>
+    public void Remove(params IEnumerable<FilterTable> tables) =>
+        Run(string.Concat(tables.Select(static table => table.Removal)));
+
+    /// <summary>Runs nft once.</summary>
+    /// <returns>The error; null on success.</returns>
+    public string? Run(string script) => Record("") ?? PacketFilter.Run(script, out _);
+
+    /// <summary>The agent's tables that the kernel has; null if it cannot be queried. Does not run nft.</summary>
+    public List<FilterTable>? ListTables()
     {
-        var table = Silent + Hex(address);
-        // Whoever is asked by an address remembers where it is: so the question must not come from it.
-        return Run(address.AddressFamily == AddressFamily.InterNetwork
-            ? $$"""
-                table arp {{table}} {
-                  chain in { type filter hook input priority 0; arp daddr ip {{address}} drop; }
-                  chain out { type filter hook output priority 0; arp saddr ip {{address}} arp saddr ip set 0.0.0.0; }
-                }
-                """
-            : $$"""
-                table ip6 {{table}} {
-                  chain in { type filter hook input priority 0;
-                    icmpv6 type nd-neighbor-solicit @th,64,128 0x{{Hex(address)}} drop; }
-                  chain out { type filter hook output priority 0;
-                    icmpv6 type nd-neighbor-solicit ip6 saddr {{address}} {{(linkLocal is null ? "drop"
-                        : $"ip6 saddr set {WithoutZone(linkLocal)}")}}; }
-                }
-                """);
-    }
-
-    /// <summary>This host answers for an address again.</summary>
-    public void EndSilence(IPAddress address) =>
-        Run(Remove(address.AddressFamily == AddressFamily.InterNetwork ? "arp" : "ip6", Silent + Hex(address)));
-
-    /// <summary>Packets to an address go to another node when their connection did not begin here.</summary>
-    /// <param name="address">The address, which this node takes next.</param>
-    /// <param name="link">The interface that it comes to.</param>
-    /// <param name="hardware">Hardware address of the other node, as <c>02:00:00:00:00:01</c>.</param>
-    /// <param name="known">Connections that this node has already.</param>
-    /// <param name="longest">So long at most.</param>
-    /// <returns>What went wrong; null: nothing.</returns>
-    public string? PassOn(IPAddress address, NetworkInterface link, string hardware,
-        IReadOnlyCollection<ClientConnection> known, TimeSpan longest)
-    {
-        if (!link.Name.All(static letter =>
-            char.IsAsciiLetterOrDigit(letter) || letter is '.' or '-' or '_' or ':' or '@'))
-            return $"the name of {link.Name} cannot be written in nftables";
-        var isFour = address.AddressFamily == AddressFamily.InterNetwork;
-        var family = isFour ? "ip" : "ip6";
-        var clients = new StringBuilder();
-        foreach (var one in known.Take(MostKnown))
+        var tables = new List<FilterTable>();
+        netfilter ??= new NetlinkSocket(NetlinkSocket.Netfilter);
+        var errno = netfilter.Exchange(netfilter.Begin(GetTables, NetlinkSocket.Dump, [0, 0, 0, 0]), body =>
         {
-            clients.Append(clients.Length == 0 ? "elements = { " : ", ")
-                .Append(ClientConnection.Show(one.Client)).Append(" . ").Append(one.ClientPort)
-                .Append(" . ").Append(one.OwnPort);
-        }
-
-        if (clients.Length > 0) clients.Append(" }");
-        var seconds = ((long)longest.TotalSeconds + 60).ToString(CultureInfo.InvariantCulture);
-        var to = $"{family} daddr {address} {(isFour ? "ip protocol" : "ip6 nexthdr")} tcp";
-        // A client may use one port of its own for several services at once.
-        var connection = $"{family} saddr . tcp sport . tcp dport";
-        // After a move there and back both nodes pass on: what neither knows must not go round between them.
-        var pass = $"ether saddr != {hardware} ether saddr set {link.HardwareText} ether daddr set {hardware}";
-        return Run($$"""
-            {{Remove("netdev", Passing + Hex(address))}}
-            table netdev {{Passing + Hex(address)}} {
-              set met { type {{(isFour ? "ipv4_addr" : "ipv6_addr")}} . inet_service . inet_service;
-                flags dynamic,timeout; timeout {{seconds}}s; size {{MostMet}}; {{clients}} }
-              chain in { type filter hook ingress device "{{link.Name}}" priority -500;
-                {{to}} tcp flags & (syn|ack) == syn update @met { {{connection}} } accept
-                {{to}} {{connection}} @met accept
-                {{to}} {{pass}} fwd to "{{link.Name}}"
-              }
-            }
-            """);
+            var name = Encoding.UTF8.GetString(NetlinkMessage.Find(body[4..], TableName).TrimEnd((byte)0));
+            var family = body[0] switch { 3 => "arp", 5 => "netdev", 10 => "ip6", _ => null };
+            if (family is not null && Array.Exists(Prefixes, prefix => name.StartsWith(prefix, StringComparison.Ordinal)
+                && name[prefix.Length..].All(char.IsAsciiHexDigit))) tables.Add(new FilterTable(family, name));
+        });
+        return errno == Errno.None ? tables : null;
     }
 
-    /// <summary>All packets to an address are for this node.</summary>
-    public void EndPassing(IPAddress address) => Run(Remove("netdev", Passing + Hex(address)));
+    /// <summary>
+    /// Lets an interface accept IPv4 packets whose source is an address of this host: the new owner's replies.
+    /// </summary>
+    /// <returns>The error; null on success.</returns>
+    public string? AcceptLocal(string link)
+    {
+        try
+        {
+            if (!File.ReadAllText(AcceptLocalPath(link)).StartsWith('0')) return null;
+            if (Record(link + "\n") is { } problem) return problem;
+            File.WriteAllText(AcceptLocalPath(link), "1");
+            acceptingLocal.Add(link);
+            return null;
+        }
+        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
+        {
+            return $"{AcceptLocalPath(link)} cannot be set: {refused.Message}";
+        }
+    }
 
-    /// <summary>Removes what an earlier life of this agent has left: its tables, and addresses that were only there for
-    /// connected clients.</summary>
+    /// <summary>Undoes every <see cref="AcceptLocal"/>.</summary>
+    public void RestoreAcceptLocal()
+    {
+        if (acceptingLocal.Count == 0) return;
+        foreach (var link in acceptingLocal) TryWrite(AcceptLocalPath(link), "0");
+        acceptingLocal.Clear();
+        TryWrite(marker, "");
+    }
+
+    /// <summary>Undoes the changes of an agent that was killed, and removes the addresses that it drained.</summary>
     /// <param name="routes">The kernel's network tables.</param>
     public void RemoveLeftOvers(RouteSocket routes)
     {
         if (!File.Exists(marker)) return;
-        var left = PacketFilter.Run("list tables", out var tables) is null ? tables : "";
-        var removals = new StringBuilder();
-        foreach (var line in left.Split('\n', StringSplitOptions.RemoveEmptyEntries))
-        {
-            if (line.Split(' ') is not ["table", var family, var name]) continue;
-            if (!name.StartsWith(Silent, StringComparison.Ordinal)
-                && !name.StartsWith(Passing, StringComparison.Ordinal))
-                continue;
-            removals.Append("delete table ").Append(family).Append(' ').Append(name).Append('\n');
-            if (!name.StartsWith(Silent, StringComparison.Ordinal)) continue;
-            routes.RemoveAddresses(routes.ListAddresses().FindAll(one => Hex(one.Address) == name[Silent.Length..]));
-        }
-
-        if (removals.Length == 0 || Run(removals.ToString()) is null) File.Delete(marker);
+        acceptingLocal.UnionWith(File.ReadAllLines(marker).Intersect(
+            routes.ListInterfaces().Select(static link => link.Name), StringComparer.Ordinal));
+        RestoreAcceptLocal();
+        var tables = ListTables() ?? [];
+        var names = tables.Select(static table => table.Name).ToHashSet(StringComparer.Ordinal);
+        routes.RemoveAddresses(routes.ListAddresses()
+            .FindAll(found => names.Contains(DrainRules.SilentPrefix + new DrainRules(found.Address).Suffix)));
+        if (tables.Count == 0 || Run(string.Concat(tables.Select(static table => table.Removal))) is null)
+            File.Delete(marker);
     }
 
-    private static string Remove(string family, string table) =>
-        $"add table {family} {table}\ndelete table {family} {table}";
+    public void Dispose() => netfilter?.Dispose();
 
-    private static string Hex(IPAddress address) => Convert.ToHexStringLower(WithoutZone(address).GetAddressBytes());
+    private static string AcceptLocalPath(string link) => $"/proc/sys/net/ipv4/conf/{link}/accept_local";
 
-    private static IPAddress WithoutZone(IPAddress address) => new(address.GetAddressBytes());
-
-    private string? Run(string script)
+    private static void TryWrite(string path, string text)
     {
         try
         {
-            if (!File.Exists(marker)) File.WriteAllText(marker, "");
+            File.WriteAllText(path, text);
+        }
+        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
+        {
+            // The interface is gone, and its setting with it; a marker that stays is harmless.
+        }
+    }
+
+    private string? Record(string line)
+    {
+        try
+        {
+            if (line.Length > 0 || !File.Exists(marker)) File.AppendAllText(marker, line);
+            return null;
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
             return $"{marker} cannot be written: {refused.Message}";
         }
-
-        return PacketFilter.Run(script, out _);
     }
 }

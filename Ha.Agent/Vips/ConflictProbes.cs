@@ -104,7 +104,7 @@ internal sealed class ConflictProbes(
     {
         try
         {
-            if (resource.Find(probe.Vip.Settings.Address) is not null
+            if (resource.Find(probe.Vip) is not null
                 || resource.PlaceAnew(probe.Vip) is not { Problem: "", Link: { IsShared: true } link }) return false;
             probe.Link = link;
             probe.Frame = NeighbourFrames.Probe(link.HardwareAddress.Span, probe.Vip.Settings.Address);

@@ -1,3 +1,4 @@
+using Ha.Agent.Netlink;
 using Ha.Core.Time;
 
 namespace Ha.Agent.Vips;
@@ -23,6 +24,15 @@ internal sealed class LeftClients(string to, MonotonicTime since, MonotonicTime 
     /// <summary>This host answers no more when somebody asks for the address.</summary>
     public bool IsSilent { get; set; }
 
+    /// <summary>Whether it was tried to send new local connections to the other node.</summary>
+    public bool HasTriedRedirect { get; set; }
+
+    /// <summary>The nftables tables that are installed for this drain.</summary>
+    public List<FilterTable> Tables { get; } = [];
+
+    /// <summary>Why the drain ends before its time; null while it does not.</summary>
+    public string? EndedBecause { get; set; }
+
     /// <summary>How many there are.</summary>
     public int Count { get; set; }
 
@@ -33,14 +43,20 @@ internal sealed class LeftClients(string to, MonotonicTime since, MonotonicTime 
     public (int Count, MonotonicTime At) Told { get; set; }
 
     /// <summary>When they are counted again.</summary>
+    public MonotonicTime NextCount { get; set; }
+
+    /// <summary>When it is checked again whether this node can still serve them.</summary>
     public MonotonicTime NextLook { get; set; }
 }
 
 /// <summary>Packets of clients that were left behind on another node, which go there.</summary>
 /// <param name="Node">That node.</param>
+/// <param name="Link">The interface that the packets arrive on and leave by.</param>
+/// <param name="Hardware">That node's hardware address.</param>
 /// <param name="Since">Since when.</param>
 /// <param name="Until">When that ends at the latest.</param>
-internal sealed record PassedOn(string Node, MonotonicTime Since, MonotonicTime Until)
+internal sealed record PassedOn(
+    string Node, NetworkInterface Link, string Hardware, MonotonicTime Since, MonotonicTime Until)
 {
     /// <summary>When it is looked whether the other node serves them still.</summary>
     public MonotonicTime NextLook { get; set; } = Since;

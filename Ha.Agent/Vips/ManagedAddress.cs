@@ -147,6 +147,18 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// <summary>Keeper: where packets of clients go that were left behind on another node; null: nowhere.</summary>
     public PassedOn? PassedOn { get; set; }
 
+    /// <summary>Ordinary neighbour requests that are still to follow the last announcement.</summary>
+    public int RouterUpdates { get; set; }
+
+    /// <summary>When the next of them is sent.</summary>
+    public MonotonicTime RouterUpdateAt { get; set; } = MonotonicTime.Never;
+
+    /// <summary>Keeper: when another program last removed the address, for the last few times.</summary>
+    public Queue<MonotonicTime> Removals { get; } = new();
+
+    /// <summary>Any thread: the new owner cannot forward packets here, so the drain must end.</summary>
+    public bool IsDrainAbandoned { get; set; }
+
     /// <summary>Seconds of the lease as a time; zero: for ever.</summary>
     public TimeSpan Lease => TimeSpan.FromSeconds(Settings.LeaseSeconds);
 

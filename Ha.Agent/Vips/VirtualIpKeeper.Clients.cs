@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using System.Net.Sockets;
+using System.Net;
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
@@ -20,7 +20,7 @@ internal sealed partial class VirtualIpKeeper
     private const int MostCounted = 65_536;
     private static readonly TimeSpan CountPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan TellPause = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan PassedLookPause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan ObstacleCheckInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan LongestMoving = TimeSpan.FromMilliseconds(50);
 
     /// <summary>So long after the announcement nobody is on the way to the former node any more.</summary>
@@ -36,9 +36,6 @@ internal sealed partial class VirtualIpKeeper
     /// <summary>Whoever stops this node waits for its clients for so long.</summary>
     private static readonly TimeSpan LongestFarewell = TimeSpan.FromSeconds(30);
 
-    /// <summary>The other node has told of its clients by then.</summary>
-    private static readonly TimeSpan NewsPatience = TimeSpan.FromSeconds(2);
-
     private readonly ConcurrentQueue<Action> moves = new();
     private readonly HashSet<ClientConnection> connected = [];
     private ConnectionTable? connections;
@@ -49,16 +46,6 @@ internal sealed partial class VirtualIpKeeper
     /// <param name="done">Called on the keeper's thread with the end of the stop.</param>
     public void LeaveClients(ManagedAddress vip, string to, Action<OperationResult> done) =>
         Move(() => done(Leave(vip, to)));
-
-    /// <summary>Loop: takes an address; clients that another node has kept stay there.</summary>
-    /// <param name="vip">The address.</param>
-    /// <param name="from">That node.</param>
-    /// <param name="done">Called on the keeper's thread with the end of the start.</param>
-    public void PassOnThenStart(ManagedAddress vip, string from, Action<OperationResult> done) => Move(() =>
-    {
-        PassOn(vip, from);
-        done(resource.Run(vip, OperationKind.Start));
-    });
 
     private void Move(Action move)
     {
@@ -81,13 +68,19 @@ internal sealed partial class VirtualIpKeeper
             var now = LoopClocks.Monotonic;
             if (now < until) AdvanceClients(vip, now);
         }
+
+        CheckRules(until);
     }
 
     private OperationResult Leave(ManagedAddress vip, string to)
     {
         var now = LoopClocks.Monotonic;
-        var count = CountClients(vip, ConnectionTable.Served);
-        var lack = PacketFilter.Lack;
+        // The address may have come back and be leaving again before the last drain was cleaned up.
+        if (vip is { Left: { } earlier, Phase: not AddressPhase.Draining }) EndLeaving(vip, earlier, now);
+        var count = CountClients(vip, to, ConnectionTable.Served);
+        var lack = PacketFilter.Lack ?? (vip.Settings.Scope is not null && Array.Exists(managed, other =>
+            other != vip && other.Settings.Address.Equals(vip.Settings.Address))
+            ? "the address is configured on several interfaces" : null);
         if (count > 0 && lack is not null)
         {
             TellClients(vip, EventSeverity.Warning,
@@ -102,9 +95,10 @@ internal sealed partial class VirtualIpKeeper
                 || vip is not { Phase: AddressPhase.Held, Lost: null, AwayFor: null, Link.IsShared: true })
                 return resource.Run(vip, OperationKind.Stop);
             resource.LeaveBehind(vip);
+            vip.IsDrainAbandoned = false;
             vip.Left = new LeftClients(to, now, now + vip.Settings.Drain)
             {
-                Count = count, HadAny = count > 0, NextLook = now + CountPause,
+                Count = count, HadAny = count > 0, NextCount = now + CountPause, NextLook = now + ObstacleCheckInterval,
             };
         }
 
@@ -118,27 +112,6 @@ internal sealed partial class VirtualIpKeeper
         return OperationResult.Succeeded();
     }
 
-    private void PassOn(ManagedAddress vip, string from)
-    {
-        if (resource.PlaceAnew(vip).Link is not { IsShared: true } link) return;
-        outlets.Comes(vip.Settings.Address, link.Index);
-        var hardware = outlets.HardwareOf(from);
-        var seen = vip.Told?.Hardware;
-        // Of several interfaces it is the one that answers for the address.
-        var other = seen is { Length: > 0 } && hardware.Contains(seen) ? seen : hardware is [var only] ? only : null;
-        if (vip.Left is null) connected.Clear();
-        else CountClients(vip);
-        var problem = other is null ? $"it is not known by which interface {from} has the address"
-            : paths.PassOn(vip.Settings.Address, link, other, connected, vip.Settings.Drain);
-        var now = LoopClocks.Monotonic;
-        if (problem is null) vip.PassedOn = new PassedOn(from, now, now + vip.Settings.Drain + TakerPatience);
-        else
-        {
-            TellClients(vip, EventSeverity.Warning,
-                $"clients that are connected to {vip.Settings.Address} on {from} are cut off: {problem}");
-        }
-    }
-
     // All that was begun by the two above comes to its end here.
     private void AdvanceClients(ManagedAddress vip, MonotonicTime now)
     {
@@ -148,46 +121,29 @@ internal sealed partial class VirtualIpKeeper
             else if (now >= left.NextLook) Drain(vip, left, now);
         }
 
-        if (vip.PassedOn is { } passed && now >= passed.NextLook)
-        {
-            passed.NextLook = now + PassedLookPause;
-            var isOver = now >= passed.Until || vip is { Phase: not (AddressPhase.Held or AddressPhase.Draining) }
-                || (now - passed.Since >= NewsPatience && !outlets.HasClients(passed.Node, vip.Resource))
-                || outlets.IsGone(passed.Node);
-            if (!isOver) return;
-            // Whoever is connected to a node that is gone gets a reset from this one.
-            paths.EndPassing(vip.Settings.Address);
-            vip.PassedOn = null;
-        }
+        if (vip.PassedOn is { } passed && now >= passed.NextLook) AdvanceForwarding(vip, passed, now);
     }
 
     private void Drain(ManagedAddress vip, LeftClients left, MonotonicTime now)
     {
-        if (!left.IsSilent && (left.IsTaken || now - left.Since >= SilencePatience))
+        left.NextLook = now + ObstacleCheckInterval;
+        left.EndedBecause ??= FindObstacle(vip, left);
+        if (left.EndedBecause is null && !left.IsSilent && (left.IsTaken || now - left.Since >= SilencePatience))
         {
-            var own = routes.ListAddresses().Find(one => one.InterfaceIndex == vip.Link!.Index
-                && one.Address is { AddressFamily: AddressFamily.InterNetworkV6, IsIPv6LinkLocal: true });
-            left.IsSilent = true;
-            if (paths.Silence(vip.Settings.Address, own?.Address) is { } problem)
-            {
-                TellClients(vip, EventSeverity.Warning, $"clients of {vip.Settings.Address} are cut off: {problem}");
-                left.Until = now;
-            }
-            else
-            {
-                left.NextLook = now + LastArrival;
-                return;
-            }
+            Silence(vip, left);
+            left.NextCount = left.NextLook = now + LastArrival;
         }
 
-        left.NextLook = now + CountPause;
-        left.Count = CountClients(vip);
+        if (left.EndedBecause is null && now < left.NextCount) return;
+        left.NextCount = now + CountPause;
+        left.Count = CountClients(vip, left.To);
         left.HadAny |= left.Count > 0;
         if (outlets.IsLeaving()) left.Until = MonotonicTime.Min(left.Until, now + LongestFarewell);
         var isOrphaned = !left.IsTaken && now - left.Since >= TakerPatience;
-        var isNeeded = left.Count > 0 || !left.IsSilent;
-        if (isNeeded && now < left.Until && !isOrphaned && resource.Find(vip.Settings.Address) is not null)
+        var isNeeded = left.EndedBecause is null && (left.Count > 0 || !left.IsSilent);
+        if (isNeeded && now < left.Until && !isOrphaned && resource.Find(vip) is not null)
         {
+            RedirectLocalClients(vip, left);
             if (left.Count != left.Told.Count && (left.Told.Count == 0 || now - left.Told.At >= TellPause))
                 TellEngine(vip, left, now);
             return;
@@ -199,39 +155,83 @@ internal sealed partial class VirtualIpKeeper
             if (vip.Phase == AddressPhase.Draining) resource.Run(vip, OperationKind.Stop);
         }
 
+        outlets.Changed();
         EndLeaving(vip, left, now);
     }
 
+    private string? FindObstacle(ManagedAddress vip, LeftClients left) =>
+        vip.IsDrainAbandoned ? $"{left.To} cannot forward their packets" : outlets.FindObstacle(vip.Resource) switch
+        {
+            { IsCheck: true } check => $"health check {check.Id} fails on this node",
+            { } needed => $"{needed.Id} does not run on this node",
+            null => null,
+        };
+
     private void EndLeaving(ManagedAddress vip, LeftClients left, MonotonicTime now)
     {
-        if (left.IsSilent) paths.EndSilence(vip.Settings.Address);
         vip.Left = null;
+        RemoveRules(left);
         outlets.Post(new ClientsDraining(vip.Resource, drain: null));
         if (!left.HadAny) return;
         var took = (now - left.Since).TotalSeconds;
+        if (left is { EndedBecause: { } cause, Count: > 0 } && vip.Phase != AddressPhase.Held)
+        {
+            TellClients(vip, EventSeverity.Warning,
+                $"The drain of {vip.Settings.Address} ended after {took:0} s with a reset for {Clients(left.Count)}, "
+                    + $"because {cause}");
+            return;
+        }
+
         TellClients(vip, EventSeverity.Info, vip.Phase == AddressPhase.Held
             ? $"{vip.Settings.Address} is back: its {Clients(left.Count)} stayed"
             : left.Count == 0 ? $"the last client that {vip.Settings.Address} had left here is gone after {took:0} s"
             : $"{Clients(left.Count)} of {vip.Settings.Address} cut off after {took:0} s");
     }
 
-    private int CountClients(ManagedAddress vip, uint states = ConnectionTable.Unfinished)
+    /// <summary>
+    /// Counts the connections that can drain. Those of programs on the new owner cannot: the address becomes local
+    /// there, so they are aborted while a reset still reaches them.
+    /// </summary>
+    private int CountClients(ManagedAddress vip, string to, uint states = ConnectionTable.Unfinished)
+    {
+        try
+        {
+            // A local client of a published port is translated before routing, and does not need the address.
+            ReadConnections(vip, states, Numbers(routes.ListAddresses().Select(static own => own.Address)));
+            if (connected.Count == 0 || vip.Link is not { } link) return connected.Count;
+            var newOwner = Numbers(routes.ListAddressesOf(outlets.HardwareOf(to), link.Index));
+            if (connected.RemoveWhere(connection => newOwner.Contains(connection.Client)) > 0)
+            {
+                connections!.Abort(
+                    Numbers([vip.Settings.Address]), connection => newOwner.Contains(connection.Client), MostCounted);
+            }
+        }
+        catch (NetlinkException)
+        {
+            connected.Clear();
+        }
+
+        return connected.Count;
+    }
+
+    private void ReadConnections(
+        ManagedAddress vip, uint states = ConnectionTable.Unfinished, HashSet<UInt128>? ignoredNatClients = null)
     {
         connected.Clear();
         try
         {
             (connections ??= new ConnectionTable()).Read(
-                new HashSet<UInt128> { RawSocketAddress.AddressOf(vip.Settings.Address) }, connected, MostCounted,
-                states);
+                Numbers([vip.Settings.Address]), connected, MostCounted, states, ignoredNatClients);
         }
         catch (NetlinkException)
         {
             // Nobody can say who is connected: the address moves as if nobody were.
             connected.Clear();
         }
-
-        return connected.Count;
     }
+
+    private static HashSet<UInt128> Numbers(IEnumerable<IPAddress> addresses) =>
+        [.. addresses.Select(static address => RawSocketAddress.AddressOf(address))];
 
     private static string Clients(int count) => count == 1 ? "1 client" : $"{count} clients";
 
@@ -251,8 +251,10 @@ internal sealed partial class VirtualIpKeeper
         foreach (var vip in managed)
         {
             if (vip.Phase == AddressPhase.Draining) resource.Run(vip, OperationKind.Stop);
-            if (vip.Left is { IsSilent: true }) paths.EndSilence(vip.Settings.Address);
-            if (vip.PassedOn is not null) paths.EndPassing(vip.Settings.Address);
+            if (vip.PassedOn is not null) EndForwarding(vip);
+            if (vip.Left is not { } left) continue;
+            vip.Left = null;
+            RemoveRules(left);
         }
 
         while (moves.TryDequeue(out var move)) move();

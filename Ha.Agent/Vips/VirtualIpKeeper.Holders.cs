@@ -88,9 +88,11 @@ internal sealed partial class VirtualIpKeeper
         {
             if (vip.Phase is not (AddressPhase.Absent or AddressPhase.Draining)
                 || !vip.Settings.Address.Equals(claim.Address)
+                || (vip.Settings.Scope is not null && vip.PlaceIndex != claim.InterfaceIndex)
                 || (vip.AskedLink != 0 && vip.AskedLink != claim.InterfaceIndex)) continue;
             Tell(vip, claim.HardwareText, isOwn: false);
-            if (vip.Left is { IsTaken: false } left) (left.IsTaken, left.NextLook) = (true, default);
+            if (vip.Left is { IsTaken: false } left)
+                (left.IsTaken, left.NextLook, left.NextCount) = (true, default, default);
             vip.Asked = 0;
             if (vip.Foreign == claim.HardwareText) vip.ForeignSilence = 0;
             vip.AskAt = LoopClocks.Monotonic + (vip.Foreign is null ? AskPause : ForeignPause);

@@ -14,6 +14,11 @@ internal sealed partial class VirtualIpKeeper
 {
     private static readonly TimeSpan NoAuthorityPause = TimeSpan.FromMilliseconds(50);
 
+    /// <summary>So many removals within <see cref="RemovalWindow"/> are repaired; the next one is a failure.</summary>
+    private const int MaxRepairs = 5;
+
+    private static readonly TimeSpan RemovalWindow = TimeSpan.FromSeconds(10);
+
     private void Renew(ManagedAddress vip, MonotonicTime now)
     {
         if (now < vip.NextRenewal) return;
@@ -69,9 +74,9 @@ internal sealed partial class VirtualIpKeeper
         lock (vip.Gate)
         {
             if (vip.Phase != AddressPhase.Absent || !guarded.Contains(vip.Resource)
-                || resource.Find(vip.Settings.Address) is not { } found) return;
+                || resource.Find(vip) is not { } found) return;
             where = resource.NameOf(found.InterfaceIndex);
-            result = resource.Remove(vip.Settings.Address);
+            result = resource.Remove(vip);
         }
 
         complaints.Tell(EventKind.AddressStray, EventSeverity.Error, vip.Resource,
@@ -89,7 +94,7 @@ internal sealed partial class VirtualIpKeeper
         {
             if (vip is not { Phase: AddressPhase.Held, Lost: null, AwayFor: null }
                 || vip.Claim!.InterfaceIndex != interfaceIndex
-                || resource.Find(vip.Settings.Address) is not null) return;
+                || resource.Find(vip) is not null) return;
             resource.Silence(vip);
             if (vip.Renewal is not null && LoopClocks.Monotonic - vip.RenewedAt >= vip.Lease) return;
             if (resource.PlaceAnew(vip).WaitsFor is { Length: > 0 } condition)
@@ -100,10 +105,25 @@ internal sealed partial class VirtualIpKeeper
                 return;
             }
 
+            if (Repair(vip)) return;
             lost = vip.Lost = $"{vip.Settings.Address} was removed from {vip.Link!.Name} by somebody else.";
             vip.NextRenewal = MonotonicTime.Never;
         }
 
         outlets.Post(new ResourceDisturbed(vip.Resource, lost));
+    }
+
+    // systemd-networkd and NetworkManager drop foreign addresses when they restart. The services are not at fault.
+    private bool Repair(ManagedAddress vip)
+    {
+        var now = LoopClocks.Monotonic;
+        while (vip.Removals.TryPeek(out var oldest) && now - oldest > RemovalWindow) vip.Removals.Dequeue();
+        if (vip.Removals.Count == MaxRepairs || !guarded.Contains(vip.Resource) || !outlets.MayClaim()
+            || resource.Run(vip, OperationKind.Start).Outcome != OperationOutcome.Succeeded) return false;
+        vip.Removals.Enqueue(now);
+        complaints.Tell(EventKind.AddressRestored, EventSeverity.Warning, vip.Resource,
+            $"Another program removed {vip.Settings.Address} from {vip.Link!.Name}, and the agent restored it. If "
+                + "systemd-networkd was restarted, set KeepConfiguration=yes for this interface");
+        return true;
     }
 }

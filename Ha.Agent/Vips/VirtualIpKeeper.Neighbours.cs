@@ -48,8 +48,8 @@ internal sealed partial class VirtualIpKeeper
 
     private void NoteConflict(NeighbourClaim claim)
     {
-        if (Array.Find(managed, vip => vip.Settings.Address.Equals(claim.Address)) is not
-            { Phase: AddressPhase.Held, Link: { } link } vip || link.Index != claim.InterfaceIndex
+        if (Array.Find(managed, vip => vip.Settings.Address.Equals(claim.Address)
+                && vip.Link?.Index == claim.InterfaceIndex) is not { Phase: AddressPhase.Held, Link: { } link } vip
             || link.HardwareAddress.Span.SequenceEqual(claim.HardwareAddress)) return;
         // The former holder, which serves its clients on, may still ask for one of them as this address.
         if (vip.PassedOn is { } passed && outlets.HardwareOf(passed.Node).Contains(claim.HardwareText)) return;

@@ -109,6 +109,7 @@ internal sealed partial class VirtualIpKeeper : IDisposable
         probes.Dispose();
         neighbours.Dispose();
         network.Dispose();
+        paths.Dispose();
         frames.Dispose();
         routes.Dispose();
         wake.Dispose();
@@ -159,6 +160,7 @@ internal sealed partial class VirtualIpKeeper : IDisposable
             if (now >= vip.StrayCheckAt) RemoveStray(vip);
             if (now >= vip.DefendAt) Defend(vip, now);
             if (now >= vip.AnnounceAt) AnnounceAfterReturn(vip, now);
+            if (now >= vip.RouterUpdateAt) UpdateRouters(vip, now);
             FindHolder(vip, now);
         }
 
@@ -171,10 +173,12 @@ internal sealed partial class VirtualIpKeeper : IDisposable
     {
         if (!moves.IsEmpty) return default;
         var next = MonotonicTime.Min(MonotonicTime.Min(probes.Next, interfaces.Next), awaited.Next);
+        next = MonotonicTime.Min(next, ruleCheckAt);
         foreach (var vip in managed)
         {
             next = MonotonicTime.Min(next, MonotonicTime.Min(vip.NextRenewal, vip.StrayCheckAt));
             next = MonotonicTime.Min(next, MonotonicTime.Min(vip.DefendAt, vip.AnnounceAt));
+            next = MonotonicTime.Min(next, vip.RouterUpdateAt);
             if (vip.Phase == AddressPhase.Absent) next = MonotonicTime.Min(next, vip.AskAt);
             if (vip.Phase is AddressPhase.Held or AddressPhase.Absent) next = MonotonicTime.Min(next, vip.LookAt);
             if (vip.Left is { } left)
@@ -238,7 +242,7 @@ internal sealed partial class VirtualIpKeeper : IDisposable
 
     private void NoteOverrun(ManagedAddress vip)
     {
-        var here = resource.Find(vip.Settings.Address);
+        var here = resource.Find(vip);
         if (vip.Phase == AddressPhase.Absent && here is not null) vip.StrayCheckAt = LoopClocks.Monotonic;
         vip.LookAt = default;
         if (here is null && vip.Link is { } link) NoteLoss(vip, link.Index);

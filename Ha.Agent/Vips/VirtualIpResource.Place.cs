@@ -39,7 +39,8 @@ internal sealed partial class VirtualIpResource
         var address = settings.Address;
         var link = settings.Interface is { } name ? routes.FindInterface(name) : null;
         if (link is null && settings.Interface is { } missing) return NoInterface(settings, missing);
-        var prefix = settings.PrefixLength;
+        // Every interface has a route to fe80::/64, so the route does not say where a link-local address belongs.
+        var prefix = settings.PrefixLength ?? (settings.Scope is null ? null : 64);
         if (link is null || prefix is null)
         {
             var route = routes.FindRoute(address);
@@ -47,7 +48,7 @@ internal sealed partial class VirtualIpResource
             {
                 // Without its interface a network has no routes.
                 if (link is { IsUp: false }) return Judge(settings, null, link);
-                if (Find(address) is not { } here) return NoNetwork(vip);
+                if (Find(vip) is not { } here) return NoNetwork(vip);
                 route = new RouteFound(here.InterfaceIndex, here.PrefixLength, IsConnected: true);
             }
 

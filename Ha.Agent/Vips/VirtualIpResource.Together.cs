@@ -55,8 +55,8 @@ internal sealed partial class VirtualIpResource
         var claims = new List<(int Vip, VipClaim Claim, NetworkInterface Link)>();
         for (var i = 0; i < vips.Length; i++)
         {
-            var address = vips[i].Settings.Address;
-            if (present.Find(one => one.Address.Equals(address)) is { } here)
+            var vip = vips[i];
+            if (present.Find(one => Is(vip, one)) is { } here)
             {
                 if (!here.IsRefused)
                 {
@@ -91,7 +91,7 @@ internal sealed partial class VirtualIpResource
     {
         Adopt(vip, present);
         return vip.Link is { } link
-            ? Announced(link, vip.Settings)
+            ? Announced(link, vip)
             : OperationResult.Failed($"The interface that held {vip.Settings.Address} is gone.");
     }
 
@@ -110,7 +110,7 @@ internal sealed partial class VirtualIpResource
         }
 
         Hold(vip, claim, link);
-        return Announced(link, vip.Settings);
+        return Announced(link, vip);
     }
 
     private static OperationResult Refused(ManagedAddress vip, AddressPlace place)
@@ -130,20 +130,20 @@ internal sealed partial class VirtualIpResource
             vip.Release(AddressPhase.Absent);
         }
 
-        return Remove([.. vips.Select(static vip => vip.Settings.Address)]);
+        return Remove(vips);
     }
 
-    private OperationResult[] Remove(IPAddress[] addresses)
+    private OperationResult[] Remove(ManagedAddress[] vips)
     {
-        var results = new OperationResult[addresses.Length];
+        var results = new OperationResult[vips.Length];
         Array.Fill(results, OperationResult.Succeeded());
-        var found = routes.ListAddresses().FindAll(one => addresses.Contains(one.Address));
+        var found = routes.ListAddresses().FindAll(one => Array.Exists(vips, vip => Is(vip, one)));
         var errors = routes.RemoveAddresses(found);
         for (var i = 0; i < errors.Length; i++)
         {
             if (errors[i] is Errno.None or Errno.NoDevice) continue;
-            var (address, name) = (found[i].Address, NameOf(found[i].InterfaceIndex));
-            results[Array.IndexOf(addresses, address)] = OperationResult.Failed(
+            var (kept, address, name) = (found[i], found[i].Address, NameOf(found[i].InterfaceIndex));
+            results[Array.FindIndex(vips, vip => Is(vip, kept))] = OperationResult.Failed(
                 $"{address}/{found[i].PrefixLength} could not be removed from {name}: {Errno.Text(errors[i])}.");
         }
 

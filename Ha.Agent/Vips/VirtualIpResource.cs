@@ -19,21 +19,18 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
     /// <summary>Each look puts one address behind the host's own: enough for several.</summary>
     public const int OrderLooks = 10;
 
+    private const int RouterUpdates = 3;
+
+    // After the gratuitous ARP of all addresses of a group, which most neighbours accept.
+    private static readonly TimeSpan FirstRouterUpdate = TimeSpan.FromMilliseconds(50);
+
     /// <summary>Carries out one operation.</summary>
     /// <param name="vip">The address.</param>
     /// <param name="kind">What to do.</param>
     public OperationResult Run(ManagedAddress vip, OperationKind kind) => Run([vip], kind)[0];
 
     /// <summary>Where an address is; null when it is not on this host.</summary>
-    public InterfaceAddress? Find(IPAddress address)
-    {
-        foreach (var found in routes.ListAddresses())
-        {
-            if (found.Address.Equals(address)) return found;
-        }
-
-        return null;
-    }
+    public InterfaceAddress? Find(ManagedAddress vip) => routes.ListAddresses().Find(found => Is(vip, found));
 
     /// <summary>Puts an address back, or lets its lease begin anew.</summary>
     /// <returns>0, or the error number.</returns>
@@ -51,24 +48,27 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
     }
 
     /// <summary>Announces a held address anew.</summary>
-    public OperationResult AnnounceAgain(ManagedAddress vip) => Announced(vip.Link!, vip.Settings);
+    public OperationResult AnnounceAgain(ManagedAddress vip) => Announced(vip.Link!, vip);
 
     /// <summary>Ends the announcements of an address.</summary>
-    public void Silence(ManagedAddress vip) => announcer.Cancel(vip.Settings.Address);
+    public void Silence(ManagedAddress vip) => announcer.Cancel(vip.Settings.Address, vip.Link?.Index ?? 0);
 
     /// <summary>Takes an address from wherever it is.</summary>
-    public OperationResult Remove(IPAddress address) => Remove([address])[0];
+    public OperationResult Remove(ManagedAddress vip) => Remove([vip])[0];
 
     /// <summary>The name of an interface.</summary>
     public string NameOf(int interfaceIndex) =>
         routes.FindInterface(interfaceIndex)?.Name ?? $"interface {interfaceIndex}";
+
+    private bool Is(ManagedAddress vip, InterfaceAddress found) => found.Address.Equals(vip.Settings.Address)
+        && (vip.Settings.Scope is not { } scope || routes.FindInterface(scope)?.Index == found.InterfaceIndex);
 
     // Found at the start of an agent, it is what an earlier life has left: its lease goes on.
     private OperationResult Probe(ManagedAddress vip)
     {
         vip.LookAt = default;
         if (vip.Phase == AddressPhase.Draining) return LeftBehind(vip);
-        if (Find(vip.Settings.Address) is not { IsRefused: false } found)
+        if (Find(vip) is not { IsRefused: false } found)
         {
             vip.Release(AddressPhase.Absent);
             return new(OperationOutcome.NotRunning, $"{vip.Settings.Address} is not on this host.");
@@ -94,7 +94,7 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
     {
         if (vip.Phase == AddressPhase.Draining) return LeftBehind(vip);
         if (vip.Lost is { } lost) return new(OperationOutcome.NotRunning, lost);
-        if (Find(vip.Settings.Address) is not null) return OperationResult.Succeeded();
+        if (Find(vip) is not null) return OperationResult.Succeeded();
         var sentence = $"{vip.Settings.Address} is not on this host.";
         return (vip.AwayFor ?? Place(vip).WaitsFor) is { Length: > 0 } condition
             ? OperationResult.Waiting(condition, sentence)
@@ -125,16 +125,18 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
 
     private OperationResult Announce(ManagedAddress vip)
     {
-        if (Find(vip.Settings.Address) is not { } found)
+        if (Find(vip) is not { } found)
             return OperationResult.Failed($"{vip.Settings.Address} is not on this host, so it is not announced.");
         return routes.FindInterface(found.InterfaceIndex) is { } link
-            ? Announced(link, vip.Settings)
+            ? Announced(link, vip)
             : OperationResult.Failed($"The interface that held {vip.Settings.Address} is gone.");
     }
 
     /// <summary>An address that cannot be announced is in service all the same: neighbours may ask for it.</summary>
-    private OperationResult Announced(NetworkInterface link, VirtualIpSettings vip)
+    private OperationResult Announced(NetworkInterface link, ManagedAddress managed)
     {
+        (managed.RouterUpdates, managed.RouterUpdateAt) = (RouterUpdates, LoopClocks.Monotonic + FirstRouterUpdate);
+        var vip = managed.Settings;
         var rhythm = new AnnouncementRhythm(vip.AnnounceCount, vip.AnnounceInterval, vip.AnnounceRefresh);
         var errno = announcer.AnnounceNow(link, vip.Address, rhythm);
         if (errno != Errno.None)

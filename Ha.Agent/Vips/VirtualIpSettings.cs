@@ -66,6 +66,10 @@ internal sealed record VirtualIpSettings
     /// <summary>Whether it is of no use without carrier.</summary>
     public bool NeedsCarrier { get; init; } = true;
 
+    /// <summary>The interface that a link-local address is unique on; null if the address is unique on the host.
+    /// </summary>
+    public string? Scope => Address.IsIPv6LinkLocal ? Interface : null;
+
     /// <summary>Reads a resource's definition; null when it makes no sense, with the problem in words.</summary>
     public static VirtualIpSettings? Read(ResourceDefinition resource, out string problem)
     {

@@ -5,6 +5,7 @@ using Ha.Core.Contracts;
 using Ha.Core.Effects;
 using Ha.Core.Inputs;
 using Ha.Core.Resources;
+using Ha.Core.Transitions;
 
 namespace Ha.Agent.Vips;
 
@@ -111,6 +112,12 @@ internal sealed record KeeperOutlets(Func<bool> MayClaim, Action<ClusterInput> P
 
     /// <summary>Whether the service behind an address goes on here, and takes clients until the last moment.</summary>
     public Func<string, bool> IsServedOn { get; init; } = static _ => false;
+
+    /// <summary>Why this node cannot serve the clients of an address any more; null while it can.</summary>
+    public Func<string, DrainObstacle?> FindObstacle { get; init; } = static _ => null;
+
+    /// <summary>Called when packets cannot be forwarded to a node: its clients of the address must be reset.</summary>
+    public Action<string, IPAddress> AbandonClients { get; init; } = static (_, _) => { };
 
     /// <summary>Told when an address is about to come from another node, with the index of its interface.</summary>
     public Action<IPAddress, int> Comes { get; init; } = static (_, _) => { };

@@ -50,7 +50,7 @@ public sealed class LeaseTests(ITestOutputHelper output) : ClusterStory(output)
 
         var from = LabClock.Now;
         S1.Node.Run("ip", "addr", "del", "192.168.1.100/24", "dev", "eth0");
-        WaitUntil(() => S1.Saw(EventKind.AddressLost), "nobody notices");
+        WaitUntil(() => S1.Saw(EventKind.AddressRestored), "nobody notices");
         // An answer that was under way may still come: what counts is the address.
         WaitUntil(() => Cluster.Lab.Vip.IsOnlyOn(S1.Node), "the address does not come back");
         Probe.WaitUntilServedBy(S1.Node, Soon);

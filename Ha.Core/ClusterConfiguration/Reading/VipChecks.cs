@@ -17,7 +17,7 @@ internal sealed class VipChecks(DocumentFindings findings)
         VipParameters.Broadcast, .. VirtualIpNumbers.All.Select(number => number.Name),
     ], VirtualIpNumbers.All);
 
-    private readonly Dictionary<string, string> firstUse = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<(string? Link, string At)>> uses = new(StringComparer.Ordinal);
 
     public void Check(string pointer, ImmutableSortedDictionary<string, string> values)
     {
@@ -41,16 +41,29 @@ internal sealed class VipChecks(DocumentFindings findings)
             return;
         }
 
+        // A link-local address is unique only on its link.
+        var link = !isV4 && canonical.StartsWith("fe80:", StringComparison.Ordinal)
+            ? values.GetValueOrDefault(VipParameters.Interface) : null;
         if (canonical != text)
             findings.Error(at, $"{Quote(text)} is not the usual form of the address", $"write `\"{canonical}\"`");
-        else if (!firstUse.TryAdd(canonical, at))
+        else if (FindEarlierUse(canonical, link, at) is { } earlier)
         {
-            findings.Error(at, $"{Quote(canonical)} is configured before, at {firstUse[canonical]}",
-                "configure each address once");
+            findings.Error(at, $"{Quote(canonical)} is configured before, at {earlier}",
+                canonical.StartsWith("fe80:", StringComparison.Ordinal)
+                    ? "name a different interface for each use of a link-local address"
+                    : "configure each address once");
         }
 
         CheckPrefix(pointer, values, isV4, address);
         CheckInterface(pointer, values, isV4);
+    }
+
+    private string? FindEarlierUse(string address, string? link, string at)
+    {
+        if (!uses.TryGetValue(address, out var earlier)) uses.Add(address, earlier = []);
+        var clash = earlier.Find(use => use.Link is null || link is null || use.Link == link).At;
+        if (clash is null) earlier.Add((link, at));
+        return clash;
     }
 
     private void CheckPrefix(

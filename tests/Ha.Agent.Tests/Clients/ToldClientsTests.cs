@@ -49,6 +49,19 @@ public sealed class ToldClientsTests
     }
 
     [Fact]
+    public void QuickLooks_TellAConnectionAtItsSecondLook_AndLeaveItsEndToTheNextRegularOne()
+    {
+        own.Wanted([Number(Vip)], []);
+
+        Assert.Empty(own.Look(Of(200), isQuick: true));
+        Assert.True(own.HasUntold);
+        Assert.Equal(200, own.Look(Of(200), isQuick: true).Sum(static news => news.Connections.Count));
+        Assert.False(own.HasUntold);
+        Assert.Empty(own.Look(Of(0), isQuick: true));
+        Assert.Equal(200, Look(Of(0), Vip).Sum(static news => news.Count));
+    }
+
+    [Fact]
     public void NodeDies_OnlyClientsOfTheAddressThatWasTakenOverAreFound_Once()
     {
         Look([.. Of(5), .. Of(7, Other)], Vip, Other);

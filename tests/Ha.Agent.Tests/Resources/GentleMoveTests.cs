@@ -1,42 +1,14 @@
-using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
 using Ha.Agent.Tests.Hosts;
-using Ha.Agent.Vips;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
 using Ha.Core.Inputs;
 
 namespace Ha.Agent.Tests.Resources;
 
 /// <summary>Two keepers and a client on one link: an address moves in slow motion, order by order.</summary>
-public sealed class GentleMoveTests : IDisposable
+public sealed class GentleMoveTests : TwoKeepers
 {
-    private const int Port = 5432;
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
-
-    private readonly TestHost client = new();
-    private readonly Node former;
-    private readonly Node next;
-
-    public GentleMoveTests()
-    {
-        client.Execute("ip", "link", "add", "eth0", "address", "02:00:00:00:00:09", "type", "bridge",
-            "mcast_snooping", "0");
-        (former, next) = (new Node(client, 1), new Node(client, 2));
-        HostPair.Configure(client, 9);
-        Wait.Until(() => new[] { client, former.Host, next.Host }.All(HostPair.IsReady), "carrier");
-    }
-
-    public void Dispose()
-    {
-        former.Dispose();
-        next.Dispose();
-        client.Dispose();
-    }
-
     [Theory]
     [InlineData("10.77.0.100")]
     [InlineData("fd77::100")]
@@ -167,78 +139,5 @@ public sealed class GentleMoveTests : IDisposable
         Wait.Until(() => former.Posted.OfType<ClientsDraining>().Any(one => one.Drain is null), "the end");
         Assert.False(former.Has("10.77.0.100"));
         Assert.DoesNotContain(former.Posted.OfType<ShellReported>(), one => one.Kind == EventKind.ClientsDrained);
-    }
-
-    private static void AssertSpeaks(Socket from, Socket to)
-    {
-        from.Send("?"u8);
-        Assert.True(to.Poll(Patience, SelectMode.SelectRead), "nothing arrives");
-        Assert.Equal(1, to.Receive(new byte[1]));
-    }
-
-    private Socket Connect(string address, int port = Port, int from = 0) => client.Run(() =>
-    {
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, true);
-        socket.Bind(new IPEndPoint(IPAddress.IPv6Any, from));
-        socket.Connect(IPAddress.Parse(address), port);
-        return socket;
-    });
-
-    private sealed class Node : IDisposable
-    {
-        private readonly TemporaryFolder folder = new();
-        private readonly RouteSocket routes;
-        private readonly ArpAnnouncer announcer;
-        private readonly VirtualIpKeeper keeper;
-        private readonly VirtualIps addresses;
-        private readonly Socket service;
-
-        public Node(TestHost bridge, int number)
-        {
-            bridge.Execute("ip", "link", "add", $"port{number}", "up", "master", "eth0", "type", "veth",
-                "peer", "name", "eth0", "address", $"02:00:00:00:00:0{number}", "netns", $"{Host.ThreadId}");
-            HostPair.Configure(Host, number);
-            (routes, announcer, service) = Host.Run(() =>
-                (new RouteSocket(), new ArpAnnouncer(), new Socket(SocketType.Stream, ProtocolType.Tcp)));
-            service.Bind(new IPEndPoint(IPAddress.IPv6Any, Port));
-            service.Listen();
-            keeper = Host.Run(() => new VirtualIpKeeper(announcer, [], new KeeperOutlets(() => true, Posted.Enqueue)
-            {
-                IsServedOn = static _ => true, HardwareOf = static node => [$"02:00:00:00:00:0{node}"],
-                Paths = new ClientPaths(folder.File("paths")),
-            }));
-            addresses = new VirtualIps(new VirtualIpResource(routes, announcer), keeper);
-        }
-
-        public TestHost Host { get; } = new();
-
-        public ConcurrentQueue<ClusterInput> Posted { get; } = new();
-
-        public string Tables => Host.Execute("nft", "list", "tables");
-
-        public bool Has(string address) =>
-            Host.Execute("ip", "addr").Contains($" {address}/", StringComparison.Ordinal);
-
-        public Socket Accept()
-        {
-            Assert.True(service.Poll(Patience, SelectMode.SelectRead), "the client has not come to this node");
-            return service.Accept();
-        }
-
-        public void Do(string address, OperationKind kind, string? counterpart = null)
-        {
-            var vip = VirtualIpSettingsTests.Resource([("address", address), ("lease", "60")]);
-            var ends = new ConcurrentQueue<OperationResult>();
-            Host.Run(() => addresses.Run([new RunOperation(1, vip, kind, Patience, true) { Counterpart = counterpart }],
-                (_, result) => ends.Enqueue(result)));
-            Wait.Until(() => !ends.IsEmpty, $"end of {kind}");
-            Assert.Equal(OperationResult.Succeeded(), ends.Single());
-        }
-
-        public void Dispose()
-        {
-            foreach (var part in (IDisposable[])[keeper, announcer, routes, service, Host, folder]) part.Dispose();
-        }
     }
 }

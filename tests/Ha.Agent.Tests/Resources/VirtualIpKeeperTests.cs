@@ -97,13 +97,54 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
     [Theory]
     [InlineData(Address)]
     [InlineData("fd77::100")]
-    public void RemovedByHand_IsNoticedAtOnce_AndTheMonitorSaysSo(string address)
+    public void RemovedByANetworkDaemon_IsRestoredWithoutAFailure_UnlessThatRepeatsQuickly(string address)
     {
+        var vip = Vip(address, ("lease", "2"));
+        Do(vip, OperationKind.Start);
+
+        for (var restarts = 0; restarts < 5; restarts++)
+        {
+            Remove(address);
+            Wait.Until(() => Has(address), "restored");
+            Assert.Equal(OperationOutcome.Succeeded, Do(vip, OperationKind.Monitor).Outcome);
+        }
+
+        Assert.Single(Reports(EventKind.AddressRestored));
+        Assert.Empty(posted.OfType<ResourceDisturbed>());
+        Remove(address);
+        Wait.Until(() => posted.OfType<ResourceDisturbed>().Any(), "disturbed");
+    }
+
+    [Fact]
+    public void LinkLocalAddressOnTwoInterfaces_EachIsStartedAndStoppedByItself()
+    {
+        hosts.One.Execute("ip", "link", "add", "eth1", "up", "type", "veth", "peer", "name", "other");
+        hosts.One.Execute("ip", "link", "set", "other", "up");
+        var (first, second) = (On("eth0"), On("eth1"));
+
+        Assert.Equal(OperationOutcome.Succeeded, Do(first, OperationKind.Start).Outcome);
+        Assert.Equal(OperationOutcome.NotRunning, Do(second, OperationKind.Probe).Outcome);
+        Assert.Equal(OperationOutcome.Succeeded, Do(second, OperationKind.Start).Outcome);
+        Assert.Equal(OperationOutcome.Succeeded, Do(first, OperationKind.Stop).Outcome);
+
+        Assert.False(Has("fe80::1"));
+        Assert.Contains(" fe80::1/64", hosts.One.Execute("ip", "addr", "show", "eth1"), StringComparison.Ordinal);
+        Assert.Equal(OperationOutcome.Succeeded, Do(second, OperationKind.Monitor).Outcome);
+
+        static ResourceDefinition On(string link) => Vip("fe80::1", ("interface", link)) with { Id = link };
+    }
+
+    [Theory]
+    [InlineData(Address)]
+    [InlineData("fd77::100")]
+    public void RemovedByHandInMaintenance_IsNoticedAtOnce_AndTheMonitorSaysSo(string address)
+    {
+        keeper.Guard([]);
         var vip = Vip(address, ("lease", "2"));
         Do(vip, OperationKind.Start);
         Assert.Equal(OperationOutcome.Succeeded, Do(vip, OperationKind.Monitor).Outcome);
 
-        hosts.One.Execute("ip", "addr", "del", address == Address ? $"{address}/24" : $"{address}/64", "dev", "eth0");
+        Remove(address);
 
         Wait.Until(() => posted.OfType<ResourceDisturbed>().Any(), "disturbed");
         Assert.Contains("was removed from eth0 by somebody else", Disturbed(), StringComparison.Ordinal);
@@ -178,4 +219,7 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
 
         AssertStays(() => mappings.IsEmpty, TimeSpan.FromSeconds(2), "nothing is told");
     }
+
+    private void Remove(string address) =>
+        hosts.One.Execute("ip", "addr", "del", address == Address ? $"{address}/24" : $"{address}/64", "dev", "eth0");
 }

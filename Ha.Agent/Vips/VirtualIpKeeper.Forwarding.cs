@@ -1,0 +1,111 @@
+using Ha.Agent.Loop;
+using Ha.Agent.Netlink;
+using Ha.Agent.Programs;
+using Ha.Core.Contracts;
+using Ha.Core.Time;
+
+namespace Ha.Agent.Vips;
+
+/// <summary>
+/// The new node's side of a drain: it forwards the packets of older connections to the node that serves them. When it
+/// cannot, it has those connections reset, because their clients would wait for ever.
+/// </summary>
+internal sealed partial class VirtualIpKeeper
+{
+    private const int MaxEgressInterfaces = 16;
+
+    private static readonly TimeSpan PassedLookPause = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The other node has reported its clients by then.</summary>
+    private static readonly TimeSpan NewsPatience = TimeSpan.FromSeconds(2);
+
+    /// <summary>Loop: takes an address; clients that another node has kept stay there.</summary>
+    /// <param name="vip">The address.</param>
+    /// <param name="from">That node.</param>
+    /// <param name="done">Called on the keeper's thread with the end of the start.</param>
+    public void PassOnThenStart(ManagedAddress vip, string from, Action<OperationResult> done) => Move(() =>
+    {
+        PassOn(vip, from);
+        done(resource.Run(vip, OperationKind.Start));
+    });
+
+    private void PassOn(ManagedAddress vip, string from)
+    {
+        if (resource.PlaceAnew(vip).Link is not { IsShared: true } link) return;
+        outlets.Comes(vip.Settings.Address, link.Index);
+        if (vip.Left is null) connected.Clear();
+        else ReadConnections(vip);
+        var (hardware, now) = (HardwareBehind(vip, from), LoopClocks.Monotonic);
+        var problem = hardware is null ? $"the interface by which {from} has the address is unknown"
+            : !DrainRules.CanName(link) ? $"nftables cannot name the interface {link.Name}"
+            : Track(vip, link, new DrainRules(vip.Settings.Address).Forward(link, hardware, connected));
+        if (problem is not null) AbandonClients(vip, from, problem);
+        else vip.PassedOn = new PassedOn(from, link, hardware!, now, now + vip.Settings.Drain + TakerPatience);
+    }
+
+    // Of several interfaces of a node, the one that answers for the address.
+    private string? HardwareBehind(ManagedAddress vip, string node)
+    {
+        var hardware = outlets.HardwareOf(node);
+        return vip.Told?.Hardware is { Length: > 0 } seen && hardware.Contains(seen) ? seen
+            : hardware is [var only] ? only : null;
+    }
+
+    private string? Track(ManagedAddress vip, NetworkInterface link, string commands = "")
+    {
+        var rules = new DrainRules(vip.Settings.Address);
+        // Before Linux 5.16 the first attempt fails.
+        return paths.Install(rules.Tracking(link, EgressInterfaces(link), vip.Settings.Drain), commands) is null ? null
+            : paths.Install(rules.Tracking(link, [], vip.Settings.Drain), commands);
+    }
+
+    // A request from the address may leave by another interface than the one that its reply arrives on.
+    private List<NetworkInterface> EgressInterfaces(NetworkInterface link) =>
+    [
+        .. routes.ListInterfaces()
+            .Where(other => other is { IsUp: true, IsLoopback: false, IsPort: false } && other.Index != link.Index
+                && DrainRules.CanName(other))
+            .OrderBy(static other => other.Kind == "veth").Prepend(link).Take(MaxEgressInterfaces),
+    ];
+
+    private void AdvanceForwarding(ManagedAddress vip, PassedOn passed, MonotonicTime now)
+    {
+        passed.NextLook = now + PassedLookPause;
+        var isOver = now >= passed.Until || vip is { Phase: not (AddressPhase.Held or AddressPhase.Draining) }
+            || (now - passed.Since >= NewsPatience && !outlets.HasClients(passed.Node, vip.Resource))
+            || outlets.IsGone(passed.Node);
+        if (isOver) EndForwarding(vip);
+    }
+
+    // Clients of a node that is gone get their reset from this one.
+    private void EndForwarding(ManagedAddress vip)
+    {
+        paths.Remove(new DrainRules(vip.Settings.Address).Forwarding);
+        vip.PassedOn = null;
+    }
+
+    // In two steps: a connection that opened between the listing and the tracking would be forwarded, and break.
+    private void RestoreForwarding(ManagedAddress vip, PassedOn passed)
+    {
+        var problem = Track(vip, passed.Link);
+        ReadConnections(vip);
+        problem ??= connected.Count > DrainRules.MaxKnown
+            ? $"this node has more than {DrainRules.MaxKnown} connections of its own"
+            : paths.Run(new DrainRules(vip.Settings.Address).Forward(passed.Link, passed.Hardware, connected));
+        if (problem is null)
+        {
+            ReportRestoredRules(vip, "; connections that sent data in the meantime were reset");
+            return;
+        }
+
+        EndForwarding(vip);
+        AbandonClients(vip, passed.Node, $"the forwarding rules were removed and cannot be restored: {problem}");
+    }
+
+    private void AbandonClients(ManagedAddress vip, string node, string problem)
+    {
+        outlets.AbandonClients(node, vip.Settings.Address);
+        TellClients(vip, EventSeverity.Warning,
+            $"clients that are connected to {vip.Settings.Address} on {node} are cut off: {problem}");
+    }
+}

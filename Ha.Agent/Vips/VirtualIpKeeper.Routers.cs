@@ -1,0 +1,38 @@
+using System.Net;
+using System.Net.Sockets;
+using Ha.Agent.Netlink;
+using Ha.Core.Time;
+
+namespace Ha.Agent.Vips;
+
+/// <summary>
+/// Some routers ignore gratuitous ARP and unsolicited neighbour advertisements, and keep their entries for hours. They
+/// still learn from an ordinary request, so the new owner sends some with the virtual IP as their source.
+/// </summary>
+internal sealed partial class VirtualIpKeeper
+{
+    // Linux does not overwrite a neighbour entry that is less than a second old.
+    private static readonly TimeSpan RouterUpdateInterval = TimeSpan.FromMilliseconds(1100);
+
+    // Documentation addresses (RFC 5737, RFC 3849): the route to them is the default route. Nothing is sent to them.
+    private static readonly IPAddress FarFour = IPAddress.Parse("203.0.113.113");
+    private static readonly IPAddress FarSix = IPAddress.Parse("2001:db8:ffff:ffff::113");
+
+    private void UpdateRouters(ManagedAddress vip, MonotonicTime now)
+    {
+        vip.RouterUpdateAt = --vip.RouterUpdates > 0 ? now + RouterUpdateInterval : MonotonicTime.Never;
+        if (vip is not { Phase: AddressPhase.Held, Link: { IsShared: true } link }) return;
+        var address = vip.Settings.Address;
+        var far = address.AddressFamily == AddressFamily.InterNetwork ? FarFour : FarSix;
+        if (routes.FindNextHop(far, link.Index) is not { } hop) return;
+        List<IPAddress> targets = hop.Neighbour.Equals(far) ? [] : [hop.Neighbour];
+        // Every host that knows the sender of a broadcast request updates its entry, whoever the target is (RFC 826).
+        if (far.Equals(FarFour) && !hop.Source.Equals(address)) targets.Add(hop.Source);
+        lock (vip.Gate)
+        {
+            if (vip is not { Phase: AddressPhase.Held, Lost: null, AwayFor: null } || !outlets.MayClaim()) return;
+            foreach (var target in targets)
+                _ = frames.Send(link.Index, NeighbourFrames.Question(link.HardwareAddress.Span, address, target));
+        }
+    }
+}

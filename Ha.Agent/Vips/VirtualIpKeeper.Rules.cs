@@ -1,0 +1,87 @@
+using System.Net.Sockets;
+using Ha.Agent.Loop;
+using Ha.Agent.Netlink;
+using Ha.Core.Contracts;
+using Ha.Core.Time;
+
+namespace Ha.Agent.Vips;
+
+/// <summary>
+/// The packet filter rules of the node that drains, and the repair of all drain rules: a firewall reload that begins
+/// with <c>flush ruleset</c> deletes them.
+/// </summary>
+internal sealed partial class VirtualIpKeeper
+{
+    private static readonly TimeSpan RuleCheckInterval = TimeSpan.FromMilliseconds(25);
+
+    private MonotonicTime ruleCheckAt = MonotonicTime.Never;
+
+    private void Silence(ManagedAddress vip, LeftClients left)
+    {
+        var linkLocal = OwnAddresses(vip).Find(static own => own.Address.IsIPv6LinkLocal);
+        var table = new DrainRules(vip.Settings.Address).Silence(linkLocal?.Address);
+        left.IsSilent = true;
+        left.EndedBecause = paths.Install(table);
+        if (left.EndedBecause is not null) return;
+        left.Tables.Add(table);
+        RedirectLocalClients(vip, left);
+    }
+
+    // Without this, programs on this node would open new connections to the old service for as long as the drain lasts.
+    private void RedirectLocalClients(ManagedAddress vip, LeftClients left)
+    {
+        if (left is not { IsSilent: true, HasTriedRedirect: false, Count: > 0 } || vip.Link is not { } link) return;
+        left.HasTriedRedirect = true;
+        var address = vip.Settings.Address;
+        var own = OwnAddresses(vip).Find(found => found.Address.IsIPv6LinkLocal == address.IsIPv6LinkLocal);
+        // Without an address of its own on the link, this node cannot be a client of the new owner.
+        if (own is null || HardwareBehind(vip, left.To) is not { } hardware || !DrainRules.CanName(link)) return;
+        var table = new DrainRules(address).LocalClients(link, own.Address, hardware, vip.Settings.Drain);
+        var problem = (address.AddressFamily == AddressFamily.InterNetwork ? paths.AcceptLocal(link.Name) : null)
+            ?? paths.Install(table);
+        if (problem is null) left.Tables.Add(table);
+        else
+        {
+            TellClients(vip, EventSeverity.Warning, $"Programs on this node reach its own service under {address} "
+                + $"until the drain ends, because they cannot be redirected to {left.To}: {problem}");
+        }
+    }
+
+    private List<InterfaceAddress> OwnAddresses(ManagedAddress vip) => routes.ListAddresses().FindAll(found =>
+        found.InterfaceIndex == vip.Link?.Index && found.Address.AddressFamily == vip.Settings.Address.AddressFamily
+        && IsOwn(found.Address));
+
+    private void RemoveRules(LeftClients left)
+    {
+        if (left.Tables.Count > 0) paths.Remove(left.Tables);
+        if (left.HasTriedRedirect && !Array.Exists(managed, static vip => vip.Left is { HasTriedRedirect: true }))
+            paths.RestoreAcceptLocal();
+    }
+
+    // Repairs stop at `until`, like all work with the packet filter: leases must be renewed in between.
+    private void CheckRules(MonotonicTime until)
+    {
+        var now = LoopClocks.Monotonic;
+        if (ruleCheckAt != MonotonicTime.Never && now < ruleCheckAt) return;
+        var hasRules = Array.Exists(managed, static vip => vip.PassedOn is not null || vip.Left?.Tables.Count > 0);
+        ruleCheckAt = hasRules ? now + RuleCheckInterval : MonotonicTime.Never;
+        if (!hasRules || paths.ListTables()?.Select(static table => table.Name).ToHashSet() is not { } present) return;
+        foreach (var vip in managed)
+        {
+            if (LoopClocks.Monotonic >= until) return;
+            if (vip.PassedOn is { } passed && !present.Contains(new DrainRules(vip.Settings.Address).Forwarding.Name))
+                RestoreForwarding(vip, passed);
+            if (vip.Left is not { EndedBecause: null } left
+                || left.Tables.FindAll(table => !present.Contains(table.Name)) is not { Count: > 0 } lost) continue;
+            if (paths.Run(string.Concat(lost.Select(static table => table.Definition))) is not { } problem)
+                ReportRestoredRules(vip, "");
+            else (left.EndedBecause, left.NextLook) = ($"its nftables rules were removed, and {problem}", now);
+        }
+    }
+
+    private void ReportRestoredRules(ManagedAddress vip, string effect) =>
+        complaints.Tell(EventKind.ClientsDrained, EventSeverity.Warning, vip.Resource,
+            $"The nftables rules for the drain of {vip.Settings.Address} were removed, probably by a firewall reload, "
+                + $"and the agent restored them{effect}. To avoid this, replace 'flush ruleset' in the firewall's "
+                + "script by commands that delete only its own tables");
+}

@@ -1,0 +1,134 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+using Ha.Agent.Clients;
+using Ha.Agent.Loop;
+using Ha.Agent.Netlink;
+using Ha.Agent.Programs;
+using Ha.Agent.Tests.Hosts;
+using Ha.Agent.Vips;
+using Ha.Core.Contracts;
+using Ha.Core.Effects;
+using Ha.Core.Engine.Shared;
+using Ha.Core.Inputs;
+using Ha.Core.Transitions;
+
+namespace Ha.Agent.Tests.Resources;
+
+/// <summary>A node without an engine: the test gives the orders. It has a service that accepts connections.</summary>
+internal sealed class KeeperNode : IDisposable
+{
+    public const int Port = 5432;
+
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
+    private readonly string name;
+    private readonly TemporaryFolder folder = new();
+    private readonly Publication publication = new();
+    private readonly RouteSocket routes;
+    private readonly ArpAnnouncer announcer;
+    private readonly ClientWatch clients;
+    private readonly VirtualIpKeeper keeper;
+    private readonly VirtualIps addresses;
+    private readonly Socket service;
+    private int opened;
+
+    public KeeperNode(TestHost bridge, int number)
+    {
+        name = $"{number}";
+        bridge.Execute("ip", "link", "add", $"port{number}", "up", "master", "eth0", "type", "veth",
+            "peer", "name", "eth0", "address", $"02:00:00:00:00:0{number}", "netns", $"{Host.ThreadId}");
+        HostPair.Configure(Host, number);
+        (routes, announcer) = Host.Run(() => (new RouteSocket(), new ArpAnnouncer()));
+        service = Listen(Host);
+        See("1", "2");
+        clients = new ClientWatch(publication, Post);
+        keeper = Host.Run(() => new VirtualIpKeeper(announcer, [], new KeeperOutlets(() => true, Posted.Enqueue)
+        {
+            IsServedOn = static _ => true, Paths = new ClientPaths(folder.File("paths")),
+            HardwareOf = node => KnowsHardware ? [$"02:00:00:00:00:0{node}"] : [],
+            FindObstacle = _ => Obstacle, Changed = clients.Changed, AbandonClients = clients.Abandon,
+        }));
+        Host.Run(() => clients.Start(() => keeper.Managed));
+        addresses = new VirtualIps(new VirtualIpResource(routes, announcer), keeper);
+    }
+
+    public TestHost Host { get; } = new();
+
+    public KeeperNode? Other { get; set; }
+
+    public DrainObstacle? Obstacle { get; set; }
+
+    public bool KnowsHardware { get; set; } = true;
+
+    public ConcurrentQueue<ClusterInput> Posted { get; } = new();
+
+    public string Tables => Host.Execute("nft", "list", "tables");
+
+    public string Events => string.Join("; ", Posted.OfType<ShellReported>().Select(static report => report.Sentence));
+
+    public bool HasWarned => Posted.OfType<ShellReported>()
+        .Any(static report => report is { Kind: EventKind.ClientsDrained, Severity: EventSeverity.Warning });
+
+    public static Socket Listen(TestHost host) => host.Run(() =>
+    {
+        var listener = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        listener.Bind(new IPEndPoint(IPAddress.IPv6Any, Port));
+        listener.Listen();
+        return listener;
+    });
+
+    public static Socket Accept(Socket listener)
+    {
+        Assert.True(listener.Poll(Patience, SelectMode.SelectRead), "the client has not come to this host");
+        return listener.Accept();
+    }
+
+    public Socket Accept() => Accept(service);
+
+    public bool Has(string address) => Host.Execute("ip", "addr").Contains($" {address}/", StringComparison.Ordinal);
+
+    public void Do(string address, OperationKind kind, string? counterpart = null)
+    {
+        var vip = VirtualIpSettingsTests.Resource([("address", address), ("lease", "60")]);
+        var ends = new ConcurrentQueue<OperationResult>();
+        Host.Run(() => addresses.Run([new RunOperation(1, vip, kind, Patience, true) { Counterpart = counterpart }],
+            (_, result) => ends.Enqueue(result)));
+        Wait.Until(() => !ends.IsEmpty, $"end of {kind}");
+        Assert.Equal(OperationResult.Succeeded(), ends.Single());
+    }
+
+    /// <summary>Waits until the other node has been sent so many connections.</summary>
+    public void WaitUntilReported(int connections) =>
+        Wait.Until(() => Volatile.Read(ref opened) >= connections, () => $"{opened} connections were reported");
+
+    /// <summary>Sets the members of the cluster as this node sees it.</summary>
+    public void See(params string[] members)
+    {
+        var cluster = ExampleCluster.Snapshot();
+        publication.Publish(cluster with
+        {
+            View = new ViewSnapshot($"{members.Length}", members[0], [.. members]),
+            Nodes = [cluster.Nodes[1] with { Name = name == "1" ? "2" : "1", IsLocal = false }],
+        });
+    }
+
+    public void Dispose()
+    {
+        foreach (var part in (IDisposable[])[keeper, clients, announcer, routes, service, publication, Host, folder])
+            part.Dispose();
+    }
+
+    private bool Post(ClusterInput input)
+    {
+        if (input is not TellPeer told) Posted.Enqueue(input);
+        else if (Other is { } other)
+        {
+            other.clients.Hear(new PeerTold(name, told.Topic, told.Text));
+            if (ClientNews.Read(told.Text) is { Change: ClientChange.Opened } news)
+                Interlocked.Add(ref opened, news.Connections.Count);
+        }
+
+        return true;
+    }
+}
