@@ -18,7 +18,7 @@ namespace Ha.Agent.Arbiter;
 internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
 {
     private const int LongestAnswer = 64 * 1024;
-    private const int LongestProblem = 300;
+    private const int LongestProblem = 400;
 
     // An endpoint that must be left time for the next ones gets this part of what is left.
     private const int Part = 2;
@@ -78,25 +78,8 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
         request.Headers.Add("Grpc-Metadata-hasleader", "true");
         using var response = Client().SendAsync(request, patience.Token).GetAwaiter().GetResult();
         var text = response.Content.ReadAsByteArrayAsync(patience.Token).GetAwaiter().GetResult();
-        return response.IsSuccessStatusCode ? text : throw new EtcdException(Refusal((int)response.StatusCode, text));
-    }
-
-    private static string Refusal(int status, byte[] text)
-    {
-        string? said = null;
-        try
-        {
-            var error = JsonSerializer.Deserialize(text, EtcdJson.Default.EtcdError);
-            said = error?.Message ?? error?.Error;
-        }
-        catch (JsonException)
-        {
-            // Whatever listens there, its status is told.
-        }
-
-        if (said is null) return $"HTTP status {status} and no word of etcd: is this the address for its clients?";
-        return said.Contains("database space exceeded", StringComparison.Ordinal)
-            ? "its database is full (NOSPACE): compact and defragment it, then `etcdctl alarm disarm`" : said;
+        return response.IsSuccessStatusCode ? text
+            : throw new EtcdException(EtcdRefusal.Describe((int)response.StatusCode, text));
     }
 
     private string Words(Exception e) => e switch

@@ -20,9 +20,11 @@ internal sealed class EtcdServers : IDisposable
     private readonly string[] addresses;
     private readonly Process?[] members;
     private readonly long quota;
+    private readonly bool hasGateway;
 
-    public EtcdServers(int count = 1, long quotaBytes = 0)
+    public EtcdServers(int count = 1, long quotaBytes = 0, bool hasGateway = true)
     {
+        this.hasGateway = hasGateway;
         quota = quotaBytes;
         var net = Interlocked.Increment(ref last);
         addresses = [.. Enumerable.Range(1, count).Select(one => $"127.{Environment.ProcessId % 250 + 1}.{net}.{one}")];
@@ -60,7 +62,7 @@ internal sealed class EtcdServers : IDisposable
             "--listen-peer-urls", Peer(addresses[member]), "--initial-advertise-peer-urls", Peer(addresses[member]),
             "--initial-cluster", all, "--client-cert-auth", "--trusted-ca-file", Authority,
             "--cert-file", Path.Combine(folder, "server.pem"), "--key-file", Path.Combine(folder, "server.key"),
-            "--quota-backend-bytes", $"{quota}",
+            "--quota-backend-bytes", $"{quota}", $"--enable-grpc-gateway={hasGateway}",
         ]) { RedirectStandardError = true, RedirectStandardOutput = true, UseShellExecute = false };
         members[member] = Process.Start(start)!;
     }
