@@ -100,7 +100,7 @@ internal static partial class CommandLine
             Description = "Although services would run without something that protected their data",
         };
         return Verb("import", "Turn another cluster's configuration into one of this product, and say what became of "
-            + "each line; change nothing", (_, line) => ImportCib.Run(line.GetRequiredValue(cib), line.GetValue(target),
-                line.GetValue(force), Console.Out, Console.Error), cib, target, force);
+            + "each line; change nothing", (paths, line) => ImportCib.Run(paths, line.GetRequiredValue(cib),
+                line.GetValue(target), line.GetValue(force), Console.Out, Console.Error), cib, target, force);
     }
 }

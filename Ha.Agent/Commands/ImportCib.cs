@@ -1,3 +1,4 @@
+using Ha.Agent.Fencing;
 using Ha.Core.Cib;
 using Ha.Core.Cib.Import;
 using Ha.Core.ClusterConfiguration.Documents;
@@ -17,16 +18,19 @@ internal static class ImportCib
     private static readonly TimeSpan Keepalive = TimeSpan.FromSeconds(1);
 
     /// <summary>Imports a file.</summary>
+    /// <param name="paths">Where the fence agents of this node are.</param>
     /// <param name="file">The CIB.</param>
     /// <param name="target">The file to write; null: the document is printed.</param>
     /// <param name="force">Whether a document that protects data less than the CIB is good enough.</param>
     /// <param name="output">Receives the document, or with a target the report.</param>
     /// <param name="errors">Receives the report, or with a target what went wrong.</param>
     /// <returns>Exit code.</returns>
-    public static int Run(string file, string? target, bool force, TextWriter output, TextWriter errors)
+    public static int Run(
+        AgentPaths paths, string file, string? target, bool force, TextWriter output, TextWriter errors)
     {
         if (ReadFile(file, errors) is not { } text) return ExitCode.Failed;
-        var importing = CibImport.Import(text);
+        var agents = FenceAgents.Of(paths.ConfigDirectory, new DeviceProcess(groups: null));
+        var importing = CibImport.Import(text, agent => agents.Read(agent).MetaData);
         // The document alone on stdout can be piped on.
         var report = target is null ? errors : output;
         var severity = force ? "warning" : "error";

@@ -14,6 +14,12 @@ internal enum DeviceVerb
 
     /// <summary>Say whether it has power; touches no node.</summary>
     Status,
+
+    /// <summary>Restart it with a single request.</summary>
+    Reset,
+
+    /// <summary>Check that the device works; touches no node.</summary>
+    Monitor,
 }
 
 /// <summary>How a device says that a node is.</summary>
@@ -38,14 +44,18 @@ internal readonly record struct DeviceAnswer(
 {
     /// <summary>Whether it did or answered.</summary>
     public bool IsGood => Outcome == FenceOutcome.Succeeded;
+
+    /// <summary>For a fencing that succeeded: how the result differs from the request.</summary>
+    public FenceEffect Effect { get; init; }
 }
 
 /// <summary>A way to reach fence devices: Debian's fence agents, or cluster-glue's <c>stonith</c>.</summary>
 internal interface IDeviceProgram
 {
-    /// <summary>Whether <see cref="DeviceVerb.Status"/> tells how a node is, not only that the device
-    /// answers.</summary>
-    bool TellsPower(FenceDevice device);
+    /// <summary>The actions that a device supports. May run its program, so not for the loop thread.</summary>
+    /// <param name="device">The device.</param>
+    /// <param name="limit">How long the program may take to print its metadata.</param>
+    FenceAbilities AbilitiesOf(FenceDevice device, TimeSpan limit);
 
     /// <summary>Tells or asks a device; waits for its answer, so not for the loop thread.</summary>
     /// <param name="device">The device, which has a plug for the node.</param>

@@ -3,7 +3,6 @@ using System.Diagnostics;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 using Ha.Core.Contracts;
-using Ha.Core.HeartbeatFiles;
 using Ha.Core.Inputs;
 using Ha.Core.Safety;
 
@@ -39,7 +38,6 @@ internal sealed class DeviceWatch : IDisposable
 
     private readonly string node;
     private readonly DevicePrograms programs;
-    private readonly FenceAgents agents;
     private readonly Func<ClusterInput, bool> post;
     private readonly Lock gate = new();
     private readonly WorkerThreads thread;
@@ -53,13 +51,11 @@ internal sealed class DeviceWatch : IDisposable
     /// <summary>Nothing is asked before <see cref="Configure"/>.</summary>
     /// <param name="node">Name of this node.</param>
     /// <param name="programs">Speak to the devices.</param>
-    /// <param name="agents">Are asked about themselves first, so that they can be called well later.</param>
     /// <param name="post">Takes what was found.</param>
-    public DeviceWatch(string node, DevicePrograms programs, FenceAgents agents, Func<ClusterInput, bool> post)
+    public DeviceWatch(string node, DevicePrograms programs, Func<ClusterInput, bool> post)
     {
         this.node = node;
         this.programs = programs;
-        this.agents = agents;
         this.post = post;
         thread = new WorkerThreads("fence devices", 1, AskAll);
         timer = new Timer(_ => thread.Offer(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
@@ -69,7 +65,8 @@ internal sealed class DeviceWatch : IDisposable
     public void Configure(SafetySettings safety)
     {
         var key = string.Join('\n', safety.Devices.Select(static device =>
-            $"{device.Id} {device.Agent} {string.Join(' ', device.Parameters)} {string.Join(' ', device.Plugs)}"));
+            $"{device.Id} {device.Agent} {string.Join(' ', device.Parameters)} {string.Join(' ', device.Plugs)}")
+            .Concat(safety.Levels.Select(static level => $"{level.Node} {string.Join(' ', level.Devices)}")));
         lock (gate)
         {
             if (wanted is not null && key == asked) return;
@@ -86,8 +83,9 @@ internal sealed class DeviceWatch : IDisposable
     {
         SafetySettings? safety;
         lock (gate) safety = wanted;
-        var asking = (safety?.Devices ?? []).Where(device => device.Plugs.ContainsKey(target))
-            .Select(device => Task.Run(() => Ask(device, target, LimitNow))).ToArray();
+        if (safety is null) return [];
+        var asking = safety.Devices.Where(device => device.Plugs.ContainsKey(target))
+            .Select(device => Task.Run(() => Ask(safety, device, target, LimitNow))).ToArray();
         return [.. Task.WhenAll(asking).GetAwaiter().GetResult()];
     }
 
@@ -111,7 +109,10 @@ internal sealed class DeviceWatch : IDisposable
         var found = AskAll(safety);
         if (!hasTold && !found.All(static one => one.Answers) && !closing.Wait(FirstPause)) found = AskAll(safety);
         hasTold = true;
-        post(new FenceDevicesSeen(found));
+        post(new FenceDevicesSeen(found)
+        {
+            IsolatingAgents = [.. safety.Devices.Where(Isolates).Select(static device => device.Agent)],
+        });
         var isWell = found.All(static one => one.Answers);
         pause = isWell ? FirstPause : pause + pause < LongestPause ? pause + pause : LongestPause;
         lock (gate)
@@ -123,14 +124,14 @@ internal sealed class DeviceWatch : IDisposable
     private ImmutableArray<FenceDeviceState> AskAll(SafetySettings safety) =>
     [
         .. safety.Devices.SelectMany(device => device.Plugs.Keys
-            .Where(target => target != node).Select(target => AskAtLeisure(device, target))),
+            .Where(target => target != node).Select(target => AskAtLeisure(safety, device, target))),
     ];
 
     // A device that says "on" after 15 s has not switched anything off after 60.
-    private FenceDeviceState AskAtLeisure(FenceDevice device, string target)
+    private FenceDeviceState AskAtLeisure(SafetySettings safety, FenceDevice device, string target)
     {
         var began = Stopwatch.GetTimestamp();
-        var state = Ask(device, target, Limit);
+        var state = Ask(safety, device, target, Limit);
         return state.Answers && TooSlow(device, Stopwatch.GetElapsedTime(began)) is { } problem
             ? state with { Answers = false, Detail = problem } : state;
     }
@@ -151,27 +152,45 @@ internal sealed class DeviceWatch : IDisposable
             + $"`timeout` for the device{cipher}";
     }
 
-    private FenceDeviceState Ask(FenceDevice device, string target, TimeSpan limit)
+    private bool Isolates(FenceDevice device)
     {
-        DeviceAnswer answer;
         try
         {
-            if (device.Agent != StonithDevices.Agent) agents.Read(device.Agent);
-            answer = programs.Of(device).Ask(
-                device, DeviceVerb.Status, target, device.Timeout < limit ? device.Timeout : limit);
+            return programs.Of(device).AbilitiesOf(device, LimitNow).Isolates;
         }
-        catch (Exception refused) when (Shortage.Of(refused) is not null
-            || refused is IOException or UnauthorizedAccessException)
+        catch (Exception refused) when (IsLocalFailure(refused))
         {
-            answer = new(FenceOutcome.Failed, refused.Message);
+            // The first call of the device reports it to the engine as well.
+            return false;
         }
-
-        var detail = !answer.IsGood ? answer.Said : answer.Power switch
-        {
-            DevicePower.On => "on",
-            DevicePower.Off => "off",
-            DevicePower.Unknown => "controlled by it",
-        };
-        return new FenceDeviceState(node, device.Id, target, answer.IsGood, detail, DateTimeOffset.UtcNow);
     }
+
+    private FenceDeviceState Ask(SafetySettings safety, FenceDevice device, string target, TimeSpan limit)
+    {
+        FenceDeviceState State(bool answers, string detail) =>
+            new(node, device.Id, target, answers, detail, DateTimeOffset.UtcNow);
+
+        if (FenceTopology.Of(safety, target).Any(
+            stage => stage.HasOnlyHeuristics && stage.Devices.Any(member => member.Id == device.Id)))
+            return State(false, $"{device.Agent} only tests a condition, and no device follows it in its level");
+        try
+        {
+            var abilities = programs.Of(device).AbilitiesOf(device, limit);
+            var answer = programs.Check(device, abilities, target, device.Timeout < limit ? device.Timeout : limit);
+            return State(answer.IsGood, !answer.IsGood ? answer.Said : answer.Power switch
+            {
+                DevicePower.On => "on",
+                DevicePower.Off => "off",
+                DevicePower.Unknown => abilities.HasMonitor ? "controlled by it"
+                    : "not checked: the agent declares neither status nor monitor",
+            });
+        }
+        catch (Exception refused) when (IsLocalFailure(refused))
+        {
+            return State(false, refused.Message);
+        }
+    }
+
+    private static bool IsLocalFailure(Exception refused) =>
+        Shortage.Of(refused) is not null || refused is IOException or UnauthorizedAccessException;
 }

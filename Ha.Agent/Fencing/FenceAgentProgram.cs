@@ -18,9 +18,8 @@ internal sealed class FenceAgentProgram(FenceAgents agents, DeviceProcess proces
     private static readonly string[] PlugNames = ["plug", "port"];
 
     /// <inheritdoc/>
-    public bool TellsPower(FenceDevice device) =>
-        agents.Recall(device.Agent) is not { Actions.IsEmpty: false } known
-            || known.Actions.Any(static action => action.Name == "status");
+    public FenceAbilities AbilitiesOf(FenceDevice device, TimeSpan limit) =>
+        agents.AbilitiesOf(device.Agent, device.Parameters, limit);
 
     /// <inheritdoc/>
     public DeviceAnswer Ask(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit)
@@ -37,15 +36,25 @@ internal sealed class FenceAgentProgram(FenceAgents agents, DeviceProcess proces
             : end.Code == 0 ? DevicePower.On : end.Code == IsOff ? DevicePower.Off : DevicePower.Unknown;
         return end.Code == 0 || power == DevicePower.Off
             ? new(FenceOutcome.Succeeded, said, power)
-            : new(FenceOutcome.Failed, said.Length > 0 ? said : $"{device.Agent} exited with {end.Code}");
+            : new(FenceOutcome.Failed, said.Length > 0 ? said
+                : $"{device.Agent} {Action(verb)} exited with {end.Code}");
     }
+
+    private static string Action(DeviceVerb verb) => verb switch
+    {
+        DeviceVerb.Off => "off",
+        DeviceVerb.On => "on",
+        DeviceVerb.Status => "status",
+        DeviceVerb.Reset => "reboot",
+        DeviceVerb.Monitor => "monitor",
+    };
 
     // A line more would be a parameter more: who writes a value must not be able to choose another action.
     private string? Lines(FenceDevice device, DeviceVerb verb, string node)
     {
         var known = agents.Recall(device.Agent);
         var text = new StringBuilder();
-        text.Append("action=").Append(verb.ToString().ToLowerInvariant()).Append('\n');
+        text.Append("action=").Append(Action(verb)).Append('\n');
         foreach (var name in PlugNames)
         {
             if (known is not null && known.Find(name) is null) continue;

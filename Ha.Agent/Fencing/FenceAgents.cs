@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Ha.Agent.Programs;
 using Ha.Core.Resources;
+using Ha.Core.Safety;
 
 namespace Ha.Agent.Fencing;
 
@@ -14,8 +15,10 @@ namespace Ha.Agent.Fencing;
 internal sealed class FenceAgents(ImmutableArray<string> directories, DeviceProcess process)
 {
     private const int LongestMetaData = 512 * 1024;
+    private const string Packaged = "/usr/sbin";
 
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
+    /// <summary>Longest time that an agent may take to print its metadata.</summary>
+    public static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
 
     private readonly ConcurrentDictionary<string, Known> known = new(StringComparer.Ordinal);
 
@@ -23,7 +26,7 @@ internal sealed class FenceAgents(ImmutableArray<string> directories, DeviceProc
     /// <param name="configurationDirectory">The directory of ha.cf.</param>
     /// <param name="process">Runs them.</param>
     public static FenceAgents Of(string configurationDirectory, DeviceProcess process) =>
-        new([Path.Combine(configurationDirectory, "fence.d"), "/usr/sbin"], process);
+        new([Path.Combine(configurationDirectory, "fence.d"), Packaged], process);
 
     /// <summary>Path of an agent; null when it is not installed here, and then why.</summary>
     public string? Locate(string agent, out string problem)
@@ -44,22 +47,43 @@ internal sealed class FenceAgents(ImmutableArray<string> directories, DeviceProc
     }
 
     /// <summary>What an agent says about itself; runs it when it is not known yet.</summary>
-    public AgentMetaDataReading Read(string agent)
+    public AgentMetaDataReading Read(string agent) => Read(agent, Limit, out _);
+
+    /// <summary>The actions that an agent supports; runs it when its metadata is not known yet.</summary>
+    /// <param name="agent">Name of the agent.</param>
+    /// <param name="parameters">Parameters of the device.</param>
+    /// <param name="limit">How long the agent may take to print its metadata.</param>
+    public FenceAbilities AbilitiesOf(string agent, IReadOnlyDictionary<string, string> parameters, TimeSpan limit)
     {
-        if (Locate(agent, out var problem) is not { } path) return new(null, problem);
-        var changed = File.GetLastWriteTimeUtc(path);
-        if (known.TryGetValue(agent, out var cached) && cached.Changed == changed) return new(cached.MetaData, null);
-        var end = process.Run(path, ["-o", "metadata"], "", Limit, new OutputExcerpt(LongestMetaData));
-        if (end.Failure is { } failure) return new(null, failure.Said);
-        var reading = AgentMetaDataReader.Read(end.Output);
-        if (reading.MetaData is null)
-            return new(null, $"{path} -o metadata exited with {end.Code} and cannot be understood: {reading.Problem}");
-        known[agent] = new Known(changed, reading.MetaData);
-        return reading;
+        var metaData = Read(agent, limit < Limit ? limit : Limit, out var hasNone).MetaData;
+        var abilities = FenceAbilities.OfAgent(agent, metaData, parameters);
+        // Metadata that could not be read may be that of a fabric agent, whose `on` lifts the fence.
+        return metaData is null && !hasNone ? abilities with { CanSwitchOn = false } : abilities;
     }
 
     /// <summary>What is known of an agent without asking it: a node is not left alive for its sake.</summary>
     public AgentMetaData? Recall(string agent) => known.GetValueOrDefault(agent)?.MetaData;
+
+    // Only an administrator's own agent may have no metadata.
+    private AgentMetaDataReading Read(string agent, TimeSpan limit, out bool hasNone)
+    {
+        hasNone = false;
+        if (Locate(agent, out var problem) is not { } path) return new(null, problem);
+        var changed = File.GetLastWriteTimeUtc(path);
+        if (known.TryGetValue(agent, out var cached) && cached.Changed == changed) return new(cached.MetaData, null);
+        var end = process.Run(path, ["-o", "metadata"], "", limit, new OutputExcerpt(LongestMetaData));
+        if (end.Failure is { } failure) return new(null, failure.Said);
+        var reading = AgentMetaDataReader.Read(end.Output);
+        if (reading.MetaData is null)
+        {
+            hasNone = Path.GetDirectoryName(path) != Packaged
+                && !end.Output.Contains("<resource-agent", StringComparison.Ordinal);
+            return new(null, $"{path} -o metadata exited with {end.Code} and cannot be understood: {reading.Problem}");
+        }
+
+        known[agent] = new Known(changed, reading.MetaData);
+        return reading;
+    }
 
     private sealed record Known(DateTime Changed, AgentMetaData MetaData);
 }

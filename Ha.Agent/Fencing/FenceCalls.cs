@@ -4,12 +4,13 @@ using Ha.Agent.Programs;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
 using Ha.Core.Inputs;
+using Ha.Core.Safety;
 
 namespace Ha.Agent.Fencing;
 
 /// <summary>
 /// Carries out the engine's calls of fence devices on threads of their own, one after the other for each node that is
-/// fenced. A reboot is off, then on: the engine learns that the node is off as soon as that is certain, and what
+/// fenced. Where a reboot is off, then on, the engine learns that the node is off as soon as that is certain, and what
 /// belonged to it is recovered while it gets its power back. Each call is answered exactly once.
 /// </summary>
 internal sealed class FenceCalls : IDisposable
@@ -86,20 +87,28 @@ internal sealed class FenceCalls : IDisposable
     private void Carry(FenceNode call)
     {
         var began = Stopwatch.GetTimestamp();
-        var answer = Guarded(() => call.Action switch
+        var abilities = new FenceAbilities();
+        var answer = Guarded(() =>
         {
-            FenceAction.Reboot or FenceAction.Off => power.Off(call.Device, call.Target, call.Timeout),
-            FenceAction.On => programs.Of(call.Device).Ask(call.Device, DeviceVerb.On, call.Target, call.Timeout),
-            FenceAction.Monitor =>
-                programs.Of(call.Device).Ask(call.Device, DeviceVerb.Status, call.Target, call.Timeout),
+            // Usually cached. An agent that hangs here must leave time for the fencing itself.
+            abilities = programs.Of(call.Device).AbilitiesOf(call.Device, call.Timeout / 4);
+            var left = call.Timeout - Stopwatch.GetElapsedTime(began);
+            if (left < call.Timeout / 2) left = call.Timeout / 2;
+            return call.Action switch
+            {
+                FenceAction.Reboot or FenceAction.Off => power.Fence(call, abilities, left),
+                FenceAction.On => power.On(call, abilities),
+                FenceAction.Monitor => programs.Check(call.Device, abilities, call.Target, left),
+            };
         });
         post(new FenceCompleted
         {
-            Number = call.Number, Outcome = answer.Outcome, Output = answer.Said,
+            Number = call.Number, Outcome = answer.Outcome, Effect = answer.Effect, Output = answer.Said,
             Duration = Stopwatch.GetElapsedTime(began),
         });
-        if (call.Action != FenceAction.Reboot || !answer.IsGood) return;
-        var back = Guarded(() => programs.Of(call.Device).Ask(call.Device, DeviceVerb.On, call.Target, call.Timeout));
+        if (call.Action != FenceAction.Reboot || !answer.IsGood || abilities.Resets
+            || answer.Effect != FenceEffect.AsRequested) return;
+        var back = Guarded(() => power.On(call, abilities));
         if (back.IsGood) return;
         post(new ShellReported
         {

@@ -4,6 +4,7 @@ using Ha.Core.ClusterConfiguration.Reading;
 using Ha.Core.Findings;
 using Ha.Core.HeartbeatFiles;
 using Ha.Core.Resources;
+using Ha.Core.Safety;
 
 namespace Ha.Agent.Fencing;
 
@@ -12,7 +13,8 @@ namespace Ha.Agent.Fencing;
 /// unknown parameter or a missing one is found when it is written, not when a node has to be fenced.
 /// </summary>
 /// <param name="agents">The agents of this node.</param>
-internal sealed class FenceDeviceCheck(FenceAgents agents)
+/// <param name="watchdogDefect">Why other nodes cannot count on this node's watchdog; null when they can.</param>
+internal sealed class FenceDeviceCheck(FenceAgents agents, string? watchdogDefect = null)
 {
     /// <summary>Who is meant and what is to be done is told by the cluster at each call.</summary>
     private static readonly ImmutableArray<string> OwnParameters = ["action", "plug", "port", "nodename"];
@@ -36,7 +38,43 @@ internal sealed class FenceDeviceCheck(FenceAgents agents)
                 "see that every node has it: a node without it cannot fence the others by this device"));
         }
 
+        foreach (var device in fencing.Devices.Where(static device => device.Agent != StonithDevices.Agent))
+        {
+            // Levels may have changed around a device that has not.
+            if (IsKnown(device, before)) agents.Read(device.Agent);
+        }
+
+        findings.AddRange(CheckSafety(document, before));
         return findings.ToImmutable();
+    }
+
+    /// <summary>
+    /// Checks that the devices and the watchdog can be used safely, by the metadata that is cached: it runs no agent.
+    /// An error that the active configuration has too is a warning, so that it does not block unrelated changes.
+    /// </summary>
+    /// <param name="document">The document.</param>
+    /// <param name="before">The active configuration; null: none.</param>
+    public ImmutableArray<DocumentFinding> CheckSafety(ConfigurationDocument document, ConfigurationDocument? before)
+    {
+        var existing = Unsuitable(before?.Fencing).Select(static finding => finding.Problem)
+            .ToHashSet(StringComparer.Ordinal);
+        return
+        [
+            .. Unsuitable(document.Fencing)
+                .Where(finding => finding.Severity == FindingSeverity.Error || !existing.Contains(finding.Problem))
+                .Select(finding => existing.Contains(finding.Problem)
+                    ? finding with { Severity = FindingSeverity.Warning } : finding),
+        ];
+    }
+
+    private ImmutableArray<DocumentFinding> Unsuitable(ConfiguredFencing? fencing)
+    {
+        var findings = FenceSuitability.Check(fencing, device => device.Agent == StonithDevices.Agent
+            ? StonithProgram.AbilitiesOf(device.Parameters)
+            : FenceAbilities.OfAgent(device.Agent, agents.Recall(device.Agent), device.Parameters));
+        return fencing?.Watchdog is null || watchdogDefect is null ? findings
+            : findings.Add(new(FindingSeverity.Error, "/fencing/watchdog", watchdogDefect,
+                "until then other nodes must not count on this watchdog"));
     }
 
     private static bool IsKnown(ConfiguredDevice device, ConfigurationDocument? before) =>
@@ -51,6 +89,13 @@ internal sealed class FenceDeviceCheck(FenceAgents agents)
                 $"{device.Id}: {name} is set by the cluster at each call", name == "action"
                     ? "remove it; /fencing/action says what is done to a node"
                     : "remove it; write the plug at `plugs`");
+        }
+
+        if (agent.Find("method") is { Default: "onoff" } && device.Parameters.GetValueOrDefault("method") == "cycle")
+        {
+            yield return new(FindingSeverity.Warning, $"{at}/parameters/method",
+                $"{device.Id}: with cycle the cluster cannot verify that the node has lost its power",
+                "remove it, unless the device cannot switch off and on");
         }
 
         foreach (var (severity, parameter, problem, advice) in AgentParameterCheck.Check(agent, device.Parameters))

@@ -18,14 +18,16 @@ internal sealed class FenceDevices : IDisposable
     /// <param name="configurationDirectory">The directory of ha.cf.</param>
     /// <param name="groups">Control groups; null when there are none here.</param>
     /// <param name="post">Takes what the engine must know, from any thread.</param>
-    public FenceDevices(string node, string configurationDirectory, ControlGroup? groups, Func<ClusterInput, bool> post)
+    /// <param name="watchdogDefect">Why other nodes cannot count on this node's watchdog; null when they can.</param>
+    public FenceDevices(string node, string configurationDirectory, ControlGroup? groups, Func<ClusterInput, bool> post,
+        string? watchdogDefect)
     {
         var process = new DeviceProcess(groups);
         var agents = FenceAgents.Of(configurationDirectory, process);
         var programs = new DevicePrograms(new FenceAgentProgram(agents, process), new StonithProgram(process));
-        Check = new FenceDeviceCheck(agents);
+        Check = new FenceDeviceCheck(agents, watchdogDefect);
         calls = new FenceCalls(programs, post);
-        watch = new DeviceWatch(node, programs, agents, post);
+        watch = new DeviceWatch(node, programs, post);
     }
 
     /// <summary>Looks at the devices of a document.</summary>

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Ha.Core.Contracts;
+using Ha.Core.Effects;
 using Ha.Core.Safety;
 
 namespace Ha.Agent.Fencing;
@@ -20,16 +21,47 @@ internal sealed class PowerSwitch(DevicePrograms programs, Func<TimeSpan, bool> 
     /// <summary>So long the question may take, however late it is.</summary>
     private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(1);
 
-    /// <summary>Switches a node off.</summary>
-    /// <param name="device">The device.</param>
-    /// <param name="node">The node.</param>
+    /// <summary>Fences a node. After a reboot request to a device that does not reset, the node is off.</summary>
+    /// <param name="call">A request for a reboot or for off.</param>
+    /// <param name="abilities">The abilities of its device.</param>
     /// <param name="limit">How long all of it may take.</param>
-    public DeviceAnswer Off(FenceDevice device, string node, TimeSpan limit)
+    public DeviceAnswer Fence(FenceNode call, FenceAbilities abilities, TimeSpan limit)
+    {
+        if (abilities.Refusal is { } refusal) return new(FenceOutcome.Failed, refusal);
+        var began = Stopwatch.GetTimestamp();
+        var (device, node) = (call.Device, call.Target);
+        if (call.Action == FenceAction.Reboot && abilities.Resets)
+            return programs.Of(device).Ask(device, DeviceVerb.Reset, node, limit);
+        var off = abilities.CanSwitchOff ? Off(device, abilities, node, limit)
+            : new(FenceOutcome.Failed, $"the device can only reset {node}, not switch it off: request a reboot");
+        if (off.IsGood)
+        {
+            return off with
+            {
+                Effect = abilities.Isolates ? FenceEffect.Isolated
+                    : abilities.CanSwitchOn ? FenceEffect.AsRequested : FenceEffect.LeftOff,
+            };
+        }
+
+        var left = limit - Stopwatch.GetElapsedTime(began);
+        if (!call.MayReset || !abilities.Resets || left <= TimeSpan.Zero) return off;
+        var reset = programs.Of(device).Ask(device, DeviceVerb.Reset, node, left);
+        return reset.IsGood ? reset with { Effect = FenceEffect.Reset } : reset;
+    }
+
+    /// <summary>Switches a node on. This is the only sender of <c>on</c>, and it never lifts a fence.</summary>
+    /// <param name="call">Names the device, the node and the timeout.</param>
+    /// <param name="abilities">The abilities of the device.</param>
+    public DeviceAnswer On(FenceNode call, FenceAbilities abilities) => abilities.CanSwitchOn
+        ? programs.Of(call.Device).Ask(call.Device, DeviceVerb.On, call.Target, call.Timeout)
+        : new(FenceOutcome.Failed, $"`on` is not sent: it is not known to restart {call.Target} with this device");
+
+    private DeviceAnswer Off(FenceDevice device, FenceAbilities abilities, string node, TimeSpan limit)
     {
         var began = Stopwatch.GetTimestamp();
         var program = programs.Of(device);
         var told = program.Ask(device, DeviceVerb.Off, node, limit);
-        if (!told.IsGood || !program.TellsPower(device)) return told;
+        if (!told.IsGood || !abilities.HasStatus) return told;
         var doneAt = Stopwatch.GetTimestamp();
         while (true)
         {

@@ -21,7 +21,8 @@ internal sealed class SafetyDevices : IDisposable
     public SafetyDevices(AgentSurroundings agent, ArbiterPlace place, Watchdog? watchdog, SafetySettings safety)
     {
         this.watchdog = watchdog;
-        Fences = new FenceDevices(agent.Node, agent.Paths.ConfigDirectory, agent.Groups, agent.Inputs.TryPost);
+        Fences = new FenceDevices(
+            agent.Node, agent.Paths.ConfigDirectory, agent.Groups, agent.Inputs.TryPost, watchdog?.Defect);
         Arbiter = new ArbiterCalls(place, ArbiterProgram.Own, agent.Inputs.TryPost);
         Fences.Configure(safety);
         Arbiter.Configure(safety);

@@ -21,7 +21,11 @@ internal sealed class StonithProgram(DeviceProcess process, string path = Stonit
     private const int ShortestSecret = 4;
 
     /// <inheritdoc/>
-    public bool TellsPower(FenceDevice device) => false;
+    public FenceAbilities AbilitiesOf(FenceDevice device, TimeSpan limit) => AbilitiesOf(device.Parameters);
+
+    /// <summary>The abilities of the plugin that the parameters of a device name.</summary>
+    public static FenceAbilities AbilitiesOf(IReadOnlyDictionary<string, string> parameters) =>
+        FenceAbilities.OfStonithPlugin(parameters.GetValueOrDefault(StonithDevices.Plugin, ""));
 
     /// <inheritdoc/>
     public DeviceAnswer Ask(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit)
@@ -44,7 +48,8 @@ internal sealed class StonithProgram(DeviceProcess process, string path = Stonit
         var left = limit - Stopwatch.GetElapsedTime(began);
         var end = Run(device, left > TimeSpan.Zero ? left : TimeSpan.Zero, verb switch
         {
-            DeviceVerb.Status => ["-S"],
+            DeviceVerb.Status or DeviceVerb.Monitor => ["-S"],
+            DeviceVerb.Reset => ["-T", "reset", plug],
             DeviceVerb.Off => ["-T", "off", plug],
             DeviceVerb.On => ["-T", "on", plug],
         });

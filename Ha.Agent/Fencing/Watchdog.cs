@@ -33,7 +33,6 @@ internal sealed class Watchdog : IDisposable
     private volatile Func<bool>? hasAuthority;
     private volatile Action<string>? alarm;
     private volatile SafetySettings? changed;
-    private long pauseTicks;
     private bool isRefused;
     private int misses;
 
@@ -50,6 +49,13 @@ internal sealed class Watchdog : IDisposable
     /// <summary>How it runs, for the log.</summary>
     public string Description { get; private set; } = "";
 
+    /// <summary>Why it may fail to reset this machine, with the remedy; null when other nodes can count on it.
+    /// </summary>
+    public string? Defect => device.Defect;
+
+    /// <summary>Time between two pets.</summary>
+    public TimeSpan Pause { get; private set; }
+
     /// <summary>Opens the device that ha.cf names.</summary>
     /// <param name="settings">ha.cf, which names one.</param>
     /// <param name="safety">What the cluster configuration counts on.</param>
@@ -65,6 +71,8 @@ internal sealed class Watchdog : IDisposable
             throw new StateException(problem);
         }
 
+        // A stored configuration must still start; FenceDeviceCheck rejects a new one that counts on this device.
+        if (watchdog.DefectWarning(safety) is { } defect) watchdog.Warnings = [.. watchdog.Warnings, defect];
         if (opened.CannotBeStopped)
         {
             watchdog.Warnings = [.. watchdog.Warnings, $"{opened.Path} cannot be stopped (nowayout of its driver): "
@@ -125,9 +133,10 @@ internal sealed class Watchdog : IDisposable
     {
         // Just below the loop: a busy machine must not be reset for being busy.
         if (settings.Realtime) RealTime.ScheduleCallingThread(Math.Max(1, settings.RealtimePriority - 1));
-        while (!ending.Wait(TimeSpan.FromTicks(pauseTicks)))
+        while (!ending.Wait(Pause))
         {
-            if (Interlocked.Exchange(ref changed, null) is { } safety && Set(safety) is { } problem)
+            if (Interlocked.Exchange(ref changed, null) is { } safety
+                && (Set(safety) ?? (safety.Watchdog is null ? null : DefectWarning(safety))) is { } problem)
                 alarm?.Invoke(problem);
             PetWhileAllowed();
         }
@@ -162,23 +171,30 @@ internal sealed class Watchdog : IDisposable
         misses = 0;
     }
 
+    private string? DefectWarning(SafetySettings safety) => Defect is not { } defect || safety.Watchdog is null ? Defect
+        : $"the single owner that /fencing/watchdog is meant to guarantee is not guaranteed: {defect}";
+
     // Null when all is well, else why the promise of the configuration does not hold with this device.
     private string? Set(SafetySettings safety)
     {
         var isInTime = true;
         var wanted = safety.Watchdog ?? HangWatchdog.Settings(settings.Deadtime, settings.Keepalive, out isInTime);
-        var taken = device.SetTimeout(wanted.Timeout);
+        var (taken, pretimeout) = device.SetTimeout(wanted.Timeout);
         var runs = taken ?? wanted.Timeout;
-        // Four chances within each timeout.
-        pauseTicks = Math.Min(runs.Ticks / 4, LongestPause.Ticks);
+        // A pretimeout that could not be disabled may panic the kernel; one that does not fit the timeout is inactive.
+        var allowed = pretimeout < runs ? runs - pretimeout : runs;
+        // Four chances within that time.
+        Pause = TimeSpan.FromTicks(Math.Min(allowed.Ticks / 4, LongestPause.Ticks));
         Description = $"{device.Path} ({device.Identity}) resets this machine {runs.TotalSeconds:0} s after the "
             + "last sign of a node that may go on";
+        Warnings = allowed == runs ? [] : [$"the pretimeout of {device.Path} cannot be disabled: the kernel may panic "
+            + $"{allowed.TotalSeconds:0} s after the last pet; disable it in the driver's parameters"];
         if (safety.Watchdog is null)
         {
             if (isInTime && runs <= wanted.Timeout + TimeSpan.FromSeconds(1)) return null;
-            Warnings = [$"{device.Path} resets a node that hangs after {runs.TotalSeconds:0} s, when the others may "
-                + $"have taken over already (deadtime {settings.Deadtime.TotalSeconds:0.###} s): nothing is "
-                + "promised about that"];
+            Warnings = [.. Warnings, $"{device.Path} resets a node that hangs after {runs.TotalSeconds:0} s, when the "
+                + $"others may have taken over already (deadtime {settings.Deadtime.TotalSeconds:0.###} s): nothing "
+                + "is promised about that"];
             return null;
         }
 

@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
+using System.Text;
 using Ha.Agent.State;
 using Microsoft.Win32.SafeHandles;
 
@@ -9,6 +11,17 @@ namespace Ha.Agent.Fencing;
 /// </summary>
 internal sealed class WatchdogDevice : IDisposable
 {
+    // struct watchdog_info: options, firmware version, 32 bytes of name.
+    private const int InfoBytes = 40;
+    private const int NameAt = 8;
+
+    // WDIOF_MAGICCLOSE and WDIOF_ALARMONLY.
+    private const uint MagicClose = 0x0100;
+    private const uint AlarmOnly = 0x0400;
+
+    // ipmi_watchdog declares no options, but implements the magic close itself.
+    private const string Ipmi = "IPMI";
+
     private static readonly byte[] Petting = [0];
     private static readonly byte[] MagicLetter = "V"u8.ToArray();
 
@@ -35,6 +48,17 @@ internal sealed class WatchdogDevice : IDisposable
     /// by a reset.</summary>
     public bool CannotBeStopped { get; private init; }
 
+    /// <summary>Why it may fail to reset this machine, with the remedy; null when other nodes can count on it.
+    /// </summary>
+    public string? Defect => (Options & AlarmOnly) != 0
+        ? $"{Path} ({Identity}) only raises an alarm and never resets this machine: name another device in ha.cf"
+        : (Options & MagicClose) == 0 && !CannotBeStopped && Identity != Ipmi
+            ? $"{Path} ({Identity}) has no magic close, so it stops when the agent is killed and no reset follows: "
+                + "load its driver with nowayout=1, or name another device in ha.cf"
+            : null;
+
+    private uint Options { get; init; }
+
     /// <summary>Opens a watchdog; it runs from now on.</summary>
     /// <exception cref="StateException">It cannot be used, with who has it and what to do.</exception>
     public static WatchdogDevice Open(string path, IWatchdogDriver driver)
@@ -49,18 +73,31 @@ internal sealed class WatchdogDevice : IDisposable
             throw new StateException(Refusal(path, refused), refused);
         }
 
-        if (driver.Identity((int)opened.DangerousGetHandle()) is { } identity)
-            return new WatchdogDevice(path, opened, driver, identity) { CannotBeStopped = NoWayOut(path) };
+        Span<byte> info = stackalloc byte[InfoBytes];
+        if (driver.Control((int)opened.DangerousGetHandle(), WatchdogRequest.GetSupport, info))
+        {
+            return new WatchdogDevice(path, opened, driver, Encoding.UTF8.GetString(info[NameAt..]).Split('\0')[0])
+            {
+                Options = MemoryMarshal.Read<uint>(info), CannotBeStopped = driver.HasNoWayOut(path),
+            };
+        }
+
         opened.Dispose();
         throw new StateException($"{path} is no watchdog: correct the line `watchdog` of ha.cf; /dev/watchdog is "
             + "usual");
     }
 
-    /// <summary>Sets the timeout.</summary>
-    /// <returns>What the driver took; null when it does not say.</returns>
-    public TimeSpan? SetTimeout(TimeSpan timeout) =>
-        driver.SetTimeout((int)handle.DangerousGetHandle(), (int)Math.Max(1, Math.Floor(timeout.TotalSeconds)))
-            is { } taken ? TimeSpan.FromSeconds(taken) : null;
+    /// <summary>Disables the pretimeout and sets the timeout.</summary>
+    /// <returns>The timeout that the driver runs with, null when it does not say, and its pretimeout.</returns>
+    public (TimeSpan? Timeout, TimeSpan Pretimeout) SetTimeout(TimeSpan timeout)
+    {
+        // First, because hpwdt panics the kernel 9 s before the timeout: one second after each pet with 10 s.
+        Exchange(WatchdogRequest.SetPretimeout, 0);
+        // A driver may round, and one that cannot be set runs with its own.
+        Exchange(WatchdogRequest.SetTimeout, (int)Math.Max(1, Math.Floor(timeout.TotalSeconds)));
+        return (Exchange(WatchdogRequest.GetTimeout) is int taken and > 0 ? TimeSpan.FromSeconds(taken) : null,
+            TimeSpan.FromSeconds(Math.Max(0, Exchange(WatchdogRequest.GetPretimeout) ?? 0)));
+    }
 
     /// <summary>The machine may run for one more timeout.</summary>
     /// <exception cref="IOException">The driver refuses.</exception>
@@ -80,7 +117,13 @@ internal sealed class WatchdogDevice : IDisposable
     private static string Refusal(string path, Exception refused)
     {
         if (!File.Exists(path))
-            return $"there is no {path}: load the driver of this machine's watchdog, or `modprobe softdog`";
+        {
+            // Ubuntu blacklists softdog, and systemd obeys that for /etc/modules.
+            return $"there is no {path}: load the driver of this machine's watchdog; without one, run `systemctl edit "
+                + "ha-agent` and add `ExecStartPre=-modprobe softdog` under [Service] (/etc/modules does not load it "
+                + "on Ubuntu)";
+        }
+
         if (WatchdogHolder.Find(path) is not { } holder) return $"{path} cannot be opened: {refused.Message}";
         return holder.Process == 1
             ? $"{path} is held by systemd, which pets it by itself, whatever becomes of the cluster: write "
@@ -90,20 +133,10 @@ internal sealed class WatchdogDevice : IDisposable
                 + "one, or name another device in ha.cf";
     }
 
-    private static bool NoWayOut(string path)
-    {
-        var name = System.IO.Path.GetFileName(File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path);
-        // /dev/watchdog is the first device under its old name.
-        var folder = $"/sys/class/watchdog/{(name == "watchdog" ? "watchdog0" : name)}";
-        try
-        {
-            return File.Exists($"{folder}/nowayout") && File.ReadAllText($"{folder}/nowayout").Trim() == "1";
-        }
-        catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
-        {
-            return false;
-        }
-    }
+    // Null when the driver rejects the request.
+    private int? Exchange(WatchdogRequest request, int value = 0) =>
+        driver.Control((int)handle.DangerousGetHandle(), request, MemoryMarshal.AsBytes(new Span<int>(ref value)))
+            ? value : null;
 }
 
 /// <summary>Who has a file open.</summary>

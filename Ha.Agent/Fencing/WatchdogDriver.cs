@@ -1,46 +1,59 @@
-using System.Runtime.InteropServices;
 using Ha.Agent.Interop;
 
 namespace Ha.Agent.Fencing;
 
-/// <summary>What the kernel's watchdog interface (<c>linux/watchdog.h</c>) answers; tests have a stand-in.</summary>
+/// <summary>The ioctl requests of <c>linux/watchdog.h</c> that the agent uses.</summary>
+internal enum WatchdogRequest : uint
+{
+    /// <summary>Reads <c>struct watchdog_info</c>.</summary>
+    GetSupport = 0x80285700,
+
+    /// <summary>Sets the timeout in seconds.</summary>
+    SetTimeout = 0xC0045706,
+
+    /// <summary>Reads the timeout in seconds.</summary>
+    GetTimeout = 0x80045707,
+
+    /// <summary>Sets how many seconds before the timeout the driver raises an interrupt; 0: never.</summary>
+    SetPretimeout = 0xC0045708,
+
+    /// <summary>Reads the pretimeout in seconds.</summary>
+    GetPretimeout = 0x80045709,
+}
+
+/// <summary>The kernel's watchdog interface; tests have a fake.</summary>
 internal interface IWatchdogDriver
 {
-    /// <summary>Name of the driver; null when the open file is no watchdog.</summary>
-    string? Identity(int descriptor);
+    /// <summary>Sends an ioctl request to an open device.</summary>
+    /// <returns>False when the driver rejects it.</returns>
+    bool Control(int descriptor, WatchdogRequest request, Span<byte> argument);
 
-    /// <summary>Sets the timeout.</summary>
-    /// <returns>What the driver took, or runs with when it cannot be set; null when it does not say.</returns>
-    int? SetTimeout(int descriptor, int seconds);
+    /// <summary>Whether the kernel never stops the watchdog at a path (<c>nowayout</c>).</summary>
+    bool HasNoWayOut(string path);
 }
 
 /// <summary>The kernel.</summary>
 internal sealed unsafe class WatchdogDriver : IWatchdogDriver
 {
-    private const nuint GetSupport = 0x80285700;
-    private const nuint SetSeconds = 0xC0045706;
-    private const nuint GetSeconds = 0x80045707;
-
-    // struct watchdog_info: options, firmware version, 32 bytes of name.
-    private const int InfoBytes = 40;
-    private const int NameAt = 8;
-
     /// <inheritdoc/>
-    public string? Identity(int descriptor)
+    public bool Control(int descriptor, WatchdogRequest request, Span<byte> argument)
     {
-        var info = stackalloc byte[InfoBytes + 1];
-        info[InfoBytes] = 0;
-        return Libc.Control(descriptor, GetSupport, info) == 0
-            ? Marshal.PtrToStringUTF8((nint)(info + NameAt)) ?? "" : null;
+        fixed (byte* pointer = argument) return Libc.Control(descriptor, (uint)request, pointer) == 0;
     }
 
     /// <inheritdoc/>
-    public int? SetTimeout(int descriptor, int seconds)
+    public bool HasNoWayOut(string path)
     {
-        var value = seconds;
-        // A driver may round, and one that cannot be set runs with its own.
-        _ = Libc.Control(descriptor, SetSeconds, (byte*)&value);
-        value = 0;
-        return Libc.Control(descriptor, GetSeconds, (byte*)&value) == 0 && value > 0 ? value : null;
+        var name = Path.GetFileName(File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path);
+        // /dev/watchdog is the first device under its old name.
+        var folder = $"/sys/class/watchdog/{(name == "watchdog" ? "watchdog0" : name)}";
+        try
+        {
+            return File.Exists($"{folder}/nowayout") && File.ReadAllText($"{folder}/nowayout").Trim() == "1";
+        }
+        catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
     }
 }

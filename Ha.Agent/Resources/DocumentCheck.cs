@@ -61,6 +61,7 @@ internal sealed class DocumentCheck(
         [
             new(FindingSeverity.Warning, "", "not all parameters were held against the agents' own meta-data: the "
                 + $"agents did not answer within {Limit.TotalSeconds} s", "ask them: ha-agent config check FILE"),
+            .. devices.CheckSafety(document, known),
         ];
     }
 

@@ -106,6 +106,9 @@ public sealed class FenceNode : ClusterEffect
     /// <summary>What it shall do.</summary>
     public required FenceAction Action { get; init; }
 
+    /// <summary>For <see cref="FenceAction.Off"/>: whether a device that cannot do it may reset the node.</summary>
+    public bool MayReset { get; init; }
+
     /// <summary>After this the call is given up, and counts as failed.</summary>
     public required TimeSpan Timeout { get; init; }
 }

@@ -14,6 +14,9 @@ internal sealed record FenceConfirmation(uint Generation, MonotonicTime At, bool
 {
     /// <summary>Whether recovery has been begun on the strength of it.</summary>
     public bool IsConsumed { get; set; }
+
+    /// <summary>Whether the node was only cut off, and may still run.</summary>
+    public bool IsIsolation { get; init; }
 }
 
 /// <summary>
@@ -54,6 +57,12 @@ internal sealed class FenceCourse(string target)
 
     /// <summary>How many devices of the level are to be switched on again.</summary>
     public int ToPowerOn { get; set; }
+
+    /// <summary>Ids of the devices of the level that have fenced the node and are not switched on again.</summary>
+    public HashSet<string> LeftOff { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The generation that was heard after it had been cut off; null when there is none.</summary>
+    public uint? IsolatedGeneration { get; set; }
 
     public FenceCall? Call { get; set; }
 
@@ -97,6 +106,10 @@ internal sealed class FenceCourse(string target)
         FenceReason.StopFailed or FenceReason.Operator => false,
     };
 
+    /// <summary>The state that a confirmation proves, to follow "s1 is".</summary>
+    public static string Describe(FenceConfirmation? confirmation) =>
+        confirmation is { IsIsolation: true } ? "cut off and may still run" : "off";
+
     public FenceTargetState Read() => new(Target, Phase, Generation, Reason, Attempts,
         Confirmation is { } confirmation ? string.Join(" and ", confirmation.Devices)
             : IsActive && Stage is { } stage ? stage.Names : "",
@@ -113,10 +126,12 @@ internal sealed class FenceCourse(string target)
                 + "not recovered until a device works or an operator confirms that it is off",
             FencePhase.PoweringOn when Confirmation is null => $"{Target} is getting its power back",
             FencePhase.PoweringOn => $"{Target} is fenced and being switched on again",
-            FencePhase.Fenced => $"{Target} is off: confirmed by {Confirmation?.By}",
+            FencePhase.Fenced => $"{Target} is {Describe(Confirmation)}: confirmed by {Confirmation?.By}",
         };
         if (IsQuarantined)
             sentence = Join(sentence, $"{Target} was fenced too often and is held off until an operator clears it");
+        if (IsolatedGeneration is not null)
+            return Join(sentence, $"{Target} still runs after it was cut off: reboot it, then restore its connection");
         return IsFrozen
             ? Join(sentence, $"a fence device lied about {Target}: nothing is done to it until an operator clears it")
             : sentence;

@@ -44,7 +44,7 @@ public sealed partial class Fencer
 
     private void FireAttempt(FenceCourse course, ClusterTime now, EffectList effects)
     {
-        course.Attempt = [.. course.Levels.Where(stage => !stage.Devices.Any(device => liars.Contains(device.Id)))];
+        course.Attempt = [.. course.Levels.Where(IsBelievable)];
         course.Attempts++;
         course.LevelAt = 0;
         course.Action = course.IsQuarantined
@@ -61,8 +61,8 @@ public sealed partial class Fencer
         {
             course.Phase = FencePhase.Firing;
             course.DeviceAt = 0;
-            // Off at every outlet before on at any: a node with two power supplies must be without power once.
-            Call(course, course.Stage.Devices.Length > 1 ? FenceAction.Off : course.Action, now, effects);
+            course.LeftOff.Clear();
+            CallNextDevice(course, now, effects);
         }
     }
 
@@ -76,6 +76,7 @@ public sealed partial class Fencer
         effects.Add(new FenceNode
         {
             Number = lastNumber, Target = course.Target, Device = device, Action = action, Timeout = device.Timeout,
+            MayReset = action == FenceAction.Off && IsSoleFence(course) && WantsReboot(course),
         });
         Note(FenceNoteKind.Progress, EventSeverity.Warning, course,
             $"fencing {Life(course)}: {Word(action)} by {device.Id} (level {course.Stage.Index}, "
@@ -97,7 +98,7 @@ public sealed partial class Fencer
         else
         {
             course.DeviceAt++;
-            Call(course, FenceAction.Off, now, effects);
+            CallNextDevice(course, now, effects);
         }
     }
 
@@ -144,7 +145,7 @@ public sealed partial class Fencer
     private void Confirm(FenceCourse course, FenceCall call, ClusterTime now, EffectList effects)
     {
         Conclude(course, call, now);
-        if (call.Stage.Devices.Length > 1 && course.Action == FenceAction.Reboot && !course.IsQuarantined)
+        if (call.Stage.SwitchesTogether && course.Action == FenceAction.Reboot && !course.IsQuarantined)
             PowerOn(course, call.Stage.Devices.Length, now, effects);
         else if (course.Generation > call.Generation && course.CalledOff is null) Renew(course, now);
         else course.Rest();
@@ -164,11 +165,13 @@ public sealed partial class Fencer
         {
             // An operator's word for the same life may have been acted on already.
             IsConsumed = course.Confirmation is { IsConsumed: true } before && before.Generation == call.Generation,
+            IsIsolation = call.Stage.OnlyIsolates(Isolates),
         };
         course.LastAttemptFailed = false;
         Count(course, now);
         Note(FenceNoteKind.Fenced, EventSeverity.Warning, course,
-            $"{course.Target} (generation {call.Generation}) is fenced: confirmed by {call.Stage.Names}");
+            $"{course.Target} (generation {call.Generation}) is fenced: confirmed by {call.Stage.Names}"
+                + Remark(course, call));
     }
 
     private void Count(FenceCourse course, ClusterTime now)
@@ -180,29 +183,6 @@ public sealed partial class Fencer
         Note(FenceNoteKind.Quarantined, EventSeverity.Critical, course,
             $"{course.Target} was fenced {QuarantineAfter} times within an hour: from now on it is switched off and "
                 + "stays off until an operator clears it");
-    }
-
-    private void PowerOn(FenceCourse course, int devices, ClusterTime now, EffectList effects)
-    {
-        course.Phase = FencePhase.PoweringOn;
-        course.ToPowerOn = devices;
-        course.DeviceAt = 0;
-        Call(course, FenceAction.On, now, effects);
-    }
-
-    private void ContinuePowerOn(FenceCourse course, FenceCall call, FenceOutcome outcome, ClusterTime now,
-        EffectList effects)
-    {
-        if (outcome != FenceOutcome.Succeeded)
-        {
-            Note(FenceNoteKind.Failure, EventSeverity.Warning, course,
-                $"{call.Device.Id} did not switch {course.Target} on again: {Word(outcome)}; switch it on by hand");
-        }
-
-        course.DeviceAt++;
-        if (course.DeviceAt < course.ToPowerOn) Call(course, FenceAction.On, now, effects);
-        else if (course.CalledOff is { } why && course.Confirmation is null) End(course, why);
-        else course.Rest();
     }
 
     private void End(FenceCourse course, string why)
@@ -228,6 +208,7 @@ public sealed partial class Fencer
         var call = givenUp[place];
         givenUp.RemoveAt(place);
         var course = Find(call.Target)!;
+        call = AsPerformed(course, call, completed.Effect);
         // The device did act. Alone in its level, and for the life that is still wanted, that is all that was needed.
         var confirms = completed.Outcome == FenceOutcome.Succeeded && call.Stage.Devices.Length == 1
             && call.Action != FenceAction.On && !course.IsFrozen && course.Confirmation is null

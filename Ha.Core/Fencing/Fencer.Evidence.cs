@@ -1,4 +1,5 @@
 using Ha.Core.Contracts;
+using Ha.Core.Safety;
 using Ha.Core.Time;
 
 namespace Ha.Core.Fencing;
@@ -51,6 +52,13 @@ public sealed partial class Fencer
     public void Hear(string target, uint generation, MonotonicTime ranAt)
     {
         var course = Find(target);
+        if (course is { IsolatedGeneration: { } isolated } && generation > isolated)
+        {
+            course.IsolatedGeneration = null;
+            course.IsFrozen = false;
+            Version++;
+        }
+
         if (course?.Confirmation is not { } confirmation || generation < confirmation.Generation) return;
         if (generation > confirmation.Generation)
         {
@@ -68,7 +76,8 @@ public sealed partial class Fencer
         }
         else if (ranAt > confirmation.At)
         {
-            Expose(course, confirmation);
+            if (confirmation.IsIsolation) FreezeIsolated(course, confirmation);
+            else Expose(course, confirmation);
         }
     }
 
@@ -132,7 +141,10 @@ public sealed partial class Fencer
             || course.Confirmation?.Generation >= record.TargetGeneration) return;
         course.Confirmation = new FenceConfirmation(record.TargetGeneration, now.Monotonic,
             IsManual: record.Device.Length == 0, record.Device.Length == 0 ? record.Detail : record.Device,
-            record.Device.Length == 0 ? [] : [record.Device]);
+            record.Device.Length == 0 ? [] : [record.Device])
+        {
+            IsIsolation = course.Levels.Any(stage => stage.Index == record.Level && stage.OnlyIsolates(Isolates)),
+        };
         if (course.Generation > record.TargetGeneration && course.IsActive) return;
         if (course.Call is null) course.Rest();
         else course.CalledOff = $"{record.Requester} has fenced it";
@@ -152,6 +164,7 @@ public sealed partial class Fencer
         var mistrusted = course.Levels.SelectMany(stage => stage.Devices).Any(device => liars.Contains(device.Id));
         if (!course.IsFrozen && !course.IsQuarantined && !mistrusted) return false;
         course.IsFrozen = false;
+        course.IsolatedGeneration = null;
         course.IsQuarantined = false;
         course.FencedAt.Clear();
         foreach (var device in course.Levels.SelectMany(stage => stage.Devices)) liars.Remove(device.Id);
@@ -162,13 +175,36 @@ public sealed partial class Fencer
 
     private bool HasBelievableLevel(FenceCourse course)
     {
-        if (liars.Count == 0) return true;
         foreach (var stage in course.Levels)
         {
-            if (!stage.Devices.Any(device => liars.Contains(device.Id))) return true;
+            if (IsBelievable(stage)) return true;
         }
 
         return false;
+    }
+
+    private bool IsBelievable(FenceStage stage)
+    {
+        foreach (var device in stage.Devices)
+        {
+            if (liars.Contains(device.Id)) return false;
+        }
+
+        return !stage.HasOnlyHeuristics;
+    }
+
+    // The device did not lie, so it stays in use for other nodes. Fencing this generation again would never end it.
+    private void FreezeIsolated(FenceCourse course, FenceConfirmation confirmation)
+    {
+        course.Confirmation = null;
+        course.IsFrozen = true;
+        course.IsolatedGeneration = confirmation.Generation;
+        if (course.Call is null) course.Rest();
+        else course.CalledOff = "it is cut off already";
+        Note(FenceNoteKind.Operator, EventSeverity.Critical, course,
+            $"{course.Target} (generation {confirmation.Generation}) still runs after {confirmation.By} has cut it "
+                + "off: reboot it, then restore its connection; until then it is not fenced automatically");
+        Schedule();
     }
 
     // A device said that it ended a life that goes on: no promise holds any more, and no automaton may go on.

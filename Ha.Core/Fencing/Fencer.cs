@@ -179,6 +179,7 @@ public sealed partial class Fencer
             course.Call = null;
             if (completed.Outcome == FenceOutcome.Succeeded && completed.Duration > LongestCall)
                 LongestCall = completed.Duration;
+            call = AsPerformed(course, call, completed.Effect);
             Continue(course, call, completed.Outcome, completed.Output, now, effects);
             Schedule();
             return;

@@ -102,6 +102,9 @@ public sealed class FenceCompleted : ClusterInput
     /// <summary>How it ended.</summary>
     public required FenceOutcome Outcome { get; init; }
 
+    /// <summary>For a success: how the result differs from the request.</summary>
+    public Safety.FenceEffect Effect { get; init; }
+
     /// <summary>What the agent printed, capped by the driver to 2 KiB, without secrets; may be empty.</summary>
     public required string Output { get; init; }
 

@@ -11,4 +11,7 @@ public sealed class FenceDevicesSeen(ImmutableArray<FenceDeviceState> devices) :
 {
     /// <summary>What it found.</summary>
     public ImmutableArray<FenceDeviceState> Devices { get; } = devices;
+
+    /// <summary>Names of the configured fence agents that cut a node off and leave it running.</summary>
+    public ImmutableArray<string> IsolatingAgents { get; init; } = [];
 }

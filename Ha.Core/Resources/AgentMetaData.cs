@@ -92,4 +92,11 @@ public enum AgentParameterKind
 /// <param name="Interval">Advised interval of a monitor; null when none is advised.</param>
 /// <param name="Depth">How thoroughly a monitor looks (<c>OCF_CHECK_LEVEL</c>).</param>
 /// <param name="Role"><c>Promoted</c>, <c>Unpromoted</c>, or Heartbeat's older words; null when any.</param>
-public sealed record AgentAction(string Name, TimeSpan? Timeout, TimeSpan? Interval, int Depth, string? Role);
+public sealed record AgentAction(string Name, TimeSpan? Timeout, TimeSpan? Interval, int Depth, string? Role)
+{
+    /// <summary>For a fence agent: whether the action must run on the node that it concerns.</summary>
+    public bool RunsOnTarget { get; init; }
+
+    /// <summary>For a fence agent: whether the cluster is expected to run the action when a node joins.</summary>
+    public bool IsAutomatic { get; init; }
+}

@@ -112,7 +112,12 @@ public static class AgentMetaDataReader
         Duration(Word(element, "timeout")),
         Duration(Word(element, "interval")),
         int.TryParse(Word(element, "depth"), CultureInfo.InvariantCulture, out var depth) && depth > 0 ? depth : 0,
-        Word(element, "role"));
+        Word(element, "role"))
+    {
+        RunsOnTarget = IsTrue(Word(element, "on_target")),
+        // Older fence agents call it "required".
+        IsAutomatic = IsTrue(Word(element, "automatic")) || IsTrue(Word(element, "required")),
+    };
 
     private static AgentParameterKind Kind(string type) => type switch
     {

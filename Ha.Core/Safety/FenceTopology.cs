@@ -7,6 +7,20 @@ public sealed record FenceStage(int Index, ImmutableArray<FenceDevice> Devices)
 {
     /// <summary>Ids of the devices, for the operator.</summary>
     public string Names => string.Join(" and ", Devices.Select(device => device.Id));
+
+    /// <summary>Whether no device of the level fences: its success proves nothing about the node.</summary>
+    public bool HasOnlyHeuristics => Devices.All(static device => KnownFenceAgents.IsHeuristic(device.Agent));
+
+    /// <summary>
+    /// Whether all devices are switched off before any is switched on. False when only heuristics precede the last.
+    /// </summary>
+    public bool SwitchesTogether =>
+        Devices.SkipLast(1).Any(static device => !KnownFenceAgents.IsHeuristic(device.Agent));
+
+    /// <summary>Whether a node that this level has fenced may still run.</summary>
+    /// <param name="isolates">Whether a device cuts a node off without stopping it.</param>
+    public bool OnlyIsolates(Func<FenceDevice, bool> isolates) => Devices.Any(isolates)
+        && Devices.All(device => isolates(device) || KnownFenceAgents.IsHeuristic(device.Agent));
 }
 
 /// <summary>Which devices fence a node, in which order.</summary>

@@ -43,8 +43,9 @@ public sealed record SafetyPromise(PromiseMode Mode, string Kept, string NotKept
     /// <param name="noQuorum">What a side without quorum does; matters for three nodes and more.</param>
     /// <param name="deadtime">Silence after which a node is lost.</param>
     /// <param name="hasPingNodes">Whether this node has any: without them nobody can know that he is cut off.</param>
+    /// <param name="isolates">Whether a device leaves a fenced node running; null: judged by its agent's name.</param>
     public static SafetyPromise Of(ImmutableArray<string> nodes, SafetySettings safety, NoQuorumPolicy noQuorum,
-        TimeSpan deadtime, bool hasPingNodes)
+        TimeSpan deadtime, bool hasPingNodes, Func<FenceDevice, bool>? isolates = null)
     {
         if (nodes.Length == 1)
         {
@@ -53,8 +54,9 @@ public sealed record SafetyPromise(PromiseMode Mode, string Kept, string NotKept
         }
 
         var unfenced = nodes.Where(node => FenceTopology.Of(safety, node).IsEmpty).ToArray();
-        if (nodes.Length > 2) return OfMany(nodes, safety, noQuorum, deadtime, unfenced);
-        if (unfenced.Length == 0) return OfFencing(safety);
+        var limits = FenceLimits.Of(nodes, safety, isolates ?? (static it => KnownFenceAgents.Isolates(it.Agent)));
+        if (nodes.Length > 2) return OfMany(nodes, safety, noQuorum, deadtime, unfenced).Within(limits);
+        if (unfenced.Length == 0) return OfFencing(safety, limits).Within(limits);
         var gap = unfenced.Length < nodes.Length ? $"only one node can be fenced, {unfenced[0]} cannot; " : "";
         if (safety.HasArbiter) return OfArbiter(safety, deadtime, gap);
         if (safety.Unprotected != UnprotectedTakeover.Veto || hasPingNodes) return OfUnprotected(safety, gap);
@@ -65,9 +67,24 @@ public sealed record SafetyPromise(PromiseMode Mode, string Kept, string NotKept
     /// <summary><c>KEPT; not promised: NOT KEPT</c>.</summary>
     public override string ToString() => NotKept.Length == 0 ? Kept : $"{Kept}; not promised: {NotKept}";
 
-    private static SafetyPromise OfFencing(SafetySettings safety) => new(PromiseMode.Fencing,
-        "with fencing: one owner at any time, whatever the network does; a lost node is recovered only after a fence "
-            + "device has confirmed that it is off"
+    private SafetyPromise Within(FenceLimits limits) => this with
+    {
+        NotKept = NotKept
+            + (limits.Isolating.Length == 0 ? "" : "; one owner of anything else that a node still reaches after "
+                + $"{limits.Isolating} has cut it off, such as a virtual IP: the node keeps running")
+            + (limits.Unfenceable.Length == 0 ? "" : $"; fencing of {limits.Unfenceable}: no configured level can do "
+                + "it safely"),
+    };
+
+    private static SafetyPromise OfFencing(SafetySettings safety, FenceLimits limits) => new(PromiseMode.Fencing,
+        (limits.Unfenceable.Length > 0
+            ? $"with unusable fence devices: what ran on {limits.Unfenceable} is recovered only after an operator has "
+                + "confirmed that the node is off"
+            : limits.Isolating.Length > 0
+                ? $"with fencing by isolation: one owner of the disks and networks behind {limits.Isolating}; a lost "
+                    + "node is recovered only after a fence device has confirmed that it is off or cut off"
+                : "with fencing: one owner at any time, whatever the network does; a lost node is recovered only "
+                    + "after a fence device has confirmed that it is off")
             + (safety.HasArbiter ? ", and never against the arbiter's word" : ""),
         "takeover while no fence device answers (until one does, or an operator confirms that the node is off), and "
             + "one owner if a device or an operator confirms what is not true");

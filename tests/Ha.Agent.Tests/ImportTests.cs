@@ -88,6 +88,20 @@ public sealed class ImportTests : IDisposable
     }
 
     [Theory]
+    [InlineData("fence_scsi", 6)]
+    [InlineData("fence_ipmilan", 0)]
+    public void FenceAgentThatNeedsUnfencing_IsRejected(string agent, int expected)
+    {
+        var file = Write("");
+        File.WriteAllText(file, File.ReadAllText(file).Replace(
+            "<resources>", $"<resources><primitive id='d' class='stonith' type='{agent}'/>", StringComparison.Ordinal));
+
+        var (code, output, _) = Run("import", "--cib", file);
+
+        Assert.Equal((expected, expected == 0), (code, output.Contains(agent, StringComparison.Ordinal)));
+    }
+
+    [Theory]
     [InlineData("<cib><configuration>", "is not well-formed XML")]
     [InlineData("<other/>", "is not a CIB")]
     public void WhatIsNoCib_IsRefused(string text, string message)

@@ -97,7 +97,29 @@ public sealed class FencingTests(ITestOutputHelper output) : ClusterStory(output
         Probe.WaitUntilServedBy(S2.Node, Soon);
     }
 
-    private void UseUnit(string password)
+    [Fact]
+    public void AgentWithoutReboot_IsNeverSwitchedOn_AndAnAgentThatNeedsUnfencingIsRejected()
+    {
+        BuildAndServe(Quick);
+        using var unit = new PowerUnit(Cluster, declaresReboot: false);
+        WriteConfiguration("fence_scsi", []);
+        Assert.Equal(6, S1.Cli("config", "check", "/run/new.json").ExitCode);
+        var set = S1.Cli("config", "set", "/run/new.json", "--wait");
+        Assert.NotEqual(0, set.ExitCode);
+        Assert.Contains("unfencing", set.Output + set.Error, StringComparison.Ordinal);
+        UseUnit(PowerUnit.Password);
+        WaitUntil(() => S2.Snapshot is { } snapshot && snapshot.Promise.Contains("isolation", StringComparison.Ordinal),
+            "status still guarantees a stopped node");
+
+        S1.Node.Die();
+        Probe.WaitUntilServedBy(S2.Node, Soon);
+        Last(2);
+
+        Assert.Equal(["off s1"], unit.Requests);
+        Assert.Equal(FenceAction.Off, Assert.Single(S2.Snapshot!.Fencing!.History).Action);
+    }
+
+    private void WriteConfiguration(string agent, JsonObject parameters)
     {
         var document = JsonNode.Parse(S1.Cli("config", "show").Output)!;
         document["fencing"] = new JsonObject
@@ -105,13 +127,18 @@ public sealed class FencingTests(ITestOutputHelper output) : ClusterStory(output
             ["devices"] = new JsonArray(new JsonObject
             {
                 ["id"] = "power",
-                ["agent"] = PowerUnit.Agent,
-                ["parameters"] = new JsonObject { ["ip"] = Cluster.Lab.Gateway.Address, ["password"] = password },
+                ["agent"] = agent,
+                ["parameters"] = parameters,
                 ["plugs"] = new JsonObject { ["s1"] = "s1", ["s2"] = "s2" },
                 ["timeout"] = "30s",
             }),
         };
         S1.Node.Write("/run/new.json", document.ToJsonString());
+    }
+
+    private void UseUnit(string password)
+    {
+        WriteConfiguration(PowerUnit.Agent, new() { ["ip"] = Cluster.Lab.Gateway.Address, ["password"] = password });
         var set = S1.Cli("config", "set", "/run/new.json", "--wait");
         Assert.True(set.ExitCode == 0, set.Output + set.Error);
         WaitUntil(() => Cluster.Nodes.All(

@@ -24,7 +24,9 @@ internal sealed class PowerUnit : IDisposable
     private readonly Lock gate = new();
     private readonly List<string> requests = [];
 
-    public PowerUnit(ReferenceCluster cluster)
+    /// <param name="cluster">The nodes.</param>
+    /// <param name="declaresReboot">False: the agent has the metadata of a fabric switch.</param>
+    public PowerUnit(ReferenceCluster cluster, bool declaresReboot = true)
     {
         nodes = cluster.Nodes;
         listener = NetworkNamespace.Run(cluster.Lab.Gateway.Namespace, () =>
@@ -35,7 +37,7 @@ internal sealed class PowerUnit : IDisposable
         });
         thread = new Thread(Serve) { IsBackground = true, Name = "power unit" };
         thread.Start();
-        foreach (var node in nodes) Install(node.Node);
+        foreach (var node in nodes) Install(node.Node, declaresReboot ? "on off reboot status" : "on off status");
     }
 
     /// <summary>What it was asked to do, in order: <c>off s1</c>.</summary>
@@ -104,7 +106,7 @@ internal sealed class PowerUnit : IDisposable
         return node.Node.IsRunning ? "on" : "off";
     }
 
-    private static void Install(LabNode node)
+    private static void Install(LabNode node, string actions)
     {
         node.Write($"/etc/ha.d/fence.d/{Agent}", $$"""
             #!/bin/bash
@@ -113,8 +115,9 @@ internal sealed class PowerUnit : IDisposable
                 for name in ip password plug; do
                     echo "<parameter name=\"$name\" required=\"1\"><content type=\"string\"/></parameter>"
                 done
-                echo '</parameters><actions><action name="on"/><action name="off"/><action name="status"/></actions>'
-                echo '</resource-agent>'
+                echo '</parameters><actions>'
+                for name in {{actions}}; do echo "<action name=\"$name\"/>"; done
+                echo '</actions></resource-agent>'
                 exit 0
             fi
             while IFS='=' read -r name value; do declare "p_$name=$value"; done

@@ -1,20 +1,24 @@
 using System.Globalization;
 using System.Xml.Linq;
 using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Findings;
 using Ha.Core.Policy.Model;
+using Ha.Core.Resources;
+using Ha.Core.Safety;
 
 namespace Ha.Core.Cib.Import;
 
 /// <summary>Imports fence devices, their topology and the options about fencing.</summary>
-internal sealed class CibFencingImport(CibDocument cib, ImmutableArray<string> nodes, CibImportReport report)
+internal sealed class CibFencingImport(
+    CibDocument cib, ImmutableArray<string> nodes, CibImportReport report, Func<string, AgentMetaData?> metaDataOf)
 {
+    private readonly List<string> rejected = [];
     private readonly List<ConfiguredDevice> devices = [];
     private readonly List<ConfiguredLevel> levels = [];
+    private bool wasWanted;
 
     public ConfiguredFencing Fencing { get; private set; } = new();
-
-    /// <summary>Whether the CIB has nodes fenced.</summary>
-    public bool WasWanted { get; private set; }
 
     public void ReadAll(List<XElement> primitives, XElement topology)
     {
@@ -56,7 +60,7 @@ internal sealed class CibFencingImport(CibDocument cib, ImmutableArray<string> n
     public void Decide(CibPair? wanted)
     {
         var enabled = wanted is null || Values.Boolean(wanted.Value) != false;
-        WasWanted = enabled;
+        wasWanted = enabled;
         Fencing = Fencing with { Enabled = enabled && devices.Count > 0 };
         if (wanted is null) return;
         if (enabled && devices.Count == 0)
@@ -70,6 +74,25 @@ internal sealed class CibFencingImport(CibDocument cib, ImmutableArray<string> n
         }
     }
 
+    /// <summary>Reports the fencing of the CIB that the document does not provide. Call it after Decide.</summary>
+    public void ReportLosses(LostProtection lost)
+    {
+        if (!wasWanted) return;
+        foreach (var problem in rejected) lost.UnusableDevice(problem);
+        if (Fencing.Enabled != true) lost.NoFencing();
+        var findings = FenceSuitability.Check(Fencing, device => AbilitiesOf(device.Agent, device.Parameters));
+        foreach (var finding in findings.Where(static finding => finding.Severity == FindingSeverity.Error))
+            lost.UnusableDevice($"{finding.Problem}; {finding.Advice}");
+    }
+
+    // The name comes from a foreign file and selects a program: a path is not looked up.
+    private FenceAbilities AbilitiesOf(string agent, ImmutableSortedDictionary<string, string> parameters) =>
+        FenceAbilities.OfAgent(agent, agent.Contains('/') ? null : metaDataOf(agent), parameters);
+
+    private string? Refusal(string agent, XElement[] sources) => AbilitiesOf(agent, SortedText.Empty).Refusal
+        ?? (sources.Descendants().Any(static pair => (string?)pair.Attribute("name") == "provides"
+            && (string?)pair.Attribute("value") == "unfencing") ? KnownFenceAgents.NeedsUnfencing(agent) : null);
+
     private void Device(XElement primitive)
     {
         var id = (string)primitive.Attribute("id")!;
@@ -82,6 +105,13 @@ internal sealed class CibFencingImport(CibDocument cib, ImmutableArray<string> n
         }
 
         XElement[] sources = source == primitive ? [primitive] : [primitive, source];
+        if (Refusal(agent, sources) is { } refusal)
+        {
+            report.NotSupportedAll(primitive, refusal);
+            rejected.Add($"{id} is left out: {refusal}");
+            return;
+        }
+
         var pairs = sources.SelectMany(one => CibPairs.Read(cib, one, "instance_attributes", report))
             .DistinctBy(pair => pair.Name).ToList();
         var device = new ConfiguredDevice { Id = id, Agent = agent, Plugs = Plugs(primitive, pairs) };

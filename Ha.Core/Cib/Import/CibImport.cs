@@ -1,20 +1,10 @@
 using System.Xml.Linq;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Policy.Model;
+using Ha.Core.Resources;
 using Ha.Core.Text;
 
 namespace Ha.Core.Cib.Import;
-
-/// <summary>What importing a CIB gave.</summary>
-/// <param name="Document">The document; null when the text is no CIB, which the only line explains.</param>
-/// <param name="Nodes">Names of the nodes, as ha.cf must list them.</param>
-/// <param name="Lines">What became of each element of the configuration, by line.</param>
-public sealed record CibImporting(
-    ConfigurationDocument? Document, ImmutableArray<string> Nodes, ImmutableArray<CibImportLine> Lines)
-{
-    /// <summary>What protects data in the CIB and would not in the document, a sentence each.</summary>
-    public ImmutableArray<string> LostProtection { get; init; } = [];
-}
 
 /// <summary>
 /// Turns the configuration of a Pacemaker CIB into a cluster configuration, as far as it has a counterpart. What it
@@ -26,7 +16,8 @@ public static class CibImport
 
     /// <summary>Imports a CIB. Never throws; the status section is not part of a configuration.</summary>
     /// <param name="text">The XML.</param>
-    public static CibImporting Import(string text)
+    /// <param name="metaDataOf">Returns the metadata of a fence agent, or null when it is not available.</param>
+    public static CibImporting Import(string text, Func<string, AgentMetaData?>? metaDataOf = null)
     {
         var findings = new CibFindings();
         if (CibReader.Open(text, findings) is not { } cib)
@@ -44,7 +35,7 @@ public static class CibImport
         var names = nodes.Select(node => node.Name).ToImmutableArray();
         var resources = new CibResourceImport(cib, report);
         resources.ReadAll(CibDocument.Section(configuration, "resources"));
-        var fencing = new CibFencingImport(cib, names, report);
+        var fencing = new CibFencingImport(cib, names, report, metaDataOf ?? (static _ => null));
         fencing.ReadAll(resources.Devices, CibDocument.Section(configuration, "fencing-topology"));
         var constraints = new CibConstraintImport(cib, resources.Names, names, report, lost);
         constraints.ReadAll(CibDocument.Section(configuration, "constraints"));
@@ -56,7 +47,7 @@ public static class CibImport
 
         var options = new OptionsImport(cib, report);
         options.Read(CibDocument.Section(configuration, "crm_config"), fencing);
-        if (resources.Devices.Count > 0 && fencing.WasWanted && fencing.Fencing.Enabled != true) lost.NoFencing();
+        if (resources.Devices.Count > 0) fencing.ReportLosses(lost);
         var document = new ConfigurationDocument
         {
             Version = new ConfigurationVersion(1, 0),

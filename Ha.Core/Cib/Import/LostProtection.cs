@@ -31,6 +31,9 @@ internal sealed class LostProtection
     public void NoFencing() => all.Add("nodes would not be fenced: none of the CIB's fence devices could be imported, "
         + "and data that both nodes reach may be written by both");
 
+    /// <summary>A fence device cannot protect the data as it did in the CIB.</summary>
+    public void UnusableDevice(string problem) => all.Add($"fence device {problem}");
+
     public ImmutableArray<string> ToImmutable() => [.. all];
 
     private static string Condition(XElement constraint) => constraint.Name.LocalName switch

@@ -38,10 +38,7 @@ internal sealed class FencingDriver(EngineOptions options, EngineStep step, Depa
         }
 
         if (node == options.LocalNode)
-        {
             return new(RejectionCode.CannotBeFenced, $"{node} was asked, and no node fences itself: ask another one");
-        }
-
         if (orderedFencings.Find(node) is not null)
             return new(RejectionCode.Busy, $"{node} is being fenced already: wait until that has ended");
         if (FenceTopology.Of(running.Safety, node).IsEmpty)
@@ -68,6 +65,7 @@ internal sealed class FencingDriver(EngineOptions options, EngineStep step, Depa
     /// <summary>This node has asked its devices how they are.</summary>
     public void NoteDevices(FenceDevicesSeen seen)
     {
+        fencer.SetIsolatingAgents(seen.IsolatingAgents);
         foreach (var one in Devices.Take(seen.Devices))
         {
             events.Emit(one.Answers ? EventKind.Fencing : EventKind.FencingFailed,
@@ -171,8 +169,8 @@ internal sealed class FencingDriver(EngineOptions options, EngineStep step, Depa
         if (fencer.IsConfirmed(order.Target, order.Generation))
         {
             orderedFencings.End(order);
-            book.End(order.Operation, CommandState.Succeeded, $"{order.Target} is off: its fence devices have "
-                + "confirmed it");
+            book.End(order.Operation, CommandState.Succeeded,
+                $"{order.Target} is {fencer.ConfirmedState(order.Target)}: its fence devices have confirmed it");
         }
         else if (departure.IsLeaving || fencer.HasFailed(order.Target) || fencer.Request(order.Target, order.Generation,
             FenceReason.Operator, TimeSpan.Zero, step.Now, step.Effects)
@@ -271,7 +269,8 @@ internal sealed class FencingDriver(EngineOptions options, EngineStep step, Depa
             var awaited = CompleteStepOf(peer);
             if (!peer.IsAlive || !(newlyConfirmed || awaited)) continue;
             // It may have been a member to the end: the view goes on without it now, not after its deadtime.
-            watch.DeclareDead(peer, "was fenced: a device has confirmed that it is off");
+            watch.DeclareDead(
+                peer, $"was fenced: a device has confirmed that it is {fencer.ConfirmedState(peer.Name)}");
             evicted = true;
         }
 

@@ -20,7 +20,7 @@ public sealed class DeviceWatchTests : IDisposable
             [ "$password" = right ] || { echo "login failed"; exit 1; }
             exit 0
             """);
-        using var watch = new DeviceWatch("s2", place.Programs, place.Agents, place.Take);
+        using var watch = new DeviceWatch("s2", place.Programs, place.Take);
 
         watch.Configure(Using("wrong"));
         var found = Assert.Single(place.Next<FenceDevicesSeen>().Devices);

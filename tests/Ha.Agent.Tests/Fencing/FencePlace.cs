@@ -17,12 +17,12 @@ internal sealed class FencePlace : IDisposable
     private readonly FenceCalls calls;
     private long number;
 
-    public FencePlace()
+    public FencePlace(string stonith = StonithProgram.DefaultPath)
     {
         Directory.CreateDirectory(folder.File("fence.d"));
         var process = new DeviceProcess(folder.Groups);
         Agents = FenceAgents.Of(folder.Directory, process);
-        Programs = new DevicePrograms(new FenceAgentProgram(Agents, process), new StonithProgram(process));
+        Programs = new DevicePrograms(new FenceAgentProgram(Agents, process), new StonithProgram(process, stonith));
         calls = new FenceCalls(Programs, Take);
     }
 
@@ -37,6 +37,41 @@ internal sealed class FencePlace : IDisposable
         {body}
         """, folder: "fence.d");
 
+    /// <summary>Writes a fence agent that has this metadata, always succeeds and appends each action to its log.
+    /// </summary>
+    public void AddRecording(string name, string metaData)
+    {
+        Add(name, """
+            echo "$action" >> "$log"
+            case "$action" in
+            off | on) echo "$action" > "$log.power" ;;
+            status) grep -qsx off "$log.power" && exit 2 ;;
+            esac
+            exit 0
+            """);
+        System.IO.File.WriteAllText(File($"fence.d/{name}.xml"), metaData);
+    }
+
+    /// <summary>Writes a shell script and returns its path.</summary>
+    public string AddProgram(string name, string body)
+    {
+        folder.Add(name, body, folder: "");
+        return File(name);
+    }
+
+    /// <summary>The actions that recording agents have received, separated by spaces.</summary>
+    public string Actions() => Read("log").Replace('\n', ' ').Trim();
+
+    /// <summary>Metadata of an agent with actions such as <c>on on_target='1'|off</c>.</summary>
+    public static string MetaData(string actions) => $"""
+        <resource-agent name="fence_test">
+        <parameters><parameter name="method"><content type="string" default="onoff"/></parameter></parameters>
+        <actions>{string.Concat(actions.Split('|', StringSplitOptions.RemoveEmptyEntries)
+            .Select(static action => action.Split(' ', 2))
+            .Select(static words => $"<action name='{words[0]}' {words.ElementAtOrDefault(1)}/>"))}</actions>
+        </resource-agent>
+        """;
+
     /// <summary>Path of a file that the agents may write.</summary>
     public string File(string name) => folder.File(name);
 
@@ -49,12 +84,14 @@ internal sealed class FencePlace : IDisposable
         Parameters = parameters.ToImmutableSortedDictionary(one => one.Name, one => one.Value),
     };
 
-    /// <summary>Has a device fence s1 and waits for the answer.</summary>
-    public FenceCompleted Fence(FenceDevice device, FenceAction action = FenceAction.Off)
+    /// <summary>Has a device fence a node and waits for the answer.</summary>
+    public FenceCompleted Fence(
+        FenceDevice device, FenceAction action = FenceAction.Off, string node = "s1", bool mayReset = false)
     {
         calls.Run(new FenceNode
         {
-            Number = ++number, Target = "s1", Device = device, Action = action, Timeout = device.Timeout,
+            Number = ++number, Target = node, Device = device, Action = action, Timeout = device.Timeout,
+            MayReset = mayReset,
         });
         var answer = Next<FenceCompleted>();
         Assert.Equal(number, answer.Number);

@@ -2,8 +2,11 @@ using System.Diagnostics;
 using Ha.Agent.Fencing;
 using Ha.Agent.State;
 using Ha.Agent.Tests.Hosts;
+using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Findings;
 using Ha.Core.HeartbeatFiles;
 using Ha.Core.Safety;
+using static Ha.Agent.Tests.Fencing.FakeWatchdogDriver;
 
 namespace Ha.Agent.Tests.Fencing;
 
@@ -21,7 +24,7 @@ public sealed class WatchdogTests : IDisposable
     {
         var mayGoOn = true;
         var told = new List<string>();
-        using var watchdog = Open(new Driver());
+        using var watchdog = Open(new FakeWatchdogDriver());
         watchdog.Obey(() => Volatile.Read(ref mayGoOn), sentence => { lock (told) told.Add(sentence); });
         Await(() => Written.Length > 2, "it is not petted");
 
@@ -42,7 +45,7 @@ public sealed class WatchdogTests : IDisposable
     {
         var asked = 0;
         var told = new List<string>();
-        using var watchdog = Open(new Driver());
+        using var watchdog = Open(new FakeWatchdogDriver());
 
         watchdog.Obey(() => Interlocked.Increment(ref asked) != 2, sentence => { lock (told) told.Add(sentence); });
         Await(() => Volatile.Read(ref asked) > 4, "nobody asks for the authority");
@@ -53,7 +56,7 @@ public sealed class WatchdogTests : IDisposable
     [Fact]
     public void AgentIsLost_TheDeviceIsNotStopped()
     {
-        var watchdog = Open(new Driver());
+        var watchdog = Open(new FakeWatchdogDriver());
         Await(() => Written.Length > 0, "it is not petted");
 
         watchdog.Dispose();
@@ -65,11 +68,75 @@ public sealed class WatchdogTests : IDisposable
     public void DriverTakesLongerThanOthersCountOn_TheNodeDoesNotServe()
     {
         var refused = Assert.Throws<StateException>(
-            () => WatchdogOpening.Of(Settings, Promised, new Driver { Least = 60 }));
+            () => WatchdogOpening.Of(Settings, Promised, new FakeWatchdogDriver { Least = 60 }));
 
         Assert.Contains(
             "took 60 s where the cluster configuration counts on 10 s", refused.Message, StringComparison.Ordinal);
         Assert.Equal("V", Written);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void PretimeoutOfHpwdt_IsDisabledBeforeTheTimeoutIsShortened(bool isCountedOn)
+    {
+        var driver = new FakeWatchdogDriver { Options = MagicClose | HasPretimeout, Pretimeout = 9 };
+
+        using var watchdog = Watchdog.Open(Settings, isCountedOn ? Promised : new SafetySettings(), driver);
+
+        Assert.Equal((10, 0, 10), (driver.Timeout, driver.Pretimeout, driver.ShortestGrace));
+        Assert.Equal(Second, watchdog.Pause);
+        Assert.Empty(watchdog.Warnings);
+    }
+
+    [Fact]
+    public void PretimeoutCannotBeDisabled_TheDeviceIsPettedFourTimesBeforeIt()
+    {
+        var driver = new FakeWatchdogDriver { Pretimeout = 9 };
+
+        using var watchdog = Watchdog.Open(Settings, Promised, driver);
+
+        Assert.Equal((1, Second / 4), (driver.ShortestGrace, watchdog.Pause));
+        Assert.Single(watchdog.Warnings);
+    }
+
+    [Theory]
+    [InlineData("Software Watchdog", MagicClose, false, true)]
+    [InlineData("IPMI", 0u, false, true)]
+    [InlineData("DA9063 Watchdog", 0u, false, false)]
+    [InlineData("DA9063 Watchdog", 0u, true, true)]
+    [InlineData("iamt_wdt", AlarmOnly, true, false)]
+    public void DriverThatMayNotReset_IsRejectedForANewConfiguration_AndAWarningForAStoredOne(
+        string name, uint options, bool noWayOut, bool isReliable)
+    {
+        using var place = new FencePlace();
+        var counting = new ConfigurationDocument
+        {
+            Fencing = new ConfiguredFencing { Watchdog = new ConfiguredWatchdog { Timeout = 10 * Second } },
+        };
+
+        var opening = WatchdogOpening.Of(
+            Settings, Promised, new FakeWatchdogDriver { Name = name, Options = options, NoWayOut = noWayOut });
+        using var watchdog = opening.Open!;
+        var check = new FenceDeviceCheck(place.Agents, watchdog.Defect);
+
+        Assert.Equal((isReliable ? 0 : 1) + (noWayOut ? 1 : 0), opening.Warnings.Length);
+        Assert.Equal(isReliable ? [] : [FindingSeverity.Error],
+            check.Check(counting, new ConfigurationDocument()).Select(static finding => finding.Severity));
+        Assert.Empty(check.Check(new ConfigurationDocument(), counting));
+    }
+
+    [Fact]
+    public void AdoptedConfigurationCountsOnADriverWithoutMagicClose_AnAlarmIsRaised()
+    {
+        var alarms = new List<string>();
+        using var watchdog = Open(new FakeWatchdogDriver { Options = 0 });
+        watchdog.Obey(static () => true, sentence => { lock (alarms) alarms.Add(sentence); });
+
+        watchdog.Configure(Promised);
+
+        Await(() => { lock (alarms) return alarms.Count == 1; }, "no alarm is raised");
+        Assert.Contains(watchdog.Defect!, alarms[0], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -77,18 +144,20 @@ public sealed class WatchdogTests : IDisposable
     {
         var missing = Settings with { Watchdog = "/dev/no-such-watchdog" };
 
-        var opening = WatchdogOpening.Of(missing, new SafetySettings(), new Driver());
+        var opening = WatchdogOpening.Of(missing, new SafetySettings(), new FakeWatchdogDriver());
 
         Assert.Null(opening.Open);
-        Assert.Contains("modprobe softdog", Assert.Single(opening.Warnings), StringComparison.Ordinal);
-        Assert.Throws<StateException>(() => WatchdogOpening.Of(missing, Promised, new Driver()));
+        Assert.Contains(
+            "ExecStartPre=-modprobe softdog", Assert.Single(opening.Warnings), StringComparison.Ordinal);
+        Assert.Throws<StateException>(() => WatchdogOpening.Of(missing, Promised, new FakeWatchdogDriver()));
     }
 
     [Fact]
     public void SomethingElseThanAWatchdog_IsLeftAlone()
     {
-        Assert.Contains("is no watchdog", WatchdogOpening.Of(Settings, new SafetySettings(), new Driver { Name = null })
-            .Warnings.Single(), StringComparison.Ordinal);
+        var opening = WatchdogOpening.Of(Settings, new SafetySettings(), new FakeWatchdogDriver { Name = null });
+
+        Assert.Contains("is no watchdog", opening.Warnings.Single(), StringComparison.Ordinal);
         Assert.Equal("", Written);
     }
 
@@ -129,19 +198,7 @@ public sealed class WatchdogTests : IDisposable
         }
     }
 
-    private Watchdog Open(Driver driver) => Watchdog.Open(Settings, new SafetySettings(), driver);
+    private Watchdog Open(FakeWatchdogDriver driver) => Watchdog.Open(Settings, new SafetySettings(), driver);
 
     private static void Await(Func<bool> condition, string otherwise) => Wait.Until(condition, otherwise);
-
-    /// <summary>A driver that takes every timeout from <see cref="Least"/> on.</summary>
-    private sealed class Driver : IWatchdogDriver
-    {
-        public string? Name { get; init; } = "a file";
-
-        public int Least { get; init; } = 1;
-
-        public string? Identity(int descriptor) => Name;
-
-        public int? SetTimeout(int descriptor, int seconds) => Math.Max(seconds, Least);
-    }
 }

@@ -35,6 +35,11 @@ internal sealed class FenceStory
     /// succeeded.</summary>
     public Dictionary<string, (double Seconds, FenceOutcome Outcome)> Answers { get; } = [];
 
+    /// <summary>The effect that a device reports with a success, where it differs from the request.</summary>
+    public Dictionary<string, FenceEffect> Effects { get; } = [];
+
+    public List<FenceNode> Calls { get; } = [];
+
     public ClusterTime Now => new(new MonotonicTime(1_000_000_000 + micros), 1_700_000_000_000 + (micros / 1000));
 
     public static FenceDevice Device(string id, params string[] plugs) => new()
@@ -117,6 +122,7 @@ internal sealed class FenceStory
         {
             Number = answer.Call.Number, Outcome = answer.Outcome, Output = "",
             Duration = TimeSpan.FromMicroseconds(answer.Took),
+            Effect = Effects.GetValueOrDefault(answer.Call.Device.Id),
         }, Now, effects);
     }
 
@@ -131,6 +137,7 @@ internal sealed class FenceStory
         foreach (var effect in effects.Items)
         {
             var call = (FenceNode)effect;
+            Calls.Add(call);
             Tell($"{call.Device.Id} {call.Action} {call.Target}");
             var (seconds, outcome) = Answers.GetValueOrDefault($"{call.Device.Id} {call.Action}",
                 Answers.GetValueOrDefault(call.Device.Id, (3, FenceOutcome.Succeeded)));

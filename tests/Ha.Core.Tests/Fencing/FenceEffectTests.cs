@@ -1,0 +1,141 @@
+using Ha.Core.Contracts;
+using Ha.Core.Fencing;
+using Ha.Core.Policy.Model;
+using Ha.Core.Safety;
+using static Ha.Core.Tests.Fencing.FenceStory;
+
+namespace Ha.Core.Tests.Fencing;
+
+/// <summary>Devices that do not switch the power: fabric switches, heuristics and reset lines.</summary>
+public sealed class FenceEffectTests
+{
+    [Theory]
+    [InlineData("ifmib", FenceAction.Off)]
+    [InlineData("unknown", FenceAction.Reboot)]
+    public void IsolatingDevice_IsRecordedAsOff_AndTheNodeIsNotCalledOff(string device, FenceAction requested)
+    {
+        var story = Fence(Level(device), (device, FenceEffect.Isolated));
+
+        Assert.Equal([(device, requested)], Calls(story));
+        Assert.True(story.Fencer.IsConfirmed("s2", 5));
+        Assert.Equal(FenceAction.Off, Assert.Single(story.Fencer.History).Action);
+        Assert.NotEqual("off", story.Fencer.ConfirmedState("s2"));
+    }
+
+    [Theory]
+    [InlineData(FenceEffect.Isolated)]
+    [InlineData(FenceEffect.LeftOff)]
+    public void LevelOfSeveralDevices_SwitchesOnlyThePowerOnAgain(FenceEffect effect)
+    {
+        var story = Fence(Level("port", "pdu", "other"), ("port", effect), ("other", effect));
+
+        Assert.Equal(
+            [("port", FenceAction.Off), ("pdu", FenceAction.Off), ("other", FenceAction.Off), ("pdu", FenceAction.On)],
+            Calls(story));
+        Assert.Equal((FencePhase.Fenced, "off"), (story.Fencer.States[0].Phase, story.Fencer.ConfirmedState("s2")));
+    }
+
+    [Fact]
+    public void LevelOfTwoFabricSwitches_EndsWithoutOn()
+    {
+        var story = Fence(Level("a", "b"), ("a", FenceEffect.Isolated), ("b", FenceEffect.Isolated));
+
+        Assert.Equal([("a", FenceAction.Off), ("b", FenceAction.Off)], Calls(story));
+        Assert.Equal(FencePhase.Fenced, story.Fencer.States[0].Phase);
+    }
+
+    [Fact]
+    public void CalledOffAfterAPortWasDisabled_ThePortStaysDisabled_AndThatIsReported()
+    {
+        var story = new FenceStory(Level("port", "pdu")).Lost();
+        story.Effects["port"] = FenceEffect.Isolated;
+        story.Request();
+        story.CallOff();
+        story.Pass(20);
+
+        Assert.Equal(["0 port Off s2", "3 port Succeeded", "3 Failure s2", "3 CalledOff s2"], story.Told);
+    }
+
+    [Fact]
+    public void IsolatedNodeIsHeard_TheDeviceIsNoLiar_AndFencingResumesAfterTheReboot()
+    {
+        var story = Fence(Level("ifmib"), ("ifmib", FenceEffect.Isolated));
+
+        story.Hear();
+        Assert.Empty(story.Fencer.UnreliableDevices);
+        Assert.False(story.Fencer.IsConfirmed("s2", 5));
+        Assert.Equal(FenceAnswer.Frozen, story.Request());
+
+        story.Hear(generation: 6);
+        Assert.Equal(FenceAnswer.Accepted, story.Lost(generation: 6).Request(generation: 6));
+    }
+
+    [Fact]
+    public void HeuristicBeforeOneDevice_ThatDeviceGetsTheReboot() => Assert.Equal(
+        [("heuristics_ping", FenceAction.Off), ("sbd", FenceAction.Reboot)],
+        Calls(Fence(Level("heuristics_ping", "sbd"))));
+
+    [Fact]
+    public void HeuristicAlone_ConfirmsNothing()
+    {
+        var story = Fence(Level("heuristics_ping"));
+
+        Assert.Empty(story.Calls);
+        Assert.Equal(FencingEvidence.Unreachable, story.Fencer.EvidenceFor("s2", 5));
+    }
+
+    [Theory]
+    [InlineData(FenceAction.Reboot, true)]
+    [InlineData(FenceAction.Off, false)]
+    public void Quarantine_AllowsAResetInsteadOfOff_UnlessOffIsConfigured(FenceAction configured, bool mayReset)
+    {
+        var story = new FenceStory(Level("line"), configured);
+        for (var generation = 5u; generation <= 7; generation++)
+        {
+            story.Hear(generation: generation);
+            story.Lost(generation: generation).Request(generation: generation);
+            if (generation == 7 && mayReset) story.Effects["line"] = FenceEffect.Reset;
+            story.Pass(10);
+        }
+
+        Assert.Equal((FenceAction.Off, mayReset), (story.Calls[^1].Action, story.Calls[^1].MayReset));
+        Assert.Equal(configured, story.Fencer.History[^1].Action);
+    }
+
+    [Theory]
+    [InlineData(true, "ifmib", "pdu")]
+    [InlineData(true, "heuristics_ping", "pdu")]
+    [InlineData(false, "ifmib")]
+    [InlineData(false, "reported")]
+    [InlineData(false, "heuristics_ping", "brocade")]
+    [InlineData(false, "heuristics_ping")]
+    [InlineData(false, "scsi", "pdu")]
+    public void FullGuarantee_NeedsALevelThatStopsTheNode(bool isFull, params string[] level)
+    {
+        var fencer = new FenceStory(new()).Fencer;
+        fencer.SetIsolatingAgents(["fence_reported"]);
+        SafetyPromise Of(SafetySettings safety, params string[] nodes) =>
+            SafetyPromise.Of([.. nodes], safety, NoQuorumPolicy.Stop, Seconds(5), false, fencer.Isolates);
+
+        Assert.Equal(isFull, Of(Level(level), "s1", "s2").Kept == Of(Level("pdu"), "s1", "s2").Kept);
+        Assert.Equal(isFull, Of(Level(level), "s1", "s2", "s3") == Of(Level("pdu"), "s1", "s2", "s3"));
+    }
+
+    private static SafetySettings Level(params string[] ids) => new()
+    {
+        Devices = [.. ids.Select(static id => Device(id, "s1", "s2", "s3"))],
+        Levels = [new("s1", 1, [.. ids]), new("s2", 1, [.. ids]), new("s3", 1, [.. ids])],
+    };
+
+    private static FenceStory Fence(SafetySettings safety, params (string Device, FenceEffect Effect)[] effects)
+    {
+        var story = new FenceStory(safety).Lost();
+        foreach (var (device, effect) in effects) story.Effects[device] = effect;
+        story.Request();
+        story.Pass(30);
+        return story;
+    }
+
+    private static IEnumerable<(string, FenceAction)> Calls(FenceStory story) =>
+        story.Calls.Select(static call => (call.Device.Id, call.Action));
+}
