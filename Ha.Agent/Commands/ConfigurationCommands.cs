@@ -154,6 +154,7 @@ internal static class ConfigurationCommands
         var devices = new FenceDeviceCheck(FenceAgents.Of(paths.ConfigDirectory, new DeviceProcess(groups)));
         return new DocumentCheck(FactsOf(known), check, devices, static () => null)
         {
+            Node = bootstrap.LocalNode,
             Arbiter = new ArbiterCheck(new(bootstrap.LocalNode, "", known.HaCf.Nodes), ArbiterProgram.Own),
         }.Find(document);
     }

@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
 using Ha.Agent.Arbiter;
 using Ha.Agent.Fencing;
+using Ha.Agent.Health;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Reading;
 using Ha.Core.Findings;
+using Ha.Core.Health;
 
 namespace Ha.Agent.Resources;
 
@@ -24,6 +26,9 @@ internal sealed class DocumentCheck(
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
 
     private volatile string lastAsked = "";
+
+    /// <summary>This node, whose health checks are inspected; null: all health checks are.</summary>
+    public string? Node { get; init; }
 
     /// <summary>Looks at the arbiter; null: nobody does.</summary>
     public ArbiterCheck? Arbiter { get; init; }
@@ -47,6 +52,18 @@ internal sealed class DocumentCheck(
     /// <summary>What this node lacks for a configuration that another one only asks about, new or not.</summary>
     public Task<ImmutableArray<DocumentFinding>> FindAllAsync(ConfigurationDocument document) =>
         FindAsync(document, known: null);
+
+    private IEnumerable<DocumentFinding> FindInChecks(ActiveConfiguration active, ActiveConfiguration? before)
+    {
+        foreach (var (index, exec) in active.Checks.Index())
+        {
+            if (exec.Kind != CheckKind.Exec || (Node is not null && !exec.IsFor(Node))
+                || before?.Checks.Any(known => known.Id == exec.Id && known.Digest == exec.Digest) == true
+                || CheckProgram.FindProblem(exec.Target) is not { } found) continue;
+            yield return new(FindingSeverity.Warning, $"/checks/{index}/parameters/{CheckParameters.Path}",
+                $"{exec.Id}: {found.Problem}", found.Advice);
+        }
+    }
 
     private static string ContentOf(ConfigurationDocument document) =>
         ConfigurationText.Hash(document with { Version = ConfigurationVersion.None });
@@ -73,6 +90,7 @@ internal sealed class DocumentCheck(
         var active = DocumentCompiler.Compile(document, facts.Nodes);
         var before = known is not null ? DocumentCompiler.Compile(known, facts.Nodes) : null;
         var findings = ImmutableArray.CreateBuilder<DocumentFinding>();
+        findings.AddRange(FindInChecks(active, before));
         for (var i = 0; i < document.Resources.Length; i++)
         {
             if (active.Find(document.Resources[i].Id) is not { } resource

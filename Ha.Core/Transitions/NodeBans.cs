@@ -32,6 +32,9 @@ internal sealed class NodeBans
     private readonly ImmutableArray<FailureBan> failures;
     private readonly HashSet<(string Group, string Node)> retried = [];
     private readonly HashSet<(string Node, string Resource)> forgiven = [];
+    private readonly HashSet<(string Group, string Node)> failed;
+    private readonly HashSet<string> clones;
+    private HashSet<(string Group, string Node)> waiting;
     private ImmutableArray<ConditionBan> conditions;
     private ImmutableArray<ConnectivityBan> connectivity;
     private ImmutableArray<Detour> detours;
@@ -44,6 +47,9 @@ internal sealed class NodeBans
         failures = FailureBans.Find(configuration, state);
         connectivity = ConnectivityBans.Find(configuration, state);
         detours = Detours.Find(configuration, state);
+        failed = [.. failures.Select(static ban => (ban.Group, ban.Node))];
+        waiting = [.. conditions.Select(static ban => (ban.Group, ban.Node))];
+        clones = [.. configuration.Groups.Where(static group => group.IsClone).Select(static group => group.Id)];
         foreach (var ban in failures)
         {
             if (IsFreeAtOnce(ban)) Forgive(ban);
@@ -70,7 +76,8 @@ internal sealed class NodeBans
 
     /// <summary>The orders of the configuration that hold.</summary>
     public ImmutableArray<OrderConstraint> Orders => detours.IsEmpty ? configuration.Model.Orders
-        : configuration.Model.Orders.RemoveRange(detours.SelectMany(static detour => detour.Skipped));
+        : configuration.Model.Orders
+            .RemoveAll(detours.SelectMany(static detour => detour.Skipped).ToHashSet().Contains);
 
     /// <summary>Whether what failed before with a resource on a node is passed over.</summary>
     public bool Forgives(string node, string resource) => forgiven.Count > 0 && forgiven.Contains((node, resource));
@@ -80,14 +87,17 @@ internal sealed class NodeBans
     /// <returns>False when nothing is left to lift, and the plan stands.</returns>
     public bool Lift(ClusterPlan plan)
     {
-        if (LiftDetours(plan) || LiftConnectivity(plan)) return true;
-        if (HealthBans.Lift(configuration, state, Health, plan) is { IsEmpty: false } lifted)
+        if (allHealth.IsEmpty && failures.IsEmpty && conditions.IsEmpty && connectivity.IsEmpty && detours.IsEmpty)
+            return false;
+        var nowhere = FindNowhere(plan);
+        if (LiftDetours(nowhere) || LiftConnectivity(nowhere)) return true;
+        if (HealthBans.Lift(configuration, state, Health, nowhere) is { IsEmpty: false } lifted)
         {
             Overruled = [.. Overruled, .. lifted];
             return true;
         }
 
-        return LiftFailures(plan) || LiftConditions(plan);
+        return LiftFailures(nowhere) || LiftConditions(nowhere);
     }
 
     /// <summary>Who tries again, or will, after the last plan.</summary>
@@ -95,20 +105,20 @@ internal sealed class NodeBans
     {
         if (failures.IsEmpty) return [];
         var tries = ImmutableArray.CreateBuilder<NextTry>();
+        var (nowhere, placements) = (FindNowhere(plan), PlacementsByGroup(plan));
         foreach (var own in failures.Where(ban => !ban.Works).GroupBy(ban => ban.Group))
         {
-            var group = configuration.Groups.First(one => one.Id == own.Key);
-            if (group.IsClone)
+            if (clones.Contains(own.Key))
             {
                 tries.AddRange(own.Where(IsEligible).Select(ban => new NextTry(ban.Group, ban.Node, ban.WaitMs)));
             }
-            else if (IsNowhere(configuration, group, plan))
+            else if (nowhere.ContainsKey(own.Key))
             {
                 if (own.Where(IsEligible).Where(ban => ban.WaitMs > 0).MinBy(ban => ban.WaitMs) is { } next)
                     tries.Add(new NextTry(next.Group, next.Node, next.WaitMs));
             }
-            else if (own.FirstOrDefault(ban => retried.Contains((ban.Group, ban.Node)) && plan.Placements.Any(one =>
-                one.Node == ban.Node && GroupPlacements.GroupOf(configuration, one) == group)) is { } now)
+            else if (own.FirstOrDefault(ban => retried.Contains((ban.Group, ban.Node))
+                && placements[own.Key].Any(placement => placement.Node == ban.Node)) is { } now)
             {
                 tries.Add(new NextTry(now.Group, now.Node, 0));
             }
@@ -117,26 +127,30 @@ internal sealed class NodeBans
         return tries.ToImmutable();
     }
 
-    /// <summary>Whether a plan leaves a group, or a part of it, without a node.</summary>
-    public static bool IsNowhere(ActiveConfiguration configuration, ResourceGroup group, ClusterPlan plan)
+    // The groups that a plan leaves without a node, wholly or in part.
+    private Dictionary<string, ResourceGroup> FindNowhere(ClusterPlan plan)
     {
-        var own = plan.Placements.Where(one => GroupPlacements.GroupOf(configuration, one) == group).ToList();
-        return group.IsClone ? own.TrueForAll(one => one.Node is null)
-            : own.Exists(one => one.Node is null && !one.Blocked);
+        var placements = PlacementsByGroup(plan);
+        return configuration.Groups
+            .Where(group => group.IsClone ? placements[group.Id].All(static placement => placement.Node is null)
+                : placements[group.Id].Any(static placement => placement is { Node: null, Blocked: false }))
+            .ToDictionary(static group => group.Id, StringComparer.Ordinal);
     }
+
+    private ILookup<string?, Placement> PlacementsByGroup(ClusterPlan plan) =>
+        plan.Placements.ToLookup(placement => GroupPlacements.GroupOf(configuration, placement)?.Id);
 
     // What works is left where it is. A copy of a clone does not compete with the others: it has its own turn.
     private bool IsFreeAtOnce(FailureBan ban) => ban.Resources.IsEmpty ? ban is { Works: true, RunsThere: true }
-        : ban.Works || (ban.WaitMs == 0 && configuration.Groups.First(one => one.Id == ban.Group).IsClone);
+        : ban.Works || (ban.WaitMs == 0 && clones.Contains(ban.Group));
 
-    private bool LiftFailures(ClusterPlan plan)
+    private bool LiftFailures(Dictionary<string, ResourceGroup> nowhere)
     {
         var any = false;
         foreach (var own in failures.Where(ban => !retried.Contains((ban.Group, ban.Node)) && ban.WaitMs == 0)
             .GroupBy(ban => ban.Group).ToList())
         {
-            var group = configuration.Groups.First(one => one.Id == own.Key);
-            if (group.IsClone || !IsNowhere(configuration, group, plan)) continue;
+            if (!nowhere.TryGetValue(own.Key, out var group) || group.IsClone) continue;
             if (own.Where(IsEligible).MinBy(ban => ban.PauseMs - ban.AgeMs - (HasBegun(ban, group) ? SameTurnMs : 0))
                 is not { } next) continue;
             foreach (var ban in own.Where(one => one.Node == next.Node)) Forgive(ban);
@@ -147,35 +161,32 @@ internal sealed class NodeBans
     }
 
     // Whatever else speaks against the other nodes weighs more than a short wait.
-    private bool LiftDetours(ClusterPlan plan)
+    private bool LiftDetours(Dictionary<string, ResourceGroup> nowhere)
     {
         var before = detours.Length;
-        detours = detours.RemoveAll(detour => IsNowhere(configuration, configuration.GroupNamed(detour.Group)!, plan));
+        detours = detours.RemoveAll(detour => nowhere.ContainsKey(detour.Group));
         return detours.Length < before;
     }
 
     // The failures that bar the node say more.
-    private bool IsToldByOthers(LocationConstraint ban) => !retried.Contains((ban.Resource, ban.Node!))
-        && failures.Any(failure => failure.Group == ban.Resource && failure.Node == ban.Node);
+    private bool IsToldByOthers(LocationConstraint ban) =>
+        !retried.Contains((ban.Resource, ban.Node!)) && failed.Contains((ban.Resource, ban.Node!));
 
     // A better network is a reason to move, never one not to run.
-    private bool LiftConnectivity(ClusterPlan plan)
+    private bool LiftConnectivity(Dictionary<string, ResourceGroup> nowhere)
     {
-        if (connectivity.IsEmpty) return false;
-        var left = connectivity.RemoveAll(ban =>
-            IsNowhere(configuration, configuration.Groups.First(one => one.Id == ban.Group), plan));
-        var any = left.Length < connectivity.Length;
-        connectivity = left;
-        return any;
+        var before = connectivity.Length;
+        connectivity = connectivity.RemoveAll(ban => nowhere.ContainsKey(ban.Group));
+        return connectivity.Length < before;
     }
 
     // It stays where it is although it is not well there: nobody else can do better.
-    private bool LiftConditions(ClusterPlan plan)
+    private bool LiftConditions(Dictionary<string, ResourceGroup> nowhere)
     {
-        var lifted = conditions.RemoveAll(ban => !ban.RunsThere
-            || !IsNowhere(configuration, configuration.Groups.First(one => one.Id == ban.Group), plan));
-        conditions = conditions.RemoveRange(lifted);
-        return !lifted.IsEmpty;
+        var before = conditions.Length;
+        conditions = conditions.RemoveAll(ban => ban.RunsThere && nowhere.ContainsKey(ban.Group));
+        waiting = [.. conditions.Select(static ban => (ban.Group, ban.Node))];
+        return conditions.Length < before;
     }
 
     private void Forgive(FailureBan ban)
@@ -186,8 +197,9 @@ internal sealed class NodeBans
 
     private bool IsEligible(FailureBan ban) => !state.Intents.Standby.Contains(ban.Node)
         && !state.Nodes.Any(node => node.Name == ban.Node && node.Leaving)
-        && !conditions.Any(one => one.Node == ban.Node && one.Group == ban.Group);
+        && !waiting.Contains((ban.Group, ban.Node));
 
-    private bool HasBegun(FailureBan ban, ResourceGroup group) => group.Resources.Any(resource =>
-        state.Find(ban.Node, resource.Id) is { State: ResourceState.Started or ResourceState.Starting });
+    private bool HasBegun(FailureBan ban, ResourceGroup group) => state.Nodes.Any(node => node.Name == ban.Node
+        && group.Resources.Any(resource => configuration.ReportOf(resource.Id, node.Resources)
+            is { State: ResourceState.Started or ResourceState.Starting }));
 }

@@ -96,6 +96,8 @@ internal sealed class NodeChecks(EngineOptions options, EngineStep step, Departu
         if (check.Machine.Complete(looked.IsGood, looked.Output, step.At) is { } change)
             Tell(check, change, looked);
         else if (check.Machine.Detail != detail) DetailChanged();
+        // A node whose first probe fails takes no group from one that has failed: the coordinator must know in time.
+        if (detail.Length == 0 && check.Machine.Detail.Length > 0 && check.Definition.Group is not null) step.Report();
     }
 
     /// <summary>What the others are told.</summary>

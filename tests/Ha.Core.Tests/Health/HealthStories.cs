@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.Contracts;
+using Ha.Core.Effects;
 using Ha.Core.Health;
 using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
@@ -90,6 +91,49 @@ public class HealthStories
 
         cluster["s1"].Trouble = _ => null;
         RunUntilOn(cluster, "s1");
+    }
+
+    [Theory]
+    [InlineData("broken", "broken web", "broken", "s2")]
+    [InlineData("broken", "broken", "broken web", "s1")]
+    [InlineData("broken", "broken web", "broken uplink", "s1")]
+    [InlineData("broken", "broken web", "broken web", "s1")]
+    [InlineData("broken uplink", "broken uplink web", "broken uplink", "s2")]
+    public void CheckFailsEverywhere_OnlyThatCheckIsOverruled(string first, string onS1, string onS2, string owner)
+    {
+        var cluster = Checked(Web, Web with { Id = "broken" }, Web with { Id = "uplink" });
+        foreach (var name in cluster.Names) cluster[name].Trouble = Failing(first);
+        cluster.StartAll();
+        cluster.Run(Soon);
+        Assert.Equal(["s1"], cluster.HoldersOf(StoryCluster.Proxy));
+
+        (cluster["s1"].Trouble, cluster["s2"].Trouble) = (Failing(onS1), Failing(onS2));
+        cluster.Run(Soon);
+
+        Assert.Equal([owner], cluster.HoldersOf(StoryCluster.Proxy));
+        Assert.Equal(owner == "s2" ? 2 : 0,
+            cluster.Names.Sum(name => cluster[name].Operations.Count(done => done.Text.StartsWith("Stop"))));
+    }
+
+    [Theory]
+    [InlineData(false, "s3")]
+    [InlineData(true, "s1")]
+    public void CheckFailsEverywhere_GroupGoesToTheNodeThatPassesTheOtherCheck_UnlessThatIsInStandby(
+        bool isInStandby, string owner)
+    {
+        var cluster = new StoryCluster(AutoFailback.On, "s1", "s2", "s3")
+        {
+            Reconfigure = configuration => configuration with { Checks = [Web, Web with { Id = "broken" }] },
+        };
+        foreach (var name in cluster.Names) cluster[name].Trouble = Failing("broken");
+        cluster.StartAll();
+        cluster.Run(Soon);
+        if (isInStandby) cluster["s1"].Ask(Standby("s3"));
+
+        cluster["s1"].Trouble = cluster["s2"].Trouble = Failing("broken web");
+        cluster.Run(Soon);
+
+        Assert.Equal([owner], cluster.HoldersOf(StoryCluster.Proxy));
     }
 
     [Fact]
@@ -255,6 +299,9 @@ public class HealthStories
 
         Assert.DoesNotContain(cluster["s2"].Events, one => one.Kind == EventKind.CheckFailed);
     }
+
+    private static Func<RunCheck, string?> Failing(string checks) =>
+        run => checks.Split(' ').Contains(run.Check.Id) ? "it fails" : null;
 
     private static OperatorCommand Standby(string node) =>
         new() { Id = $"standby-{node}", Kind = CommandKind.Standby, Node = node, Actor = "root", Reason = "" };
