@@ -1,3 +1,4 @@
+using System.Net;
 using System.Runtime.InteropServices;
 using Ha.Agent.Arbiter;
 using Ha.Agent.Commands;
@@ -17,7 +18,9 @@ using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Agent.Respawn;
 using Ha.Agent.State;
+using Ha.Agent.Vips;
 using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Contracts;
 using Ha.Core.Effects;
 using Ha.Core.Engine;
 using Ha.Core.HeartbeatFiles;
@@ -55,6 +58,7 @@ internal sealed class AgentLife : IDisposable
     private readonly DocumentReader reader;
     private readonly DocumentQuestions questions;
     private readonly PingNodes pings;
+    private readonly ClientTrafficWatch traffic;
     private readonly PendingCommands commands;
     private readonly ClusterLoop loop;
     private readonly JitterReader jitter;
@@ -129,6 +133,7 @@ internal sealed class AgentLife : IDisposable
         documents = new DocumentCheck(facts, new ResourceCheck(environment, new AgentInventory(environment, groups)),
             safety.Fences.Check, () => store.Current.Current?.Document)
         {
+            Node = node,
             Arbiter = new ArbiterCheck(place, ArbiterProgram.Own),
         };
         questions = new DocumentQuestions(reader, documents, inputs.Tell);
@@ -142,6 +147,7 @@ internal sealed class AgentLife : IDisposable
             publication, lateness, settings.Keepalive, settings.Deadtime);
         jitter = new JitterReader(options, engine.Gaps, loop.Pauses, LoopClocks.Monotonic);
         pings = new PingNodes(settings.PingNodes, settings.Keepalive, settings.Deadping, inputs.TryPost, reports.Warn);
+        traffic = new ClientTrafficWatch(HeldDuringPartition, inputs.TryPost, reports.Warn);
         stops = new StopRequests(paths, node, inputs, reports);
         respawned = new RespawnedPrograms(settings.Programs, new RespawnOutlets(
             () => publication.Current?.Snapshot.View is not null, scripts, environment.Variables, reports.OfProgram,
@@ -182,6 +188,7 @@ internal sealed class AgentLife : IDisposable
         drills.Dispose();
         safety.Dispose();
         pings.Dispose();
+        traffic.Dispose();
         hooks.Dispose();
         services.Dispose();
         scripts.Dispose();
@@ -264,6 +271,13 @@ internal sealed class AgentLife : IDisposable
         thread.Join();
         return end;
     }
+
+    private IEnumerable<(string Resource, IPAddress Address)> HeldDuringPartition() =>
+        publication.Current?.Snapshot.Nodes
+            .Any(static node => node.MayStillServe || node.State == NodeState.HalfConnected) == true
+            ? services.Addresses.Managed.Where(static vip => vip.Phase == AddressPhase.Held)
+                .Select(static vip => (vip.Resource, vip.Settings.Address))
+            : [];
 
     private IEnumerable<string> OtherMembers() =>
         publication.Current?.Snapshot.View?.Members.Where(member => member != options.LocalNode) ?? [];

@@ -26,6 +26,17 @@ public sealed record ResourceReport
     /// <summary>For how long it has been running here, ms; 0 when it is not.</summary>
     public long ActiveForMs { get; init; }
 
+    /// <summary>
+    /// For how long this virtual IP received client traffic here during the last partition; recent traffic weighs more.
+    /// Only for comparison between nodes. 0: none, or the node is older.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int ClientTraffic { get; init; }
+
+    /// <summary>Whether the node had no carrier, or reached no ping node, during the last partition.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WasCutOff { get; init; }
+
     /// <summary>What was done to it in this life of the node, oldest first: the last of each kind, and the last
     /// failure.</summary>
     public ImmutableArray<OperationReport> History { get; init => field = value.IsDefault ? [] : value; } = [];

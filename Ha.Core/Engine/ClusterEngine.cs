@@ -23,10 +23,7 @@ namespace Ha.Core.Engine;
 /// One node of the cluster as a pure, deterministic state machine: inputs in, effects out (docs/architecture.md).
 /// The agent drives it with sockets and timers, the simulator with a virtual world.
 /// </summary>
-/// <remarks>
-/// Each part owns its state and says in its header what it is for. <see cref="Handle"/> hands an input to the part it
-/// concerns; <see cref="Settle"/> has the order in which the others look at what has changed.
-/// </remarks>
+/// <remarks><see cref="Handle"/> gives an input to one part; <see cref="Settle"/> runs the others in order.</remarks>
 public sealed class ClusterEngine
 {
     private readonly EngineStep step = new();
@@ -264,6 +261,9 @@ public sealed class ClusterEngine
                 break;
             case AddressesMapped seen:
                 claims.Note(seen);
+                break;
+            case ClientTrafficSeen seen:
+                reach.Split.Note(seen);
                 break;
             case TellPeer told:
                 side.Tell(told);

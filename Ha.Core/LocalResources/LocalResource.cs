@@ -64,6 +64,10 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
     /// <summary>Since when it runs here.</summary>
     public MonotonicTime ActiveSince { get; set; }
 
+    /// <summary>What this node observed during the last partition; see <see cref="ResourceReport.ClientTraffic"/>.
+    /// </summary>
+    public (int ClientTraffic, bool WasCutOff) Split { get; set; }
+
     /// <summary>What went wrong with a stop that was given up; null when nothing did, or it was cleaned up.</summary>
     public string? StopFailure { get; set; }
 
@@ -123,6 +127,8 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
         Ended = ended,
         Detail = Detail,
         ActiveForMs = State == ResourceState.Started ? (long)(now - ActiveSince).TotalMilliseconds : 0,
+        ClientTraffic = Split.ClientTraffic,
+        WasCutOff = Split.WasCutOff,
         History = History.Report(now),
         Failures = ReportFailures(now),
         StopFailure = StopFailure,

@@ -25,6 +25,8 @@ internal static class ModelBuilder
         HashSet<(string Node, string Resource)> stopped, NodeBans bans)
     {
         var model = configuration.Model;
+        var pins = Pins(configuration, state).ToList();
+        var pinned = pins.Select(static pin => pin.Resource).ToHashSet(StringComparer.Ordinal);
         return model with
         {
             Options = model.Options with
@@ -34,10 +36,11 @@ internal static class ModelBuilder
                 MaintenanceMode = model.Options.MaintenanceMode || state.Intents.Maintenance,
             },
             Nodes = [.. state.Nodes.Select(node => DescribeNode(configuration, node, state.Intents))],
-            Resources = [.. model.Resources.Select(resource => Release(resource, configuration, state))],
+            Resources =
+                [.. model.Resources.Select(resource => pinned.Contains(resource.Id) ? Loosen(resource) : resource)],
             Locations =
             [
-                .. model.Locations, .. Pins(configuration, state), .. LongestServices(configuration, state),
+                .. model.Locations, .. pins, .. SplitOwners.Find(configuration, state),
                 .. bans.Constraints, .. HeldElsewhere(state),
             ],
             Orders = bans.Orders,
@@ -75,14 +78,6 @@ internal static class ModelBuilder
     }
 
     // An operator's wish replaces stickiness: otherwise nothing could be moved that shall stay where it is.
-    private static ResourceModel Release(
-        ResourceModel resource, ActiveConfiguration configuration, ClusterState state)
-    {
-        var pinned = state.Intents.Pins.ContainsKey(resource.Id)
-            && configuration.Groups.Any(group => group.Id == resource.Id && IsPinned(group, state));
-        return pinned ? Loosen(resource) : resource;
-    }
-
     private static ResourceModel Loosen(ResourceModel resource) => resource with
     {
         Meta = [new AttributeSet("", Score.Infinity, null, [KeyValuePair.Create(Stickiness, "1")]), .. resource.Meta],
@@ -111,42 +106,6 @@ internal static class ModelBuilder
     // change places when one fails, and nothing that follows them could be moved away.
     private static bool IsPinned(ResourceGroup group, ClusterState state) => state.Intents.Pins.ContainsKey(group.Id)
         && !(group.Resources[0].CloneOf?.Max >= state.Nodes.Length);
-
-    // Two owners after a split: the one that has served longest keeps it, unless a preference says otherwise.
-    private static IEnumerable<LocationConstraint> LongestServices(
-        ActiveConfiguration configuration, ClusterState state)
-    {
-        foreach (var group in configuration.Groups)
-        {
-            if (group.IsClone) continue;
-            var owners = state.Nodes
-                .Where(node => node.Presence == NodePresence.Member)
-                .Select(node => (node.Name, ForMs: ServiceTime(configuration, node, group)))
-                .Where(owner => owner.ForMs >= 0)
-                .OrderByDescending(owner => owner.ForMs)
-                .ToList();
-            if (owners.Count < 2) continue;
-            // An operator's wish decides before that.
-            var weight = state.Intents.Pins.ContainsKey(group.Id) ? 1 : Math.Max(1, group.Stickiness);
-            yield return new LocationConstraint
-            {
-                Id = $"longest-{group.Id}", Resource = group.Id, Node = owners[0].Name, Score = weight,
-                Why = "has run it longest",
-            };
-        }
-    }
-
-    private static long ServiceTime(ActiveConfiguration configuration, NodeSituation node, ResourceGroup group)
-    {
-        var longest = -1L;
-        foreach (var resource in group.Resources)
-        {
-            if (configuration.ReportOf(resource.Id, node.Resources) is { State: ResourceState.Started } report)
-                longest = Math.Max(longest, report.ActiveForMs);
-        }
-
-        return longest;
-    }
 
     private static IEnumerable<ResourceHistory> Histories(ActiveConfiguration configuration, NodeSituation node,
         DateTimeOffset at, HashSet<(string Node, string Resource)> stopped, NodeBans bans)

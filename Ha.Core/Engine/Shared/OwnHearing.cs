@@ -35,6 +35,9 @@ internal sealed class OwnHearing
     /// </summary>
     public MonotonicTime BackSince { get; private set; } = MonotonicTime.LongAgo;
 
+    /// <summary>Whether no medium works.</summary>
+    public bool IsDark { get; private set; }
+
     /// <summary>When the last medium failed: who had been silent for long enough by then is dead.</summary>
     public MonotonicTime DarkSince { get; private set; } = MonotonicTime.LongAgo;
 
@@ -54,13 +57,13 @@ internal sealed class OwnHearing
     /// <param name="now">The time.</param>
     public void Change(int medium, bool works, bool isCarrier, int media, MonotonicTime now)
     {
-        var wasDark = BitOperations.PopCount(failed | unplugged) == media;
+        var wasDark = IsDark;
         ref var changed = ref isCarrier ? ref unplugged : ref failed;
         if (works) changed &= ~(1UL << medium);
         else changed |= 1UL << medium;
-        var isDark = BitOperations.PopCount(failed | unplugged) == media;
-        if (isDark && !wasDark) DarkSince = now;
-        if (!wasDark || isDark) return;
+        IsDark = BitOperations.PopCount(failed | unplugged) == media;
+        if (IsDark && !wasDark) DarkSince = now;
+        if (!wasDark || IsDark) return;
         SpeaksSince = now;
         if (returns++ < MostReturns) BackSince = now;
     }

@@ -35,6 +35,9 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, PeerT
     /// <summary>Whether this node hears nobody, and no ping node answers it.</summary>
     public bool IsIsolated { get; private set; }
 
+    /// <summary>Whether this node serves clients during a partition.</summary>
+    public SplitEvidence Split { get; } = new(step, peers, local);
+
     /// <summary>Whether ha.cf lists any.</summary>
     public bool HasPingNodes => pings.Any;
 
@@ -159,6 +162,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, PeerT
         }
 
         var cutOff = lost && !hearsAny && pings.AllDead;
+        Split.Advance(cutOff || hearing.IsDark);
         if (cutOff == IsIsolated) return;
         IsIsolated = cutOff;
         step.Show();

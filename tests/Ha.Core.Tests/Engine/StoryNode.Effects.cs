@@ -27,7 +27,8 @@ internal sealed partial class StoryNode
                 cluster.Story.AppendLine($"{cluster.Now} {Machine} {append.Event.Kind}: {append.Event.Sentence}");
                 if (append.Event.Data.TryGetValue("plan", out var plan)) cluster.Story.Append(plan);
                 break;
-            case AppendEvent:
+            case AppendEvent append:
+                EventsOfOthers.Add(append.Event);
                 break;
             case PeerTold told:
                 Heard.Add($"{told.Peer} {told.Topic}: {told.Text}");

@@ -30,7 +30,7 @@ internal sealed partial class StoryNode(StoryCluster cluster, string name, strin
 
     /// <summary>What authkeys say when its agent starts.</summary>
     public AuthenticationKeys Keys { get; set; } =
-        new(1, [new AuthenticationKey(1, AuthenticationMethod.Sha1, "key"u8.ToArray())]);
+        new(1, [new AuthenticationKey(1, AuthenticationMethod.Sha1, "7c1e5a90b3d8f246e0a1c4b7"u8.ToArray())]);
 
     /// <summary>The nodes of its ha.cf; null: those of the cluster.</summary>
     public ImmutableArray<string>? Lists { get; set; }
@@ -88,6 +88,8 @@ internal sealed partial class StoryNode(StoryCluster cluster, string name, strin
     public Halt? Halted { get; private set; }
 
     public List<ClusterEvent> Events { get; } = [];
+
+    public List<ClusterEvent> EventsOfOthers { get; } = [];
 
     /// <summary>What its HAProxies were told of their servers, oldest first.</summary>
     public List<(MonotonicTime At, string Resource, ImmutableArray<ServerIntent> Intents)> Applied { get; } = [];
@@ -200,6 +202,9 @@ internal sealed partial class StoryNode(StoryCluster cluster, string name, strin
     /// <summary>Its media can carry nothing any more, or can again.</summary>
     public void HasCarrier(bool has) => Step(new MediumChanged(0, has, ""));
 
+    /// <summary>Its agent has sampled the traffic of its virtual IPs.</summary>
+    public void SeesTraffic(params string[] resources) => Step(new ClientTrafficSeen([.. resources]));
+
     /// <summary>Its agent hears that another host claims an address it holds.</summary>
     public void HearsRival(string resource) => Step(new ShellReported
     {
@@ -238,7 +243,7 @@ internal sealed partial class StoryNode(StoryCluster cluster, string name, strin
     {
         var text = System.Text.Encoding.Latin1.GetString(datagram);
         var at = text.IndexOf("t=", StringComparison.Ordinal) + 2;
-        return text[at..text.IndexOfAny([',', '\n'], at)];
+        return text[at..text.IndexOfAny([',', '\n'], at)].Replace("ha_enc_", "ha_", StringComparison.Ordinal);
     }
 
     private void ScheduleWake()

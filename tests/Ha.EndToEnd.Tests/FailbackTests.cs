@@ -1,0 +1,46 @@
+using Ha.Lab.Clusters;
+using Xunit.Abstractions;
+
+namespace Ha.EndToEnd.Tests;
+
+/// <summary>Without failback, the node that served the clients during a partition keeps the group.</summary>
+public sealed class FailbackTests(ITestOutputHelper output) : ClusterStory(output)
+{
+    [Fact]
+    public void OwnerLosesItsCable_ThenEachNodeIsCutOff_TheGroupStaysWithTheClients()
+    {
+        Build(Quick);
+        foreach (var node in Cluster.Nodes)
+        {
+            ClusterFiles.Set(node.Node, "auto_failback", "off");
+            // Only client traffic shall show which side of a cut is the isolated one.
+            ClusterFiles.Set(node.Node, "ping", null);
+            ClusterFiles.Set(node.Node, "respawn", null);
+        }
+
+        Cluster.StartAndServe();
+
+        Partition(() => Cluster.Lab.Switch.PortDown(S1.Node), () => Cluster.Lab.Switch.PortUp(S1.Node), S2);
+        Partition(() => Cluster.Lab.Switch.Cut(S2.Node), Cluster.Lab.Switch.Heal, S1);
+        Partition(() => Cluster.Lab.Switch.Cut(S2.Node), Cluster.Lab.Switch.Heal, S1);
+        Partition(() => Cluster.Lab.Switch.Cut(S1.Node), Cluster.Lab.Switch.Heal, S2);
+    }
+
+    private void Partition(Action begin, Action end, HaNode connected)
+    {
+        WaitUntilAtRest();
+        begin();
+        Last(1);
+        Probe.WaitUntilServedBy(connected.Node, Soon);
+        Last(2);
+        end();
+
+        WaitUntilAtRest();
+        Assert.True(Cluster.Lab.Vip.IsOnlyOn(connected.Node), Cluster.Story);
+    }
+
+    private void WaitUntilAtRest() => WaitUntil(
+        () => Cluster.Nodes.All(static node => node.Snapshot is
+            { Transition: null, View.Members.Length: 2, Groups: [{ ActiveOn.Length: 1 }] }),
+        "the nodes do not agree on one owner");
+}
