@@ -57,7 +57,7 @@ public sealed class ClusterEngine
     public ClusterEngine(EngineOptions options)
     {
         var peers = new PeerTable(options);
-        var sender = new MessageSender(options, step);
+        var sender = new MessageSender(options, step, peers);
         events = new EventLog(options, step, peers, sender);
         var departure = new Departure(step);
         var running = new RunningConfiguration(options.Configuration);

@@ -58,22 +58,9 @@ internal sealed class IncomingPieces
         }
 
         messages.Remove(message);
-        return message.Join() is { } text && TryRead(text, out whole);
-    }
-
-    private bool TryRead(byte[] text, out HeartbeatMessage whole)
-    {
-        whole = default;
-        if (!text.AsSpan().StartsWith(Netstring.Start)) return false;
-        var count = 0;
-        for (var at = Netstring.Start.Length; at < text.Length; count++)
-        {
-            if (count == fields.Length || !Netstring.TryReadField(text, ref at, out fields[count])) return false;
-        }
-
-        whole = new HeartbeatMessage(text, fields.AsSpan(0, count));
         // Nothing comes in pieces of pieces.
-        return !whole.TryGet(ClusterFields.PieceCount, out _);
+        return message.Join() is { } text && HeartbeatMessage.TryReadFields(text, fields, out whole)
+            && !whole.TryGet(ClusterFields.PieceCount, out _);
     }
 
     /// <summary>One message.</summary>

@@ -20,6 +20,7 @@ internal sealed class PacketReceiver(EngineOptions options, EngineStep step, Pee
     ConfigurationReplication replication, Commands commands, SideTalk side, Workload work)
 {
     private readonly IncomingPieces incoming = new();
+    private readonly MessageEncryption encryption = new(options.Keys);
 
     /// <summary>A datagram came in.</summary>
     public void Receive(PacketReceived packet)
@@ -116,9 +117,11 @@ internal sealed class PacketReceiver(EngineOptions options, EngineStep step, Pee
     {
         var type = message.Type;
         // With its first piece: the others hear of it before the last one is read.
-        if (type.SequenceEqual(ClusterMessageTypes.Report)) work.Expect();
+        if (type.SequenceEqual(ClusterMessageTypes.Report) || type.SequenceEqual(ClusterMessageTypes.EncryptedReport))
+            work.Expect();
         if (isStatus) watch.Receive(peer, message, healed);
         else if (message.TryGet(ClusterFields.PieceCount, out _)) ReceivePiece(peer, message);
+        else if (MessageEncryption.IsEncrypted(type)) ReceiveEncrypted(peer, message);
         else if (type.SequenceEqual(ClusterMessageTypes.Report)) reports.Receive(peer, message);
         else if (type.SequenceEqual(ClusterMessageTypes.ReportChanges)) reports.ReceiveChanges(peer, message);
         else if (type.SequenceEqual(ClusterMessageTypes.Order)) orders.Receive(peer, message);
@@ -139,6 +142,20 @@ internal sealed class PacketReceiver(EngineOptions options, EngineStep step, Pee
     private void ReceivePiece(Peer peer, in HeartbeatMessage piece)
     {
         if (incoming.TryJoin(peer.Index, piece, out var whole)) Dispatch(peer, whole, isStatus: false, healed: false);
+    }
+
+    private void ReceiveEncrypted(Peer peer, in HeartbeatMessage message)
+    {
+        if (encryption.TryDecrypt(message, keys.Decoder.Key, out var plain))
+        {
+            Dispatch(peer, plain, isStatus: false, healed: false);
+        }
+        else if (events.MayComplain(EventKind.MalformedPacket, peer.Name, out var more))
+        {
+            events.Warn(EventKind.MalformedPacket, peer.Name,
+                $"an authentic message of {peer.Name} cannot be decrypted and is dropped{more}: check that both nodes "
+                    + "run compatible versions");
+        }
     }
 
     private void ReceiveEvent(in HeartbeatMessage message)

@@ -72,6 +72,24 @@ public readonly ref struct HeartbeatMessage
     /// <summary>The fields in order: <c>foreach (var field in message)</c>.</summary>
     public Enumerator GetEnumerator() => new(this);
 
+    /// <summary>Reads the start mark and fields of a message that came inside other, authentic messages.</summary>
+    /// <param name="text">As <see cref="MessageEncoder.Written"/>.</param>
+    /// <param name="positions">Receives the positions of the fields; more fields than fit are an error.</param>
+    /// <param name="message">The message.</param>
+    internal static bool TryReadFields(byte[] text, FieldPosition[] positions, out HeartbeatMessage message)
+    {
+        message = default;
+        if (!text.AsSpan().StartsWith(Netstring.Start)) return false;
+        var count = 0;
+        for (var at = Netstring.Start.Length; at < text.Length; count++)
+        {
+            if (count == positions.Length || !Netstring.TryReadField(text, ref at, out positions[count])) return false;
+        }
+
+        message = new HeartbeatMessage(text, positions.AsSpan(0, count));
+        return true;
+    }
+
     private bool TryGetText(ReadOnlySpan<byte> name, out ReadOnlySpan<byte> value)
     {
         var index = IndexOf(name);

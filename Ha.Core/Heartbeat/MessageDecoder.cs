@@ -31,7 +31,7 @@ public sealed class MessageDecoder(AuthenticationKeys keys)
     private int lastLength;
     private int lastCount;
     private int lastText;
-    private bool lastIsWeak;
+    private AuthenticationKey lastKey = keys.Active;
     private byte[] classicFields = [];
 
     /// <summary>Whether keys that are weaker than the active one are accepted still: see <see cref="RefuseWeaker"/>.
@@ -39,7 +39,10 @@ public sealed class MessageDecoder(AuthenticationKeys keys)
     public bool AcceptsWeaker { get; private set; } = keys.HasWeaker;
 
     /// <summary>Whether the last message was signed with a weaker key than the active one.</summary>
-    public bool IsWeak { get; private set; }
+    public bool IsWeak => Key.Method < keys.Active.Method;
+
+    /// <summary>The key that the last message was signed with.</summary>
+    public AuthenticationKey Key { get; private set; } = keys.Active;
 
     /// <summary>Every node signs with a key as strong as the active one: a weaker one is accepted no longer.</summary>
     public void RefuseWeaker()
@@ -67,7 +70,7 @@ public sealed class MessageDecoder(AuthenticationKeys keys)
         if (lastLength > 0 && datagram.SequenceEqual(last.AsSpan(0, lastLength)))
         {
             message = new(datagram[..lastText], fields.AsSpan(0, lastCount));
-            IsWeak = lastIsWeak;
+            Key = lastKey;
             return DecodeResult.Ok;
         }
 
@@ -98,7 +101,7 @@ public sealed class MessageDecoder(AuthenticationKeys keys)
         if (result == DecodeResult.Ok && datagram.Length <= RememberedLength)
         {
             datagram.CopyTo(last);
-            (lastLength, lastCount, lastText, lastIsWeak) = (datagram.Length, count, text.Length, IsWeak);
+            (lastLength, lastCount, lastText, lastKey) = (datagram.Length, count, text.Length, Key);
         }
 
         return result;
@@ -155,7 +158,7 @@ public sealed class MessageDecoder(AuthenticationKeys keys)
     {
         if (keys.Acceptable(keyId, AcceptsWeaker) is not { } key)
             return keys.Knows(keyId) ? DecodeResult.WeakKey : DecodeResult.UnknownKey;
-        IsWeak = key.Method < keys.Active.Method;
+        Key = key;
         return MessageSignature.Verify(key, signed, digest) ? DecodeResult.Ok : DecodeResult.Unauthentic;
     }
 }

@@ -9,6 +9,9 @@ namespace Ha.Core.Messages;
 /// <summary>Message types of our own that ride in Heartbeat's frame; a real Heartbeat ignores them.</summary>
 internal static class ClusterMessageTypes
 {
+    /// <summary>The beginning of every such type.</summary>
+    public static ReadOnlySpan<byte> Prefix => "ha_"u8;
+
     /// <summary>View proposal or commit.</summary>
     public static ReadOnlySpan<byte> View => "ha_view"u8;
 
@@ -17,6 +20,9 @@ internal static class ClusterMessageTypes
 
     /// <summary>Report of a node.</summary>
     public static ReadOnlySpan<byte> Report => "ha_report"u8;
+
+    /// <summary>The same, encrypted.</summary>
+    public static ReadOnlySpan<byte> EncryptedReport => "ha_enc_report"u8;
 
     /// <summary>A report as far as it differs from the one before.</summary>
     public static ReadOnlySpan<byte> ReportChanges => "ha_changes"u8;
@@ -41,6 +47,13 @@ internal static class ClusterMessageTypes
 
     /// <summary>What programs beside the engine tell each other.</summary>
     public static ReadOnlySpan<byte> Side => "ha_side"u8;
+
+    /// <summary>
+    /// Whether a type is encrypted. The exceptions hold only node names and numbers, as a status does, and must stay
+    /// short enough for every path that a status passes.
+    /// </summary>
+    public static bool MayCarrySecret(ReadOnlySpan<byte> type) => type.StartsWith(Prefix)
+        && !type.SequenceEqual(View) && !type.SequenceEqual(ViewAck) && !type.SequenceEqual(ReportRequest);
 }
 
 /// <summary>What a node of this product understands; told in each status as <see cref="ClusterFields.Product"/>.
@@ -55,8 +68,11 @@ internal static class ClusterProtocol
     /// </summary>
     public const int Pieces = 2;
 
+    /// <summary>Encrypted messages (<see cref="MessageEncryption"/>).</summary>
+    public const int Encryption = 3;
+
     /// <summary>What this version understands.</summary>
-    public const int Present = Pieces;
+    public const int Present = Encryption;
 }
 
 /// <summary>Fields of our own in Heartbeat's frame.</summary>
@@ -95,6 +111,9 @@ internal static class ClusterFields
 
     /// <summary>Length of the message before it was compressed (Brotli), hex; none when it was not.</summary>
     public static ReadOnlySpan<byte> PlainLength => "pl"u8;
+
+    /// <summary>An encrypted message.</summary>
+    public static ReadOnlySpan<byte> Ciphertext => "ct"u8;
 
     /// <summary>JSON body of a message of our own.</summary>
     public static ReadOnlySpan<byte> Body => "j"u8;

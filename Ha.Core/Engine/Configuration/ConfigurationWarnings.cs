@@ -22,6 +22,7 @@ internal sealed class ConfigurationWarnings(EngineOptions options, PeerTable pee
         if (replication.Borrowed is { } borrowed) yield return borrowed.Difference;
         if (directives.Difference.Length > 0) yield return directives.Difference;
         if (keys.Describe() is { } change) yield return change;
+        foreach (var exposure in EncryptionWarnings.Read(options.Keys.Active, peers)) yield return exposure;
         if (replication.Refusal is { } own)
             yield return $"{options.LocalNode} cannot run version {own.Version}: {own.Why}";
         foreach (var drift in files.KnownDrift.Values) yield return drift;

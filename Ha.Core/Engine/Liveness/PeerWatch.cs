@@ -78,6 +78,7 @@ internal sealed class PeerWatch(EngineOptions options, EngineStep step, PeerTabl
         var heardUs = peer.HearsUs(work.LongestDeadtime);
         var wasDeaf = peer.IsDeaf;
         ReadStatus(peer, message);
+        sender.HearProtocol(peer, message);
         fencer.Hear(peer.Name, peer.Generation, RanAt(peer));
         Reconsider(peer);
         oneWay.Note(peer, wasDeaf);
@@ -244,7 +245,6 @@ internal sealed class PeerWatch(EngineOptions options, EngineStep step, PeerTabl
         }
 
         peer.Product = NodeProduct.HaAppliance;
-        HearProtocol(peer, message);
         peer.Heard.ReadsChanges = message.TryGet(ClusterFields.ReadsChanges, out _);
         peer.HearsNobody = message.TryGet(OwnHearing.DeafField, out _)
             && step.At > hearing.SpeaksSince + options.Deadtime;
@@ -285,7 +285,4 @@ internal sealed class PeerWatch(EngineOptions options, EngineStep step, PeerTabl
         var death = MonotonicTime.Max(peer.Heard.Last, hearing.BackSince) + peer.Deadtime;
         return joining.HasBeenMember ? death : MonotonicTime.Max(death, joining.GraceEnd);
     }
-
-    private void HearProtocol(Peer peer, in HeartbeatMessage status) => sender.Hear(peer,
-        status.TryGetDecimal(ClusterFields.Product, out var protocol) ? protocol : ClusterProtocol.Whole);
 }

@@ -8,6 +8,10 @@ internal sealed class HeardStatuses
     /// <summary>Whether the last one asked for the changes of reports only.</summary>
     public bool ReadsChanges { get; set; }
 
+    /// <summary>Whether the peer runs a version of this product without encryption, and has proven to be live.
+    /// </summary>
+    public bool CannotDecrypt { get; set; }
+
     /// <summary>When the last one came in, moved forward by this node's own pauses.</summary>
     public MonotonicTime Last { get; set; }
 

@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Runtime.InteropServices;
 using Ha.Core.Heartbeat;
 using Ha.Core.Inputs;
 using Ha.Core.Messages;
@@ -14,7 +15,8 @@ namespace Ha.Core.Engine.Shared;
 /// A message of our own that is too long for the path travels compressed and, if it is still too long, in pieces: each
 /// a message of the same type with a number and a signature of its own, so that a lost one is asked for like any other
 /// (<see cref="IncomingPieces"/> joins them). Who does not read pieces gets it whole: the engine tells what each peer
-/// reads (<see cref="Hear"/>).
+/// reads (<see cref="HearProtocol"/>).
+/// <para>A message that may carry a secret is encrypted, unless a receiver is known to need clear text.</para>
 /// </remarks>
 internal sealed class MessageSender
 {
@@ -26,8 +28,13 @@ internal sealed class MessageSender
     private const int PieceFields = 80;
     private const int ShortestPiece = 100;
 
+    // The control fields at most, without the two node names.
+    private const int ControlFields = 240;
+
     private readonly EngineOptions options;
     private readonly EngineStep step;
+    private readonly PeerTable peers;
+    private readonly MessageEncryption encryption;
     private readonly byte[] name;
     private readonly ulong allMedia;
     private readonly (ulong Sequence, MonotonicTime At)[] statuses = new (ulong, MonotonicTime)[RememberedStatuses];
@@ -38,10 +45,12 @@ internal sealed class MessageSender
     private readonly byte[] type = new byte[32];
     private int typeLength;
 
-    public MessageSender(EngineOptions options, EngineStep step)
+    public MessageSender(EngineOptions options, EngineStep step, PeerTable peers)
     {
         this.options = options;
         this.step = step;
+        this.peers = peers;
+        encryption = new MessageEncryption(options.Keys);
         name = System.Text.Encoding.UTF8.GetBytes(options.LocalNode);
         allMedia = options.Media.Length >= 64 ? ulong.MaxValue : (1UL << options.Media.Length) - 1;
         Encoder = new MessageEncoder(options.Keys, options.Packets.InnerAuth);
@@ -63,7 +72,21 @@ internal sealed class MessageSender
     /// <summary>Whether a peer knows only that.</summary>
     public bool IsOlder(Peer peer) => (readsWholeOnly & (1UL << peer.Index)) != 0;
 
-    /// <summary>What a peer understands, as its status says.</summary>
+    /// <summary>Notes what a peer understands. Call it after the echo of the status was read.</summary>
+    public void HearProtocol(Peer peer, in HeartbeatMessage status)
+    {
+        var isOurs = status.TryGet(ClusterFields.Product, out _);
+        if (!status.TryGetDecimal(ClusterFields.Product, out var protocol)) protocol = ClusterProtocol.Whole;
+        if (isOurs) Hear(peer, protocol);
+        // A recorded status of the time before an upgrade must not switch encryption off: only a peer that echoes a
+        // status of this generation is live.
+        var cannotDecrypt = isOurs && protocol < ClusterProtocol.Encryption
+            && (peer.Heard.CannotDecrypt || peer.Echo.Exists);
+        if (cannotDecrypt != peer.Heard.CannotDecrypt) step.Show();
+        peer.Heard.CannotDecrypt = cannotDecrypt;
+    }
+
+    /// <summary>Notes whether a peer of this product reads pieces.</summary>
     public void Hear(Peer peer, long protocol)
     {
         var bit = 1UL << peer.Index;
@@ -89,11 +112,14 @@ internal sealed class MessageSender
     /// <summary>Ends a message to all, or to one node, gives it a number and sends it over all media.</summary>
     public void Send(Peer? to = null)
     {
+        var isEncrypted = ClusterMessageTypes.MayCarrySecret(type.AsSpan(0, typeLength))
+            && encryption.IsPossible && !NeedsClearText(to);
+        if (isEncrypted) Encrypt(to);
         var own = Encoder.Written.Length;
         AddControlFields(to, LastSequence + 1);
-        var readsPieces = to is null ? readsWholeOnly == 0 : (readsWholeOnly & (1UL << to.Index)) == 0;
+        var readsPieces = isEncrypted || (to is null ? !AnyOlder : !IsOlder(to));
         if (IsOwnType && readsPieces && Encoder.FinishedLength > path.Longest)
-            SendInPieces(Encoder.Written[..own].ToArray(), Encoder.FinishedLength - own, to);
+            SendInPieces(Encoder.Written[..own].ToArray(), Encoder.FinishedLength - own, to, compress: !isEncrypted);
         else
             Transmit();
     }
@@ -128,7 +154,30 @@ internal sealed class MessageSender
         return remembered == sequence && sequence > 0;
     }
 
-    private bool IsOwnType => type.AsSpan(0, typeLength).StartsWith("ha_"u8);
+    private bool IsOwnType => type.AsSpan(0, typeLength).StartsWith(ClusterMessageTypes.Prefix);
+
+    private bool NeedsClearText(Peer? to)
+    {
+        if (to is not null) return to.NeedsClearText;
+        foreach (var peer in peers)
+        {
+            if (peer.NeedsClearText) return true;
+        }
+
+        return false;
+    }
+
+    private void Encrypt(Peer? to)
+    {
+        var length = Encoder.FinishedLength + MessageEncryption.Overhead + ControlFields + name.Length
+            + (to?.NameUtf8.Length ?? 0);
+        ReadOnlySpan<ulong> occasion =
+            [(ulong)peers.LocalIndex, options.Generation, LastSequence + 1, (ulong)step.Now.UnixMilliseconds];
+        var encryptedType = encryption.Encrypt(
+            Encoder, type.AsSpan(0, typeLength), compress: length > path.Longest, MemoryMarshal.AsBytes(occasion));
+        encryptedType.CopyTo(type, 0);
+        typeLength = encryptedType.Length;
+    }
 
     private void Transmit()
     {
@@ -137,11 +186,12 @@ internal sealed class MessageSender
         step.Effects.AddDatagram(allMedia, datagram);
     }
 
-    private void SendInPieces(byte[] message, int frame, Peer? to)
+    private void SendInPieces(byte[] message, int frame, Peer? to, bool compress)
     {
-        var packed = new byte[message.Length];
-        var isPacked = BrotliEncoder.TryCompress(
-            message, packed, out var length, CompressionQuality, CompressionWindow);
+        var packed = compress ? new byte[message.Length] : [];
+        var length = 0;
+        var isPacked = compress
+            && BrotliEncoder.TryCompress(message, packed, out length, CompressionQuality, CompressionWindow);
         ReadOnlySpan<byte> rest = isPacked ? packed.AsSpan(0, length) : message;
         var room = Math.Max(ShortestPiece, path.Longest - frame - PieceFields - typeLength);
         var count = (rest.Length + room - 1) / room;

@@ -98,6 +98,10 @@ internal sealed class Peer
     /// </summary>
     public bool IsDeaf => HearsNobody && State == NodeState.HalfConnected;
 
+    /// <summary>Whether messages for it must be clear text. A node that counts as dead may still receive them.
+    /// </summary>
+    public bool NeedsClearText => Heard.CannotDecrypt && State != NodeState.Left;
+
     /// <summary>It is deaf, and claims addresses that this node holds.</summary>
     public bool ClaimsOurs { get; set; }
 

@@ -8,7 +8,8 @@ namespace Ha.Core.Tests.Engine;
 public sealed class KeyChangeStories
 {
     private static readonly AuthenticationKey Old = new(1, AuthenticationMethod.Md5, "old"u8.ToArray());
-    private static readonly AuthenticationKey New = new(4, AuthenticationMethod.Sha256, "new"u8.ToArray());
+    private static readonly AuthenticationKey New =
+        new(4, AuthenticationMethod.Sha256, "e93b07d15fa6482c1b7d0e35"u8.ToArray());
 
     [Fact]
     public void NodesChangeOneAfterTheOther_TheyHearEachOtherAllTheTime_ThenTheOldKeyCountsNoMore()
@@ -27,7 +28,7 @@ public sealed class KeyChangeStories
         {
             Assert.Contains(cluster[name].Events, one => one is { Kind: EventKind.FilesAgree, Subject: "authkeys" });
             Assert.DoesNotContain(cluster[name].Events,
-                one => one.Kind is EventKind.AuthenticationFailed or EventKind.NodeDead);
+                one => one.Kind is EventKind.AuthenticationFailed or EventKind.NodeDead or EventKind.MalformedPacket);
             Assert.DoesNotContain(cluster[name].Snapshot.Warnings,
                 text => text.Contains("authkeys", StringComparison.Ordinal));
         }

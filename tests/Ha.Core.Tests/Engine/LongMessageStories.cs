@@ -4,7 +4,6 @@ using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
 using Ha.Core.Engine.Shared;
-using Ha.Core.Heartbeat;
 using Ha.Core.Messages;
 
 namespace Ha.Core.Tests.Engine;
@@ -72,8 +71,11 @@ public sealed class LongMessageStories
     public void ReleasedNode_GetsWholeMessages_AndNoKindOfEventThatItDoesNotKnow()
     {
         var step = new EngineStep();
-        var sender = new MessageSender(new StoryCluster().Options("s1", 5), step);
-        var old = new Ha.Core.Engine.Shared.Peer(1, "s2", 1, new SequenceTracker(TimeSpan.Zero, 1), TimeSpan.Zero);
+        var options = new StoryCluster().Options("s1", 5);
+        var peers = new PeerTable(options);
+        var sender = new MessageSender(options, step, peers);
+        var old = peers[0];
+        old.Heard.CannotDecrypt = true;
         var text = string.Concat(Enumerable.Range(0, 2000).Select(number => $"{number * 7919 % 10007}"));
 
         Assert.True(Datagrams(sender, step, text) > 1);

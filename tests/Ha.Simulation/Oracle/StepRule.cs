@@ -4,6 +4,7 @@ using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
 using Ha.Core.Engine.Decisions;
+using Ha.Core.Heartbeat;
 using Ha.Core.Inputs;
 using Ha.Simulation.World;
 
@@ -188,12 +189,23 @@ public sealed class StepRule(ClusterBooks cluster, HandsOffRule handsOff, Config
         return at >= 0 && datagram[at + field.Length] != (byte)'0';
     }
 
+    // Only views and requests for reports may be readable.
+    private static bool IsClearText(ReadOnlySpan<byte> datagram)
+    {
+        var field = "(0)t=ha_"u8;
+        if (datagram.IndexOf(field) is not (>= 0 and var at)) return false;
+        var type = datagram[(at + field.Length)..];
+        return !type.StartsWith("enc_"u8) && !type.StartsWith("view"u8) && !type.StartsWith("ask,"u8);
+    }
+
     private void CheckDatagram(long now, int node, SendDatagram send)
     {
         var bytes = send.Datagram.Span;
         if (send.MediaMask == 0 || send.MediaMask >= 1UL << Profile.Media)
             Fail("datagram", now, $"{Name(node)} sends over media {send.MediaMask:x}, there are {Profile.Media}");
         if (bytes.Length is 0 or > 65_507) Fail("datagram", now, $"{Name(node)} sends {bytes.Length} bytes");
+        if (Profile.Method != AuthenticationMethod.Crc && IsClearText(bytes))
+            Fail("datagram", now, $"{Name(node)} sends a message in clear text although all nodes can decrypt");
         // Taking every packet apart once more would cost more than the engine's own work.
         if (++datagramsSeen % WireCheckEvery == 0 && wire.FindFault(bytes) is { } fault
             && otherWire.FindFault(bytes) is not null)

@@ -1,0 +1,44 @@
+using Ha.Core.Contracts;
+using Ha.Core.Engine.Shared;
+using Ha.Core.Heartbeat;
+using Ha.Core.HeartbeatFiles;
+
+namespace Ha.Core.Engine.Configuration;
+
+/// <summary>Why secrets on the cluster network are not protected: the cluster key, or an older node.</summary>
+internal static class EncryptionWarnings
+{
+    // Twenty random hexadecimal digits have 80 bits.
+    private const int MinSecretLength = 20;
+    private const int MinDistinctCharacters = 8;
+
+    private const string Exposed = "fence passwords and webhook keys";
+
+    /// <summary>One sentence for each cause.</summary>
+    /// <param name="key">The active key.</param>
+    /// <param name="peers">The other nodes.</param>
+    public static IEnumerable<string> Read(AuthenticationKey key, PeerTable peers)
+    {
+        if (peers.Count == 0) yield break;
+        var renew = peers.Any(static peer => peer.Product == NodeProduct.Heartbeat)
+            ? "write a long random secret into authkeys on every node" : "run 'ha-agent key renew'";
+        if (key.Secret.IsEmpty)
+        {
+            yield return $"cluster traffic is not encrypted, because key {key.Id} of authkeys is crc and has no "
+                + $"secret: {Exposed} cross the network in clear text; {renew}";
+        }
+        else if (IsGuessable(key.Secret.Span))
+        {
+            yield return $"the encryption of cluster traffic is weak, because the secret of key {key.Id} of authkeys "
+                + $"is short or easy to guess: {Exposed} can be recovered from recorded packets; {renew}";
+        }
+
+        var older = string.Join(" and ", peers.Where(static peer => peer.NeedsClearText).Select(peer => peer.Name));
+        if (older.Length == 0) yield break;
+        yield return $"cluster traffic is not encrypted, because the version on {older} cannot decrypt it: {Exposed} "
+            + $"cross the network in clear text; upgrade {older}";
+    }
+
+    private static bool IsGuessable(ReadOnlySpan<byte> secret) => secret.Length < MinSecretLength
+        || secret.ToArray().Distinct().Count() < MinDistinctCharacters || KnownSecrets.Find(secret) is not null;
+}
