@@ -55,6 +55,7 @@ internal sealed class NodeServices : IDisposable
                 IsDeaf = node => Node(node) is { IsDeaf: true }, IsServedOn = IsServedOn, Comes = Clients.Expect,
                 FindObstacle = new DrainObstacles(agent.Node, () => this.configured, agent.Publication).Find,
                 AbandonClients = Clients.Abandon,
+                ReturnDelay = ReturnDelay,
             }, PrepareKeeper);
         Clients.Start(() => Addresses.Managed);
         var programs = new ProgramRun(agent.Scripts, agent.Groups, agent.Shortages);
@@ -161,6 +162,12 @@ internal sealed class NodeServices : IDisposable
 
     private NodeSnapshot? Node(string name) =>
         agent.Publication.Current?.Snapshot.Nodes.FirstOrDefault(node => node.Name == name);
+
+    // A node that is out of contact may have taken over. An announcement would reset its clients before the cluster
+    // has chosen the owner.
+    private TimeSpan ReturnDelay() =>
+        agent.Publication.Current?.Snapshot.Nodes.Any(static node => node.MayStillServe) == true
+            ? agent.Settings.Deadtime : TimeSpan.Zero;
 
     private bool IsLeaving() => Node(agent.Node) is { State: NodeState.Leaving };
 

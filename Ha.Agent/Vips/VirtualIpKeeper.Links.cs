@@ -130,7 +130,12 @@ internal sealed partial class VirtualIpKeeper
         }
 
         // A link that flaps is not answered by a storm.
-        if (lacked) vip.AnnounceAt = MonotonicTime.Max(now, vip.AnnouncedAt + TimeSpan.FromMilliseconds(500));
+        if (lacked)
+        {
+            vip.AnnounceAt =
+                MonotonicTime.Max(now + outlets.ReturnDelay(), vip.AnnouncedAt + TimeSpan.FromMilliseconds(500));
+        }
+
         return "";
     }
 

@@ -107,6 +107,9 @@ internal sealed record KeeperOutlets(Func<bool> MayClaim, Action<ClusterInput> P
     /// <summary>Whether a node is no member of the cluster any more.</summary>
     public Func<string, bool> IsGone { get; init; } = static _ => false;
 
+    /// <summary>How long an address waits with its announcement after its link has returned.</summary>
+    public Func<TimeSpan> ReturnDelay { get; init; } = static () => TimeSpan.Zero;
+
     /// <summary>Whether a node hears nobody at all.</summary>
     public Func<string, bool> IsDeaf { get; init; } = static _ => false;
 
