@@ -51,6 +51,46 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
     }
 
     [Fact]
+    public void GroupOfAHundredAddressesMoves_ItsClientsStay_AndTheAgentsStaySmall()
+    {
+        const string Document = "/var/lib/ha-appliance/cluster.json", Last = "10.8.0.100";
+        Build(Quick, haproxy: ReferenceHaproxy.Warm);
+        foreach (var (host, index) in ((LabHost[])[Cluster.Lab.Client, .. Cluster.Lab.Nodes]).Select((h, i) => (h, i)))
+            host.Run("ip", "addr", "add", $"10.8.0.{250 + index}/24", "dev", "eth0");
+        var document = JsonNode.Parse(S1.Node.Read(Document))!;
+        var members = new JsonArray("address");
+        for (var number = 1; number <= 100; number++)
+        {
+            members.Add($"a{number}");
+            document["resources"]!.AsArray().Add(JsonNode.Parse($$"""
+                { "id": "a{{number}}", "type": "builtin:vip", "parameters": { "address": "10.8.0.{{number}}" } }
+                """));
+        }
+
+        document["groups"] = new JsonArray(new JsonObject { ["id"] = "many", ["members"] = members });
+        document["locations"]![0]!["resource"] = "many";
+        document["colocations"]![0]!["resource"] = "many";
+        document["orders"]![0]!["then"] = "many";
+        foreach (var node in Cluster.Lab.Nodes) node.Write(Document, document.ToJsonString());
+        Cluster.StartAndServe();
+        WaitUntil(() => Cluster.Nodes.All(node => node.Snapshot is { Transition: null } now
+            && now.Groups.All(group => group.State == GroupState.Active)), "not everything runs");
+        using var clients = new ConnectedClients(Cluster.Lab, Count, address: Last);
+
+        MoveTo(S2);
+
+        GoesOn(clients, S1);
+        using var later = new ConnectedClients(Cluster.Lab, Count, address: Last);
+        GoesOn(later, S2);
+        foreach (var agent in Cluster.Lab.Nodes.SelectMany(node => node.Processes(HaNode.AgentProcess)))
+        {
+            using var process = System.Diagnostics.Process.GetProcessById(agent);
+            Tell($"agent: {process.PeakWorkingSet64 >> 20} MiB at most");
+            Assert.InRange(process.PeakWorkingSet64 >> 20, 1, 300);
+        }
+    }
+
+    [Fact]
     public void AddressesOfBothFamiliesMoveTogether_ClientsOfIpv6StayToo()
     {
         const string Six = "fd00:1::100";
