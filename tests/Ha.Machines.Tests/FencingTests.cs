@@ -138,22 +138,6 @@ public sealed class FencingTests(ITestOutputHelper output) : MachineStory(output
         {
             ["id"] = "home", ["resource"] = "service", ["node"] = "s1", ["score"] = 100,
         }),
-        ["fencing"] = new JsonObject
-        {
-            ["devices"] = new JsonArray(
-                Device("s1", "192.168.1.212", password), Device("s2", "192.168.1.213", password)),
-        },
+        ["fencing"] = BoardFencing.Section(password),
     }.ToJsonString();
-
-    private static JsonObject Device(string node, string address, string password) => new()
-    {
-        ["id"] = $"board-{node}", ["agent"] = "fence_ipmilan",
-        ["plugs"] = new JsonObject { [node] = node },
-        ["delay"] = node == "s1" ? "5s" : "0s", ["timeout"] = "5min",
-        ["parameters"] = new JsonObject
-        {
-            ["ip"] = address, ["username"] = BoardController.User, ["password"] = password, ["lanplus"] = "1",
-            ["cipher"] = "3",
-        },
-    };
 }

@@ -20,6 +20,9 @@ public abstract class MachineStory(ITestOutputHelper output) : IDisposable
     /// <summary>Each look at a machine costs it time that it needs for what is waited for.</summary>
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromSeconds(1);
 
+    /// <summary>How long a node may be silent before its peer declares it dead.</summary>
+    protected static readonly TimeSpan Deadtime = TimeSpan.FromSeconds(20);
+
     private Rack? rack;
     private AddressClaims? claims;
 
@@ -34,13 +37,16 @@ public abstract class MachineStory(ITestOutputHelper output) : IDisposable
 
     /// <summary>Both machines run a cluster, and s1, the preferred node, has its address.</summary>
     /// <param name="document">The cluster configuration that they begin with; null: only the address.</param>
-    private protected void StartAndServe(string? document = null)
+    /// <param name="prepare">Runs on each machine before its agent starts.</param>
+    /// <param name="media">Further lines of ha.cf.</param>
+    private protected void StartAndServe(string? document = null, Action<Machine>? prepare = null, string media = "")
     {
         var from = LabClock.Now;
         rack = new Rack();
         claims = rack.Watch(VirtualAddress);
         Tell($"both machines are up after {Seconds(from)}");
-        Parallel.Invoke(() => Install(S1, S2, document), () => Install(S2, S1, document));
+        if (prepare is not null) Parallel.Invoke(() => prepare(S1), () => prepare(S2));
+        Parallel.Invoke(() => Install(S1, S2, document, media), () => Install(S2, S1, document, media));
         WaitUntilOwnedBy(S1);
         WaitUntil(() => Status(S2).Contains("ACTIVE on s1", StringComparison.Ordinal), "the cluster does not settle");
         Tell($"s1 serves after {Seconds(from)}");
@@ -76,7 +82,7 @@ public abstract class MachineStory(ITestOutputHelper output) : IDisposable
     private protected static string Events(Machine machine) =>
         machine.Try("ha-agent", "events", "--limit", "60").Output;
 
-    private static void Install(Machine machine, Machine peer, string? document)
+    private static void Install(Machine machine, Machine peer, string? document, string media)
     {
         machine.Shell("""
             mount -t 9p -o trans=virtio,version=9p2000.L,msize=524288 program /mnt
@@ -87,14 +93,18 @@ public abstract class MachineStory(ITestOutputHelper output) : IDisposable
         machine.Write("/usr/lib/systemd/system/ha-agent.service",
             File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "unit", "ha-agent.service")));
         // A machine that is reset after 10 s is back after 30 at the earliest: it has to be missed by then.
+        // No real-time priority: a garbage collection signals the other threads every 128 microseconds until they stop.
+        // One emulated processor cannot handle the signals at that rate, so the agent would hang and be reset.
         machine.Write("/etc/ha.d/ha.cf", $"""
             keepalive 2
-            deadtime 20
+            deadtime {Deadtime.TotalSeconds}
             warntime 10
             initdead 300
+            realtime off
             logfacility local0
             ucast eth0 {peer.Address}
             ucast eth1 {peer.HeartbeatAddress}
+            {media}
             watchdog /dev/watchdog
             auto_failback on
             node s1
@@ -112,26 +122,31 @@ public abstract class MachineStory(ITestOutputHelper output) : IDisposable
 
     public void Dispose()
     {
-        if (rack is not null)
+        GC.SuppressFinalize(this);
+        if (rack is null) return;
+        // A machine may be reset while it is asked. The next test needs the rack all the same.
+        using (rack)
+        using (claims)
         {
             foreach (var machine in (Machine[])[rack.S1, rack.S2]) TellStory(machine);
-            claims?.Dispose();
-            rack.Dispose();
+            if (rack.Client.IsUp) Tell($"the client:\n{Journal(rack.Client)}");
         }
-
-        GC.SuppressFinalize(this);
     }
 
     private void TellStory(Machine machine)
     {
+        Tell($"console of {machine.Name}:\n{machine.Console}");
+        if (machine.HasPower) Tell("emulator events: " + string.Join(' ', machine.Events.Select(static e => e.Name)));
         if (!machine.IsUp)
         {
-            Tell($"{machine.Name} is not up:\n{machine.Console}");
+            Tell($"{machine.Name} is not up");
             return;
         }
 
-        // Without an agent only its machine can say why.
-        Tell($"{machine.Name}:\n{Events(machine)}\n{Status(machine)}\n"
-            + machine.Try("journalctl", "--boot", "--no-pager", "--lines", "40", "--unit", "ha-agent").Output);
+        // The system journal explains an agent that does not run, and a service that does not start.
+        Tell($"{machine.Name}:\n{Events(machine)}\n{Status(machine)}\n{Journal(machine)}");
     }
+
+    private static string Journal(Machine machine) => machine.Try("sh", "-c",
+        "journalctl --boot --no-pager --lines 1000 | grep -v ' qemu-ga\\[' | uniq | tail -n 200").Output;
 }

@@ -56,7 +56,8 @@ internal sealed class GuestAgent(string path)
                     Text(state["out-data"]), Text(state["err-data"]));
             }
 
-            LabClock.Pause(Between);
+            // The machine logs every poll, which takes processor time from the program.
+            LabClock.Pause(Between + Stopwatch.GetElapsedTime(began) / 10);
         }
 
         throw new TimeoutException($"{string.Join(' ', command)}: still running after {limit}");

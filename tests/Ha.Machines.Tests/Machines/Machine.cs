@@ -10,7 +10,7 @@ namespace Ha.Machines.Tests;
 /// a disk of its own and one that both machines reach.
 /// </summary>
 /// <param name="rack">Where it stands.</param>
-/// <param name="number">Its number: s1 has 1.</param>
+/// <param name="number">Its number: s1 has 1. The third is a client, without shared disk and serial cable.</param>
 internal sealed class Machine(Rack rack, int number) : IDisposable
 {
     /// <summary>When an emulated machine on a busy host has certainly done what it was told.</summary>
@@ -170,13 +170,9 @@ internal sealed class Machine(Rack rack, int number) : IDisposable
             + "random.trust_cpu=on cryptomgr.notests raid=noautodetect systemd.show_status=0 "
             + $"systemd.hostname={Name} lab.eth0={Address}/24 lab.eth1={HeartbeatAddress}/24",
         "-drive", $"file={Disk},format=qcow2,if=none,id=disk", "-device", "virtio-blk-pci,drive=disk",
-        "-drive", $"file={rack.SharedDisk},format=raw,if=none,id=shared,file.locking=off",
-        "-device", "virtio-blk-pci,drive=shared,share-rw=on",
         "-virtfs", $"local,path={rack.Program},mount_tag=program,security_model=none,readonly=on",
         "-chardev", $"file,id=console,path={In("console")},append=on", "-device", "isa-serial,chardev=console",
-        // The serial cable between the two.
-        "-chardev", $"socket,id=cable,path={rack.Cable}," + (number == 1 ? "server=on,wait=off" : "reconnect=1"),
-        "-device", "isa-serial,chardev=cable",
+        .. number <= 2 ? SharedDevices() : [],
         "-netdev", $"tap,id=net0,ifname=lan{number},script=no,downscript=no",
         "-device", $"virtio-net-pci,netdev=net0,id=card0,mac={Card(0)},romfile=",
         "-netdev", $"tap,id=net1,ifname=hb{number},script=no,downscript=no",
@@ -185,5 +181,13 @@ internal sealed class Machine(Rack rack, int number) : IDisposable
         "-qmp", $"unix:{In("monitor")},server=on,wait=off",
         "-device", "virtio-serial-pci", "-chardev", $"socket,id=guest,path={In("guest")},server=on,wait=off",
         "-device", "virtserialport,chardev=guest,name=org.qemu.guest_agent.0",
+    ];
+
+    private string[] SharedDevices() =>
+    [
+        "-drive", $"file={rack.SharedDisk},format=raw,if=none,id=shared,file.locking=off",
+        "-device", "virtio-blk-pci,drive=shared,share-rw=on",
+        "-chardev", $"socket,id=cable,path={rack.Cable}," + (number == 1 ? "server=on,wait=off" : "reconnect=1"),
+        "-device", "isa-serial,chardev=cable",
     ];
 }

@@ -19,11 +19,13 @@ internal sealed class Rack : IDisposable
     /// <summary>Where clients ask from.</summary>
     public const string ClientAddress = "192.168.1.10";
 
+    // The ARP requests of the watch carry a made-up hardware address, which must not replace that of the client.
+    private const string WatchAddress = "192.168.1.9";
+
     private const string SharedSize = "64M";
 
     private readonly FileStream turn;
     private readonly Process first;
-    private readonly string network;
 
     /// <summary>Both are up when it returns: from the state that the first rack of an image has saved.</summary>
     public Rack()
@@ -39,16 +41,18 @@ internal sealed class Rack : IDisposable
         var init = "";
         LabClock.WaitUntil(() => (init = File.ReadAllText($"/proc/{first.Id}/task/{first.Id}/children").Trim()) != "",
             TimeSpan.FromSeconds(60), () => "no namespaces");
-        network = $"/proc/{init}/ns/net";
+        Network = $"/proc/{init}/ns/net";
         Enter = ["nsenter", "--target", init, "--net", "--pid", "--"];
         S1 = new Machine(this, 1);
         S2 = new Machine(this, 2);
+        Client = new Machine(this, 3);
         try
         {
             Command.Run([.. Enter, "ip", "-batch", "-"], Cables());
             var saved = Saved();
             if (!Directory.Exists(saved)) Save(saved);
-            Resume(saved);
+            NewSharedDisk();
+            Resume(S1, S2);
             Boards = [Board(S1), Board(S2)];
         }
         catch
@@ -62,6 +66,9 @@ internal sealed class Rack : IDisposable
 
     public Machine S2 { get; }
 
+    /// <summary>A third machine, so that a hard NFS mount cannot hang the host. Off by default.</summary>
+    public Machine Client { get; }
+
     /// <summary>The board controllers of s1 and s2.</summary>
     public IReadOnlyList<BoardController> Boards { get; private set; } = [];
 
@@ -74,6 +81,9 @@ internal sealed class Rack : IDisposable
     /// <summary>Prefix of a command line that runs it where the clients are.</summary>
     internal string[] Enter { get; }
 
+    /// <summary>Path of the network namespace of the clients, which holds the bridges lan and hb.</summary>
+    internal string Network { get; }
+
     /// <summary>The disk that both reach.</summary>
     internal string SharedDisk => Path.Combine(Folder, "shared");
 
@@ -84,7 +94,19 @@ internal sealed class Rack : IDisposable
     internal string Program { get; } = Path.Combine(MachineImage.Artifacts, "programs", "ha-agent");
 
     /// <summary>Asks from now on who has an address.</summary>
-    public AddressClaims Watch(string address) => new(network, "lan", ClientAddress, address);
+    public AddressClaims Watch(string address) => new(Network, "lan", WatchAddress, address);
+
+    /// <summary>Starts <see cref="Client"/>, and waits until it is up.</summary>
+    public void StartClient() => Resume(Client);
+
+    /// <summary>Cuts both networks between s1 and s2. The carriers stay, and clients still reach both.</summary>
+    public void Partition() => Command.Run([.. Enter, "bridge", "-batch", "-"], """
+        link set dev lan1 isolated on
+        link set dev lan2 isolated on
+        link set dev hb1 isolated on
+        link set dev hb2 isolated on
+
+        """);
 
     /// <inheritdoc/>
     public void Dispose()
@@ -92,6 +114,7 @@ internal sealed class Rack : IDisposable
         foreach (var board in Boards) board.Dispose();
         S1.Dispose();
         S2.Dispose();
+        Client.Dispose();
         first.StandardInput.Close();
         first.WaitForExit();
         first.Dispose();
@@ -105,10 +128,13 @@ internal sealed class Rack : IDisposable
         link add hb type bridge forward_delay 0 stp_state 0 mcast_snooping 0
         tuntap add lan1 mode tap
         tuntap add lan2 mode tap
+        tuntap add lan3 mode tap
         tuntap add hb1 mode tap
         tuntap add hb2 mode tap
+        tuntap add hb3 mode tap
         link set lan1 master lan up
         link set lan2 master lan up
+        link set lan3 master lan up
         link set hb1 master hb up
         link set hb2 master hb up
         link set lan up
@@ -120,7 +146,7 @@ internal sealed class Rack : IDisposable
         """;
 
     private BoardController Board(Machine machine) => new(Path.Combine(Folder, machine.Name + ".board"),
-        machine.BoardAddress, network, Enter, () => machine.HasPower, on =>
+        machine.BoardAddress, Network, Enter, () => machine.HasPower, on =>
         {
             if (on) machine.PowerOn();
             else machine.PowerOff();
@@ -128,13 +154,13 @@ internal sealed class Rack : IDisposable
 
     // A state fits the machine that it was saved from.
     private string Saved() => Path.Combine(Image.Folder, "saved-" + Convert.ToHexStringLower(SHA256.HashData(
-        Encoding.UTF8.GetBytes(string.Join(' ', [.. S1.Emulator(), .. S2.Emulator()])
+        Encoding.UTF8.GetBytes(string.Join(' ', [.. S1.Emulator(), .. S2.Emulator(), .. Client.Emulator()])
             + Command.Run(["qemu-system-x86_64", "--version"]))))[..12]);
 
     private void Save(string folder)
     {
         var making = Directory.CreateDirectory(Path.Combine(Image.Folder, "saving")).FullName;
-        Machine[] machines = [S1, S2];
+        Machine[] machines = [S1, S2, Client];
         NewSharedDisk();
         foreach (var machine in machines)
         {
@@ -158,10 +184,9 @@ internal sealed class Rack : IDisposable
         Directory.Move(making, folder);
     }
 
-    private void Resume(string saved)
+    private void Resume(params Machine[] machines)
     {
-        NewSharedDisk();
-        Machine[] machines = [S1, S2];
+        var saved = Saved();
         foreach (var machine in machines)
         {
             File.Copy(Path.Combine(saved, machine.Name + ".disk"), machine.Disk);
