@@ -2,9 +2,11 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 using Ha.Api.Haproxy;
 using Ha.Api.People;
 using Ha.Api.Security;
+using Ha.Api.Sharing;
 using Ha.Api.Webhooks;
 using Microsoft.AspNetCore.SignalR;
 
@@ -21,11 +23,15 @@ namespace Ha.Api;
 [JsonSerializable(typeof(WebhookSettings))]
 [JsonSerializable(typeof(WebhookMessage))]
 [JsonSerializable(typeof(WebhookTestResult))]
-[JsonSerializable(typeof(WebhookList))]
+[JsonSerializable(typeof(LegacyWebhooks))]
+[JsonSerializable(typeof(SyncMessage<WebhookRecord>))]
 [JsonSerializable(typeof(Page<Webhook>))]
 [JsonSerializable(typeof(Page<WebhookDelivery>))]
 [JsonSerializable(typeof(ImmutableArray<EventKind>))]
-[JsonSerializable(typeof(PeopleList))]
+[JsonSerializable(typeof(LegacyUsers))]
+[JsonSerializable(typeof(SyncMessage<UserRecord>))]
+[JsonSerializable(typeof(SyncMessage<SignOutRecord>))]
+[JsonSerializable(typeof(Page<SignOut>))]
 [JsonSerializable(typeof(FilesMessage))]
 [JsonSerializable(typeof(ImmutableArray<FilesOfNode>))]
 [JsonSerializable(typeof(Page<HaproxyDifference>))]
@@ -50,6 +56,13 @@ internal sealed partial class ApiJson : JsonSerializerContext
         parts.Configure<RouteHandlerOptions>(routes => routes.ThrowOnBadRequest = true);
         parts.Configure<JsonHubProtocolOptions>(json => Resolve(Spelled(json.PayloadSerializerOptions)));
     }
+
+    /// <summary>The options of REST answers, with a change to the metadata of each type.</summary>
+    public static JsonSerializerOptions With(Action<JsonTypeInfo> modifier) => Spelled(new JsonSerializerOptions
+    {
+        TypeInfoResolver = JsonTypeInfoResolver.Combine(HaJson.Default, Default, new DefaultJsonTypeInfoResolver())
+            .WithAddedModifier(modifier),
+    });
 
     private static JsonSerializerOptions Spelled(JsonSerializerOptions json)
     {

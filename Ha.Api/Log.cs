@@ -84,6 +84,10 @@ internal static partial class Log
     [LoggerMessage(41, LogLevel.Information, "{Actor} asked for {Command}: {Outcome}")]
     public static partial void CommandAnswered(this ILogger log, string actor, string command, string outcome);
 
+    [LoggerMessage(42, LogLevel.Error,
+        "The sign-outs in {Path} cannot be read or written ({Reason}). After a restart the other nodes supply them.")]
+    public static partial void SignOutsNotStored(this ILogger log, string path, string reason);
+
     [LoggerMessage(50, LogLevel.Warning, "Webhook {Id}: delivery of {Message} failed, attempt {Attempt}: {Reason}")]
     public static partial void WebhookFailed(this ILogger log, string id, string message, int attempt, string reason);
 

@@ -9,6 +9,7 @@ using Ha.Api.Haproxy;
 using Ha.Api.Health;
 using Ha.Api.History;
 using Ha.Api.Live;
+using Ha.Api.Masking;
 using Ha.Api.Metrics;
 using Ha.Api.Nodes;
 using Ha.Api.Operations;
@@ -37,7 +38,7 @@ internal static class Program
         TlsCertificate.AddTo(builder, options);
         BearerAuthentication.AddTo(parts);
         parts.AddRunning<AgentClient>();
-        parts.AddSingleton<DocumentTurns>();
+        parts.AddSingleton<DocumentTurns>().AddSingleton<KnownSecrets>();
         HistoryProjection.AddTo(parts);
         OperationLog.AddTo(parts);
         LiveClients.AddTo(parts);
@@ -61,7 +62,8 @@ internal static class Program
         app.MapMetrics();
         app.MapProblemTypes();
         app.MapHub<ClusterHub>(ClusterHub.Path, LiveClients.OverWebSockets);
-        var api = app.MapGroup("/api/v1").AddEndpointFilter(KnownQuery.Filter).WithRights()
+        var api = app.MapGroup("/api/v1").AddEndpointFilter(KnownQuery.Filter)
+            .AddEndpointFilter(MaskFilter.ApplyAsync).WithRights()
             .WithProblems(ProblemType.Unauthorized, ProblemType.TooManyRequests, ProblemType.InternalError);
         api.MapCluster();
         api.MapVerdict();
@@ -81,6 +83,7 @@ internal static class Program
         api.MapWebhooks();
         api.MapDeliveries();
         api.MapPeople();
+        api.MapSignOuts();
         api.MapAudit();
         return app;
     }

@@ -52,6 +52,7 @@ internal static class WebApplicationRun
         {
             CreatePrivateFolder(options.StateDirectory);
             CreatePrivateFolder(KeyFolder(options));
+            CreatePrivateFolder(SignOutFolder(options));
             pins = CertificatePins.Load(options.StateDirectory, options.Fingerprints);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or InvalidDataException)
@@ -77,6 +78,8 @@ internal static class WebApplicationRun
     }
 
     private static string KeyFolder(WebOptions options) => Path.Combine(options.StateDirectory, "keys");
+
+    private static string SignOutFolder(WebOptions options) => Path.Combine(options.StateDirectory, "sign-outs");
 
     private static void CreatePrivateFolder(string path)
     {
@@ -106,6 +109,9 @@ internal static class WebApplicationRun
             apis, services.GetRequiredService<TimeProvider>(), services.GetRequiredService<ILogger<ClusterFeed>>()));
         builder.Services.AddHostedService(services => services.GetRequiredService<FeedPool>());
         builder.Services.AddSingleton(_ => new SignInGate(apis));
+        builder.Services.AddSingleton(services =>
+            ActivatorUtilities.CreateInstance<ClusterSignOuts>(services, apis, SignOutFolder(options)));
+        builder.Services.AddHostedService(services => services.GetRequiredService<ClusterSignOuts>());
         builder.Services.AddSingleton(new OtherDashboards(options.Apis));
         builder.Services.AddDataProtection().SetApplicationName("ha-web")
             .PersistKeysToFileSystem(new DirectoryInfo(KeyFolder(options)));
@@ -159,11 +165,12 @@ internal static class WebApplicationRun
         return Results.Text("ok");
     }
 
-    private static async Task<IResult> SignOutAsync(HttpContext context, IAntiforgery antiforgery, TimeProvider time)
+    private static async Task<IResult> SignOutAsync(
+        HttpContext context, IAntiforgery antiforgery, ClusterSignOuts signOuts)
     {
         if (await antiforgery.IsRequestValidAsync(context))
         {
-            Session.End(context.User, time.GetUtcNow());
+            await signOuts.EndAsync(context.User);
             await context.SignOutAsync();
         }
 

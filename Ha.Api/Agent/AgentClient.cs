@@ -20,8 +20,12 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
     private ImmutableArray<AgentListener> listeners = [];
     private volatile AgentState state = AgentState.Nothing;
     private JournalMark? lastPushed;
+    private volatile int configurationEvents;
 
     public AgentState State => state;
+
+    /// <summary>Counts the events that announce another cluster configuration; they precede the snapshot.</summary>
+    public int ConfigurationEvents => configurationEvents;
 
     /// <summary>Opens a mailbox that gets every state and event from now on; dispose it to close it.</summary>
     public AgentListener Listen(int eventCapacity)
@@ -147,6 +151,8 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
     private void Publish(JournalEntry entry)
     {
         lastPushed = JournalMark.Of(entry);
+        if (entry.Event.Kind is EventKind.ConfigurationAdopted or EventKind.ConfigurationConflict)
+            configurationEvents++;
         foreach (var listener in Listeners()) listener.PostEntry(entry);
     }
 

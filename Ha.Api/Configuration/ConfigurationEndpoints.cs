@@ -27,7 +27,8 @@ internal static class ConfigurationEndpoints
             .WithProblems(ProblemType.AgentRefused, ProblemType.AgentNotRunning, ProblemType.AgentNoAnswer);
         configuration.MapGet("", Present).WithName("getConfiguration")
             .WithSummary("The cluster configuration that holds")
-            .WithDescription("The header ETag has its version. Secrets are shown as ***.");
+            .WithDescription("The header ETag has its version. Secrets are shown as ***; without the permission " +
+                "'configure', so are all arguments and parameter values that are not known to be safe.");
         configuration.MapPut("", Replace).WithName("replaceConfiguration")
             .WithSummary("Let a document take the place of the cluster configuration")
             .WithDescription(

@@ -1,4 +1,5 @@
 using System.Reflection;
+using Ha.Api.Masking;
 using Ha.Core.ClusterConfiguration.Documents;
 using Microsoft.AspNetCore.Http.Metadata;
 
@@ -16,7 +17,9 @@ internal sealed record DocumentResult(ConfigurationView Version)
     public Task ExecuteAsync(HttpContext httpContext)
     {
         httpContext.Response.Headers.ETag = $"\"{Version.Version}\"";
-        return httpContext.Response.WriteAsJsonAsync(HiddenSecrets.Hide(Version.Document!.Value.Span),
+        var text = Version.Document!.Value.Span;
+        return httpContext.Response.WriteAsJsonAsync(
+            MaskFilter.MaskOf(httpContext) is null ? HiddenSecrets.Hide(text) : HiddenSecrets.HideAll(text),
             ApiJson.Shared.JsonNode, contentType: null, httpContext.RequestAborted);
     }
 }

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Ha.Core.Resources;
+using Ha.Api.Masking;
 
 namespace Ha.Api.Configuration;
 
@@ -10,8 +10,6 @@ namespace Ha.Api.Configuration;
 /// </summary>
 internal static class HiddenSecrets
 {
-    private const string Parameters = "parameters";
-
     // A member that stands there twice would be found only when the tree is walked.
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false };
 
@@ -19,12 +17,45 @@ internal static class HiddenSecrets
     public static JsonNode Hide(ReadOnlySpan<byte> document)
     {
         var tree = JsonNode.Parse(document)!;
-        foreach (var secret in Find(tree)) secret.Owner[secret.Name] = SecretParameters.Hidden;
+        foreach (var value in ConfiguredValue.In(tree).Where(static value => value.IsSecret))
+            value.Set(SafeValues.Mask);
         return tree;
     }
 
+    /// <summary>A document with only the values that are known to be safe.</summary>
+    public static JsonNode HideAll(ReadOnlySpan<byte> document)
+    {
+        var tree = JsonNode.Parse(document)!;
+        foreach (var value in ConfiguredValue.In(tree)) value.Set(value.Masked);
+        var names = new SecretMask([], [], ScriptIds.Of(tree), isComplete: true);
+        foreach (var text in WithScriptIds(tree)) text.ReplaceWith(names.Name(text.GetValue<string>()));
+        return tree;
+    }
+
+    /// <summary>Masks the values of a known document for which a client's document has clear text.</summary>
+    /// <returns>Null when the client's document has no such text.</returns>
+    public static byte[]? HideWritten(ReadOnlySpan<byte> known, ReadOnlySpan<byte> document)
+    {
+        var tree = JsonNode.Parse(known)!;
+        var sent = Parse(document);
+        ResolveIds(sent, tree, ImmutableArray.CreateBuilder<ProblemError>());
+        var written = ConfiguredValue.In(sent).Where(static value => !value.IsMask)
+            .Select(static value => value.Place).ToHashSet();
+        var guessed = ConfiguredValue.In(tree)
+            .FindAll(value => value.Masked != value.Value && written.Contains(value.Place));
+        foreach (var value in guessed) value.Set(SafeValues.Mask);
+        return guessed.Count == 0 ? null : JsonSerializer.SerializeToUtf8Bytes(tree, ApiJson.Default.JsonNode);
+    }
+
+    /// <summary>The JSON pointers of the masks in a client's document, and of the items that hold them.</summary>
+    public static HashSet<string> MaskedPointers(ReadOnlySpan<byte> document) =>
+        [.. ConfiguredValue.In(Parse(document)).Where(static value => value.IsMask)
+            .SelectMany(static value => new[] { value.Pointer, Parent(value.Pointer), Parent(Parent(value.Pointer)) })];
+
     /// <summary>Whether a text may stand for secrets that are to be put in.</summary>
-    public static bool MayHide(ReadOnlySpan<byte> document) => document.IndexOf("***"u8) >= 0;
+    /// <remarks>A JSON writer may escape the asterisk.</remarks>
+    public static bool MayHide(ReadOnlySpan<byte> document) =>
+        document.IndexOf("***"u8) >= 0 || document.IndexOf(@"\u002a"u8) >= 0 || document.IndexOf(@"\u002A"u8) >= 0;
 
     /// <summary>Puts the secrets of one document into another.</summary>
     /// <param name="document">What a client sent; what is no JSON stays as it is, the agent says what is wrong.</param>
@@ -33,61 +64,53 @@ internal static class HiddenSecrets
     public static ReadOnlyMemory<byte> Restore(ReadOnlyMemory<byte> document, ReadOnlySpan<byte> known,
         ImmutableArray<ProblemError>.Builder errors)
     {
-        JsonNode? tree;
-        try
+        if (Parse(document.Span) is not { } tree) return document;
+        var present = JsonNode.Parse(known);
+        ResolveIds(tree, present, errors);
+        var values = ConfiguredValue.In(present).DistinctBy(static value => value.Place)
+            .ToDictionary(static value => value.Place);
+        foreach (var mask in ConfiguredValue.In(tree).Where(static value => value.IsMask))
         {
-            tree = JsonNode.Parse(document.Span, documentOptions: Strict);
-        }
-        catch (JsonException)
-        {
-            return document;
-        }
-
-        var secrets = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var secret in Find(JsonNode.Parse(known)!)) secrets[secret.Place] = secret.Value;
-        foreach (var secret in Find(tree))
-        {
-            if (secret.Value != SecretParameters.Hidden) continue;
-            if (secrets.TryGetValue(secret.Place, out var value)) secret.Owner[secret.Name] = value;
+            if (values.TryGetValue(mask.Place, out var real)
+                && (mask.Value == SafeValues.Mask || mask.Value == real.Masked || mask.Value == real.Value))
+                mask.Set(real.Value);
             else errors.Add(new(
-                secret.Pointer, "*** stands for a secret that the cluster has; here it has none: write it."));
+                mask.Pointer, "*** stands for a secret that the cluster has; here it has none: write it."));
         }
 
         return JsonSerializer.SerializeToUtf8Bytes(tree, ApiJson.Default.JsonNode);
     }
 
-    private static List<Secret> Find(JsonNode? tree)
-    {
-        var found = new List<Secret>();
-        Walk(tree, "", "", found);
-        return found;
-    }
+    private static string Parent(string pointer) => pointer[..Math.Max(0, pointer.LastIndexOf('/'))];
 
-    // Items are known by their ids, wherever they stand in their list.
-    private static void Walk(JsonNode? node, string pointer, string place, List<Secret> found)
+    private static void ResolveIds(JsonNode? tree, JsonNode? known, ImmutableArray<ProblemError>.Builder errors)
     {
-        if (node is JsonArray items)
+        var ids = ScriptIds.Of(known);
+        foreach (var text in WithScriptIds(tree))
         {
-            for (var i = 0; i < items.Count; i++)
-            {
-                var id = (items[i] as JsonObject)?["id"] is JsonValue value ? value.ToString() : $"{i}";
-                Walk(items[i], $"{pointer}/{i}", $"{place}/{id}", found);
-            }
-        }
-
-        if (node is not JsonObject known) return;
-        foreach (var (name, member) in known)
-        {
-            var (inner, where) = ($"{pointer}/{Escape(name)}", $"{place}/{name}");
-            if (pointer.EndsWith($"/{Parameters}", StringComparison.Ordinal) && SecretParameters.IsSecret(name)
-                && member is JsonValue text && text.GetValueKind() == JsonValueKind.String)
-                found.Add(new Secret(known, name, text.GetValue<string>(), inner, where));
-            else Walk(member, inner, where, found);
+            var id = ids.Resolve(text.GetValue<string>());
+            if (id.Contains(ScriptIds.Marker, StringComparison.Ordinal))
+                errors.Add(new("", $"The masked id '{id}' is not in the configuration. Write the real id."));
+            text.ReplaceWith(id);
         }
     }
 
-    private static string Escape(string name) =>
-        name.Replace("~", "~0", StringComparison.Ordinal).Replace("/", "~1", StringComparison.Ordinal);
+    private static List<JsonValue> WithScriptIds(JsonNode? tree) => tree is JsonValue ? [] :
+        [.. ConfiguredValue.Strings(tree)
+            .Where(static text => text.ToString().Contains("::", StringComparison.Ordinal))];
 
-    private sealed record Secret(JsonObject Owner, string Name, string Value, string Pointer, string Place);
+    private static JsonNode? Parse(ReadOnlySpan<byte> document)
+    {
+        try
+        {
+            var tree = JsonNode.Parse(document.StartsWith("\uFEFF"u8) ? document[3..] : document, null, Strict);
+            // Invalid UTF-8 is detected only when a string is read.
+            foreach (var text in ConfiguredValue.Strings(tree)) _ = text.GetValue<string>();
+            return tree;
+        }
+        catch (Exception error) when (error is JsonException or InvalidOperationException)
+        {
+            return null;
+        }
+    }
 }

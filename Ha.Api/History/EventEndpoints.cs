@@ -1,3 +1,4 @@
+using Ha.Api.Masking;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Storage;
@@ -42,7 +43,7 @@ internal static class EventEndpoints
                 query = query with { Cursor = old with { At = edge.AtMicroseconds } };
             }
             if (QueryLimit.Run(history, TimeSpan.FromSeconds(options.SearchSeconds),
-                () => query.Apply(history.Events.AsNoTracking()).Take(query.Limit + 1).ToList())
+                () => Read(query, history, MaskFilter.MaskOf(request.HttpContext)))
                 is not { } rows)
             {
                 return ProblemResult.Malformed([new("?q", $"The search took longer than {options.SearchSeconds} s: "
@@ -54,6 +55,20 @@ internal static class EventEndpoints
                 [.. rows.Select(row => row.ToEvent())],
                 more ? NextLink(request, new(epoch!, rows[^1].RowId, rows[^1].AtMicroseconds)) : null));
         });
+    }
+
+    // A match in masked text is no match: otherwise a search would reveal a secret letter by letter.
+    private static List<EventRow> Read(EventQuery query, HistoryContext history, SecretMask? mask)
+    {
+        var rows = query.Apply(history.Events.AsNoTracking());
+        if (mask is null || query.Search is not { } search) return [.. rows.Take(query.Limit + 1)];
+        return
+        [
+            .. rows.AsEnumerable()
+                .Where(row => mask.Text(row.Sentence).Contains(search, StringComparison.OrdinalIgnoreCase)
+                    || mask.Name(row.Subject).Contains(search, StringComparison.OrdinalIgnoreCase))
+                .Take(query.Limit + 1),
+        ];
     }
 
     private static Results<Ok<ClusterEvent>, ProblemResult> Find(string id, SqliteFile<HistoryContext> file)

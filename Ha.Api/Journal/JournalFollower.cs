@@ -12,6 +12,9 @@ internal interface IJournalSink
     /// <summary>How far the journal was taken in.</summary>
     JournalMark ReadMark();
 
+    /// <summary>Fetches what <see cref="Take"/> needs for new events.</summary>
+    Task PrepareAsync(CancellationToken cancel) => Task.CompletedTask;
+
     /// <summary>
     /// Takes in the next events together with the new mark, or nothing. Also called, at rest, with no events.
     /// </summary>
@@ -63,6 +66,7 @@ internal sealed class JournalFollower(AgentClient agent, IJournalSink sink, Time
         while (true)
         {
             var page = await JournalMark.ReadAfterAsync(agent, position, PageSize, cancel);
+            if (!page.IsEmpty) await sink.PrepareAsync(cancel);
             sink.Take(page);
             if (page.IsEmpty) return;
             position = page[^1].Position;

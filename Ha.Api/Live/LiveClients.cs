@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Ha.Api.Agent;
+using Ha.Api.Masking;
 using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Api.Security;
@@ -11,7 +12,7 @@ namespace Ha.Api.Live;
 /// <summary>One pump for each client of the hub, so that a slow one holds up nobody but itself.</summary>
 internal sealed class LiveClients(
     AgentClient agent, IHubContext<ClusterHub, IClusterClient> hub, TokenStore tokens,
-    PeopleStore people, TimeProvider clock, ILogger<LiveClients> log)
+    PeopleStore people, KnownSecrets secrets, TimeProvider clock, ILogger<LiveClients> log)
     : IAsyncDisposable
 {
     /// <summary>Clients at a time.</summary>
@@ -60,7 +61,7 @@ internal sealed class LiveClients(
     public void Add(HubCallerContext connection)
     {
         var stop = CancellationTokenSource.CreateLinkedTokenSource(connection.ConnectionAborted);
-        var pump = new LivePump(agent, hub.Clients.Client(connection.ConnectionId), clock);
+        var pump = new LivePump(agent, hub.Clients.Client(connection.ConnectionId), secrets, clock);
         pumps[connection.ConnectionId] = (stop, RunAsync(pump, connection, stop.Token));
     }
 
@@ -79,8 +80,8 @@ internal sealed class LiveClients(
         var own = connection.User?.FindFirst(BearerAuthentication.OwnTokenClaim)?.Value;
         try
         {
-            await pump.RunAsync(
-                mayStay: () => own is null ? tokens.Fingerprint == token : people.Knows(own), stop);
+            await pump.RunAsync(() => own is not null ? people.WithTokenHash(own)?.RightsOf()
+                : tokens.Fingerprint == token ? Rights.OfFirstToken : null, stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

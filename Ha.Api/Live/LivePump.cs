@@ -1,9 +1,10 @@
 using Ha.Api.Agent;
+using Ha.Api.Masking;
 
 namespace Ha.Api.Live;
 
 /// <summary>Pushes to one client: states coalesced, events in order, a sign of life each second.</summary>
-internal sealed class LivePump(AgentClient agent, IClusterClient client, TimeProvider clock)
+internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSecrets secrets, TimeProvider clock)
 {
     private const int MostEventsWaiting = 1000;
     private static readonly TimeSpan BetweenSnapshots = TimeSpan.FromMilliseconds(100);
@@ -14,16 +15,19 @@ internal sealed class LivePump(AgentClient agent, IClusterClient client, TimePro
     private long? signSentAt;
     private bool? connected;
 
-    /// <summary>Runs until <paramref name="mayStay"/> says no.</summary>
-    public async Task RunAsync(Func<bool> mayStay, CancellationToken stop)
+    /// <summary>Runs until the token is no longer valid.</summary>
+    /// <param name="permissions">The present permissions of the token; null when it is no longer valid.</param>
+    /// <param name="stop">Ends the pump.</param>
+    public async Task RunAsync(Func<ImmutableArray<Right>?> permissions, CancellationToken stop)
     {
         using var news = agent.Listen(MostEventsWaiting);
-        while (mayStay())
+        while (permissions() is { } rights)
         {
             var taken = news.Take();
             var state = agent.State;
-            if (SnapshotIsDue(state)) await SendAsync(state.Snapshot!);
-            foreach (var entry in taken.Entries) await client.EventAppended(entry);
+            var mask = rights.Contains(Right.Configure) ? null : await secrets.MaskAsync(stop);
+            if (SnapshotIsDue(state)) await SendAsync(state.Snapshot!, mask);
+            foreach (var entry in taken.Entries) await client.EventAppended(mask?.Apply(entry) ?? entry);
             if (taken.LostEntries)
                 await client.Resync("Events were left out here: read /api/v1/events for what is missing.");
             if (state.Connected != connected || Remaining(signSentAt, BetweenSigns) == TimeSpan.Zero)
@@ -38,10 +42,10 @@ internal sealed class LivePump(AgentClient agent, IClusterClient client, TimePro
     private bool SnapshotIsDue(AgentState state) => state.Snapshot is not null
         && !ReferenceEquals(state.Snapshot, sent) && Remaining(snapshotSentAt, BetweenSnapshots) == TimeSpan.Zero;
 
-    private async Task SendAsync(ClusterSnapshot snapshot)
+    private async Task SendAsync(ClusterSnapshot snapshot, SecretMask? mask)
     {
         (sent, snapshotSentAt) = (snapshot, clock.GetTimestamp());
-        await client.Snapshot(snapshot);
+        await client.Snapshot(mask?.Snapshot(snapshot) ?? snapshot);
     }
 
     private TimeSpan UntilNextDuty()

@@ -1,5 +1,6 @@
 using Ha.Api.Agent;
 using Ha.Api.Cluster;
+using Ha.Api.Masking;
 using Ha.Api.Problems;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -24,8 +25,13 @@ internal static class MetricsEndpoint
         .Produces<string>(StatusCodes.Status200OK, "text/plain")
         .WithProblems(ProblemType.Unauthorized, ProblemType.TooManyRequests);
 
-    private static ContentHttpResult Answer(AgentClient agent, TimeProvider clock) =>
-        TypedResults.Text(Of(agent.State, clock), ContentType);
+    private static async Task<ContentHttpResult> Answer(AgentClient agent, TimeProvider clock, HttpContext context)
+    {
+        var state = agent.State;
+        if (await MaskFilter.ChooseAsync(context) is { } mask && state.Snapshot is { } snapshot)
+            state = state with { Snapshot = mask.Snapshot(snapshot) };
+        return TypedResults.Text(Of(state, clock), ContentType);
+    }
 
     private static string Of(AgentState state, TimeProvider clock)
     {

@@ -1,4 +1,5 @@
 using Ha.Api.Agent;
+using Ha.Api.Masking;
 using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
@@ -100,6 +101,7 @@ internal sealed record AcceptedOperation(CommandSnapshot Operation)
         httpContext.Response.Headers["Operation-Location"] = location;
         httpContext.Response.Headers.RetryAfter = "1";
         httpContext.Response.StatusCode = StatusCodes.Status202Accepted;
-        return httpContext.Response.WriteAsJsonAsync(Operation, ApiJson.Readable.CommandSnapshot);
+        return httpContext.Response.WriteAsJsonAsync(
+            MaskFilter.MaskOf(httpContext)?.Apply(Operation) ?? Operation, ApiJson.Readable.CommandSnapshot);
     }
 }

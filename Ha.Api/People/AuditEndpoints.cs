@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Ha.Api.Masking;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -46,19 +47,22 @@ internal static class AuditEndpoints
             ? $"/api/v1/audit?limit={most}{filter}&cursor={shown[^1].Id}" : null));
     }
 
-    private static IResult Export(AuditLog log)
+    private static IResult Export(AuditLog log, HttpContext context)
     {
+        var mask = MaskFilter.MaskOf(context);
         var text = new StringBuilder("time,actor,from,for,what,reason,request,status\r\n");
         foreach (var one in log.Before(long.MaxValue, null, MostExported).Select(row => row.ToEntry()))
         {
             text.AppendJoin(',', new[]
             {
-                one.At.ToString("O", CultureInfo.InvariantCulture), one.Actor, one.From, one.For ?? "", one.What,
-                one.Reason ?? "", one.Request, one.Status.ToString(CultureInfo.InvariantCulture),
+                one.At.ToString("O", CultureInfo.InvariantCulture), one.Actor, one.From, one.For ?? "", Shown(one.What),
+                Shown(one.Reason ?? ""), Shown(one.Request), one.Status.ToString(CultureInfo.InvariantCulture),
             }.Select(Cell)).Append("\r\n");
         }
 
         return Results.File(Encoding.UTF8.GetBytes(text.ToString()), "text/csv; charset=utf-8", "audit.csv");
+
+        string Shown(string cell) => mask?.Text(cell) ?? cell;
     }
 
     // What begins like a formula would be one in a spreadsheet.

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Ha.Api.Agent;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Storage;
@@ -53,10 +54,10 @@ internal static class PeopleEndpoints
         var added = store.Change(list =>
         {
             refusal = CheckName(settings.Name, null, list)
-                ?? (list.People.Count(one => !one.IsRemoved) < PeopleStore.Most ? null : new ProblemResult(
+                ?? (list.Length < PeopleStore.Most ? null : new ProblemResult(
                     ProblemType.Conflict, $"There are at most {PeopleStore.Most} people: remove one first."));
-            return refusal is not null ? null : new StoredPerson(PeopleStore.NewId(), settings.Name.Trim(),
-                StoredPerson.Words(settings.Rights ?? []), hash, clock.GetUtcNow().ToMicroseconds(), 0);
+            return refusal is not null ? null : UserRecord.Create(PeopleStore.NewId(), settings.Name.Trim(),
+                settings.Rights ?? [], hash, clock.GetUtcNow().ToMicroseconds());
         });
         if (added is null) return refusal!;
         shared.Announce();
@@ -64,19 +65,19 @@ internal static class PeopleEndpoints
     }
 
     private static Results<Ok<Person>, ProblemResult> Change(
-        string id, PersonSettings settings, PeopleStore store, SharedPeople shared, HttpContext context) =>
+        string id, PersonSettings settings, PeopleStore store, SharedPeople shared, AgentClient agent,
+        TimeProvider clock, HttpContext context) =>
         Check(settings, context) is { } problem ? problem : Edit(id, store, shared, context, (one, list) =>
-            CheckName(settings.Name, id, list) is { } taken ? (null, taken) : (one with
-            {
-                Name = settings.Name.Trim(), Rights = StoredPerson.Words(settings.Rights ?? []),
-            }, null), null);
+            CheckName(settings.Name, id, list) is { } taken ? (null, taken) : (one.WithSettings(
+                settings.Name.Trim(), settings.Rights ?? [], agent.State.Snapshot?.Node ?? Environment.MachineName,
+                clock.GetUtcNow().ToMicroseconds()), null), null);
 
     private static Results<Ok<Person>, ProblemResult> Renew(
         string id, PeopleStore store, SharedPeople shared, TimeProvider clock, HttpContext context)
     {
         var (token, hash) = PeopleStore.NewToken();
         return Edit(id, store, shared, context,
-            (one, _) => (one with { Sha256 = hash, TokenSince = clock.GetUtcNow().ToMicroseconds() }, null), token);
+            (one, _) => (one.WithToken(hash, clock.GetUtcNow().ToMicroseconds()), null), token);
     }
 
     private static Results<NoContent, ProblemResult> Remove(
@@ -86,12 +87,12 @@ internal static class PeopleEndpoints
 
     private static Results<Ok<Person>, ProblemResult> Edit(
         string id, PeopleStore store, SharedPeople shared, HttpContext context,
-        Func<StoredPerson, PeopleList, (StoredPerson? Next, ProblemResult? Refusal)> edit, string? token)
+        Func<UserRecord, ImmutableArray<UserRecord>, (UserRecord? Next, ProblemResult? Refusal)> edit, string? token)
     {
         ProblemResult? refusal = null;
         var changed = store.Change(list =>
         {
-            if (list.People.FirstOrDefault(one => one.Id == id && !one.IsRemoved) is not { } person)
+            if (list.FirstOrDefault(one => one.Id == id) is not { } person)
             {
                 refusal = new(ProblemType.NotFound, $"There is nobody with the id '{id}'.");
                 return null;
@@ -109,7 +110,8 @@ internal static class PeopleEndpoints
     }
 
     private static ProblemResult? Check(PersonSettings settings, HttpContext context) =>
-        settings.Name.Trim() is { Length: 0 or > 64 } || settings.Name.AsSpan().ContainsAnyExcept(NameCharacters)
+        settings.Name.Trim() is { Length: 0 or > UserRecord.MaxName }
+            || settings.Name.AsSpan().ContainsAnyExcept(NameCharacters)
             ? ProblemResult.Malformed(new ProblemError("/name", "1 to 64 letters, digits, spaces and . @ _ -"))
             : Exceeds(settings.Rights ?? [], context);
 
@@ -119,8 +121,8 @@ internal static class PeopleEndpoints
                 + string.Join(", ", missing.Select(right => right.ToString().ToLowerInvariant())) + ".") : null;
 
     // Names of the tokens that are no person's are taken.
-    private static ProblemResult? CheckName(string name, string? id, PeopleList list) =>
-        name.Trim().StartsWith("operator", StringComparison.OrdinalIgnoreCase) || list.People.Any(one =>
-            !one.IsRemoved && one.Id != id && one.Name.Equals(name.Trim(), StringComparison.OrdinalIgnoreCase))
+    private static ProblemResult? CheckName(string name, string? id, ImmutableArray<UserRecord> list) =>
+        name.Trim().StartsWith("operator", StringComparison.OrdinalIgnoreCase) || list.Any(one =>
+            one.Id != id && one.Name.Equals(name.Trim(), StringComparison.OrdinalIgnoreCase))
             ? new ProblemResult(ProblemType.Conflict, $"The name '{name.Trim()}' is taken: choose another one.") : null;
 }

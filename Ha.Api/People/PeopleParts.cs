@@ -8,6 +8,7 @@ internal static class PeopleParts
     {
         parts.AddSingleton<PeopleStore>().AddSingleton<AuditLog>();
         parts.AddRunning<SharedPeople>();
+        parts.AddRunning<SignOutStore>();
         parts.AddSingleton(static provider => new SqliteFile<AuditContext>(
             provider.GetRequiredService<ApiOptions>().OwnFile("audit.db"), static options => new AuditContext(options),
             provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<ILogger<AuditContext>>()));

@@ -1,32 +1,30 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Ha.Api.Security;
+using Ha.Api.Sharing;
 using Ha.Api.Storage;
 
 namespace Ha.Api.People;
 
 /// <summary>
-/// People and programs with tokens of their own, as this node knows them. Kept in one small file with the hashes of the
-/// tokens; <see cref="SharedPeople"/> keeps the nodes alike.
+/// The users with tokens of their own, as this node knows them. One file holds them with the hashes of the tokens;
+/// <see cref="SharedPeople"/> replicates them.
 /// </summary>
 internal sealed class PeopleStore
 {
     public const int Most = 200;
-    private const int KeptRemovals = 500;
 
     private readonly Lock gate = new();
     private readonly string path;
-    private readonly TimeProvider clock;
-    private volatile PeopleList known;
+    private volatile Replica<UserRecord> known = new([], []);
+    private bool unsaved;
 
-    public PeopleStore(ApiOptions options, TimeProvider clock, ILogger<PeopleStore> log)
+    public PeopleStore(ApiOptions options, ILogger<PeopleStore> log)
     {
-        (path, this.clock) = (options.OwnFile("people.json"), clock);
-        known = new PeopleList([]);
+        path = options.OwnFile("people.json");
         try
         {
-            if (File.Exists(path))
-                known = JsonSerializer.Deserialize(File.ReadAllBytes(path), ApiJson.Shared.PeopleList) ?? known;
+            if (File.Exists(path)) known = Parse(File.ReadAllBytes(path));
         }
         catch (Exception damaged) when (damaged is IOException or UnauthorizedAccessException or JsonException)
         {
@@ -34,55 +32,42 @@ internal sealed class PeopleStore
         }
     }
 
-    /// <summary>Everybody that this node knows, and who was removed.</summary>
-    public PeopleList All => known;
+    /// <summary>All users in the order of their ids, and the ids of the removed ones.</summary>
+    public Replica<UserRecord> All => known;
 
-    /// <summary>Who has a token, by name.</summary>
-    public IEnumerable<StoredPerson> People =>
-        known.People.Where(one => !one.IsRemoved).OrderBy(one => one.Name, StringComparer.OrdinalIgnoreCase);
+    /// <summary>The users by name.</summary>
+    public IEnumerable<UserRecord> People => known.Records.OrderBy(user => user.Name, StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Whose token this is; null: nobody's.</summary>
-    public StoredPerson? OwnerOf(string token)
-    {
-        var hash = TokenStore.HashOf(token); // of 32 random bytes: nobody learns anything from how long comparing takes
-        return known.People.FirstOrDefault(one => !one.IsRemoved && one.Sha256 == hash);
-    }
+    /// <summary>The user who has this token; null when it is not valid.</summary>
+    /// <remarks>The hashes are those of 32 random bytes, so the time of a comparison reveals nothing.</remarks>
+    public UserRecord? OwnerOf(string token) => WithTokenHash(TokenStore.HashOf(token));
 
-    /// <summary>Whether a token that was let in is still good.</summary>
-    public bool Knows(string sha256) => known.People.Any(one => !one.IsRemoved && one.Sha256 == sha256);
+    public UserRecord? WithTokenHash(string sha256) => known.Records.FirstOrDefault(user => user.Sha256 == sha256);
 
-    /// <summary>Somebody new, or with other settings or another token.</summary>
-    /// <param name="change">Gets the present list; null: leave everything as it is.</param>
-    /// <returns>The person as it is kept; null when nothing was changed.</returns>
-    public StoredPerson? Change(Func<PeopleList, StoredPerson?> change)
+    /// <summary>Adds, changes or removes one user.</summary>
+    /// <param name="change">Gets the present users and returns the new record; null changes nothing.</param>
+    public UserRecord? Change(Func<ImmutableArray<UserRecord>, UserRecord?> change)
     {
         lock (gate)
         {
-            if (change(known) is not { } person) return null;
-            var before = known.People.FirstOrDefault(one => one.Id == person.Id);
-            person = person with
-            {
-                ChangedAt = Math.Max(clock.GetUtcNow().ToMicroseconds(), (before?.ChangedAt ?? 0) + 1),
-            };
-            Keep([.. known.People.Where(one => one.Id != person.Id), person]);
-            return person;
+            if (change(known.Records) is not { } changed) return null;
+            var next = Normalize([.. known.Records.Where(user => user.Id != changed.Id), changed], known.Removed);
+            OwnerOnly.WriteFile(path, Serialize(next));
+            (known, unsaved) = (next, false);
+            return changed;
         }
     }
 
-    /// <summary>Takes over what another node knows better.</summary>
-    public void Merge(PeopleList theirs)
-    {
-        lock (gate)
-        {
-            var people = known.People.ToDictionary(one => one.Id);
-            var changes = theirs.People.Where(one => !(people.GetValueOrDefault(one.Id)?.ChangedAt >= one.ChangedAt));
-            var any = false;
-            foreach (var one in changes.ToList()) (people[one.Id], any) = (one, true);
-            if (any) Keep([.. people.Values]);
-        }
-    }
+    /// <summary>Merges records of another node; true when something has changed.</summary>
+    public bool Merge(Replica<UserRecord> theirs) => Merge(theirs.Removed,
+        theirs.Records.Select(user => Find(user.Id)?.Merge(user) ?? user));
 
-    /// <summary>A token for somebody, and what is kept of it.</summary>
+    /// <summary>Merges the list of an older node; true when something has changed.</summary>
+    public bool MergeLegacy(ImmutableArray<LegacyUser> theirs) => Merge(
+        theirs.Where(user => user.IsRemoved).Select(user => user.Id),
+        theirs.Where(user => !user.IsRemoved).Select(user => Find(user.Id)?.MergeLegacy(user) ?? UserRecord.Of(user)));
+
+    /// <summary>A new token and the hash that is stored.</summary>
     public static (string Token, string Sha256) NewToken()
     {
         var token = TokenStore.NewToken();
@@ -91,41 +76,48 @@ internal sealed class PeopleStore
 
     public static string NewId() => $"p-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8))}";
 
-    private void Keep(ImmutableArray<StoredPerson> people)
+    private UserRecord? Find(string id) => known.Records.FirstOrDefault(user => user.Id == id);
+
+    // The sequence of merged records is lazy: it is evaluated under the lock.
+    private bool Merge(IEnumerable<string> removed, IEnumerable<UserRecord> merged)
     {
-        var forgotten = people.Where(one => one.IsRemoved).OrderByDescending(one => one.ChangedAt).Skip(KeptRemovals);
-        var next = new PeopleList(
-            [.. people.Except(forgotten.ToList()).OrderBy(one => one.Id, StringComparer.Ordinal)]);
-        OwnerOnly.WriteFile(path, JsonSerializer.SerializeToUtf8Bytes(next, ApiJson.Shared.PeopleList));
-        known = next;
+        lock (gate)
+        {
+            var next = Normalize([.. merged.UnionBy(known.Records, user => user.Id)], known.Removed.Concat(removed));
+            var text = Serialize(next);
+            var changed = !text.AsSpan().SequenceEqual(Serialize(known));
+            // A revocation applies at once, also while the disk is full.
+            (known, unsaved) = (next, unsaved || changed);
+            if (unsaved) OwnerOnly.WriteFile(path, text);
+            unsaved = false;
+            return changed;
+        }
     }
-}
 
-/// <summary>
-/// Somebody as they are kept and told to other nodes; one who was removed stays, so that nobody brings them back.
-/// </summary>
-/// <param name="Id">Their id.</param>
-/// <param name="Name">Their name.</param>
-/// <param name="Rights">Words of their rights, by commas.</param>
-/// <param name="Sha256">Hash of the token in hex; empty for one who was removed.</param>
-/// <param name="TokenSince">When the token was made, microseconds since 1970.</param>
-/// <param name="ChangedAt">When something of this was changed last, likewise: the later change wins.</param>
-internal sealed record StoredPerson(
-    string Id, string Name, string Rights, string Sha256, long TokenSince, long ChangedAt)
-{
-    [System.Text.Json.Serialization.JsonIgnore]
-    public bool IsRemoved => Sha256.Length == 0;
-
-    public static string Words(IEnumerable<Right> rights) =>
-        string.Join(',', rights.Append(Right.Read).Distinct().Order().Select(right => right.ToString()));
-
-    // A right that only a newer version knows is none here.
-    public ImmutableArray<Right> RightsOf() =>
-        [.. Rights.Split(',').Select(word => Enum.TryParse<Right>(word, out var right) ? right : (Right?)null)
-            .OfType<Right>()];
-
-    public Person Show(string? token = null) => new()
+    // Of users with the same name, the one who had it first keeps it.
+    private static Replica<UserRecord> Normalize(ImmutableArray<UserRecord> users, IEnumerable<string> removed)
     {
-        Id = Id, Name = Name, Rights = RightsOf(), TokenSince = UnixTime.FromMicroseconds(TokenSince), Token = token,
-    };
+        var gone = removed.Concat(users.Where(user => user.IsRemoved).Select(user => user.Id)).ToHashSet();
+        var names = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        return new(
+        [
+            .. users.Where(user => !gone.Contains(user.Id))
+                .OrderBy(user => user.NameAt).ThenBy(user => user.Id, StringComparer.Ordinal)
+                .Select(user => names.Add(user.Name) ? user : user.WithUniqueName())
+                .OrderBy(user => user.Id, StringComparer.Ordinal),
+        ], [.. gone.Order(StringComparer.Ordinal)]);
+    }
+
+    private static byte[] Serialize(Replica<UserRecord> users) =>
+        JsonSerializer.SerializeToUtf8Bytes(users, ApiJson.Shared.ReplicaUserRecord);
+
+    private static Replica<UserRecord> Parse(byte[] text)
+    {
+        using var file = JsonDocument.Parse(text);
+        if (file.RootElement.ValueKind == JsonValueKind.Object && file.RootElement.TryGetProperty("people", out _))
+            return Normalize([.. file.Deserialize(ApiJson.Shared.LegacyUsers)!.People.Select(UserRecord.Of)], []);
+        return file.Deserialize(ApiJson.Shared.ReplicaUserRecord)
+            is { Records.IsDefault: false, Removed.IsDefault: false } users
+            ? users : throw new JsonException("The file holds no list of users.");
+    }
 }

@@ -38,6 +38,8 @@ internal static class Rights
     public static ImmutableArray<Right> Of(ClaimsPrincipal caller) =>
         [.. All.Where(right => caller.HasClaim(ClaimType, right.ToString()))];
 
+    public static bool Has(ClaimsPrincipal caller, Right right) => caller.HasClaim(ClaimType, right.ToString());
+
     /// <summary>What these endpoints need, reading included.</summary>
     public static T Need<T>(this T endpoints, Right right) where T : IEndpointConventionBuilder =>
         endpoints.WithMetadata(new NeededRight(right, ForReading: true));

@@ -1,35 +1,41 @@
+using System.Text.Json;
 using Ha.Api.Agent;
 using Ha.Api.Sharing;
 
 namespace Ha.Api.People;
 
-/// <summary>People belong to the cluster: a token that one node gave is good on all.</summary>
-internal sealed class SharedPeople(PeopleStore people, AgentClient agent, ILogger<SharedPeople> log)
-    : SharedAmongNodes<PeopleList>(agent, "people", ApiJson.Shared.PeopleList)
+/// <summary>Users belong to the cluster: a token that one node issues is valid on all.</summary>
+internal sealed class SharedPeople(PeopleStore people, AgentClient agent, TimeProvider clock, ILogger<SharedPeople> log)
+    : SharedAmongNodes<UserRecord>(agent, "user-records", clock)
 {
-    private const int MostTold = 1000;
+    private static readonly LegacyUser Placeholder = new("p-request", "", "", "", 0, 0);
 
-    protected override PeopleList Read() => people.All;
+    // An older node replies only to a list that differs from its own, and its own never has an id twice.
+    protected override PeerMessage LegacyRequest { get; } =
+        new("people", Serialize(new([Placeholder, Placeholder], Asks: true)));
 
-    protected override bool Merge(PeopleList theirs)
+    protected override Replica<UserRecord> Read() => people.All;
+
+    protected override bool Merge(Replica<UserRecord> theirs) => people.Merge(theirs);
+
+    protected override string? MergeLegacy(string list)
     {
-        if (theirs.People.IsDefault || theirs.People.Length > MostTold) return false;
-        people.Merge(theirs);
-        return true;
+        if (JsonSerializer.Deserialize(list, ApiJson.Shared.LegacyUsers) is not { People.IsDefault: false } received)
+            return null;
+        var theirs = received.People.RemoveAll(static user => user.Id == Placeholder.Id);
+        if (people.MergeLegacy(theirs)) Announce();
+        var own = people.All.Records;
+        ImmutableArray<LegacyUser> corrections =
+        [
+            .. own.Select(static user => user.ToLegacy())
+                .Where(user => theirs.FirstOrDefault(other => other.Id == user.Id)?.Differs(user) ?? true),
+            .. theirs.Where(user => !user.IsRemoved && own.All(other => other.Id != user.Id))
+                .Select(static user => user with { Sha256 = "", ChangedAt = user.ChangedAt + 1 }),
+        ];
+        return corrections.IsEmpty ? null : Serialize(new(corrections));
     }
 
     protected override void HeldUp(string reason) => log.PeopleHeldUp(reason);
-}
 
-/// <summary>Everybody that a node knows, in the order of their ids.</summary>
-internal sealed record PeopleList(ImmutableArray<StoredPerson> People) : ISharedState<PeopleList>
-{
-    /// <inheritdoc/>
-    public bool Asks { get; init; }
-
-    /// <inheritdoc/>
-    public PeopleList Asking() => this with { Asks = true };
-
-    /// <inheritdoc/>
-    public bool IsSameAs(PeopleList other) => People.SequenceEqual(other.People);
+    private static string Serialize(LegacyUsers users) => JsonSerializer.Serialize(users, ApiJson.Shared.LegacyUsers);
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Ha.Api.Masking;
 
 namespace Ha.Api.Problems;
 
@@ -40,6 +41,7 @@ internal sealed record ProblemResult(ProblemType Type, string Detail) : IResult,
             Retryable = Type.Retryable,
             Errors = Errors,
         };
-        await response.WriteAsJsonAsync(problem, ApiJson.Readable.Problem, MediaType, httpContext.RequestAborted);
+        await response.WriteAsJsonAsync(MaskFilter.Apply(httpContext, problem),
+            ApiJson.Readable.Problem, MediaType, httpContext.RequestAborted);
     }
 }

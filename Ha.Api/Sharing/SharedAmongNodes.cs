@@ -6,103 +6,141 @@ using Ha.Api.Storage;
 namespace Ha.Api.Sharing;
 
 /// <summary>
-/// Something that every node keeps whole. A change is told to the others at once, over the agents; a node that was away
-/// gets what it missed when it is a member again.
+/// Replicates one kind of record through the agents. A node starts a round after each change, in each new membership
+/// view and twice a minute: it sends its digests, and both sides then send the records that differ.
 /// </summary>
-/// <param name="agent">The way to the others.</param>
-/// <param name="topic">What it is called between the nodes.</param>
-/// <param name="shape">How it is written.</param>
-internal abstract class SharedAmongNodes<T>(AgentClient agent, string topic, JsonTypeInfo<T> shape) : BackgroundService
-    where T : class, ISharedState<T>
+/// <param name="agent">The connection to the other nodes.</param>
+/// <param name="topic">The topic of the messages.</param>
+/// <param name="clock">Times the rounds.</param>
+internal abstract class SharedAmongNodes<T>(AgentClient agent, string topic, TimeProvider clock) : BackgroundService
+    where T : class, IReplicated
 {
-    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RoundInterval = TimeSpan.FromSeconds(30);
+    private readonly JsonTypeInfo<T> recordShape = (JsonTypeInfo<T>)ApiJson.Shared.GetTypeInfo(typeof(T))!;
+    private readonly JsonTypeInfo<SyncMessage<T>> messageShape =
+        (JsonTypeInfo<SyncMessage<T>>)ApiJson.Shared.GetTypeInfo(typeof(SyncMessage<T>))!;
+
     private readonly Signal changed = new();
-    private string toldTo = "";
+    private string lastView = "";
+    private long lastRound;
     private volatile bool due;
 
-    /// <summary>Something was changed here.</summary>
+    /// <summary>
+    /// Makes a node of the release db4ea691 send its list; null when that release has no such list. Such a node
+    /// keeps only the later of two changes. It therefore gets no record before its own changes are merged here.
+    /// </summary>
+    protected virtual PeerMessage? LegacyRequest => null;
+
+    protected TimeProvider Clock => clock;
+
+    /// <summary>Starts a round because a record has changed.</summary>
     public void Announce()
     {
         due = true;
         changed.Raise();
     }
 
-    /// <summary>All that this node knows.</summary>
-    protected abstract T Read();
+    /// <summary>The messages that start a round.</summary>
+    public List<PeerMessage> BeginRound()
+    {
+        var digests = Message(null, new() { Digests = new Buckets<T>(Read(), recordShape).Digests, Asks = true });
+        return LegacyRequest is { } request ? [digests, request] : [digests];
+    }
 
-    /// <summary>Takes over what another node knows better; false: it is not acceptable at all.</summary>
-    protected abstract bool Merge(T theirs);
+    /// <summary>Processes a message from another node and returns the replies.</summary>
+    public List<PeerMessage> Receive(PeerMessage message)
+    {
+        try
+        {
+            if (message.Topic == topic && JsonSerializer.Deserialize(message.Text, messageShape) is { } received)
+                return Reply(message.Node, received);
+            return LegacyRequest is { } request && message.Topic == request.Topic && message.Text != request.Text
+                && MergeLegacy(message.Text) is { } corrections ? [message with { Text = corrections }] : [];
+        }
+        catch (JsonException)
+        {
+            return []; // the format of a later version: ignored whole, never applied in part
+        }
+    }
 
-    /// <summary>The disk is in the way.</summary>
+    protected abstract Replica<T> Read();
+
+    /// <summary>Merges records of another node; true when the local replica has changed.</summary>
+    protected abstract bool Merge(Replica<T> theirs);
+
+    /// <summary>Merges the list of an older node; returns the list that corrects it, null when it is right.</summary>
+    protected virtual string? MergeLegacy(string list) => null;
+
+    /// <summary>Reports a storage fault.</summary>
     protected abstract void HeldUp(string reason);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         await Task.Yield();
         using var news = agent.Listen(eventCapacity: 0);
-        var waitsForNews = news.WaitAsync(LookInterval, stoppingToken);
-        var waitsForChange = changed.WaitAsync(LookInterval, stoppingToken);
+        var waitsForNews = news.WaitAsync(PollInterval, stoppingToken);
+        var waitsForChange = changed.WaitAsync(PollInterval, stoppingToken);
         while (!stoppingToken.IsCancellationRequested)
         {
             await Task.WhenAny(waitsForNews, waitsForChange);
-            if (waitsForNews.IsCompleted) waitsForNews = news.WaitAsync(LookInterval, stoppingToken);
-            if (waitsForChange.IsCompleted) waitsForChange = changed.WaitAsync(LookInterval, stoppingToken);
-            try
-            {
-                foreach (var message in news.Take().Messages)
-                {
-                    if (message.Topic == topic && message.Node is { } from)
-                        await HearAsync(from, message.Text, stoppingToken);
-                }
-                await TellWhenDueAsync(stoppingToken);
-            }
-            catch (Exception error) when (SqliteFault.IsStorageFault(error))
-            {
-                HeldUp(error.GetBaseException().Message);
-            }
+            if (waitsForNews.IsCompleted) waitsForNews = news.WaitAsync(PollInterval, stoppingToken);
+            if (waitsForChange.IsCompleted) waitsForChange = changed.WaitAsync(PollInterval, stoppingToken);
+            foreach (var message in news.Take().Messages) await SendAsync(() => Receive(message), stoppingToken);
+            await BeginRoundWhenDueAsync(stoppingToken);
         }
     }
 
-    // Whoever has come into the view since may have missed something, and may have something.
-    private async Task TellWhenDueAsync(CancellationToken cancel)
+    private List<PeerMessage> Reply(string? node, SyncMessage<T> received)
     {
-        var state = agent.State;
-        var members = state is { Connected: true, Snapshot.View: { } view }
-            ? $"{view.Id} {string.Join(' ', view.Members)}" : "";
-        if (members.Length == 0 || (!due && members == toldTo)) return;
+        if (received.Part is { Records.IsDefault: false, Removed.IsDefault: false } part && Merge(part)) Announce();
+        if (received.Digests is not { Length: Buckets<T>.Count } theirs) return [];
+        var own = new Buckets<T>(Read(), recordShape);
+        List<PeerMessage> replies = [.. own.Differing(theirs).Select(next => Message(node, new() { Part = next }))];
+        if (received.Asks && !own.Digests.SequenceEqual(theirs))
+            replies.Add(Message(node, new() { Digests = own.Digests }));
+        return replies;
+    }
+
+    private PeerMessage Message(string? node, SyncMessage<T> message) =>
+        new(topic, JsonSerializer.Serialize(message, messageShape)) { Node = node };
+
+    private async Task BeginRoundWhenDueAsync(CancellationToken cancel)
+    {
+        if (agent.State is not { Connected: true, Snapshot.View: { } view })
+        {
+            lastView = ""; // messages are lost meanwhile
+            return;
+        }
+
+        var members = $"{view.Id} {string.Join(' ', view.Members)}";
+        if (!due && members == lastView && clock.GetElapsedTime(lastRound) < RoundInterval) return;
         due = false;
-        if (await SayAsync(node: null, Read().Asking(), cancel)) toldTo = members;
+        if (await SendAsync(BeginRound, cancel)) (lastView, lastRound) = (members, clock.GetTimestamp());
         else due = true;
     }
 
-    private async Task HearAsync(string from, string text, CancellationToken cancel)
+    private async Task<bool> SendAsync(Func<List<PeerMessage>> messages, CancellationToken cancel)
     {
-        T? theirs;
         try
         {
-            theirs = JsonSerializer.Deserialize(text, shape);
-        }
-        catch (JsonException)
-        {
-            // Of a version that this one does not know: left alone, not taken in part.
-            return;
-        }
-        if (theirs is null || !Merge(theirs)) return;
-        if (theirs.Asks && Read() is var own && !own.IsSameAs(theirs)) await SayAsync(from, own, cancel);
-    }
+            foreach (var message in messages())
+            {
+                await agent.AskAsync(
+                    new ControlRequest { Id = 1, Method = ControlMethod.Tell, Message = message }, cancel);
+            }
 
-    private async Task<bool> SayAsync(string? node, T state, CancellationToken cancel)
-    {
-        var message = new PeerMessage(topic, JsonSerializer.Serialize(state, shape)) { Node = node };
-        try
-        {
-            await agent.AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.Tell, Message = message }, cancel);
             return true;
         }
         catch (AgentUnavailableException error)
         {
-            // An agent of an older version has no way to the others: each node has its own then.
+            // An agent of an older version carries no messages: each node keeps its own records then.
             return error.Fault == AgentFault.Refused;
+        }
+        catch (Exception error) when (SqliteFault.IsStorageFault(error))
+        {
+            HeldUp(error.GetBaseException().Message);
+            return false;
         }
     }
 
@@ -111,17 +149,4 @@ internal abstract class SharedAmongNodes<T>(AgentClient agent, string topic, Jso
         changed.Dispose();
         base.Dispose();
     }
-}
-
-/// <summary>All that a node knows of something, as it tells it to another.</summary>
-internal interface ISharedState<T>
-{
-    /// <summary>Whether the receiver shall answer with what it has.</summary>
-    bool Asks { get; }
-
-    /// <summary>The same, asking for an answer.</summary>
-    T Asking();
-
-    /// <summary>Whether the other node knows just the same.</summary>
-    bool IsSameAs(T other);
 }

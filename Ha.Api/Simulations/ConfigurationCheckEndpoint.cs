@@ -1,5 +1,6 @@
 using Ha.Api.Agent;
 using Ha.Api.Configuration;
+using Ha.Api.Masking;
 using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Core.ClusterConfiguration.Documents;
@@ -35,12 +36,32 @@ internal static class ConfigurationCheckEndpoint
         try
         {
             var text = await DocumentTurns.ReadAsync(context.Request);
-            return TypedResults.Ok(Check(text, await PresentCluster.AskAsync(agent, context.RequestAborted)));
+            var cluster = await PresentCluster.AskAsync(agent, context.RequestAborted);
+            return TypedResults.Ok(
+                MaskFilter.MaskOf(context) is null ? Check(text, cluster) : CheckWithoutSecrets(text, cluster));
         }
         finally
         {
             turns.End();
         }
+    }
+
+    // The answer must neither quote a masked value nor confirm a guess of one. So each value that the caller wrote in
+    // place of a mask counts as a change, and is not simulated.
+    private static ConfigurationCheck CheckWithoutSecrets(ReadOnlyMemory<byte> text, PresentCluster cluster)
+    {
+        var guessed = HiddenSecrets.HideWritten(cluster.Text.Span, text.Span);
+        var check = Check(
+            text, guessed is null ? cluster : cluster with { Document = ConfigurationText.Read(guessed) });
+        var masked = HiddenSecrets.MaskedPointers(text.Span);
+        return check with
+        {
+            Remarks = [.. check.Remarks.Select(remark => masked.Contains(remark.Pointer) ? remark with
+            {
+                Problem = "this concerns a masked value", Advice = "check it with the permission 'configure'",
+            } : remark)],
+            Simulation = guessed is null ? check.Simulation : null,
+        };
     }
 
     private static ConfigurationCheck Check(ReadOnlyMemory<byte> text, PresentCluster cluster)

@@ -1,5 +1,6 @@
 using Ha.Api.Agent;
 using Ha.Api.Journal;
+using Ha.Api.Masking;
 using Ha.Api.Sharing;
 using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
@@ -13,7 +14,7 @@ namespace Ha.Api.Webhooks;
 /// </summary>
 internal sealed class Outbox(
     SqliteFile<WebhooksContext> file, AgentClient agent, WebhookOptions options, OutboxSignal signal,
-    TimeProvider clock)
+    KnownSecrets secrets, TimeProvider clock)
     : IJournalSink
 {
     private static readonly TimeSpan OldestAlert = TimeSpan.FromDays(1);
@@ -23,11 +24,14 @@ internal sealed class Outbox(
 
     private readonly Queue<Held> held = new();
     private volatile JournalMark? taken; // ahead of the stored mark by what is held back
+    private SecretMask mask = SecretMask.WithoutConfiguration;
 
     public string Name => "the webhook outbox";
 
     public JournalMark ReadMark() => taken
         ?? file.Use(outbox => outbox.Marks.AsNoTracking().SingleOrDefault())?.ToMark() ?? JournalMark.Beginning;
+
+    public async Task PrepareAsync(CancellationToken cancel) => mask = await secrets.MaskAsync(cancel);
 
     public void Take(IReadOnlyList<JournalEntry> entries)
     {
@@ -86,7 +90,7 @@ internal sealed class Outbox(
         WebhookId = webhook.Id,
         MessageId = happened.Id,
         Body = WebhookBody.Of(webhook.Format,
-            new WebhookMessage { Type = "ha.event", Timestamp = happened.At, Data = happened },
+            new WebhookMessage { Type = "ha.event", Timestamp = happened.At, Data = mask.ForAlert(happened) },
             agent.State.Snapshot?.Cluster ?? happened.Node),
         State = fits ? DeliveryState.Pending : DeliveryState.Dead,
         LastError = fits ? null : $"More than {MostPending} messages were waiting for this receiver.",

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Ha.Api.Agent;
 using Ha.Api.Sharing;
 using Ha.Api.Storage;
@@ -5,62 +6,80 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Webhooks;
 
-/// <summary>
-/// Webhooks belong to the cluster: each node keeps all of them, so that whichever coordinates sends. The later change
-/// of a webhook wins.
-/// </summary>
+/// <summary>Webhooks belong to the cluster: each node stores all of them, so that any coordinator can send.</summary>
 internal sealed class SharedWebhooks(
     SqliteFile<WebhooksContext> file, AgentClient agent, OutboxSignal outbox, TimeProvider clock,
-    ILogger<SharedWebhooks> log) : SharedAmongNodes<WebhookList>(agent, "webhooks", ApiJson.Shared.WebhookList)
+    ILogger<SharedWebhooks> log) : SharedAmongNodes<WebhookRecord>(agent, "webhook-records", clock)
 {
-    private const int KeptRemovals = 500;
-    private const int MostWebhooks = 500;
+    private const string Placeholder = "wh-request";
 
-    protected override WebhookList Read() => file.Use(Read);
+    // An older node replies only to a list that differs from its own, and its own never has a removed webhook.
+    protected override PeerMessage LegacyRequest { get; } = new("webhooks", Serialize(new(
+        [new(Placeholder, "", "", false, null, EventSeverity.Info, "[]", 0, 0)], new() { [Placeholder] = 0 },
+        Asks: true)));
 
-    protected override bool Merge(WebhookList theirs)
+    protected override Replica<WebhookRecord> Read() => file.Use(static known => new Replica<WebhookRecord>(
+        [.. known.Webhooks.AsNoTracking().ToList().Select(WebhookRecord.Of)],
+        [.. known.Removed.Select(static row => row.Id)]));
+
+    protected override bool Merge(Replica<WebhookRecord> theirs) =>
+        Merge(theirs, static (own, other) => own.Merge(other));
+
+    protected override string? MergeLegacy(string list)
     {
-        if (theirs.Webhooks.Length > MostWebhooks) return false;
-        if (file.Use(known => Merge(known, theirs))) outbox.Raise();
-        return true;
+        if (JsonSerializer.Deserialize(list, ApiJson.Shared.LegacyWebhooks)
+            is not { Webhooks.IsDefault: false, Removed: not null } theirs) return null;
+        var received = new Replica<WebhookRecord>(
+            [.. theirs.Webhooks.Select(WebhookRecord.Of)], [.. theirs.Removed.Keys.Where(id => id != Placeholder)]);
+        if (Merge(received, static (own, other) => own.MergeLegacy(other.Settings))) Announce();
+        var kept = Read().Records.Select(static record => record.Settings).ToList();
+        var corrections = new LegacyWebhooks(
+            [.. kept.Where(own => theirs.Webhooks.FirstOrDefault(other => other.Id == own.Id)?.Differs(own) ?? true)],
+            theirs.Webhooks.ExceptBy(kept.Select(static own => own.Id), static other => other.Id)
+                .ToDictionary(static other => other.Id, _ => Clock.GetUtcNow().ToMicroseconds()));
+        return corrections is { Webhooks.IsEmpty: true, Removed.Count: 0 } ? null : Serialize(corrections);
     }
 
     protected override void HeldUp(string reason) => log.WebhooksHeldUp(reason);
 
-    private static WebhookList Read(WebhooksContext known) => new()
-    {
-        Webhooks = [.. known.Webhooks.AsNoTracking().OrderBy(row => row.Id).ToList().Select(SharedWebhook.Of)],
-        Removed = known.Removed.AsNoTracking().ToDictionary(row => row.Id, row => row.AtMicroseconds),
-    };
+    private static string Serialize(LegacyWebhooks list) =>
+        JsonSerializer.Serialize(list, ApiJson.Shared.LegacyWebhooks);
 
-    private bool Merge(WebhooksContext known, WebhookList theirs)
+    private bool Merge(Replica<WebhookRecord> theirs, Func<WebhookRecord, WebhookRecord, WebhookRecord> merge)
     {
-        var removed = known.Removed.ToDictionary(row => row.Id);
-        foreach (var (id, at) in theirs.Removed)
+        var changed = file.Use(known =>
         {
-            if (removed.ContainsKey(id)) continue;
-            removed[id] = new RemovedWebhook { Id = id, AtMicroseconds = at };
-            known.Removed.Add(removed[id]);
-        }
-        var rows = known.Webhooks.ToDictionary(row => row.Id);
-        foreach (var one in theirs.Webhooks.Where(one => !removed.ContainsKey(one.Id)))
-        {
-            if (!rows.TryGetValue(one.Id, out var row)) known.Webhooks.Add(rows[one.Id] = one.ToRow());
-            else if (one.ChangedAt > row.ChangedAtMicroseconds) one.CopyTo(row);
-        }
-        foreach (var twin in Twins(rows.Values.Where(row => !removed.ContainsKey(row.Id))))
-        {
-            removed[twin.Id] = new RemovedWebhook { Id = twin.Id, AtMicroseconds = clock.GetUtcNow().ToMicroseconds() };
-            known.Removed.Add(removed[twin.Id]);
-        }
-        foreach (var row in rows.Values.Where(row => removed.ContainsKey(row.Id)))
-        {
-            known.Deliveries.Where(message => message.WebhookId == row.Id).ExecuteDelete();
-            known.Webhooks.Remove(row);
-        }
-        var oldest = removed.Values.OrderByDescending(row => row.AtMicroseconds).Skip(KeptRemovals).ToList();
-        known.Removed.RemoveRange(oldest);
-        return known.SaveChanges() > 0;
+            // A local edit must not come between reading a row and writing it.
+            using var transaction = known.Database.BeginTransaction();
+            var removed = known.Removed.Select(static row => row.Id).ToHashSet();
+            Remove(known, removed, theirs.Removed);
+            var rows = known.Webhooks.ToDictionary(static row => row.Id);
+            foreach (var record in theirs.Records.Where(record => !removed.Contains(record.Settings.Id)))
+            {
+                var isNew = !rows.TryGetValue(record.Settings.Id, out var row);
+                row ??= rows[record.Settings.Id] = known.Webhooks.Add(record.Settings.ToRow()).Entity;
+                (isNew ? record : merge(WebhookRecord.Of(row), record)).CopyTo(row);
+            }
+
+            Remove(known, removed, Twins(rows.Values.Where(row => !removed.Contains(row.Id))).Select(row => row.Id));
+            foreach (var row in rows.Values.Where(row => removed.Contains(row.Id)))
+            {
+                known.Deliveries.Where(message => message.WebhookId == row.Id).ExecuteDelete();
+                known.Webhooks.Remove(row);
+            }
+
+            var written = known.SaveChanges();
+            transaction.Commit();
+            return written > 0;
+        });
+        if (changed) outbox.Raise();
+        return changed;
+    }
+
+    private void Remove(WebhooksContext known, HashSet<string> removed, IEnumerable<string> ids)
+    {
+        var now = Clock.GetUtcNow().ToMicroseconds();
+        foreach (var id in ids.Where(removed.Add)) known.Removed.Add(new() { Id = id, AtMicroseconds = now });
     }
 
     // When each node had its own list, the same receiver was set up on every one: it is one webhook now.
@@ -74,24 +93,12 @@ internal sealed class SharedWebhooks(
     ];
 }
 
-/// <summary>All webhooks that a node knows, as it tells them to another.</summary>
-internal sealed record WebhookList : ISharedState<WebhookList>
-{
-    public required ImmutableArray<SharedWebhook> Webhooks { get; init; }
-
-    /// <summary>When those were deleted that are no more, by id; microseconds since 1970.</summary>
-    public required Dictionary<string, long> Removed { get; init; }
-
-    /// <summary>Whether the receiver shall answer with what it has.</summary>
-    public bool Asks { get; init; }
-
-    /// <inheritdoc/>
-    public WebhookList Asking() => this with { Asks = true };
-
-    public bool IsSameAs(WebhookList other) =>
-        Webhooks.SequenceEqual(other.Webhooks.OrderBy(one => one.Id, StringComparer.Ordinal))
-        && Removed.Count == other.Removed.Count && Removed.Keys.All(other.Removed.ContainsKey);
-}
+/// <summary>The webhooks as the release db4ea691 sends them. That release rejects unknown fields.</summary>
+/// <param name="Webhooks">The webhooks.</param>
+/// <param name="Removed">When each deleted webhook was deleted, by id; microseconds since 1970.</param>
+/// <param name="Asks">Whether a receiver with a different list replies with it.</param>
+internal sealed record LegacyWebhooks(
+    ImmutableArray<SharedWebhook> Webhooks, Dictionary<string, long> Removed, bool Asks = false);
 
 /// <summary>One webhook as it is told to another node: with its secret, for that node may have to sign.</summary>
 internal sealed record SharedWebhook(string Id, string Url, string Secret, bool Enabled, string? DisabledReason,
@@ -105,6 +112,8 @@ internal sealed record SharedWebhook(string Id, string Url, string Secret, bool 
     {
         Format = row.Format == WebhookFormat.Signed ? null : row.Format,
     };
+
+    public bool Differs(SharedWebhook other) => this != other with { ChangedAt = ChangedAt };
 
     public WebhookRow ToRow() => new()
     {

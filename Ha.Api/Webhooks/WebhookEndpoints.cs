@@ -111,14 +111,17 @@ internal static class WebhookEndpoints
         if (!errors.IsEmpty) return ProblemResult.Malformed(errors);
         var changed = file.Use(outbox =>
         {
+            using var transaction = outbox.Database.BeginTransaction(); // no merge between reading and writing
             if (outbox.Webhooks.Find(id) is not { } row) return null;
-            (row.Url, row.Secret) = (settings.Url, settings.Secret ?? row.Secret);
-            (row.Enabled, row.DisabledReason) = (settings.Enabled ?? true, null);
-            row.Format = settings.Format ?? WebhookFormat.Signed;
-            row.MinimumSeverity = settings.MinimumSeverity ?? EventSeverity.Info;
-            row.Kinds = WebhookRow.KindsText(settings.Kinds ?? []);
-            row.ChangedAtMicroseconds = Math.Max(clock.GetUtcNow().ToMicroseconds(), row.ChangedAtMicroseconds + 1);
+            WebhookRecord.Edit(row, clock.GetUtcNow().ToMicroseconds(), own => own with
+            {
+                Url = settings.Url, Secret = settings.Secret ?? own.Secret, Enabled = settings.Enabled ?? true,
+                DisabledReason = null, Format = settings.Format == WebhookFormat.Signed ? null : settings.Format,
+                MinimumSeverity = settings.MinimumSeverity ?? EventSeverity.Info,
+                Kinds = WebhookRow.KindsText(settings.Kinds ?? []),
+            });
             outbox.SaveChanges();
+            transaction.Commit();
             return Show(outbox, row);
         });
         if (changed is null) return Unknown(id);

@@ -57,8 +57,13 @@ internal static class WebhookBody
                 ["$schema"] = "http://adaptivecards.io/schemas/adaptive-card.json",
                 ["type"] = "AdaptiveCard",
                 ["version"] = "1.4",
-                ["body"] = new JsonArray(new JsonObject { ["type"] = "TextBlock", ["text"] = text, ["wrap"] = true }),
+                ["body"] = new JsonArray(new JsonObject { ["type"] = "RichTextBlock", ["inlines"] = Runs(text) }),
             },
         }),
     };
+
+    // A text run is not Markdown, but it expands {{DATE(…)}}: so each opening brace ends a run.
+    private static JsonArray Runs(string text) => new([.. text.Replace("{", "{\0", StringComparison.Ordinal)
+        .Split('\0', StringSplitOptions.RemoveEmptyEntries)
+        .Select(static run => new JsonObject { ["type"] = "TextRun", ["text"] = run })]);
 }

@@ -33,8 +33,14 @@ internal sealed class WebhookOptions
     /// <summary>Who they come from; null: ha-appliance at this node.</summary>
     public string? MailFrom { get; set; }
 
-    /// <summary>Whether the server is spoken to over TLS (STARTTLS).</summary>
+    /// <summary>Whether STARTTLS is required. It is always required with <see cref="MailUser"/>.</summary>
     public bool MailTls { get; set; }
+
+    /// <summary>Whether TLS starts with the connection, in place of STARTTLS. Default: on port 465.</summary>
+    public bool? MailImplicitTls { get; set; }
+
+    /// <summary>A PEM file with the authorities that sign the server's certificate. Default: the system's.</summary>
+    public string? MailCaFile { get; set; }
 
     /// <summary>User at the server; null: it asks for none.</summary>
     public string? MailUser { get; set; }
@@ -51,6 +57,8 @@ internal sealed class WebhookOptions
             yield return "Webhooks:MailFrom has to be an e-mail address.";
         if (MailUser is not null && !File.Exists(MailPasswordFile))
             yield return "Webhooks:MailPasswordFile has to name the file with the password of Webhooks:MailUser.";
+        if (MailCaFile is not null && !File.Exists(MailCaFile))
+            yield return "Webhooks:MailCaFile has to name a file with PEM certificates.";
         if (FirstRetryMs is < 1 or > 600_000) yield return "Webhooks:FirstRetryMs has to be 1 to 600,000.";
         if (LongestRetrySeconds is < 1 or > 86_400) yield return "Webhooks:LongestRetrySeconds has to be 1 to 86,400.";
         if (GiveUpAfterSeconds is < 1 or > 864_000) yield return "Webhooks:GiveUpAfterSeconds has to be 1 to 864,000.";

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Text;
@@ -6,21 +5,24 @@ using System.Text;
 namespace Ha.Api.Webhooks;
 
 /// <summary>What a receiver answered.</summary>
-/// <param name="Status">HTTP status.</param>
+/// <param name="Status">HTTP status, or the reply code of the mail server.</param>
 /// <param name="RetryAfter">How long it wants to be left alone; null when it says nothing.</param>
-internal readonly record struct WebhookAnswer(HttpStatusCode Status, TimeSpan? RetryAfter)
+/// <param name="MailReply">The text of the mail server's reply; null for HTTP.</param>
+internal readonly record struct WebhookAnswer(int Status, TimeSpan? RetryAfter, string? MailReply = null)
 {
-    public bool IsSuccess => (int)Status is >= 200 and < 300;
+    private const int TooEarly = 425;
+
+    public bool IsSuccess => Status is >= 200 and < 300;
+
+    /// <summary>The receiver has only queued the message. A Teams workflow answers so, and may fail later.</summary>
+    public bool IsUnconfirmed => MailReply is null && Status == StatusCodes.Status202Accepted;
+
+    public bool IsGone => MailReply is null && Status == StatusCodes.Status410Gone;
 
     /// <summary>The receiver understood and does not want this message: another try would end the same.</summary>
-    public bool IsRefusal => (int)Status is (>= 400 and < 500) or (>= 550 and < 560)
-        && Status is not (HttpStatusCode.RequestTimeout or HttpStatusCode.TooManyRequests) && (int)Status
-            is not (TooEarly or MailboxBusy or MailServerTrouble or MailServerFull);
-
-    private const int TooEarly = 425;
-    private const int MailboxBusy = 450;
-    private const int MailServerTrouble = 451;
-    private const int MailServerFull = 452;
+    /// <remarks>In SMTP every 4xx is transient and every 5xx permanent (RFC 5321, 4.2.1).</remarks>
+    public bool IsRefusal => MailReply is not null ? Status >= 500 : Status is >= 400 and < 500
+        and not (StatusCodes.Status408RequestTimeout or TooEarly or StatusCodes.Status429TooManyRequests);
 }
 
 /// <summary>
@@ -64,7 +66,7 @@ internal sealed class WebhookRequest : IDisposable
         request.Headers.Add("webhook-signature", Sign(webhook.Secret, id, timestamp, body));
         using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancel);
         var wait = response.Headers.RetryAfter;
-        return new WebhookAnswer(response.StatusCode, wait?.Delta ?? (wait?.Date - clock.GetUtcNow()));
+        return new WebhookAnswer((int)response.StatusCode, wait?.Delta ?? (wait?.Date - clock.GetUtcNow()));
     }
 
     /// <summary>

@@ -1,4 +1,3 @@
-using System.Net;
 using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 using Polly;
@@ -32,6 +31,11 @@ internal sealed class WebhookSender(
         lock (gate)
             if (workers.TryGetValue(webhookId, out var worker)) worker.Restart.Cancel();
         signal.Raise();
+    }
+
+    public bool IsSending(string webhookId)
+    {
+        lock (gate) return workers.TryGetValue(webhookId, out var worker) && !worker.Work.IsCompleted;
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -132,13 +136,30 @@ internal sealed class WebhookSender(
         try
         {
             var outcome = await pipeline.ExecuteOutcomeAsync((attempt, _) =>
-                AttemptAsync(webhook, delivery, attempt.CancellationToken), context, 0);
+            {
+                if (WasChanged(webhook)) Restart(webhook.Id); // cancels this attempt
+                return AttemptAsync(webhook, delivery, attempt.CancellationToken);
+            }, context, 0);
             cancel.ThrowIfCancellationRequested();
             Record(webhook, delivery, outcome, IsSuccess(outcome) ? DeliveryState.Delivered : DeliveryState.Dead);
         }
         finally
         {
             ResilienceContextPool.Shared.Return(context);
+        }
+    }
+
+    // Another node may have deleted the webhook, or replaced its address or key, since the last attempt.
+    private bool WasChanged(WebhookRow webhook)
+    {
+        try
+        {
+            return file.Use(outbox => outbox.Webhooks.AsNoTracking().SingleOrDefault(row => row.Id == webhook.Id))
+                is not { } stored || SharedWebhook.Of(stored).Differs(SharedWebhook.Of(webhook));
+        }
+        catch (Exception error) when (SqliteFault.IsStorageFault(error))
+        {
+            return false; // a storage fault must not hold back an alert
         }
     }
 
@@ -175,15 +196,18 @@ internal sealed class WebhookSender(
             Delivered = IsSuccess(outcome),
             Status = StatusOf(outcome),
             Error = WhyFailed(outcome),
+            Note = outcome is { Exception: null, Result.IsUnconfirmed: true }
+                ? "The receiver accepted the message and processes it later. Check that it arrives." : null,
             DurationMs = (long)clock.GetElapsedTime(began).TotalMilliseconds,
         };
     }
 
     private void Record(WebhookRow webhook, DeliveryRow delivery, Outcome<WebhookAnswer> outcome, DeliveryState state)
     {
-        var isGone = StatusOf(outcome) == (int)HttpStatusCode.Gone;
+        var isGone = IsGone(outcome);
         file.Use(outbox =>
         {
+            using var transaction = outbox.Database.BeginTransaction(); // no merge between reading and writing
             if (outbox.Deliveries.Find(delivery.Id) is not { } row) return; // the webhook was deleted meanwhile
             row.Attempts++;
             row.State = state;
@@ -192,11 +216,11 @@ internal sealed class WebhookSender(
             row.LastError = WhyFailed(outcome);
             if (isGone && outbox.Webhooks.Find(webhook.Id) is { } disabled)
             {
-                (disabled.Enabled, disabled.DisabledReason) = (false, "The receiver answered 410 Gone.");
-                disabled.ChangedAtMicroseconds =
-                    Math.Max(clock.GetUtcNow().ToMicroseconds(), disabled.ChangedAtMicroseconds + 1);
+                WebhookRecord.Edit(disabled, clock.GetUtcNow().ToMicroseconds(),
+                    static own => own with { Enabled = false, DisabledReason = "The receiver answered 410 Gone." });
             }
             outbox.SaveChanges();
+            transaction.Commit();
             delivery.Attempts = row.Attempts;
         });
         if (isGone)
@@ -215,17 +239,21 @@ internal sealed class WebhookSender(
     private static bool IsRefusal(Outcome<WebhookAnswer> outcome) =>
         outcome is { Exception: null, Result.IsRefusal: true };
 
-    private static bool IsFinal(Outcome<WebhookAnswer> outcome) =>
-        IsSuccess(outcome) || StatusOf(outcome) == (int)HttpStatusCode.Gone;
+    private static bool IsGone(Outcome<WebhookAnswer> outcome) => outcome is { Exception: null, Result.IsGone: true };
+
+    private static bool IsFinal(Outcome<WebhookAnswer> outcome) => IsSuccess(outcome) || IsGone(outcome);
 
     private static int? StatusOf(Outcome<WebhookAnswer> outcome) =>
-        outcome.Exception is null ? (int)outcome.Result.Status : null;
+        outcome.Exception is null ? outcome.Result.Status : null;
 
     private string? WhyFailed(Outcome<WebhookAnswer> outcome) => outcome switch
     {
         { Exception: TimeoutRejectedException or OperationCanceledException } =>
             $"No answer within {options.AttemptSeconds} s.",
+        { Exception: MailException mailError } => mailError.Message,
         { Exception: { } error } => error.GetBaseException().Message,
-        _ => IsSuccess(outcome) ? null : $"The receiver answered {(int)outcome.Result.Status}.",
+        { Result.IsSuccess: true } => null,
+        { Result: { MailReply: { } reply } answer } => $"The mail server answered {answer.Status} {reply}",
+        _ => $"The receiver answered {outcome.Result.Status}.",
     };
 }

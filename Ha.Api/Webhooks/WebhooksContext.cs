@@ -65,6 +65,17 @@ internal sealed class WebhookRow
     /// <summary>When it was made or changed last; 0: before nodes shared their webhooks.</summary>
     public long ChangedAtMicroseconds { get; set; }
 
+    // The stamps and fingerprints of WebhookRecord.
+    public long TargetAt { get; set; }
+
+    public long SecretAt { get; set; }
+
+    public long EnabledAt { get; set; }
+
+    public long FilterAt { get; set; }
+
+    public string Replaced { get; set; } = "";
+
     public ImmutableArray<EventKind> KindsOrAll() =>
         JsonSerializer.Deserialize(Kinds, ApiJson.Shared.ImmutableArrayEventKind);
 

@@ -60,3 +60,18 @@ internal sealed class FormatsMigration : Migration
         ALTER TABLE "Webhooks" ADD COLUMN "Troubles" TEXT NOT NULL DEFAULT '';
         """);
 }
+
+[DbContext(typeof(WebhooksContext)), Migration("0004_Stamps")]
+internal sealed class StampsMigration : Migration
+{
+    protected override void Up(MigrationBuilder migrationBuilder) => migrationBuilder.Sql(
+        """
+        ALTER TABLE "Webhooks" ADD COLUMN "TargetAt" INTEGER NOT NULL DEFAULT 0;
+        ALTER TABLE "Webhooks" ADD COLUMN "SecretAt" INTEGER NOT NULL DEFAULT 0;
+        ALTER TABLE "Webhooks" ADD COLUMN "EnabledAt" INTEGER NOT NULL DEFAULT 0;
+        ALTER TABLE "Webhooks" ADD COLUMN "FilterAt" INTEGER NOT NULL DEFAULT 0;
+        ALTER TABLE "Webhooks" ADD COLUMN "Replaced" TEXT NOT NULL DEFAULT '';
+        UPDATE "Webhooks" SET "TargetAt" = "ChangedAtMicroseconds", "SecretAt" = "ChangedAtMicroseconds",
+            "EnabledAt" = "ChangedAtMicroseconds", "FilterAt" = "ChangedAtMicroseconds";
+        """);
+}

@@ -24,6 +24,10 @@ public enum Right
 /// <param name="Rights">What this token may do.</param>
 public sealed record Caller(string Name, ImmutableArray<Right> Rights);
 
+/// <summary>A dashboard session that its user has ended.</summary>
+/// <param name="Session">Id of the session.</param>
+public sealed record SignOut(string Session);
+
 /// <summary>What an administrator says of a person or program: body of POST and PUT.</summary>
 public sealed record PersonSettings
 {

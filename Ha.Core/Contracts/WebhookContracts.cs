@@ -105,7 +105,7 @@ public sealed record WebhookDelivery
     /// <summary>When the last attempt ended, UTC; null before the first.</summary>
     public DateTimeOffset? LastAttemptAt { get; init; }
 
-    /// <summary>HTTP status of the last attempt; null when there was no answer.</summary>
+    /// <summary>HTTP status or SMTP reply code of the last attempt; null when there was no answer.</summary>
     public int? LastStatus { get; init; }
 
     /// <summary>Why the last attempt failed; null when it did not.</summary>
@@ -131,7 +131,10 @@ public sealed record WebhookTestResult
     /// <summary>Whether the receiver answered 2xx.</summary>
     public required bool Delivered { get; init; }
 
-    /// <summary>HTTP status; null when there was no answer.</summary>
+    /// <summary>Set when the answer does not prove that the message arrived, as with the status 202.</summary>
+    public string? Note { get; init; }
+
+    /// <summary>HTTP status or SMTP reply code; null when there was no answer.</summary>
     public int? Status { get; init; }
 
     /// <summary>Why it failed; null when it did not.</summary>

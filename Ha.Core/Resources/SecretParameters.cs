@@ -15,6 +15,10 @@ public static class SecretParameters
     public static bool IsSecret(string name) =>
         Words.Any(word => name.Contains(word, StringComparison.OrdinalIgnoreCase));
 
+    /// <summary>Whether a value is a mask, or a URL with a masked part.</summary>
+    public static bool IsMask(string value) => value == Hidden
+        || (value.Contains("://", StringComparison.Ordinal) && value.Contains($"/{Hidden}", StringComparison.Ordinal));
+
     /// <summary>A text without the values of a resource's secret parameters.</summary>
     /// <param name="text">For example what a program printed.</param>
     /// <param name="parameters">Parameters of the resource.</param>

@@ -82,7 +82,9 @@ public static class AlertPlan
         $"Send a test to {Host(webhook.Url)}?",
         "Send a test",
         ["One message that says that it is a test, at once and once."],
-        $"{Host(webhook.Url)} has taken the test.",
+        webhook.Format == WebhookFormat.Teams
+            ? $"{Host(webhook.Url)} accepted the test. Its workflow runs afterwards: check the channel for the card."
+            : $"{Host(webhook.Url)} has taken the test.",
         (_, _) => ClusterCommand.TestWebhook(webhook.Id)) { TakesReason = false, Failure = Failed };
 
     public static CommandPlan SendAgain(Webhook webhook, WebhookDelivery delivery, string api) => new(

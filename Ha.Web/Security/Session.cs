@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Security.Claims;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
+using Microsoft.AspNetCore.Authorization;
 
 namespace Ha.Web.Security;
 
@@ -53,6 +54,13 @@ internal static class Session
     public static async Task ValidateAsync(CookieValidatePrincipalContext cookie)
     {
         var time = cookie.HttpContext.RequestServices.GetRequiredService<TimeProvider>();
+        // Pages only: files and the sign-in form show nothing of the cluster.
+        if (cookie.Principal is { } user && !HasEnded(user, time.GetUtcNow())
+            && cookie.HttpContext.GetEndpoint()?.Metadata.GetMetadata<IAuthorizeData>() is not null)
+        {
+            await cookie.HttpContext.RequestServices.GetRequiredService<ClusterSignOuts>().CheckAsync(user);
+        }
+
         if (cookie.Principal is not { } person || HasEnded(person, time.GetUtcNow()))
         {
             cookie.RejectPrincipal();
@@ -64,6 +72,6 @@ internal static class Session
         long.TryParse(person.FindFirstValue(EndsClaim), CultureInfo.InvariantCulture, out var ends) ? ends : null;
 
     // Cookies of earlier releases have no id: those of one second end together.
-    private static string Id(ClaimsPrincipal person) =>
+    public static string Id(ClaimsPrincipal person) =>
         person.FindFirstValue(IdClaim) ?? person.FindFirstValue(EndsClaim) ?? "";
 }

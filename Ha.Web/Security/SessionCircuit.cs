@@ -7,8 +7,25 @@ namespace Ha.Web.Security;
 /// An open page is asked by nobody for its cookie again. So whatever comes from it, each press of a button, is taken
 /// only while its session lasts.
 /// </summary>
-internal sealed class SessionCircuit(AuthenticationStateProvider signedIn, TimeProvider time) : CircuitHandler
+internal sealed class SessionCircuit(AuthenticationStateProvider signedIn, ClusterSignOuts signOuts, TimeProvider time)
+    : CircuitHandler
 {
+    public override async Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken)
+    {
+        var user = (await signedIn.GetAuthenticationStateAsync()).User;
+        if (user.Identity is { IsAuthenticated: true })
+        {
+            signOuts.Open(circuit, user);
+            await signOuts.CheckAsync(user);
+        }
+    }
+
+    public override Task OnCircuitClosedAsync(Circuit circuit, CancellationToken cancellationToken)
+    {
+        signOuts.Close(circuit);
+        return Task.CompletedTask;
+    }
+
     public override Func<CircuitInboundActivityContext, Task> CreateInboundActivityHandler(
         Func<CircuitInboundActivityContext, Task> next) => async activity =>
     {

@@ -60,6 +60,9 @@ internal sealed class FakeAgent : IAsyncDisposable
     /// <summary>Versions of the cluster configuration with their documents, newest first.</summary>
     public ImmutableArray<ConfigurationView> Versions { get; set; } = [];
 
+    /// <summary>The differences between any two versions; null: one that names the versions.</summary>
+    public ImmutableArray<ConfigurationDifference>? Differences { get; set; }
+
     /// <summary>The agents of the other nodes, which hear what clients of this one say.</summary>
     public List<FakeAgent> Peers { get; } = [];
 
@@ -71,6 +74,12 @@ internal sealed class FakeAgent : IAsyncDisposable
         {
             lock (gate) return subscribers.Count;
         }
+    }
+
+    /// <summary>Messages to the other nodes are lost from now on.</summary>
+    public void Partition()
+    {
+        lock (gate) Peers.Clear();
     }
 
     public void Show(ClusterSnapshot next)
@@ -199,6 +208,8 @@ internal sealed class FakeAgent : IAsyncDisposable
                         Configuration = Versions.First(
                             one => request.Version is null || one.Version == request.Version),
                     };
+                case ControlMethod.ConfigurationDifferences when Differences is { } differences:
+                    return new ControlReply { Id = request.Id, Differences = differences };
                 case ControlMethod.ConfigurationDifferences:
                     return new ControlReply
                     {

@@ -69,6 +69,52 @@ public sealed class PeopleTests
     }
 
     [Fact]
+    public async Task TokenRevokedDuringAPartition_StaysRevokedAfterALaterEditOnTheOtherSide()
+    {
+        await using var one = await ApiApplication.StartAsync();
+        await using var two = await ApiApplication.StartAsync(
+            before: application => application.Agent.Show(Sample.Cluster(node: "s2")));
+        Heal(one, two, view: 2);
+        var user = await AddAsync(one.Client, """{"name":"user1","rights":["operate","configure"]}""");
+        using var here = one.NewClient(user.Token);
+        using var there = two.NewClient(user.Token);
+        await Until.TrueAsync(() => two.Parts.GetRequiredService<PeopleStore>().People.Any(), "s2 has the user");
+
+        one.Agent.Partition();
+        two.Agent.Partition();
+        using var deleted = await two.Client.DeleteAsync($"{Path}/{user.Id}");
+        using var lowered = await one.Client.PutAsync(
+            $"{Path}/{user.Id}", CommandTests.Json("""{"name":"user1","rights":["configure"]}"""));
+        Assert.Equal((HttpStatusCode.NoContent, HttpStatusCode.OK), (deleted.StatusCode, lowered.StatusCode));
+        Heal(one, two, view: 3);
+
+        await Until.TrueAsync(() => !one.Parts.GetRequiredService<PeopleStore>().People.Any(), "s1 removes the user");
+        Assert.Equal(HttpStatusCode.Unauthorized, (await here.GetAsync("/api/v1/session")).StatusCode);
+        Assert.Equal(HttpStatusCode.Unauthorized, (await there.GetAsync("/api/v1/session")).StatusCode);
+    }
+
+    [Fact]
+    public async Task SignOut_SurvivesARestart_AndReachesANodeThatWasPartitioned()
+    {
+        const string Query = "/api/v1/sign-outs?session=ended1&session=open1";
+        await using var one = await ApiApplication.StartAsync();
+        await using var two = await ApiApplication.StartAsync(
+            before: application => application.Agent.Show(Sample.Cluster(node: "s2")));
+        using var reader = one.NewClient((await AddAsync(one.Client, """{"name":"viewer"}""")).Token);
+
+        Assert.Equal(HttpStatusCode.NoContent, (await reader.PutAsync("/api/v1/sign-outs/ended1", null)).StatusCode);
+        await ApiApplication.ProblemAsync(
+            await reader.PutAsync("/api/v1/sign-outs/a.b", null), HttpStatusCode.BadRequest, "malformed-request");
+        await one.RestartProgramAsync();
+        await one.StateIsKnownAsync();
+        Heal(one, two, view: 2);
+
+        await Until.TrueAsync(
+            async () => (await two.GetAsync(Query, ApiJson.Shared.PageSignOut)).Items is [{ Session: "ended1" }],
+            "s2 has the sign-out");
+    }
+
+    [Fact]
     public async Task NobodyGivesWhatTheyDoNotHave()
     {
         await using var api = await ApiApplication.StartAsync();
@@ -111,7 +157,14 @@ public sealed class PeopleTests
         Assert.Equal(["/api/v1/configuration/check", "/api/v1/simulations"], open.Order());
     }
 
-    private static async Task<Person> AddAsync(HttpClient client, string settings)
+    private static void Heal(ApiApplication one, ApiApplication two, int view)
+    {
+        one.Agent.Peers.Add(two.Agent);
+        two.Agent.Peers.Add(one.Agent);
+        two.Agent.Show(Sample.Cluster(view, node: "s2") with { View = new($"{view}.s1", "s1", ["s1", "s2"]) });
+    }
+
+    internal static async Task<Person> AddAsync(HttpClient client, string settings)
     {
         using var response = await client.PostAsync(Path, CommandTests.Json(settings));
         Assert.Equal(HttpStatusCode.Created, response.StatusCode);

@@ -3,6 +3,9 @@ using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
+using Ha.Api.Webhooks;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Ha.Api.Tests;
 
@@ -11,7 +14,7 @@ public sealed partial class WebhookTests
 {
     [Theory]
     [InlineData("slack", "/text")]
-    [InlineData("teams", "/attachments/0/content/body/0/text")]
+    [InlineData("teams", "/attachments/0/content/body/0/inlines/0/text")]
     public async Task Channel_GetsOneSentence(string format, string where)
     {
         await using var receiver = await Receiver.StartAsync();
@@ -28,6 +31,52 @@ public sealed partial class WebhookTests
             text = int.TryParse(part, out var at) ? text[at] : text.GetProperty(part);
         Assert.StartsWith("❌ ", text.GetString(), StringComparison.Ordinal);
         Assert.Contains(Now(1).Sentence, text.GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Teams_GetsUserTextAsPlainRuns_AndItsStatus202IsOnlyAnAcceptance()
+    {
+        const string Reason = "[click](http://example.com) **now** {{DATE(2026-01-01T00:00:00Z)}}";
+        await using var receiver = await Receiver.StartAsync();
+        receiver.Answer = _ => 202;
+        await using var api = await ApiApplication.StartAsync(Local);
+        using var made = await api.Client.PostAsync(
+            Path, CommandTests.Json($$"""{"url":"{{receiver.Url}}","format":"teams"}"""));
+        var webhook = await made.Content.ReadFromJsonAsync(ApiJson.Shared.Webhook);
+
+        api.Agent.Append(Now(1) with { Sentence = Reason });
+        await Until.TrueAsync(() => receiver.Received.Length == 1, "the card is sent");
+        using var tested = await api.Client.PostAsync($"{Path}/{webhook!.Id}/test", null);
+
+        var block = JsonNode.Parse(receiver.Received[0].Body)!["attachments"]![0]!["content"]!["body"]![0]!;
+        var runs = block["inlines"]!.AsArray().Select(run => (string)run!["text"]!).ToList();
+        Assert.Equal("RichTextBlock", (string)block["type"]!);
+        Assert.Contains(Reason, string.Concat(runs), StringComparison.Ordinal);
+        Assert.DoesNotContain(runs, run => run.Contains("{{", StringComparison.Ordinal));
+        Assert.True(await tested.Content.ReadFromJsonAsync(ApiJson.Shared.WebhookTestResult)
+            is { Delivered: true, Status: 202, Note: not null });
+    }
+
+    [Fact]
+    public async Task WebhookDeletedOnAnotherNode_IsNotRetriedAnyMore()
+    {
+        await using var receiver = await Receiver.StartAsync();
+        receiver.Answer = _ => 503;
+        await using var one = await ApiApplication.StartAsync(Local);
+        await using var two = await ApiApplication.StartAsync(
+            Local, before: application => application.Agent.Show(Sample.Cluster(node: "s2")));
+        one.Agent.Peers.Add(two.Agent);
+        two.Agent.Peers.Add(one.Agent);
+        await MakeAsync(one, receiver);
+        one.Agent.Append(Now(1));
+        await Until.TrueAsync(async () => receiver.Received.Length > 0 && await WebhooksOfAsync(two) is [_],
+            "s1 retries, and s2 has the webhook");
+
+        var id = (await two.GetAsync(Path, ApiJson.Shared.PageWebhook)).Items.Single().Id;
+        using var deleted = await two.Client.DeleteAsync($"{Path}/{id}");
+
+        await Until.TrueAsync(() => !one.Parts.GetRequiredService<WebhookSender>().IsSending(id), "s1 stops");
+        Assert.Empty(await WebhooksOfAsync(one));
     }
 
     [Fact]

@@ -38,9 +38,16 @@ internal sealed class DashboardProcess : IAsyncDisposable
     }
 
     /// <summary>The dashboard of another node: the same port on another address of this machine.</summary>
-    public async Task<DashboardProcess> StartTwinAsync(string host)
+    public async Task<DashboardProcess> StartTwinAsync(string host, bool withSameKeys = false)
     {
         var twin = new DashboardProcess(apis) { Address = new UriBuilder(Address) { Host = host }.Uri };
+        if (withSameKeys)
+        {
+            var keys = Directory.CreateDirectory(Path.Combine(twin.StateDirectory, "keys"));
+            foreach (var key in Directory.GetFiles(Path.Combine(StateDirectory, "keys"), "*.xml"))
+                File.Copy(key, Path.Combine(keys.FullName, Path.GetFileName(key)));
+        }
+
         await twin.StartAgainAsync();
         return twin;
     }

@@ -73,6 +73,14 @@ internal sealed partial class FakeApi
         });
         app.MapGet("/api/v1/session", () =>
             Caller is { } caller ? HttpResults.Json(caller, ApiSession.Json) : HttpResults.NotFound());
+        app.MapPut("/api/v1/sign-outs/{id}", (string id) =>
+        {
+            if (!AcceptsSignOuts) return HttpResults.StatusCode(StatusCodes.Status503ServiceUnavailable);
+            SignOuts.Enqueue(id);
+            return HttpResults.NoContent();
+        });
+        app.MapGet("/api/v1/sign-outs", (string[] session) => HttpResults.Json(
+            new Page<SignOut>([.. session.Intersect(SignOuts).Select(id => new SignOut(id))], null), ApiSession.Json));
         app.MapPost("/api/v1/takeovers", (HttpRequest request) => CommandAsync("takeover", request));
     }
 

@@ -59,6 +59,11 @@ internal sealed partial class FakeApi : IAsyncDisposable
     /// <summary>Who has a token of their own.</summary>
     public ImmutableArray<Person> People { get; set; } = [];
 
+    /// <summary>Ids of the sessions that a dashboard has reported as ended.</summary>
+    public ConcurrentQueue<string> SignOuts { get; } = new();
+
+    public bool AcceptsSignOuts { get; set; } = true;
+
     /// <summary>What was done over it.</summary>
     public ImmutableArray<AuditEntry> Audit { get; set; } = [];
 

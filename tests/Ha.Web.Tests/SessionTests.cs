@@ -27,6 +27,47 @@ public sealed class SessionTests(Browser browser, DashboardSite site) : Dashboar
         Assert.Equal(HttpStatusCode.Found, await OpenWithAsync(cookies));
     }
 
+    [Fact]
+    public async Task SignOut_EndsTheSessionOnAnotherNode_AlsoOnOneThatWasDown()
+    {
+        var (page, cookies) = await SignInAsync();
+        await using var other = await Dashboard.StartTwinAsync("127.0.0.2", withSameKeys: true);
+        Assert.Equal(HttpStatusCode.OK, await OpenWithAsync(cookies, other.Address));
+        await other.KillAsync();
+        Second.AcceptsSignOuts = false;
+
+        await SignOutAsync(page);
+        await other.StartAgainAsync();
+
+        Assert.Equal(HttpStatusCode.Found, await OpenWithAsync(cookies, other.Address));
+    }
+
+    [Fact]
+    public async Task SignOutThatNoApiAccepted_IsReportedLater_AndEndsAnOpenPageOfAnotherNode()
+    {
+        var (page, _) = await SignInAsync();
+        await using var other = await Dashboard.StartTwinAsync("127.0.0.2", withSameKeys: true);
+        var open = await Browser.OpenAsync(other.Address);
+        await open.Context.AddCookiesAsync((await page.Context.CookiesAsync()).Select(cookie =>
+            new Microsoft.Playwright.Cookie
+            {
+                Name = cookie.Name, Value = cookie.Value, Url = other.Address.AbsoluteUri,
+            }));
+        await open.GotoAsync(other.Address.AbsoluteUri);
+        await Assertions.Expect(open.GetByRole(AriaRole.Heading, new() { Name = "192.168.1.100" })).ToBeVisibleAsync();
+        First.AcceptsSignOuts = Second.AcceptsSignOuts = false;
+
+        await SignOutAsync(page);
+        await Dashboard.KillAsync();
+        var pending = Assert.Single(Directory.GetFiles(Path.Combine(Dashboard.StateDirectory, "sign-outs")));
+        Assert.DoesNotContain(Token, await File.ReadAllTextAsync(pending), StringComparison.Ordinal);
+        Second.AcceptsSignOuts = true;
+        await Dashboard.StartAgainAsync();
+
+        await Assertions.Expect(open.GetByLabel("API token")).ToBeVisibleAsync();
+        Assert.Contains(Path.GetFileName(pending), Second.SignOuts);
+    }
+
     [Theory]
     [InlineData(10, "/")]
     [InlineData(32 * 1024, "/sign-in?expired=true")]
@@ -55,10 +96,23 @@ public sealed class SessionTests(Browser browser, DashboardSite site) : Dashboar
         Assert.Equal(leadsTo, answer.Headers.Location?.OriginalString);
     }
 
-    private async Task<HttpStatusCode> OpenWithAsync(string cookies)
+    private async Task<(IPage Page, string Cookies)> SignInAsync()
+    {
+        var page = await OpenAsync("/");
+        var cookies = await page.Context.CookiesAsync();
+        return (page, string.Join("; ", cookies.Select(cookie => $"{cookie.Name}={cookie.Value}")));
+    }
+
+    private static async Task SignOutAsync(IPage page)
+    {
+        await page.GetByRole(AriaRole.Button, new() { Name = "Sign out" }).ClickAsync();
+        await Assertions.Expect(page.GetByLabel("API token")).ToBeVisibleAsync();
+    }
+
+    private async Task<HttpStatusCode> OpenWithAsync(string cookies, Uri? dashboard = null)
     {
         using var client = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false });
-        using var request = new HttpRequestMessage(HttpMethod.Get, Dashboard.Address);
+        using var request = new HttpRequestMessage(HttpMethod.Get, dashboard ?? Dashboard.Address);
         request.Headers.Add("Cookie", cookies);
         using var answer = await client.SendAsync(request);
         return answer.StatusCode;

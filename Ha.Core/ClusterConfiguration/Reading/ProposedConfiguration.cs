@@ -35,12 +35,15 @@ public sealed class ProposedConfiguration
     /// <param name="facts">The cluster it is for.</param>
     /// <param name="present">The document that holds; null when there is none.</param>
     public static ProposedConfiguration Read(
-        ReadOnlyMemory<byte> text, ClusterFacts facts, ConfigurationDocument? present) =>
+        ReadOnlyMemory<byte> text, ClusterFacts facts, ConfigurationDocument? present)
+    {
         // Where the present document names a node that is gone, the next one is mostly made from it.
-        new(ConfigurationReader.Read(text, facts with
+        var reading = ConfigurationReader.Read(text, facts with
         {
             HeldBefore = facts.HeldBefore || present?.Nodes.Any(node => !facts.Nodes.Contains(node.Name)) == true,
-        }));
+        });
+        return new(facts.HeldBefore ? reading : MaskedValues.Reject(reading, present));
+    }
 
     internal static CommandRejection RefusalOf(ConfigurationReading reading)
     {

@@ -1,0 +1,75 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Ha.Core.Resources;
+
+namespace Ha.Api.Masking;
+
+/// <summary>A free-form value of a cluster configuration: a parameter, an argument or an arbiter endpoint.</summary>
+/// <param name="Node">The value in its JSON tree.</param>
+/// <param name="Container">The member that holds it: parameters, arguments or endpoints.</param>
+/// <param name="Name">The name of a parameter; empty otherwise.</param>
+/// <param name="Pointer">Its JSON pointer.</param>
+/// <param name="Place">Identifies it across versions: list items count by their ids.</param>
+internal sealed record ConfiguredValue(JsonValue Node, string Container, string Name, string Pointer, string Place)
+{
+    public static readonly ImmutableArray<string> Containers = [Parameters, Arguments, "endpoints"];
+    private const string Parameters = "parameters";
+    private const string Arguments = "arguments";
+
+    public string Value { get; } = Node.GetValue<string>();
+
+    /// <summary>Whether its name marks it as a secret, which no token may read.</summary>
+    public bool IsSecret => SecretParameters.IsSecret(Name);
+
+    /// <summary>The value as a token without the permission <c>configure</c> sees it.</summary>
+    public string Masked => Container switch
+    {
+        Parameters => SafeValues.Parameter(Name, Value),
+        Arguments => SafeValues.Argument(Value),
+        _ => SafeValues.Url(Value),
+    };
+
+    public bool IsMask => SecretParameters.IsMask(Value);
+
+    public void Set(string value) => Node.ReplaceWith(value);
+
+    public static List<ConfiguredValue> In(JsonNode? tree)
+    {
+        List<ConfiguredValue> found = [];
+        Walk(tree, null, "", "", "", found);
+        return found;
+    }
+
+    /// <summary>All strings of a tree.</summary>
+    public static IEnumerable<JsonValue> Strings(JsonNode? node) => node switch
+    {
+        JsonObject members => members.SelectMany(static member => Strings(member.Value)),
+        JsonArray items => items.SelectMany(Strings),
+        JsonValue value when value.GetValueKind() == JsonValueKind.String => [value],
+        _ => [],
+    };
+
+    private static void Walk(
+        JsonNode? node, string? container, string name, string pointer, string place, List<ConfiguredValue> found)
+    {
+        if (node is JsonValue value && container is not null && value.GetValueKind() == JsonValueKind.String)
+            found.Add(new(value, container, name, pointer, place));
+        if (node is JsonArray items)
+        {
+            for (var i = 0; i < items.Count; i++)
+            {
+                // In a list of another length, a position no longer identifies an argument.
+                var id = (items[i] as JsonObject)?["id"] is JsonValue own ? own.ToString() : $"{i} of {items.Count}";
+                Walk(items[i], container, "", $"{pointer}/{i}", $"{place}/{id}", found);
+            }
+        }
+
+        if (node is not JsonObject members) return;
+        foreach (var (key, member) in members)
+        {
+            var escaped = key.Replace("~", "~0", StringComparison.Ordinal).Replace("/", "~1", StringComparison.Ordinal);
+            Walk(member, container ?? (Containers.Contains(key) ? key : null), key, $"{pointer}/{escaped}",
+                $"{place}/{key}", found);
+        }
+    }
+}

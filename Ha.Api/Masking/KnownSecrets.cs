@@ -1,0 +1,118 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Ha.Api.Agent;
+
+namespace Ha.Api.Masking;
+
+/// <summary>
+/// Collects the masked values of every version of the cluster configuration that the agent keeps, so that they are
+/// also found where a message quotes them. They are held in memory only.
+/// </summary>
+internal sealed class KnownSecrets(AgentClient agent, TimeProvider clock)
+{
+    private const int MinValue = 3;
+    private const int MinPart = 4;
+    private const int MinPathWord = 12;
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
+    private static readonly char[] Separators = [.. " \t\r\n=:@&?#,;/'\""];
+
+    private readonly Lock gate = new();
+    private Dictionary<string, Content> versions = [];
+    private volatile Loaded loaded = new(null, SecretMask.WithoutConfiguration);
+    private Task loading = Task.CompletedTask;
+    private long? failedAt;
+
+    /// <summary>The mask for the present configuration. It is stricter while the agent cannot supply that.</summary>
+    public async Task<SecretMask> MaskAsync(CancellationToken cancel)
+    {
+        // Twice: a load that is in progress may have begun before the configuration changed.
+        for (var attempt = 0; attempt < 2 && loaded.Revision != Revision() && agent.State.IsFresh(clock); attempt++)
+        {
+            Task load;
+            lock (gate)
+            {
+                if (loading.IsCompleted && !(failedAt is { } at && clock.GetElapsedTime(at) < RetryInterval))
+                    loading = Task.Run(LoadAsync, CancellationToken.None);
+                load = loading;
+            }
+
+            await load.WaitAsync(MaxWait, clock, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!load.IsCompleted) break;
+        }
+
+        var last = loaded;
+        return last.Revision == Revision() ? last.Mask : SecretMask.WithoutConfiguration;
+    }
+
+    /// <summary>A value, and the parts of it that a program may print alone.</summary>
+    internal static IEnumerable<string> PartsOf(ConfiguredValue value)
+    {
+        var shown = value.Masked;
+        if (shown == value.Value) return [];
+        var path = Uri.TryCreate(value.Value, UriKind.Absolute, out var url) && !value.IsSecret ? url.AbsolutePath : "";
+        // The plain words of a path, such as "health", also occur in ordinary messages.
+        var ordinary = path.Split('/')
+            .Where(static word => word.Length < MinPathWord && word.All(char.IsAsciiLetterLower));
+        var parts = value.Value.Split(Separators).Except(ordinary).Except(shown.Split(Separators))
+            .Where(static part => part.Length >= MinPart && !SafeValues.IsAddress(part));
+        return parts.Append(value.Value).SelectMany(static part => new[] { part, Uri.UnescapeDataString(part) })
+            .Where(static part => part.Length >= (part.All(char.IsAsciiDigit) ? MinPart : MinValue));
+    }
+
+    private string Revision() =>
+        $"{agent.State.Snapshot?.Generation} {agent.State.Snapshot?.ConfigurationVersion} {agent.ConfigurationEvents}";
+
+    private async Task LoadAsync()
+    {
+        var revision = Revision();
+        try
+        {
+            Dictionary<string, Content> kept = [];
+            foreach (var version in (await AskAsync(ControlMethod.ConfigurationHistory)).History ?? [])
+            {
+                var key = $"{version.Version} {version.Hash}";
+                kept[key] = versions.GetValueOrDefault(key) ?? Content.Of(
+                    (await AskAsync(ControlMethod.Configuration, version.Version)).Configuration?.Document);
+            }
+
+            // During a conflict the node runs a configuration that is not in its own history.
+            var running = (await AskAsync(ControlMethod.Situation)).Situation is { } situation
+                ? Content.Of(Encoding.UTF8.GetBytes(situation.Configuration.GetRawText()))
+                : kept.Values.FirstOrDefault(Content.Of(null));
+            Content[] all = [running, .. kept.Values];
+            var nodes = agent.State.Snapshot?.Nodes.Select(static node => node.Name) ?? [];
+            versions = kept;
+            loaded = new(revision, new SecretMask(all.SelectMany(static content => content.Secrets).Distinct(),
+                all.SelectMany(static content => content.Names).Union(nodes), running.Ids, isComplete: true));
+        }
+        catch (Exception error) when (error is AgentUnavailableException or JsonException)
+        {
+            lock (gate) failedAt = clock.GetTimestamp();
+        }
+    }
+
+    private Task<ControlReply> AskAsync(ControlMethod method, string? version = null) =>
+        agent.AskAsync(new ControlRequest { Id = 1, Method = method, Version = version }, CancellationToken.None);
+
+    private sealed record Loaded(string? Revision, SecretMask Mask);
+
+    private sealed record Content(ImmutableArray<string> Secrets, ImmutableArray<string> Names, ScriptIds Ids)
+    {
+        public static Content Of(ReadOnlyMemory<byte>? document)
+        {
+            var tree = document is { } text ? JsonNode.Parse(text.Span) : null;
+            var ids = ConfiguredValue.Strings(tree)
+                .Where(static value => value.Parent is JsonObject owner && ReferenceEquals(owner["id"], value)
+                    && owner.Parent is JsonArray).Select(static value => value.GetValue<string>());
+            var values = ConfiguredValue.In(tree);
+            return new([.. values.SelectMany(PartsOf).Distinct()],
+                [
+                    .. ids.Where(static id => !ScriptIds.HasPrivateArguments(id)),
+                    .. values.Where(static value => value.Masked == value.Value && value.Value.Length >= MinPart)
+                        .Select(static value => value.Value),
+                ], ScriptIds.Of(tree));
+        }
+    }
+}

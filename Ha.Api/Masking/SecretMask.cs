@@ -1,0 +1,81 @@
+using System.Text.Json;
+
+namespace Ha.Api.Masking;
+
+/// <summary>Masks secrets for callers without the permission <c>configure</c>, and in alerts. Immutable.</summary>
+internal sealed class SecretMask
+{
+    /// <summary>The mask before any configuration has been read.</summary>
+    public static readonly SecretMask WithoutConfiguration = new([], [], ScriptIds.None, isComplete: false);
+
+    private readonly Replacements values = new();
+    private readonly Replacements aliases = new();
+    private readonly Lazy<JsonSerializerOptions> json;
+    private readonly Lazy<SecretMask> forEchoes;
+    private readonly bool isComplete;
+    private volatile Tuple<ClusterSnapshot, ClusterSnapshot>? lastSnapshot;
+
+    /// <param name="secrets">The strings to mask.</param>
+    /// <param name="names">Names of nodes and resources: they stay, also where a masked value is the same.</param>
+    /// <param name="ids">The ids that are shown by an alias.</param>
+    /// <param name="isComplete">False when secrets may be missing: every quotation is masked then.</param>
+    public SecretMask(IEnumerable<string> secrets, IEnumerable<string> names, ScriptIds ids, bool isComplete)
+    {
+        foreach (var secret in secrets) values.Add(secret, SafeValues.Mask);
+        foreach (var name in names) values.Add(name, name);
+        foreach (var (alias, id) in ids.ByAlias)
+        {
+            values.Add(alias, alias);
+            aliases.Add(id, alias);
+        }
+
+        (Ids, this.isComplete) = (ids, isComplete && !values.IsIncomplete);
+        forEchoes = new(() => new([], [], ids, isComplete: true));
+        json = new(() => ApiJson.With(type => MaskedFields.Modify(type, this)));
+    }
+
+    public ScriptIds Ids { get; }
+
+    /// <summary>Serializes any answer with its strings masked.</summary>
+    public JsonSerializerOptions Json => json.Value;
+
+    /// <summary>For text that repeats the caller's input, where masking a value would confirm a guess.</summary>
+    public SecretMask ForEchoes => forEchoes.Value;
+
+    /// <summary>Masks an identifier.</summary>
+    public string Name(string name) => ScriptIds.MaskUnknown(Aliased(name));
+
+    /// <summary>Masks a message.</summary>
+    public string Text(string text) => AlertText(Quotations.MaskOutput(text));
+
+    public T Apply<T>(T value) =>
+        JsonSerializer.Deserialize<T>(JsonSerializer.SerializeToUtf8Bytes(value, Json), Json)!;
+
+    /// <summary>As <see cref="Apply"/>; all clients of the hub share the result.</summary>
+    public ClusterSnapshot Snapshot(ClusterSnapshot snapshot)
+    {
+        var last = lastSnapshot;
+        if (last is null || !ReferenceEquals(last.Item1, snapshot))
+            lastSnapshot = last = new(snapshot, Apply(snapshot));
+        return last.Item2;
+    }
+
+    /// <summary>
+    /// Masks an event for a receiver of alerts. Program output stays, without the configured values in it: it is
+    /// usually the cause that the alert has to state.
+    /// </summary>
+    public ClusterEvent ForAlert(ClusterEvent happened) => happened with
+    {
+        Subject = Name(happened.Subject), Sentence = AlertText(happened.Sentence),
+        Data = MaskedFields.Facts(happened.Data, this, AlertText, keepsOutput: isComplete),
+    };
+
+    private string AlertText(string text)
+    {
+        // Quotations first: a masked value may be one of the words that introduce them.
+        text = ScriptIds.MaskUnknown(values.Apply(Quotations.MaskConfiguration(Aliased(text))));
+        return isComplete ? text : Quotations.MaskAll(text);
+    }
+
+    private string Aliased(string text) => text.Contains("::", StringComparison.Ordinal) ? aliases.Apply(text) : text;
+}

@@ -1,0 +1,148 @@
+using System.Text.Json.Serialization;
+using Ha.Api.Sharing;
+using Ha.Api.Storage;
+
+namespace Ha.Api.People;
+
+/// <summary>
+/// A user as the nodes store and replicate it. Name, token and each permission merge separately, so an edit of one
+/// never restores an old value of another. Stamps come from <see cref="ChangeStamp"/>.
+/// </summary>
+internal sealed record UserRecord : IReplicated
+{
+    public const int MaxName = 64;
+    private const int IdSuffix = 8;
+
+    // No token has this hash.
+    private static readonly string NoToken = new('0', 64);
+
+    public required string Id { get; init; }
+
+    public required string Name { get; init; }
+
+    public required long NameAt { get; init; }
+
+    /// <summary>Hash of the token; empty in a record that is about to be removed.</summary>
+    public required string Sha256 { get; init; }
+
+    /// <summary>Stamp of the token: greater than that of every token that it has replaced.</summary>
+    public required long TokenSince { get; init; }
+
+    /// <summary><see cref="Fingerprints"/> of the present and earlier token hashes.</summary>
+    public required ImmutableArray<string> KnownTokens { get; init; }
+
+    /// <summary>By the name of the <see cref="Right"/>. Every user may read.</summary>
+    public required ImmutableSortedDictionary<string, PermissionRecord> Permissions { get; init; }
+
+    /// <summary>The greatest stamp of the record.</summary>
+    public required long ChangedAt { get; init; }
+
+    [JsonIgnore]
+    public bool IsRemoved => Sha256.Length == 0;
+
+    private static IEnumerable<Right> Grantable => Rights.All.Where(static right => right != Right.Read);
+
+    public static UserRecord Create(string id, string name, ImmutableArray<Right> rights, string sha256, long now) =>
+        new()
+        {
+            Id = id, Name = name, NameAt = now, Sha256 = sha256, TokenSince = now, ChangedAt = now,
+            KnownTokens = [Fingerprints.Of(sha256)],
+            Permissions = Each(right => PermissionRecord.Never.Set(rights.Contains(right), "", now)),
+        };
+
+    /// <summary>Converts a record of an older release. Its grants count as older than every revocation.</summary>
+    public static UserRecord Of(LegacyUser user) => Create(user.Id, user.Name, [], user.Sha256, user.ChangedAt) with
+    {
+        TokenSince = user.TokenSince,
+        Permissions = Each(right => user.Has(right)
+            ? PermissionRecord.Never with { GrantedAt = 1 }
+            : PermissionRecord.Never with { AbsentAt = user.ChangedAt }),
+    };
+
+    public ImmutableArray<Right> RightsOf() => [Right.Read, .. Grantable.Where(right => Permission(right).IsHeld())];
+
+    public UserRecord WithSettings(string name, ImmutableArray<Right> rights, string node, long now)
+    {
+        var stamp = ChangeStamp.After(ChangedAt, now);
+        return this with
+        {
+            Name = name, NameAt = name == Name ? NameAt : stamp, ChangedAt = stamp,
+            Permissions = Permissions.SetItems(
+                Each(right => Permission(right).Set(rights.Contains(right), node, stamp))),
+        };
+    }
+
+    public UserRecord WithToken(string sha256, long now)
+    {
+        var stamp = ChangeStamp.After(Math.Max(ChangedAt, TokenSince), now);
+        return this with
+        {
+            Sha256 = sha256, TokenSince = stamp, ChangedAt = stamp,
+            KnownTokens = Fingerprints.Union(KnownTokens, Fingerprints.Of(sha256)),
+        };
+    }
+
+    /// <summary>Appends a part of the id to a name that another user had first.</summary>
+    public UserRecord WithUniqueName() => this with
+    {
+        Name = $"{Name[..Math.Min(Name.Length, MaxName - IdSuffix - 1)]}-{Id[Math.Max(0, Id.Length - IdSuffix)..]}",
+        NameAt = NameAt + 1, ChangedAt = Math.Max(ChangedAt, NameAt + 1),
+    };
+
+    public UserRecord Merge(UserRecord other)
+    {
+        var named = IsLater(other.NameAt, other.Name, NameAt, Name) ? other : this;
+        var token = IsLater(other.TokenSince, other.Sha256, TokenSince, Sha256) ? other : this;
+        return this with
+        {
+            Name = named.Name, NameAt = named.NameAt, Sha256 = token.Sha256, TokenSince = token.TokenSince,
+            KnownTokens = Fingerprints.Union(KnownTokens, other.KnownTokens),
+            Permissions = Permissions.SetItems(other.Permissions.Select(theirs => KeyValuePair.Create(
+                theirs.Key, Permissions.GetValueOrDefault(theirs.Key, PermissionRecord.Never).Merge(theirs.Value)))),
+            ChangedAt = Math.Max(ChangedAt, other.ChangedAt),
+        };
+    }
+
+    /// <summary>Applies what an older node reports. A result that differs gets a stamp that the node accepts.</summary>
+    public UserRecord MergeLegacy(LegacyUser theirs)
+    {
+        var merged = WithLegacyToken(theirs) with
+        {
+            Permissions = Permissions.SetItems(
+                Each(right => Permission(right).MergeLegacy(theirs.Has(right), theirs.ChangedAt))),
+        };
+        if (theirs.Name != Name && theirs.ChangedAt > NameAt)
+            merged = merged with { Name = theirs.Name, NameAt = theirs.ChangedAt };
+        return merged with
+        {
+            ChangedAt = Math.Max(ChangedAt, theirs.ChangedAt + (merged.ToLegacy().Differs(theirs) ? 1 : 0)),
+        };
+    }
+
+    public LegacyUser ToLegacy() => new(Id, Name, string.Join(',', RightsOf()), Sha256, TokenSince, ChangedAt);
+
+    public Person Show(string? token = null) => new()
+    {
+        Id = Id, Name = Name, Rights = RightsOf(), TokenSince = UnixTime.FromMicroseconds(TokenSince), Token = token,
+    };
+
+    private UserRecord WithLegacyToken(LegacyUser theirs)
+    {
+        var fingerprint = Fingerprints.Of(theirs.Sha256);
+        if (theirs.Sha256 == Sha256 || KnownTokens.Contains(fingerprint)) return this;
+        var known = this with { KnownTokens = Fingerprints.Union(KnownTokens, fingerprint) };
+        if (theirs.TokenSince > TokenSince)
+            return known with { Sha256 = theirs.Sha256, TokenSince = theirs.TokenSince };
+        // An earlier token in a later record: either token may have replaced the other, so neither stays valid.
+        return theirs.ChangedAt > TokenSince ? known with { Sha256 = NoToken, TokenSince = theirs.ChangedAt } : known;
+    }
+
+    private PermissionRecord Permission(Right right) =>
+        Permissions.GetValueOrDefault(right.ToString(), PermissionRecord.Never);
+
+    private static ImmutableSortedDictionary<string, PermissionRecord> Each(Func<Right, PermissionRecord> record) =>
+        Grantable.ToImmutableSortedDictionary(static right => right.ToString(), record, StringComparer.Ordinal);
+
+    private static bool IsLater(long stamp, string value, long otherStamp, string otherValue) =>
+        stamp != otherStamp ? stamp > otherStamp : string.CompareOrdinal(value, otherValue) > 0;
+}

@@ -1,0 +1,95 @@
+using Ha.Api.Sharing;
+
+namespace Ha.Api.Webhooks;
+
+/// <summary>
+/// A webhook as the nodes replicate it. Address, key, enabled state and filter merge separately, so an edit of one
+/// never restores an old value of another. Stamps come from <see cref="ChangeStamp"/>.
+/// </summary>
+/// <param name="Settings">The settings.</param>
+/// <param name="TargetAt">Stamp of address and format.</param>
+/// <param name="SecretAt">Stamp of the signing key.</param>
+/// <param name="EnabledAt">Stamp of the enabled state.</param>
+/// <param name="FilterAt">Stamp of severity and kinds.</param>
+/// <param name="Replaced"><see cref="Fingerprints"/> of earlier addresses and keys.</param>
+internal sealed record WebhookRecord(SharedWebhook Settings, long TargetAt, long SecretAt, long EnabledAt,
+    long FilterAt, ImmutableArray<string> Replaced) : IReplicated
+{
+    string IReplicated.Id => Settings.Id;
+
+    public static WebhookRecord Of(WebhookRow row) => new(SharedWebhook.Of(row), row.TargetAt, row.SecretAt,
+        row.EnabledAt, row.FilterAt, [.. row.Replaced.Split(' ', StringSplitOptions.RemoveEmptyEntries)]);
+
+    /// <summary>Converts a webhook of an older release.</summary>
+    public static WebhookRecord Of(SharedWebhook settings) =>
+        new(settings, settings.ChangedAt, settings.ChangedAt, settings.ChangedAt, settings.ChangedAt, []);
+
+    /// <summary>Applies a local change to a row and stamps the settings that it alters.</summary>
+    public static void Edit(WebhookRow row, long now, Func<SharedWebhook, SharedWebhook> change)
+    {
+        var own = Of(row);
+        own.With(change(own.Settings) with { ChangedAt = ChangeStamp.After(own.Settings.ChangedAt, now) }).CopyTo(row);
+    }
+
+    public WebhookRecord Merge(WebhookRecord other)
+    {
+        var target = Later(other, static record => (record.TargetAt, Target(record.Settings)));
+        var secret = Later(other, static record => (record.SecretAt, record.Settings.Secret));
+        var enabled = Later(other, static record => (record.EnabledAt, Enabled(record.Settings)));
+        var filter = Later(other, static record => (record.FilterAt, Filter(record.Settings)));
+        return new(Settings with
+        {
+            Url = target.Settings.Url, Format = target.Settings.Format, Secret = secret.Settings.Secret,
+            Enabled = enabled.Settings.Enabled, DisabledReason = enabled.Settings.DisabledReason,
+            MinimumSeverity = filter.Settings.MinimumSeverity, Kinds = filter.Settings.Kinds,
+            ChangedAt = Math.Max(Settings.ChangedAt, other.Settings.ChangedAt),
+        }, target.TargetAt, secret.SecretAt, enabled.EnabledAt, filter.FilterAt,
+            Fingerprints.Union(Replaced, other.Replaced));
+    }
+
+    /// <summary>
+    /// Applies what an older node reports, except an address or key that was replaced. A result that differs gets a
+    /// stamp that the node accepts.
+    /// </summary>
+    public WebhookRecord MergeLegacy(SharedWebhook theirs)
+    {
+        var current = theirs;
+        if (theirs.Url != Settings.Url && MayBeReplaced(theirs.Url))
+            current = current with { Url = Settings.Url, Format = Settings.Format };
+        if (MayBeReplaced(theirs.Secret)) current = current with { Secret = Settings.Secret };
+        var merged = Merge(With(current));
+        var stamp = theirs.ChangedAt + (merged.Settings.Differs(theirs) ? 1 : 0);
+        return merged with { Settings = merged.Settings with { ChangedAt = Math.Max(Settings.ChangedAt, stamp) } };
+    }
+
+    public void CopyTo(WebhookRow row)
+    {
+        Settings.CopyTo(row);
+        (row.TargetAt, row.SecretAt, row.EnabledAt, row.FilterAt) = (TargetAt, SecretAt, EnabledAt, FilterAt);
+        row.Replaced = string.Join(' ', Replaced);
+    }
+
+    private WebhookRecord With(SharedWebhook next) => new(next,
+        Target(next) == Target(Settings) ? TargetAt : next.ChangedAt,
+        next.Secret == Settings.Secret ? SecretAt : next.ChangedAt,
+        Enabled(next) == Enabled(Settings) ? EnabledAt : next.ChangedAt,
+        Filter(next) == Filter(Settings) ? FilterAt : next.ChangedAt,
+        Fingerprints.Union(Replaced,
+            new[] { Settings.Url, Settings.Secret }.Except([next.Url, next.Secret]).Select(Fingerprints.Of)));
+
+    private bool MayBeReplaced(string value) =>
+        Replaced.Length >= Fingerprints.Max || Replaced.Contains(Fingerprints.Of(value));
+
+    private WebhookRecord Later(WebhookRecord other, Func<WebhookRecord, (long At, string Value)> setting)
+    {
+        var (own, theirs) = (setting(this), setting(other));
+        return (own.At != theirs.At ? own.At > theirs.At : string.CompareOrdinal(own.Value, theirs.Value) >= 0)
+            ? this : other;
+    }
+
+    private static string Target(SharedWebhook settings) => $"{settings.Format} {settings.Url}";
+
+    private static string Enabled(SharedWebhook settings) => $"{settings.Enabled} {settings.DisabledReason}";
+
+    private static string Filter(SharedWebhook settings) => $"{settings.MinimumSeverity} {settings.Kinds}";
+}

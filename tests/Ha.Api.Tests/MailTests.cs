@@ -1,0 +1,159 @@
+using System.Diagnostics;
+using System.Net;
+using System.Net.Http.Json;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Ha.Api.Webhooks;
+using MailKit.Security;
+
+namespace Ha.Api.Tests;
+
+/// <summary>Mail against a real SMTP server, aiosmtpd (see mail-server.py).</summary>
+public sealed class MailTests : IDisposable
+{
+    private const string Words = "the words of the server";
+
+    private readonly string directory = Directory.CreateTempSubdirectory("ha-mail-").FullName;
+    private readonly WebhookOptions options = new();
+    private Process? server;
+
+    [Theory]
+    [InlineData("plain", false, null, "message night@example.com clear")]
+    [InlineData("starttls", false, null, "message night@example.com clear")]
+    [InlineData("starttls", true, null, "message night@example.com tls")]
+    [InlineData("starttls", false, "right-password", "login PLAIN tls|message night@example.com tls")]
+    [InlineData("implicit", false, "right-password", "login PLAIN tls|message night@example.com tls")]
+    public async Task Message_IsDelivered_WithTlsWhenItIsSetOrThereIsAPassword(
+        string mode, bool mailTls, string? password, string received)
+    {
+        await StartAsync(mode, password);
+        options.MailTls = mailTls;
+
+        Assert.True((await SendAsync()).IsSuccess);
+        Assert.Equal(received.Split('|'), await StopAsync());
+    }
+
+    [Theory]
+    [InlineData(false, "right-password")]
+    [InlineData(true, null)]
+    public async Task ServerWithoutTls_GetsNeitherPasswordNorMessage(bool mailTls, string? password)
+    {
+        await StartAsync("plain", password);
+        options.MailTls = mailTls;
+
+        await Assert.ThrowsAsync<MailException>(() => SendAsync());
+        Assert.Empty(await StopAsync());
+    }
+
+    [Theory]
+    [InlineData("starttls", false)]
+    [InlineData("implicit", false)]
+    [InlineData("starttls", true)]
+    public async Task CertificateOfAnUnknownAuthorityOrAnotherName_GetsNoPassword(string mode, bool otherName)
+    {
+        await StartAsync(mode, "right-password", otherName ? "127.0.0.9" : "127.0.0.1");
+        if (!otherName) options.MailCaFile = null;
+
+        await Assert.ThrowsAsync<MailException>(() => SendAsync());
+        Assert.Empty(await StopAsync());
+    }
+
+    [Theory]
+    [InlineData("wrong-password", 535, true)]
+    [InlineData("later-password", 454, false)]
+    public async Task FailedLogin_SendsNothing_AndShowsTheReplyWithoutThePassword(
+        string password, int code, bool isRefusal)
+    {
+        await StartAsync("starttls", password);
+
+        var answer = await SendAsync();
+
+        Assert.Equal((code, isRefusal, $"***: {Words}"), (answer.Status, answer.IsRefusal, answer.MailReply));
+        Assert.Equal(["login PLAIN tls"], await StopAsync());
+    }
+
+    [Fact]
+    public async Task OnlyReplyCodesFrom500_Reject()
+    {
+        await StartAsync("plain");
+
+        foreach (var code in new[] { 410, 421, 432, 450, 451, 452, 454, 455, 500, 503, 521, 530, 550, 554 })
+        {
+            var answer = await SendAsync($"{code}@example.com");
+            Assert.Equal((code, code >= 500, false, Words),
+                (answer.Status, answer.IsRefusal, answer.IsGone, answer.MailReply));
+        }
+    }
+
+    [Fact]
+    public async Task AlertThatGets421_StaysQueued_AndShowsTheReply()
+    {
+        await StartAsync("plain");
+        await using var api = await ApiApplication.StartAsync(
+            [$"--Webhooks:MailServer={options.MailServer}", "--Webhooks:FirstRetryMs=1"]);
+        using var made = await api.Client.PostAsync(
+            "/api/v1/webhooks", CommandTests.Json("""{"url":"mailto:421@example.com","format":"mail"}"""));
+        var path = $"/api/v1/webhooks/{(await made.Content.ReadFromJsonAsync(ApiJson.Shared.Webhook))!.Id}/deliveries";
+
+        api.Agent.Append(Sample.Event(1, EventKind.NodeDead) with { At = DateTimeOffset.UtcNow });
+
+        WebhookDelivery? delivery = null;
+        await Until.TrueAsync(async () =>
+            (delivery = (await api.GetAsync(path, ApiJson.Shared.PageWebhookDelivery)).Items.SingleOrDefault())
+                is { Attempts: > 4 } or { State: not DeliveryState.Pending }, "five attempts");
+        Assert.Equal((DeliveryState.Pending, 421), (delivery!.State, delivery.LastStatus));
+        Assert.Contains(Words, delivery.LastError, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Port465_MeansImplicitTls() =>
+        Assert.Equal(SecureSocketOptions.SslOnConnect, MailRequest.SecurityOf(new() { MailTls = true }, 465));
+
+    public void Dispose()
+    {
+        server?.Kill();
+        server?.Dispose();
+        Directory.Delete(directory, recursive: true);
+    }
+
+    private Task<WebhookAnswer> SendAsync(string to = "night@example.com") =>
+        new MailRequest(options).SendAsync($"mailto:{to}", "s1/5/1", "❌ node s1 is dead", CancellationToken.None);
+
+    private async Task StartAsync(string mode, string? password = null, string certified = "127.0.0.1")
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=mail", key, HashAlgorithmName.SHA256);
+        var names = new SubjectAlternativeNameBuilder();
+        names.AddIpAddress(IPAddress.Parse(certified));
+        request.CertificateExtensions.Add(names.Build());
+        using var certificate = request.CreateSelfSigned(DateTimeOffset.Now.AddDays(-1), DateTimeOffset.Now.AddDays(1));
+        options.MailCaFile = await WriteAsync("ca.pem", certificate.ExportCertificatePem());
+        var pem = await WriteAsync(
+            "tls.pem", $"{certificate.ExportCertificatePem()}\n{key.ExportPkcs8PrivateKeyPem()}");
+        server = Process.Start(new ProcessStartInfo(
+            "/usr/bin/python3", [Path.Combine(AppContext.BaseDirectory, "mail-server.py"), mode, pem])
+        {
+            UseShellExecute = false,
+            RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true,
+        })!;
+        var port = await server.StandardOutput.ReadLineAsync();
+        if (port is null) Assert.Fail($"Is python3-aiosmtpd installed? {await server.StandardError.ReadToEndAsync()}");
+        options.MailServer = $"127.0.0.1:{port}";
+        if (mode == "implicit") options.MailImplicitTls = true;
+        if (password is not null)
+            (options.MailUser, options.MailPasswordFile) = ("alerts", await WriteAsync("password", password + "\n"));
+    }
+
+    private async Task<string[]> StopAsync()
+    {
+        server!.StandardInput.Close();
+        return (await server.StandardOutput.ReadToEndAsync()).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    }
+
+    private async Task<string> WriteAsync(string name, string text)
+    {
+        var path = Path.Combine(directory, name);
+        await File.WriteAllTextAsync(path, text);
+        return path;
+    }
+}
