@@ -11,6 +11,7 @@ internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSe
     private static readonly TimeSpan BetweenSigns = TimeSpan.FromSeconds(1);
 
     private ClusterSnapshot? sent;
+    private SecretMask? lastMask;
     private long? snapshotSentAt;
     private long? signSentAt;
     private bool? connected;
@@ -26,6 +27,7 @@ internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSe
             var taken = news.Take();
             var state = agent.State;
             var mask = rights.Contains(Right.Configure) ? null : await secrets.MaskAsync(stop);
+            if (mask != lastMask) (lastMask, sent) = (mask, null); // the same snapshot reads differently
             if (SnapshotIsDue(state)) await SendAsync(state.Snapshot!, mask);
             foreach (var entry in taken.Entries) await client.EventAppended(mask?.Apply(entry) ?? entry);
             if (taken.LostEntries)
