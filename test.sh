@@ -6,7 +6,7 @@
 #   ./test.sh full --skip-gate     the same, without the tests that the gate runs
 #   ./test.sh SUITE...             whole suites: core, policy, simulation, api, web, agent, end-to-end (these seven
 #                                  together: all), packages (systemd hosts), machines (virtual machines)
-#   ./test.sh troubles [--seed N] [--minutes 15] [--only KIND] [--labs N] [--list]
+#   ./test.sh troubles [--seed N] [--minutes 15] [--only KIND] [--topology NAME] [--labs N] [--list]
 #                                  random faults on a real cluster (docs/troubles.md)
 #   ./test.sh seeds [100000] [--from N]
 #                                  the simulator with that many seeds (docs/simulation.md)

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Probing;
+using Ha.Lab.Topologies;
 using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
@@ -47,9 +48,10 @@ public abstract class ClusterStory(ITestOutputHelper output) : IDisposable
     /// <param name="timers">Times of ha.cf; null: the seed files as they are.</param>
     /// <param name="nodes">How many nodes.</param>
     /// <param name="haproxy">What HAProxy is.</param>
-    protected ReferenceCluster Build(
-        TimerProfile? timers, int nodes = 2, ReferenceHaproxy haproxy = ReferenceHaproxy.Script) =>
-        cluster = new ReferenceCluster(timers, nodes, haproxy);
+    /// <param name="topology">The network around the nodes; null: the plain one.</param>
+    protected ReferenceCluster Build(TimerProfile? timers, int nodes = 2,
+        ReferenceHaproxy haproxy = ReferenceHaproxy.Script, Topology? topology = null) =>
+        cluster = new ReferenceCluster(timers, nodes, haproxy, topology: topology);
 
     /// <summary>All agents run and s1, the preferred node, serves.</summary>
     protected void BuildAndServe(

@@ -1,3 +1,4 @@
+using Ha.Lab.Topologies;
 using Ha.Lab.Troubles;
 using Xunit.Abstractions;
 
@@ -28,6 +29,51 @@ public sealed class TroublesTests(ITestOutputHelper output)
             output.WriteLine(verdict.ToString());
             Assert.Empty(verdict.Broken);
         }
+    }
+
+    [Fact]
+    public void FirewallReloadOnBothNodesDuringADrain_LeavesOneOwnerAndNoHangingConnection()
+    {
+        using var pauses = new MachinePauses();
+        using var ring = new Ring(pauses);
+
+        var verdict = ring.Judge(Warm("firewall-reload", Place.Both) with { Topology = Topology.Named("firewall")! });
+
+        output.WriteLine(verdict.ToString());
+        Assert.Empty(verdict.Broken);
+    }
+
+    [Fact]
+    public void EverySeed_ReachesAllTopologiesInItsFirst24Faults()
+    {
+        for (ulong seed = 1; seed <= 100; seed++)
+        {
+            var topologies = Enumerable.Range(1, 24).Select(n => Trouble.Draw(TroubleKinds.All, seed, n).Topology);
+            Assert.Equal(Topology.All.ToHashSet(), topologies.ToHashSet());
+        }
+    }
+
+    [Theory]
+    [InlineData("--seed 7")]
+    [InlineData("--seed 7 --topology dnat")]
+    [InlineData("--seed 7 --only switchover,cut,deaf")]
+    public void ReproducingOptions_SelectTheSameFault(string commandLine)
+    {
+        var run = TroublesOptions.Read(commandLine.Split(' '))!;
+        foreach (var trouble in Enumerable.Range(1, 50).Select(run.Draw))
+        {
+            var again = TroublesOptions.Read(run.Reproducing(trouble).Split(' '))!;
+            Assert.Equal((trouble, 1), (again.Draw(again.First), again.Count));
+        }
+    }
+
+    [Fact]
+    public void TopologyOption_OverridesTheSeed_AndRejectsUnknownNames()
+    {
+        var run = TroublesOptions.Read(["--topology", "ipv6"])!;
+
+        Assert.All(Enumerable.Range(1, 24).Select(run.Draw), trouble => Assert.Equal("ipv6", trouble.Topology.Name));
+        Assert.Null(TroublesOptions.Read(["--topology", "ring"]));
     }
 
     private static Trouble Warm(string kind, Place place, double seconds = 0, int times = 1) =>

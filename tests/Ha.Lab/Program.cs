@@ -14,7 +14,7 @@ return args switch
     ["bench", .. var rest] => BenchmarkCommand.Run(rest),
     ["troubles", .. var rest] => TroublesCommand.Run(rest),
     ["host-init", .. var rest] => HostInit.Run(rest),
-    ["hello-server"] => HelloServer.Run(),
+    ["hello-server", var address] => HelloServer.Run(address),
     ["probe", .. var rest] => RunProbe(rest),
     _ => Usage(),
 };

@@ -65,7 +65,7 @@ public static class ClusterFiles
     public static void UseMedia(LabNode node, params string[] media)
     {
         var lines = node.Read("/etc/ha.d/ha.cf").Split('\n')
-            .Where(line => line.Split(' ')[0] is not ("ucast" or "bcast" or "mcast"));
+            .Where(line => line.Split(' ')[0] is not ("ucast" or "ucast6" or "bcast" or "mcast"));
         node.Write("/etc/ha.d/ha.cf", string.Join('\n', [.. media, .. lines]));
     }
 

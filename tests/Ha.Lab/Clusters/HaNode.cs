@@ -54,9 +54,10 @@ public sealed class HaNode(LabNode node)
     {
         if (KeepsFrontEnds) return;
         node.Write(KeptFile, "since the machine has booted\n");
-        Api = Keep("ha-api", 1, endsWith: [], "/run/lab/ha-api/ha-api", "--urls", $"https://0.0.0.0:{ApiPort}");
-        Web = Keep("ha-web", 1, endsWith: [], "/run/lab/ha-web/ha-web", "--urls", $"http://0.0.0.0:{WebPort}",
-            "--api", $"https://{node.Address}:{ApiPort}");
+        var any = node.Lab.Topology.IsIpv6 ? "[::]" : "0.0.0.0";
+        Api = Keep("ha-api", 1, endsWith: [], "/run/lab/ha-api/ha-api", "--urls", $"https://{any}:{ApiPort}");
+        Web = Keep("ha-web", 1, endsWith: [], "/run/lab/ha-web/ha-web", "--urls", $"http://{any}:{WebPort}",
+            "--api", $"https://{node.UrlHost}:{ApiPort}");
     }
 
     /// <summary>Whether <see cref="KeepFrontEnds"/> was called since the machine has booted.</summary>

@@ -1,5 +1,6 @@
 using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
+using Ha.Lab.Topologies;
 
 namespace Ha.Lab.Clusters;
 
@@ -16,16 +17,18 @@ public sealed class ReferenceCluster : IDisposable
     /// <param name="nodes">How many nodes; beyond two, each further one is like s2.</param>
     /// <param name="haproxy">What HAProxy is.</param>
     /// <param name="diskMegabytes">Size of a file system of its own for each node; null: none.</param>
+    /// <param name="topology">The network around the nodes; null: the plain one.</param>
     public ReferenceCluster(TimerProfile? timers, int nodes = 2, ReferenceHaproxy haproxy = ReferenceHaproxy.Script,
-        int? diskMegabytes = null)
+        int? diskMegabytes = null, Topology? topology = null)
     {
         Timers = timers ?? TimerProfile.Seed;
-        Lab = new Laboratory(Programs.Published, nodes, diskMegabytes);
+        Lab = new Laboratory(Programs.Published, nodes, diskMegabytes, topology);
         foreach (var node in Lab.Nodes)
         {
             node.Boot();
             ClusterFiles.Install(node, timers);
             ClusterFiles.UseExample(node, haproxy);
+            TopologyFiles.Adapt(node);
         }
         Nodes = [.. Lab.Nodes.Select(node => new HaNode(node))];
     }

@@ -23,8 +23,11 @@ public class LabHost
     /// <summary>Host name, for example <c>s1</c>.</summary>
     public string Name { get; }
 
-    /// <summary>Its IPv4 address; the network is /24.</summary>
+    /// <summary>Its address: IPv4 in a /24, or IPv6 in a /64 if the lab's topology is IPv6 only.</summary>
     public string Address { get; }
+
+    /// <summary>Its address as a URL writes it.</summary>
+    public string UrlHost => Lab.Topology.IsIpv6 ? $"[{Address}]" : Address;
 
     /// <summary>Name of its network namespace.</summary>
     public string Namespace => $"{Lab.Id}-{Name}";
@@ -32,9 +35,9 @@ public class LabHost
     /// <summary>Name of the switch port it hangs on.</summary>
     public string Port => "p-" + Name;
 
-    /// <summary>Hardware address of its eth0, made from its IPv4 address.</summary>
-    public string HardwareAddress =>
-        "02:68:" + string.Join(':', Address.Split('.').Select(part => int.Parse(part).ToString("x2")));
+    /// <summary>Hardware address of its eth0, made from the last four bytes of its address.</summary>
+    public string HardwareAddress => "02:68:"
+        + string.Join(':', IPAddress.Parse(Address).GetAddressBytes()[^4..].Select(part => part.ToString("x2")));
 
     /// <summary>Prefix of a command line that runs it on this host.</summary>
     protected virtual string[] Enter => ["nsenter", "--net=/run/netns/" + Namespace, "--"];
@@ -60,6 +63,15 @@ public class LabHost
         socket.SendTo(payload, new IPEndPoint(IPAddress.Parse(address), port));
     }
 
+    /// <summary>Replaces all nftables rules of this host in one step, as Debian's nftables.conf does.</summary>
+    internal void LoadFirewall(string rules) => Command.Run([.. Enter, "nft", "-f", "-"], "flush ruleset\n" + rules);
+
+    /// <summary>Puts the host's own address on eth0.</summary>
+    internal void AddOwnAddress() => Command.Run(["ip", "-n", Namespace, "-batch", "-"], OwnAddressCommand + "\n");
+
+    private string OwnAddressCommand =>
+        $"addr add {Address}/{Lab.Topology.Prefix} dev eth0 {(Lab.Topology.IsIpv6 ? "nodad" : "brd +")}";
+
     /// <summary>The network namespace is there, and still empty.</summary>
     private protected virtual void BeforeFirstCable()
     {
@@ -67,24 +79,30 @@ public class LabHost
 
     internal void PlugIn()
     {
+        PlugInto(Lab.Switch.Namespace);
+        Lab.Switch.Connect(Port);
+    }
+
+    /// <summary>Creates the host, with the other end of its cable in that namespace.</summary>
+    internal void PlugInto(string peerNamespace)
+    {
         Command.Run(["ip", "netns", "add", Namespace]);
         BeforeFirstCable();
         Command.Run(["ip", "link", "add", "name", "eth0", "netns", Namespace, "address", HardwareAddress,
-            "type", "veth", "peer", "name", Port, "netns", Lab.Switch.Namespace]);
+            "type", "veth", "peer", "name", Port, "netns", peerNamespace]);
         NetworkNamespace.Run(Namespace, () =>
         {
             // Inherited as 1 from a machine that forwards: an ex-owner would pass on packets for the virtual address.
             File.WriteAllText("/proc/sys/net/ipv4/ip_forward", "0");
-            File.WriteAllText("/proc/sys/net/ipv6/conf/all/disable_ipv6", "1");
+            File.WriteAllText("/proc/sys/net/ipv6/conf/all/disable_ipv6", Lab.Topology.IsIpv6 ? "0" : "1");
             File.WriteAllText("/proc/sys/net/ipv4/ip_local_port_range", "10000 65000");
             return 0;
         });
         Command.Run(["ip", "-n", Namespace, "-batch", "-"], $"""
-            addr add {Address}/24 brd + dev eth0
+            {OwnAddressCommand}
             link set lo up
             link set eth0 up
             """);
-        Lab.Switch.Connect(Port);
     }
 
     internal void Unplug()

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Ha.Lab.Interop;
+using Ha.Lab.Topologies;
 
 namespace Ha.Lab.Hosts;
 
@@ -56,6 +57,7 @@ public sealed class LabNode : LabHost
         initPid = int.Parse(File.ReadAllText($"/proc/{init.Id}/task/{init.Id}/children").Split(' ')[0]);
         pidNamespace = File.ResolveLinkTarget($"/proc/{initPid}/ns/pid", false)!.Name;
         IsRunning = true;
+        TopologyNetwork.Configure(this);
     }
 
     private void MakeDisk(int megabytes)

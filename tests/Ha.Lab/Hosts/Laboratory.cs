@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using Ha.Lab.Interop;
 using Ha.Lab.Probing;
+using Ha.Lab.Topologies;
 using Ha.Lab.Watching;
 
 namespace Ha.Lab.Hosts;
@@ -29,11 +30,14 @@ public sealed class Laboratory : IDisposable
     /// <param name="nodes">How many nodes: 2 to 4.</param>
     /// <param name="diskMegabytes">Size of a file system of its own for each node, which can be full or hang without
     /// harm to this machine; null: the nodes' files lie on the machine's.</param>
-    public Laboratory(IReadOnlyDictionary<string, string> programs, int nodes = 2, int? diskMegabytes = null)
+    /// <param name="topology">The network around the nodes; null: the plain one.</param>
+    public Laboratory(IReadOnlyDictionary<string, string> programs, int nodes = 2, int? diskMegabytes = null,
+        Topology? topology = null)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(nodes, 2);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(nodes, 4);
         Programs = programs;
+        Topology = topology ?? Topology.Plain;
         DiskMegabytes = diskMegabytes;
         Id = "hl" + RandomNumberGenerator.GetHexString(6, lowercase: true);
         Folder = Path.Combine(Root, Id);
@@ -42,12 +46,13 @@ public sealed class Laboratory : IDisposable
         var owner = Environment.ProcessId;
         File.WriteAllText(Path.Combine(Folder, OwnerFile), $"{owner} {StartTime(owner)}");
         Switch = new NetworkSwitch(Id);
-        Client = new LabHost(this, "cl", "192.168.1.10");
-        Gateway = new LabHost(this, "gw", "192.168.1.2");
-        Nodes = [.. Enumerable.Range(1, nodes).Select(n => new LabNode(this, $"s{n}", $"192.168.1.{201 + n}"))];
+        Client = new LabHost(this, "cl", Topology.HasRouter ? TopologyNetwork.RemoteClient : Topology.AddressOf(10));
+        Router = Topology.HasRouter ? new LabHost(this, "rt", Topology.AddressOf(1)) : null;
+        Gateway = new LabHost(this, "gw", Topology.AddressOf(2));
+        Nodes = [.. Enumerable.Range(1, nodes).Select(n => new LabNode(this, $"s{n}", Topology.AddressOf(201 + n)))];
         Switch.Create();
         Vip = new VipWatch(VirtualAddress, Switch.Namespace);
-        Client.PlugIn();
+        TopologyNetwork.ConnectClient(this);
         Gateway.PlugIn();
         backend = StartBackend();
     }
@@ -66,6 +71,12 @@ public sealed class Laboratory : IDisposable
 
     /// <summary>The network.</summary>
     public NetworkSwitch Switch { get; }
+
+    /// <summary>The network around the nodes. The addresses named here are those of the plain topology.</summary>
+    public Topology Topology { get; }
+
+    /// <summary>192.168.1.1: the router in front of the client; null if the topology has none.</summary>
+    internal LabHost? Router { get; }
 
     /// <summary>192.168.1.10: where the probe asks from.</summary>
     public LabHost Client { get; }
@@ -106,6 +117,7 @@ public sealed class Laboratory : IDisposable
         backend.Dispose();
         Vip.Dispose();
         Client.Unplug();
+        Router?.Unplug();
         Gateway.Unplug();
         Switch.Remove();
         Directory.Delete(Folder, recursive: true);
@@ -197,7 +209,7 @@ public sealed class Laboratory : IDisposable
     private Daemon StartBackend()
     {
         Directory.CreateDirectory(Path.Combine(Folder, "logs"));
-        var process = Gateway.Start(Command.Self("hello-server"));
+        var process = Gateway.Start(Command.Self("hello-server", Topology.IsIpv6 ? "::" : "0.0.0.0"));
         if (process.StandardOutput.ReadLine() != "ready")
         {
             throw new InvalidOperationException("hello server does not start: " + process.StandardError.ReadToEnd());

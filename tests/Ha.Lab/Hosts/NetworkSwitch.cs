@@ -88,7 +88,9 @@ public sealed class NetworkSwitch
     internal Action Duplicate(LabHost from, IEnumerable<LabHost> to)
     {
         var table = "twice-" + from.Name;
-        var copies = to.Where(host => host != from).Select(host => $"ip daddr {host.Address} dup to \"{host.Port}\"");
+        var family = from.Lab.Topology.IsIpv6 ? "ip6" : "ip";
+        var copies = to.Where(host => host != from)
+            .Select(host => $"{family} daddr {host.Address} dup to \"{host.Port}\"");
         Command.Run(["ip", "netns", "exec", Namespace, "nft", "-f", "-"], $$"""
             table netdev {{table}} {
                 chain in {

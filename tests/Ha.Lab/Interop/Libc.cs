@@ -12,6 +12,7 @@ internal static partial class Libc
     internal const int ORdOnly = 0;
     internal const int OCloexec = 0x80000;
     internal const int AfInet = 2;
+    internal const int AfInet6 = 10;
     internal const int AfNetlink = 16;
     internal const int AfPacket = 17;
     internal const int SockStream = 1;

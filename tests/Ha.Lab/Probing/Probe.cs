@@ -38,7 +38,7 @@ public sealed unsafe class Probe : IDisposable
         view.SafeMemoryMappedViewHandle.AcquirePointer(ref memory);
         header = (ProbeHeader*)memory;
         records = (ProbeRecord*)(memory + sizeof(ProbeHeader));
-        process = lab.Client.Start(Command.Self("probe", Laboratory.VirtualAddress, "80",
+        process = lab.Client.Start(Command.Self("probe", lab.Topology.VirtualAddress, "80",
             ((long)pace.TotalMicroseconds).ToString(), timeoutMs.ToString(), capacity.ToString(), path));
         LabClock.WaitUntil(() => Count > 0, TimeSpan.FromSeconds(60), () => "the probe does not start");
     }

@@ -1,6 +1,6 @@
-using System.Buffers.Binary;
 using System.IO.MemoryMappedFiles;
 using System.Net;
+using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using Ha.Lab.Interop;
 
@@ -14,7 +14,8 @@ internal sealed unsafe class ProbeLoop : IDisposable
 {
     private const int MaxInFlight = 256;
     private const long LongestWait = 5_000_000;
-    private readonly byte[] address = new byte[16];
+    private readonly byte[] address;
+    private readonly int family;
     private readonly byte[] buffer = new byte[4096];
     private readonly long interval;
     private readonly long timeout;
@@ -30,9 +31,9 @@ internal sealed unsafe class ProbeLoop : IDisposable
     /// <param name="arguments">Address, port, interval in µs, timeout in ms, capacity in requests, shared file.</param>
     internal ProbeLoop(ReadOnlySpan<string> arguments)
     {
-        BinaryPrimitives.WriteInt16LittleEndian(address, Libc.AfInet);
-        BinaryPrimitives.WriteUInt16BigEndian(address.AsSpan(2), ushort.Parse(arguments[1]));
-        IPAddress.Parse(arguments[0]).GetAddressBytes().CopyTo(address, 4);
+        var service = new IPEndPoint(IPAddress.Parse(arguments[0]), ushort.Parse(arguments[1])).Serialize();
+        address = service.Buffer[..service.Size].ToArray();
+        family = service.Family == AddressFamily.InterNetworkV6 ? Libc.AfInet6 : Libc.AfInet;
         interval = long.Parse(arguments[2]) * 1000;
         timeout = long.Parse(arguments[3]) * 1_000_000;
         capacity = long.Parse(arguments[4]);
@@ -84,7 +85,7 @@ internal sealed unsafe class ProbeLoop : IDisposable
             Write(now, ProbeOutcome.Failed, 0);
             return;
         }
-        var fd = Libc.Socket(Libc.AfInet, Libc.SockStream | Libc.SockNonblock | Libc.SockCloexec, 0);
+        var fd = Libc.Socket(family, Libc.SockStream | Libc.SockNonblock | Libc.SockCloexec, 0);
         if (fd < 0)
         {
             throw Libc.Fail("socket");

@@ -34,12 +34,12 @@ internal static class IdleClients
 
     private static async Task Sit(LabHost client, CancellationToken stop)
     {
-        var service = new IPEndPoint(IPAddress.Parse(Laboratory.VirtualAddress), 80);
+        var service = new IPEndPoint(IPAddress.Parse(client.Lab.Topology.VirtualAddress), 80);
         var answer = new byte[1];
         while (!stop.IsCancellationRequested)
         {
             using var socket = NetworkNamespace.Run(client.Namespace,
-                () => new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp));
+                () => new Socket(service.AddressFamily, SocketType.Stream, ProtocolType.Tcp));
             try
             {
                 await socket.ConnectAsync(service, stop);

@@ -1,4 +1,5 @@
 using Ha.Lab.Clusters;
+using Ha.Lab.Topologies;
 
 namespace Ha.Lab.Troubles;
 
@@ -52,5 +53,6 @@ internal static class OwnService
     {
         node.Node.Write("/etc/own.sh", Script, (UnixFileMode)0b111_101_101);
         node.Node.Write("/var/lib/ha-appliance/cluster.json", Document, ClusterFiles.SecretMode);
+        TopologyFiles.AdaptClusterConfiguration(node.Node);
     }
 }

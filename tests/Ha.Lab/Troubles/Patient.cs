@@ -3,6 +3,7 @@ using System.Globalization;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.Interop;
+using Ha.Lab.Topologies;
 
 namespace Ha.Lab.Troubles;
 
@@ -211,16 +212,25 @@ internal sealed record Patient(ReferenceCluster Cluster, HaNode Sick)
         Node.Run("ip", "link", "set", "eth0", "down");
         return () =>
         {
-            Node.Run("ip", "addr", "add", Node.Address + "/24", "brd", "+", "dev", "eth0");
+            Node.AddOwnAddress();
             Node.Run("ip", "link", "set", "eth0", "up");
+            TopologyNetwork.AddDefaultRoute(Node);
         };
     }
 
     /// <summary>The node's own address goes and comes, and with it every other one of its network.</summary>
     internal Action OwnAddressGone()
     {
-        Node.Run("ip", "addr", "del", Node.Address + "/24", "dev", "eth0");
-        return () => Node.Run("ip", "addr", "add", Node.Address + "/24", "brd", "+", "dev", "eth0");
+        Node.Run("ip", "addr", "del", $"{Node.Address}/{Cluster.Lab.Topology.Prefix}", "dev", "eth0");
+        TopologyNetwork.AddDefaultRoute(Node);
+        return Node.AddOwnAddress;
+    }
+
+    /// <summary>The host's firewall is reloaded, which removes the tables of all other programs.</summary>
+    internal Action FirewallReloaded()
+    {
+        Node.LoadFirewall(Cluster.Lab.Topology.NodeRules);
+        return Over;
     }
 
     /// <summary>A file says something else for a while, and HAProxy, or what stands for it, dies.</summary>

@@ -1,13 +1,14 @@
 using System.Globalization;
 using Ha.Lab.Clusters;
 using Ha.Lab.Probing;
+using Ha.Lab.Topologies;
 
 namespace Ha.Lab.Troubles;
 
 /// <summary>
-/// Lets one trouble after the other happen to a cluster and judges by two rules: while one node is well the client has
-/// its service, but for detection and takeover; and when the trouble has ended, all is well again soon, and nobody has
-/// typed anything.
+/// Lets one trouble after the other happen to a cluster and judges by three rules: while one node is well the client
+/// has its service, but for detection and takeover; when the trouble has ended, all is well again soon, and nobody has
+/// typed anything; and no open connection hangs (<see cref="ConnectionRules"/>).
 /// </summary>
 /// <param name="pauses">What this machine itself takes from everybody.</param>
 internal sealed class Ring(MachinePauses pauses) : IDisposable
@@ -21,7 +22,16 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
     /// <summary>A script from haresources is looked at this often.</summary>
     private const double ScriptMonitorSeconds = 10;
 
+    /// <summary>The other nodes know of a connection of this age.</summary>
+    private const double ConnectionAgeSeconds = 0.3;
+
     private const double WorthLookingMs = 100;
+
+    /// <summary>Talking connections, and as many waiting ones, that are opened together.</summary>
+    private const int Connections = 3;
+
+    /// <summary>A fault of this length gets more connections halfway through, which the failback has to move.</summary>
+    private const double LongFaultSeconds = 3;
 
     private static readonly TimeSpan LongestTry = TimeSpan.FromSeconds(30);
 
@@ -32,8 +42,12 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
     {
         var at = Healthy(trouble);
         var course = new Course(at.Cluster.Nodes);
-        var from = LabClock.Now;
-        Happen(trouble, at, course);
+        using var connections = new OpenConnections(at.Cluster.Lab);
+        if (connections.Open(Connections, Connections, Course.Recovery) < 2 * Connections)
+            throw new InvalidOperationException("the healthy cluster does not serve new connections");
+        Last(ConnectionAgeSeconds);
+        var (from, fromAt) = (LabClock.Now, DateTimeOffset.UtcNow);
+        Happen(trouble, at, course, connections);
         var (ended, endedAt) = (LabClock.Now, DateTimeOffset.UtcNow);
 
         IReadOnlyList<string> open;
@@ -48,6 +62,11 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
         }
         var well = open.Count == 0 ? SecondsSince(ended) : (double?)null;
 
+        var responders = trouble.Kind.FollowsSwitchover ? ConnectionRules.CheckResponders(at.Cluster) : [];
+        // Finishing the connections ends the drain and removes its rules.
+        var network = TopologyNetwork.Describe(at.Cluster.Lab);
+        connections.Finish(trouble.MustEndConnections ? Course.Recovery : TimeSpan.Zero);
+
         var now = LabClock.Now;
         var outages = at.Probe.OutagesSince(from, WorthLookingMs).Append(new Outage(at.Probe.LastAnswer, now)).ToList();
         var allowed = Allowed(trouble) + later;
@@ -58,8 +77,13 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
                 $"a node was well, and nobody served for {one.Owed:0.0} s ({allowed:0.0} allowed), from "
                 + $"{LabClock.Milliseconds(from, one.Outage.From) / 1000:0.0} s after its beginning on"))];
         if (well is null) broken.AddRange(open.Select(one => "still open: " + Short(one)));
+        broken.AddRange(responders);
+        if (trouble.MustEndConnections)
+            broken.AddRange(ConnectionRules.CheckEnds(trouble, connections, at.Cluster, fromAt));
         var verdict = new Verdict(trouble, outages.Max(one => one.Milliseconds), well, broken);
-        if (broken.Count > 0) Forget(verdict);
+        if (broken.Count > 0) Forget(verdict, network);
+        // A switchover pins the service to its new node, which would change what the next fault does.
+        if (trouble.Kind.FollowsSwitchover) Forget();
         return verdict;
     }
 
@@ -72,25 +96,29 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
 
     public void Dispose() => Forget();
 
-    private void Forget(Verdict verdict)
+    private void Forget(Verdict verdict, string network)
     {
         var folder = Path.Combine(Programs.RepositoryRoot, "artifacts", "troubles");
         Directory.CreateDirectory(folder);
         File.WriteAllText(Path.Combine(folder, verdict.Trouble.Id.Replace('/', '-') + ".txt"),
-            $"{verdict}\n\n{string.Join("\n\n", kept!.Cluster.Nodes.Select(kept.Status))}\n\n{kept.Cluster.Story}\n");
+            $"{verdict}\n\n{string.Join("\n\n", kept!.Cluster.Nodes.Select(kept.Status))}\n\n{kept.Cluster.Story}\n"
+            + network);
         Forget();
     }
 
     private RingCluster Healthy(Trouble trouble)
     {
-        if (kept is { } known && (known.Size != trouble.Nodes || known.Service != trouble.Service)) Forget();
-        return kept ??= new RingCluster(trouble.Nodes, trouble.Service);
+        if (kept is { } known && (known.Size != trouble.Nodes || known.Service != trouble.Service
+            || known.Cluster.Lab.Topology != trouble.Topology))
+            Forget();
+        return kept ??= new RingCluster(trouble.Nodes, trouble.Service, trouble.Topology);
     }
 
-    private static void Happen(Trouble trouble, RingCluster at, Course course)
+    private static void Happen(Trouble trouble, RingCluster at, Course course, OpenConnections connections)
     {
         var active = at.Active;
         var others = at.Cluster.Nodes.Where(node => node != active).ToList();
+        if (trouble.Kind.FollowsSwitchover) SwitchOver(others[0]);
         HaNode[][] turns = trouble.Place switch
         {
             Place.Active => [[active]],
@@ -104,19 +132,36 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
             for (var time = 0; time < trouble.Times; time++)
             {
                 if (time > 0) Last(trouble.Pause);
-                Strike(trouble, at, [.. turns[turn].Select(node => new Patient(at.Cluster, node))], course);
+                Strike(trouble, at, [.. turns[turn].Select(node => new Patient(at.Cluster, node))], course,
+                    connections);
             }
         }
     }
 
-    private static void Strike(Trouble trouble, RingCluster at, IReadOnlyList<Patient> patients, Course course)
+    private static void SwitchOver(HaNode to)
+    {
+        var result = to.Cli("takeover", "--wait");
+        if (result.ExitCode != 0)
+            throw new InvalidOperationException($"the switchover failed: {result.Output}{result.Error}".Trim());
+        // The former owner installs its rules only after the new one has announced the virtual IP.
+        Last(1);
+    }
+
+    private static void Strike(
+        Trouble trouble, RingCluster at, IReadOnlyList<Patient> patients, Course course, OpenConnections connections)
     {
         var from = LabClock.Now;
         var ends = new Action?[patients.Count];
         try
         {
             Parallel.For(0, patients.Count, i => ends[i] = trouble.Kind.Begin(patients[i]));
-            Last(trouble.Seconds);
+            var begun = LabClock.Now;
+            if (trouble is { Seconds: >= LongFaultSeconds, MustEndConnections: true })
+            {
+                Last(trouble.Seconds / 2);
+                connections.Open(Connections, Connections, TimeSpan.FromSeconds(1));
+            }
+            Last(Math.Max(0, trouble.Seconds - SecondsSince(begun)));
         }
         finally
         {

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Ha.Core.Contracts;
 using Ha.Lab.Clusters;
 using Ha.Lab.Probing;
+using Ha.Lab.Topologies;
 
 namespace Ha.Lab.Troubles;
 
@@ -17,11 +18,11 @@ internal sealed class RingCluster : IDisposable
     private readonly HashSet<string> knownWarnings = [];
 
     /// <summary>Builds it, starts the agents under the rule of the shipped unit, and waits until all is well.</summary>
-    internal RingCluster(int nodes, Service service)
+    internal RingCluster(int nodes, Service service, Topology topology)
     {
         (Size, Service) = (nodes, service);
         Cluster = new ReferenceCluster(TimerProfile.Fast, nodes,
-            service == Service.Warm ? ReferenceHaproxy.Warm : ReferenceHaproxy.Script, DiskMegabytes);
+            service == Service.Warm ? ReferenceHaproxy.Warm : ReferenceHaproxy.Script, DiskMegabytes, topology);
         try
         {
             foreach (var node in Cluster.Nodes) Install(node);
@@ -91,12 +92,14 @@ internal sealed class RingCluster : IDisposable
         string[] names = [.. Cluster.Nodes.Select(one => $"{one.Node.Address} {one.Node.Name}.example"),
             $"{Cluster.Lab.Gateway.Address} app.example"];
         machine.Write("/etc/hosts", $"127.0.0.1 localhost\n{string.Join('\n', names)}\n");
+        var medium = Cluster.Lab.Topology.IsIpv6 ? "ucast6" : "ucast";
         ClusterFiles.UseMedia(machine, [.. Cluster.Nodes.Where(other => other != node)
-            .Select(other => $"ucast eth0 {other.Node.Name}.example")]);
+            .Select(other => $"{medium} eth0 {other.Node.Name}.example")]);
         machine.Write(HaproxyFile, machine.Read(HaproxyFile)
-            .Replace(Cluster.Lab.Gateway.Address, "app.example", StringComparison.Ordinal)
+            .Replace(Cluster.Lab.Gateway.UrlHost, "app.example", StringComparison.Ordinal)
             .Replace("maxconn 4000", $"maxconn {IdleClients.Connections}", StringComparison.Ordinal)
             + "\nfrontend look\n    bind 127.0.0.1:8089\n    monitor-uri /health\n");
+        OpenConnections.AllowWaiting(machine);
         if (Service == Service.Own) OwnService.Install(node);
         if (Service != Service.Warm) return;
         var document = JsonNode.Parse(machine.Read(Document))!;

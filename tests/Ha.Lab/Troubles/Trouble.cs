@@ -1,5 +1,6 @@
 using System.Globalization;
 using Ha.Core.Time;
+using Ha.Lab.Topologies;
 
 namespace Ha.Lab.Troubles;
 
@@ -35,13 +36,19 @@ internal sealed record Trouble(ulong Seed, int Number, int Nodes, Service Servic
     /// <summary>So many troubles in a row have the same cluster, when they fit it: a new one costs time.</summary>
     private const int SameCluster = 6;
 
+    /// <summary>Faults in a row with the same topology: few enough that 15 minutes reach every topology.</summary>
+    private const int SameTopology = 3;
+
+    /// <summary>The network around the cluster.</summary>
+    internal Topology Topology { get; init; } = Topology.Plain;
+
     /// <summary>Draws one: equal arguments give equal troubles.</summary>
     /// <param name="kinds">Kinds to draw from: each comes once before one comes twice.</param>
     /// <param name="seed">Seed of the run.</param>
     /// <param name="number">Place in the run, from 1.</param>
     internal static Trouble Draw(IReadOnlyList<TroubleKind> kinds, ulong seed, int number)
     {
-        var kind = Shuffled(kinds, seed, (number - 1) / kinds.Count)[(number - 1) % kinds.Count];
+        var kind = Deal(kinds, seed, 1, number - 1);
         var cluster = From(seed, 2, (number - 1) / SameCluster);
         var (nodes, service) = (cluster.Chance(1, 3) ? 3 : 2, (Service)cluster.Next(0, 3));
         var draw = From(seed, 3, number);
@@ -60,11 +67,19 @@ internal sealed record Trouble(ulong Seed, int Number, int Nodes, Service Servic
         // Two minutes in all, whichever way.
         if (place == Place.InTurn) seconds = Math.Round(seconds / nodes, 1);
         return new Trouble(seed, number, nodes, kind.Needs ?? service, kind,
-            kind.StrikesAll ? Place.Active : place, kind.IsBlow ? 0 : seconds, times, pause);
+            kind.StrikesAll ? Place.Active : place, kind.IsBlow ? 0 : seconds, times, pause)
+        {
+            Topology = Deal(Topology.All, seed, 4, (number - 1) / SameTopology),
+        };
     }
 
     /// <summary>Whether no node was without it.</summary>
     internal bool IsEverywhere => Kind.StrikesAll || Place == Place.Both;
+
+    /// <summary>
+    /// Whether every open connection must finish or be ended. After a failure of all nodes, none knows the connections.
+    /// </summary>
+    internal bool MustEndConnections => !Kind.LosesClientPackets && (!IsEverywhere || Kind.Leaves == Leaves.NodeWell);
 
     /// <summary>Its own seed: a run that begins with it.</summary>
     internal string Id => string.Create(CultureInfo.InvariantCulture, $"{Seed}/{Number}");
@@ -82,19 +97,21 @@ internal sealed record Trouble(ulong Seed, int Number, int Nodes, Service Servic
         var length = Kind.IsBlow ? "" : string.Create(CultureInfo.InvariantCulture, $" for {Seconds} s");
         var often = Times == 1 ? ""
             : string.Create(CultureInfo.InvariantCulture, $", {Times} times, {Pause} s between");
-        return $"{Kind.Name}{where}{length}{often} ({Nodes} nodes, {Service.ToString().ToLowerInvariant()})";
+        var service = Service.ToString().ToLowerInvariant();
+        return $"{Kind.Name}{where}{length}{often} ({Nodes} nodes, {service}, {Topology.Name})";
     }
 
-    private static List<TroubleKind> Shuffled(IReadOnlyList<TroubleKind> kinds, ulong seed, int round)
+    // Each item comes once, in shuffled order, before any comes twice.
+    private static T Deal<T>(IReadOnlyList<T> items, ulong seed, ulong what, int index)
     {
-        var draw = From(seed, 1, round);
-        var deck = kinds.ToList();
+        var draw = From(seed, what, index / items.Count);
+        var deck = items.ToList();
         for (var i = deck.Count - 1; i > 0; i--)
         {
             var other = draw.Next(0, i + 1);
             (deck[i], deck[other]) = (deck[other], deck[i]);
         }
-        return deck;
+        return deck[index % items.Count];
     }
 
     // Each draw has a generator of its own, so that a run can begin anywhere.

@@ -46,6 +46,13 @@ internal sealed record TroubleKind(
     /// <summary>It has no single place: it strikes all nodes alike.</summary>
     internal bool StrikesAll { get; init; }
 
+    /// <summary>The virtual IP is switched over first, so the fault meets a drain if the service is warm.</summary>
+    internal bool FollowsSwitchover { get; init; }
+
+    /// <summary>The fault drops packets of a node that keeps serving, so a client can miss the end of its connection.
+    /// </summary>
+    internal bool LosesClientPackets { get; init; }
+
     /// <summary>
     /// Time until the cluster can know of it, beyond silence of a node, when the service is looked at each second.
     /// </summary>

@@ -23,11 +23,11 @@ internal static class TroubleKinds
         new("loss", "30 % of all packets are lost",
             "lost messages are asked for again; nothing moves", NodeWell,
             on => on.Switch.Disturb($"iifname \"{on.Port}\" numgen random mod 100 < 30 drop",
-                $"oifname \"{on.Port}\" numgen random mod 100 < 30 drop")),
+                $"oifname \"{on.Port}\" numgen random mod 100 < 30 drop")) { LosesClientPackets = true },
         new("small-mtu", "packets above 1,400 bytes are lost, and HAProxy dies",
             "long messages travel in pieces that pass; HAProxy is started again where it was", NodeWell,
-            on => on.HaproxyKilled(on.Switch.Disturb($"iifname \"{on.Port}\" ether type ip ip length > 1400 drop",
-                $"oifname \"{on.Port}\" ether type ip ip length > 1400 drop"))) { IsSeenByMonitor = true },
+            on => on.HaproxyKilled(on.Switch.Disturb($"iifname \"{on.Port}\" meta length > 1400 drop",
+                $"oifname \"{on.Port}\" meta length > 1400 drop"))) { IsSeenByMonitor = true },
         new("duplicates", "every packet to another node arrives twice",
             "the second one is dropped", NodeWell,
             on => on.Switch.Duplicate(on.Node, on.Cluster.Lab.Nodes)),
@@ -37,6 +37,14 @@ internal static class TroubleKinds
         new("own-address", "the node's own address is taken away and set anew",
             "the address of the service is set again, or the other node takes over", OthersWell,
             on => on.OwnAddressGone()),
+
+        // Planned moves.
+        new("switchover", "an operator moves the service while connections are open",
+            "the new owner serves new requests; open connections drain if HAProxy is warm", NodeWell,
+            _ => Patient.Over) { FollowsSwitchover = true, StrikesAll = true },
+        new("firewall-reload", "nft flush ruleset, then the host's own rules, during a drain",
+            "the drain goes on, or ends with a reset and an event", NodeWell,
+            on => on.FirewallReloaded()) { FollowsSwitchover = true, IsBlow = true, Needs = Service.Warm },
 
         // The disks: the agent dies while they are sick.
         new("disk-full", "the disk with /var and /etc is full",

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
 using Ha.Lab.Benchmarks;
+using Ha.Lab.Topologies;
 
 namespace Ha.Lab.Troubles;
 
@@ -11,18 +12,22 @@ internal static class TroublesCommand
     {
         if (arguments is ["--list"])
         {
-            foreach (var kind in TroubleKinds.All) Console.WriteLine($"{kind.Name,-16} {kind.What}");
+            Console.WriteLine("Kinds (--only):");
+            foreach (var kind in TroubleKinds.All) Console.WriteLine($"  {kind.Name,-18} {kind.What}");
+            Console.WriteLine("Topologies (--topology):");
+            foreach (var topology in Topology.All) Console.WriteLine($"  {topology.Name,-18} {topology.Description}");
             return 0;
         }
         if (TroublesOptions.Read(arguments) is not { } options)
         {
             Console.Error.WriteLine("""
                 usage: ./test.sh troubles [--seed N[/M]] [--minutes M] [--count N] [--only KIND,...]
-                                           [--labs N] [--table FILE] [--shield]
+                                           [--topology NAME] [--labs N] [--table FILE] [--shield]
                   --seed      the same troubles in the same order as last time; N/M: from number M on
                   --minutes   begins none after this time (15)
                   --count     ends after so many
                   --only      only troubles of these kinds; --list shows them all
+                  --topology  use only this network topology; --list shows them all. Default: the seed chooses
                   --table     writes what was seen to this file, as the table of docs/troubles.md
                   --labs      so many clusters side by side (1 to 4)
                   --shield    as the last word: the lab gets nearly all of a busy machine's processor when it wants it
@@ -49,7 +54,9 @@ internal static class TroublesCommand
             {
                 var number = Interlocked.Increment(ref next);
                 if (number - options.First >= options.Count) return;
-                var verdict = Judge(ring, Trouble.Draw(options.Kinds, options.Seed, number));
+                var trouble = options.Draw(number);
+                var verdict = Judge(ring, trouble,
+                    $"\n       reproduce: ./test.sh troubles {options.Reproducing(trouble)}");
                 if (verdict is not null) verdicts.Add(verdict);
                 if (verdict is { Broken.Count: 0 }) Interlocked.Increment(ref passed);
                 else Interlocked.Increment(ref failed);
@@ -58,18 +65,18 @@ internal static class TroublesCommand
     }
 
     /// <summary>Null: the lab itself could not do it. Told like a failure, because nothing was shown.</summary>
-    private static Verdict? Judge(Ring ring, Trouble trouble)
+    private static Verdict? Judge(Ring ring, Trouble trouble, string reproduction)
     {
         try
         {
             var verdict = ring.Judge(trouble);
-            Console.WriteLine(verdict);
+            Console.WriteLine(verdict + (verdict.Broken.Count > 0 ? reproduction : ""));
             return verdict;
         }
         catch (Exception e) when (e is IOException or InvalidOperationException or TimeoutException
             or AggregateException or Win32Exception)
         {
-            Console.WriteLine($"FAILED {trouble.Id} {trouble}: {e.Message}");
+            Console.WriteLine($"FAILED {trouble.Id} {trouble}: {e.Message}{reproduction}");
             ring.Forget();
             return null;
         }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using Ha.Lab.Topologies;
 
 namespace Ha.Lab.Troubles;
 
@@ -20,6 +21,25 @@ internal sealed record TroublesOptions(
 
     /// <summary>Whether the lab is to have most of the processor.</summary>
     internal bool Shielded { get; private init; }
+
+    /// <summary>The topology of every cluster; null: the seed chooses.</summary>
+    internal Topology? Topology { get; private init; }
+
+    /// <summary>The fault with that number.</summary>
+    internal Trouble Draw(int number)
+    {
+        var trouble = Trouble.Draw(Kinds, Seed, number);
+        return trouble with { Topology = Topology ?? trouble.Topology };
+    }
+
+    /// <summary>The options that run one fault of this run again.</summary>
+    internal string Reproducing(Trouble trouble)
+    {
+        // The list of kinds decides which of them a number gets.
+        var only = Kinds.Count == TroubleKinds.All.Count ? ""
+            : " --only " + string.Join(',', Kinds.Select(kind => kind.Name));
+        return $"--seed {trouble.Id} --count 1{only} --topology {trouble.Topology.Name}";
+    }
 
     /// <summary>Reads a command line; null when it is wrong.</summary>
     internal static TroublesOptions? Read(ReadOnlySpan<string> arguments)
@@ -51,6 +71,8 @@ internal sealed record TroublesOptions(
                 return this with { Labs = labs };
             case "--table" when value.Length > 0:
                 return this with { Table = value };
+            case "--topology" when Topology.Named(value) is { } topology:
+                return this with { Topology = topology };
             case "--only":
                 var names = value.Split(',');
                 var kinds = TroubleKinds.All.Where(kind => names.Contains(kind.Name)).ToList();
