@@ -15,15 +15,14 @@ internal sealed unsafe class UdpMedium : IMedium
 {
     private const int ControlSpace = 128;
     private const int ControlHeader = 16;
-    private const int BroadcastAddressOffset = 20;
 
-    private readonly byte[] interfaceRequest = new byte[40];
+    private readonly byte[] interfaceName = new byte[UdpSockets.InterfaceNameLength];
     private UdpSockets? sockets;
 
     private UdpMedium(MediumDefinition definition)
     {
         Definition = definition;
-        UdpSockets.WriteInterfaceName(definition.Interface, interfaceRequest);
+        UdpSockets.WriteInterfaceName(definition.Interface, interfaceName);
     }
 
     /// <summary>The line of ha.cf.</summary>
@@ -143,19 +142,8 @@ internal sealed unsafe class UdpMedium : IMedium
     /// Reads the interface's broadcast address before each send (under a microsecond): with an outdated one the kernel
     /// would take it for a host and ask for its hardware address instead of failing.
     /// </summary>
-    private int FollowBroadcastAddress(UdpSockets open)
-    {
-        fixed (byte* request = interfaceRequest)
-        {
-            if (Libc.Control(open.Sender, Libc.GetInterfaceBroadcast, request) != 0)
-                return Marshal.GetLastPInvokeError();
-        }
-
-        var address = interfaceRequest.AsSpan(BroadcastAddressOffset, 4);
-        if (MemoryMarshal.Read<uint>(address) == 0) return Errno.AddressNotAvailable;
-        address.CopyTo(open.Destination.AsSpan(4));
-        return Errno.None;
-    }
+    private int FollowBroadcastAddress(UdpSockets open) =>
+        BroadcastAddress.Read(open.Sender, interfaceName, open.Destination.AsSpan(4));
 
     /// <summary>
     /// Looks at the packet information: where the datagram was sent to, as against which local address took it.

@@ -12,7 +12,9 @@ internal sealed unsafe class UdpSockets : IDisposable
 {
     private const int LowDelay = 0x10;
     private const int ReceiveBuffer = 512 * 1024;
-    private const int InterfaceNameLength = 16;
+
+    /// <summary>Size of the name in a <c>struct ifreq</c>.</summary>
+    public const int InterfaceNameLength = 16;
 
     private readonly MediumDefinition definition;
 
@@ -67,7 +69,7 @@ internal sealed unsafe class UdpSockets : IDisposable
         Sender = NewSocket(family);
         Receiver = NewSocket(family);
         var index = InterfaceIndex();
-        if (definition is BroadcastMedium) host = BroadcastAddress();
+        if (definition is BroadcastMedium) host = FindBroadcastAddress();
         Destination = RawSocketAddress.Of(host, port, six ? index : 0);
 
         Require(SetTypeOfService(Sender, six), "set low delay");
@@ -137,11 +139,13 @@ internal sealed unsafe class UdpSockets : IDisposable
     private int InterfaceIndex() =>
         MemoryMarshal.Read<int>(Ask(Libc.GetInterfaceIndex, "find the interface").AsSpan(16));
 
-    private IPAddress BroadcastAddress()
+    private IPAddress FindBroadcastAddress()
     {
-        var address = new IPAddress(Ask(Libc.GetInterfaceBroadcast, "find the broadcast address").AsSpan(20, 4));
-        if (address.Equals(IPAddress.Any)) Require(Errno.AddressNotAvailable, "find the broadcast address");
-        return address;
+        Span<byte> name = stackalloc byte[InterfaceNameLength];
+        Span<byte> address = stackalloc byte[4];
+        WriteInterfaceName(definition.Interface, name);
+        Require(BroadcastAddress.Read(Sender, name, address), "find the broadcast address");
+        return new IPAddress(address);
     }
 
     private byte[] Ask(nuint question, string purpose)

@@ -168,6 +168,28 @@ public sealed class UdpMediumTests(HostPair hosts) : IClassFixture<HostPair>
         hosts.One.Execute("ip", "link", "del", "late1");
     }
 
+    [Theory]
+    [InlineData(24)]
+    [InlineData(30)]
+    [InlineData(31)]
+    [InlineData(32)]
+    public void BroadcastMedium_WorksOnAnAddressThatWasAddedWithoutABroadcastAddress(int prefix)
+    {
+        using var pair = new HostPair();
+        foreach (var (host, number) in new[] { (pair.One, 1), (pair.Two, 2) })
+        {
+            host.Execute("ip", "-4", "addr", "flush", "dev", "eth0");
+            host.Execute("ip", "addr", "add", $"10.83.0.{number}/{prefix}", "dev", "eth0");
+            host.Execute("ip", "route", "add", "default", "dev", "eth0");
+        }
+
+        using var one = OpenOn(pair.One, new BroadcastMedium("eth0", 694));
+        using var two = OpenOn(pair.Two, new BroadcastMedium("eth0", 694));
+
+        Assert.Equal(SendStatus.Sent, two.Send("from two"u8).Status);
+        Assert.True(Await(one, new byte[100]).ToAll);
+    }
+
     [Fact]
     public void InterfaceSwitchedOff_FailsTheMedium_AndOnAgainItWorks()
     {
