@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
 
@@ -11,17 +10,19 @@ namespace Ha.Agent.Drills;
 /// </summary>
 internal static class NetworkCut
 {
-    private const string Remove = "add table netdev ha_drill\ndelete table netdev ha_drill\n";
+    private const string Remove = "add table netdev ha_drill\ndelete table netdev ha_drill\n"
+        + "add table inet ha_drill\ndelete table inet ha_drill\n";
 
     /// <summary>Begins it.</summary>
     /// <param name="time">For how long.</param>
     /// <param name="marker">A file that says that there may be a table to remove.</param>
+    /// <param name="apply">Runs an nftables script and returns its error; null: <c>nft</c> does.</param>
     /// <returns>What went wrong; null: nothing.</returns>
-    public static string? Begin(TimeSpan time, string marker)
+    public static string? Begin(TimeSpan time, string marker, Func<string, string?>? apply = null)
     {
         try
         {
-            return Cut(time, marker);
+            return Cut(time, marker, apply ?? (static script => PacketFilter.Run(script, out _)));
         }
         catch (Exception broken) when (broken is IOException or UnauthorizedAccessException or NetlinkException)
         {
@@ -35,7 +36,7 @@ internal static class NetworkCut
         if (File.Exists(marker) && PacketFilter.Run(Remove, out _) is null) File.Delete(marker);
     }
 
-    private static string? Cut(TimeSpan time, string marker)
+    private static string? Cut(TimeSpan time, string marker, Func<string, string?> apply)
     {
         using var routes = new RouteSocket();
         var links = routes.ListInterfaces()
@@ -44,20 +45,19 @@ internal static class NetworkCut
             .Where(static name => !name.Contains('"', StringComparison.Ordinal)).ToList();
         if (links.Count == 0) return "this host has no network that could be cut";
         var seconds = ((long)Math.Ceiling(time.TotalSeconds)).ToString(CultureInfo.InvariantCulture);
-        var script = new StringBuilder(Remove).Append("table netdev ha_drill {\n")
-            .Append("set cut { type ifname; flags timeout; elements = { ")
-            .AppendJoin(", ", links.Select(link => $"\"{link}\" timeout {seconds}s")).Append(" } }\n");
-        for (var at = 0; at < links.Count; at++)
-        {
-            // Before all else that filters, so that no address is answered for.
-            script.Append(CultureInfo.InvariantCulture, $$"""
-                chain in_{{at}} { type filter hook ingress device "{{links[at]}}" priority -600; iifname @cut drop; }
-                chain out_{{at}} { type filter hook egress device "{{links[at]}}" priority -600; oifname @cut drop; }
+        var elements = string.Join(", ", links.Select(link => $"\"{link}\" timeout {seconds}s"));
+        string Table(string family, string chains) => $"table {family} ha_drill {{\n"
+            + $"set cut {{ type ifname; flags timeout; elements = {{ {elements} }}; }}\n{chains}}}\n";
 
-                """);
-        }
+        // Before all else that filters, so that no address is answered for.
+        string Chains(string hook, string match) => string.Concat(links.Select((link, at) =>
+            $"chain {hook}_{at} {{ type filter hook {hook} device \"{link}\" priority -600; {match} @cut drop; }}\n"));
 
         File.WriteAllText(marker, "");
-        return PacketFilter.Run(script.Append('}').ToString(), out _);
+        var inbound = Chains("ingress", "iifname");
+        if (apply(Remove + Table("netdev", inbound + Chains("egress", "oifname"))) is null) return null;
+        // The egress hook needs Linux 5.16. The postrouting hook sees every IP packet that leaves, but no ARP.
+        return apply(Remove + Table("netdev", inbound) + Table("inet",
+            "chain outbound { type filter hook postrouting priority -600; oifname @cut drop; }\n"));
     }
 }
