@@ -160,6 +160,7 @@ internal sealed class AgentLife : IDisposable
         ControlAccess access, IReadOnlyList<string> problems, bool foreground)
     {
         RuntimeThreads.Make();
+        MemoryCeiling.Enforce();
         DescriptorReserve.Fill();
         var opening = WatchdogOpening.Of(configuration.HaCf, start.Active!.Safety, new WatchdogDriver());
         using var life = Begin();
@@ -208,6 +209,7 @@ internal sealed class AgentLife : IDisposable
     {
         reports.Log(LogLevel.Info, $"Configuration validated. Starting HaAppliance {Version} on {options.LocalNode}, " +
             $"generation {options.Generation}");
+        reports.Log(LogLevel.Info, $"Heap limit: {MemoryCeiling.Mebibytes} MiB");
         if (settings.Realtime)
         {
             reports.Warn(RealTime.PreferThreads());

@@ -6,6 +6,7 @@ internal static unsafe partial class Libc
 {
     public const int SignalKill = 9;
     public const int SignalUser1 = 10;
+    public const int SignalUser2 = 12;
     public const int SignalTerminate = 15;
     public const int WaitNoHang = 1;
     public const int Executable = 1;
@@ -37,6 +38,14 @@ internal static unsafe partial class Libc
 
     [LibraryImport(Library, EntryPoint = "kill", SetLastError = true)]
     public static partial int Kill(int process, int signal);
+
+    /// <summary>Ends this process at once, without running any handler.</summary>
+    [LibraryImport(Library, EntryPoint = "_exit")]
+    public static partial void Exit(int status);
+
+    /// <summary>Sets a resource limit of a process; a limit is two numbers, the soft one first.</summary>
+    [LibraryImport(Library, EntryPoint = "prlimit64", SetLastError = true)]
+    public static partial int SetLimit(int process, int resource, ulong* limit, ulong* previous);
 
     [LibraryImport(Library, EntryPoint = "reboot", SetLastError = true)]
     public static partial int Reboot(int command);

@@ -1,0 +1,40 @@
+/// <summary>
+/// Plants a runaway in the JIT build of ha-agent for <c>MemoryCeilingTests</c>. The runtime calls this before Main, by
+/// DOTNET_STARTUP_HOOKS. The runaway begins when the test writes its kind to standard input, and swallows every error.
+/// </summary>
+[System.Diagnostics.CodeAnalysis.SuppressMessage("Design", "CA1050", Justification = "The runtime fixes the name.")]
+internal static class StartupHook
+{
+    // Ends a runaway that nothing limits.
+    private const long MaxBytes = 256 << 20;
+
+    private static object? kept;
+
+    public static void Initialize() => new Thread(RunAway) { IsBackground = true }.Start();
+
+    private static void RunAway()
+    {
+        var kind = Console.In.ReadLine();
+        try
+        {
+            if (kind == "doubling")
+            {
+                var list = new List<long>();
+                while (list.Count < MaxBytes / 8) list.Add(0);
+            }
+            else if (kind == "small objects")
+            {
+                for (var bytes = 0; bytes < MaxBytes; bytes += 32) kept = new[] { kept };
+            }
+            else
+            {
+                // Throws what Thread.Start throws on a host without a free thread, with an equally empty heap.
+                kept = new long[Array.MaxLength];
+            }
+        }
+        catch (OutOfMemoryException)
+        {
+            Console.Out.WriteLine("caught");
+        }
+    }
+}
