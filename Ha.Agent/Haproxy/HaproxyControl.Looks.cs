@@ -22,6 +22,12 @@ internal readonly record struct HaproxyLook(OperationResult Result, int Master, 
     /// <summary>Whether it only has not answered in time, and has a reason for that.</summary>
     public bool IsLate { get; init; }
 
+    /// <summary>Whether that reason is a reload in progress.</summary>
+    public bool IsReloading { get; init; }
+
+    /// <summary>Whether the worker runs but its master cannot reach it (<see cref="FormerWorkers"/>).</summary>
+    public bool IsUnreachable { get; init; }
+
     /// <summary>It is well, but has more to do than it can: what is used up; null when nothing is.</summary>
     public string? Busy { get; init; }
 }
@@ -71,6 +77,7 @@ internal sealed partial class HaproxyControl
         var begin = Stopwatch.GetTimestamp();
         var work = all.Select(static one => one.Work).ToList();
         var pause = ShortestPause;
+        var reloads = master.IsReloading;
         while (true)
         {
             var stopped = all.FirstOrDefault(static one => one.IsStopped);
@@ -79,8 +86,13 @@ internal sealed partial class HaproxyControl
             if (stopped is { IsStopped: true, Id: var id })
                 return Bad($"process {id} of HAProxy is stopped (SIGSTOP)", master.Id) with { Stopped = id };
             // While it is reloaded by hand, nobody answers for a moment.
+            reloads |= master.IsReloading;
             if (Stopwatch.GetElapsedTime(begin) >= limit || master.EndsWithin(pause))
+            {
+                if (reloads && !master.HasEnded) return look with { IsLate = true, IsReloading = true };
                 return look with { IsLate = look.IsLate && all.Where((one, i) => one.IsBusySince(work[i])).Any() };
+            }
+
             pause = Least(pause * 2, LongestPause);
         }
     }
@@ -95,24 +107,33 @@ internal sealed partial class HaproxyControl
     private HaproxyLook QuestionOnce(int master, TimeSpan limit, bool through)
     {
         var answer = line.Ask(settings.Socket, limit, "show info");
-        if (answer.Problem is { } silence)
+        var (worker, unreachable) = CurrentWorker(answer);
+        if (worker == 0 && answer.Problem is { } silence)
             return Bad("the runtime socket " + silence, master) with { IsLate = answer.IsLate };
-        var worker = WorkerOf(answer.Text);
         if (worker == 0) return Bad($"the runtime socket {settings.Socket} answers, but no worker of HAProxy", master);
-        var busy = HaproxyLoad.UsedUpByAll(answer.Text);
+        var busy = unreachable ? null : HaproxyLoad.UsedUpByAll(answer.Text);
         if (through && settings.CheckUrl is { } url
             && CheckRequest.Send(url, limit) is { Problem: { } problem } request)
         {
-            busy ??= FindUsedUp()
+            busy ??= (unreachable ? null : FindUsedUp())
                 ?? (request.IsLate ? "it answers on its runtime socket, but not to requests in time" : null);
             if (busy is null) return Bad($"HAProxy (process {worker}) does not serve: {problem}", master, worker);
             busy += $" ({problem})";
         }
 
+        if (unreachable) busy ??= FormerWorkers.Problem;
         var state = busy is null ? "runs" : "is busy";
         return new(OperationResult.Succeeded($"HAProxy {state} (master {master}, worker {worker})."), master, worker)
         {
-            Busy = busy,
+            Busy = busy, IsUnreachable = unreachable,
         };
+    }
+
+    /// <summary>The worker that serves, by the answer to <c>show info</c> or else by the processes; 0: none.</summary>
+    private (int Worker, bool IsUnreachable) CurrentWorker(SocketAnswer info)
+    {
+        if (!FormerWorkers.MayExplain(info)) return (WorkerOf(info.Text), false);
+        using var found = HaproxyProcesses.Find(settings);
+        return found.UnreachableWorker(info) is { } worker ? (worker.Id, true) : (0, false);
     }
 }

@@ -17,6 +17,7 @@ internal sealed partial class HaproxyControl(
     HaproxySettings settings, ProgramRun programs, IReadOnlyList<string> environment, WorkerLine line)
 {
     private static readonly TimeSpan LongestOrderlyStop = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ReloadSettleTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(1);
     private static readonly TimeSpan LongestPause = TimeSpan.FromMilliseconds(50);
 
@@ -45,10 +46,10 @@ internal sealed partial class HaproxyControl(
         if (check.Problem is { } problem) return new(problem, 0, 0);
         if (PrepareSocket() is { } refused) return Bad(refused, 0);
         var end = programs.Run(call, settings.Binary,
-            ["-D", "-W", "-S", $"{settings.Socket},mode,600", "-f", settings.Config], environment, "start");
+            ["-D", "-W", "-S", $"{settings.Socket},mode,600", .. settings.ConfigArguments], environment, "start");
         if (end.Failure is { } failure) return new(failure, 0, 0);
         if (end.Code != 0) return Bad($"HAProxy did not start: {HaproxyFilesCheck.FirstError(end.Output)}", 0);
-        return AwaitAnswer(call, 0, 0, "HAProxy was started");
+        return AwaitAnswer(call, 0, "HAProxy was started");
     }
 
     /// <summary>Stops it, in order if it can be, and leaves no process.</summary>
@@ -100,12 +101,15 @@ internal sealed partial class HaproxyControl(
         if (!before.IsWell)
             return before with { Result = OperationResult.Failed($"Not reloaded: {before.Result.Output}") };
         if (check.Problem is { } problem) return before with { Result = NotReloaded(problem.Output) };
-        var failed = FailedReloads();
+        if (BindProbe.FindProblem(settings.Config, environment, before.Worker) is { } unbound)
+            return before with { Result = NotReloaded(unbound) };
+        if (before.IsUnreachable && FormerWorkers.ForbidReload(settings, environment))
+            return before with { Result = NotReloaded(FormerWorkers.Problem + ".") };
         var answer = RuntimeSocket.AskMaster(settings.Socket, call.Left, "reload");
         // From 2.7 on it answers when it is done, with what went wrong; before it just closes.
         if (answer.Text.Contains("Success=0", StringComparison.Ordinal))
-            return before with { Result = NotReloaded(HaproxyFilesCheck.FirstError(answer.Text) + ".") };
-        return AwaitAnswer(call, before.Worker, failed, "HAProxy was reloaded");
+            return before with { Result = ReloadFailed(HaproxyFilesCheck.FirstError(answer.Text)) };
+        return AwaitAnswer(call, before.Worker, "HAProxy was reloaded");
     }
 
     /// <summary>Checks the configuration.</summary>
@@ -133,6 +137,10 @@ internal sealed partial class HaproxyControl(
     private static OperationResult NotReloaded(string why) =>
         OperationResult.Failed($"HAProxy was not reloaded and goes on as it was: {why}");
 
+    private static OperationResult ReloadFailed(string why) => OperationResult.Failed(
+        $"The reload failed, and HAProxy keeps its previous configuration: {why}. If the new process could not bind "
+        + "an address, all frontends refused connections for about two seconds.");
+
     private static HaproxyLook Bad(string problem, int master, int worker = 0) =>
         new(OperationResult.Failed(problem + "."), master, worker);
 
@@ -143,28 +151,33 @@ internal sealed partial class HaproxyControl(
         + "(systemctl disable --now haproxy).";
 
     /// <summary>Waits until another worker answers than before.</summary>
-    private HaproxyLook AwaitAnswer(ProgramCall call, int workerBefore, int failedBefore, string what)
+    private HaproxyLook AwaitAnswer(ProgramCall call, int workerBefore, string what)
     {
+        long? unchangedSince = null;
         var pause = ShortestPause;
         while (true)
         {
             var answer = line.Ask(settings.Socket, Least(settings.CheckTimeout, call.Left), "show info");
-            var worker = WorkerOf(answer.Text);
+            var (worker, unreachable) = CurrentWorker(answer);
             if (worker != 0 && worker != workerBefore)
             {
                 using var found = HaproxyProcesses.Find(settings);
-                return new(OperationResult.Succeeded($"{what} (worker {worker})."), found.Master?.Id ?? 0, worker)
+                var text = $"{what} (worker {worker}){(unreachable ? $", but {FormerWorkers.Problem}" : "")}.";
+                return new(OperationResult.Succeeded(text), found.Master?.Id ?? 0, worker)
                 {
-                    HasJustRead = true,
+                    HasJustRead = true, IsUnreachable = unreachable,
                 };
             }
 
             if (answer.Problem is not null && HasEnded())
                 return Bad($"{what}, but has ended again; its log tells why", 0);
-            if (workerBefore != 0 && worker == workerBefore && FailedReloads() > failedBefore)
+            // A master that has finished a reload and still leads to the old worker has failed. Its own count of
+            // failures is missing in 2.4, and whenever the list of processes is too long.
+            unchangedSince = worker == 0 ? null : unchangedSince ?? Stopwatch.GetTimestamp();
+            if (unchangedSince is { } since && Stopwatch.GetElapsedTime(since) >= ReloadSettleTime)
             {
-                return new(NotReloaded("the new process did not start, though haproxy -c found nothing; "
-                    + "its log tells why."), 0, worker);
+                return new(ReloadFailed("the new process did not start although haproxy -c passed; "
+                    + "its log has the cause"), 0, worker);
             }
 
             if (call.Left <= TimeSpan.Zero)
@@ -172,17 +185,6 @@ internal sealed partial class HaproxyControl(
             Thread.Sleep(pause);
             pause = Least(pause * 2, LongestPause);
         }
-    }
-
-    /// <summary>How many reloads in a row have failed, as the master counts them.</summary>
-    private int FailedReloads()
-    {
-        const string before = "[failed: ";
-        var text = RuntimeSocket.AskMaster(settings.Socket, settings.CheckTimeout, "show proc").Text;
-        var begin = text.IndexOf(before, StringComparison.Ordinal) + before.Length;
-        var end = begin < before.Length ? -1 : text.IndexOf(']', begin);
-        return end > begin && int.TryParse(text.AsSpan(begin, end - begin), NumberStyles.None,
-            CultureInfo.InvariantCulture, out var failed) ? failed : 0;
     }
 
     private bool HasEnded()

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Interop;
@@ -10,7 +9,7 @@ namespace Ha.Agent.Haproxy;
 /// Where an HAProxy takes its clients' requests in plain HTTP, as its configuration says. TLS, other protocols, and
 /// what only tells of HAProxy itself are left out. One object reads one configuration, again when it has changed.
 /// </summary>
-/// <param name="config">The main file, or a directory of them.</param>
+/// <param name="config">Files and directories, separated by spaces.</param>
 /// <param name="environment">NAME=value entries that HAProxy gets.</param>
 internal sealed class HaproxyEntrances(string config, IReadOnlyList<string> environment)
 {
@@ -21,26 +20,12 @@ internal sealed class HaproxyEntrances(string config, IReadOnlyList<string> envi
     /// <summary>The port at which clients of an address ask: 80 if it is one; null: there is none.</summary>
     public int? PortOf(IPAddress address)
     {
-        ImmutableArray<SeenFile> now = [.. Files().Select(static path => new SeenFile(path, FileStatus.Of(path)))];
-        if (!now.AsSpan().SequenceEqual(seen.AsSpan())) (seen, known) = (now, Read(Lines(now)));
+        ImmutableArray<SeenFile> now =
+            [.. HaproxyFiles.Parsed(config).Select(static path => new SeenFile(path, FileStatus.Of(path)))];
+        if (!now.AsSpan().SequenceEqual(seen.AsSpan()))
+            (seen, known) = (now, Read(HaproxyFiles.Lines(now.Select(static file => file.Path))));
         var ports = known.Where(one => one.IsOf(address)).Select(static one => one.Port).ToList();
         return ports.Count == 0 ? null : ports.Contains(HttpPort) ? HttpPort : ports[0];
-    }
-
-    private IEnumerable<string> Files() => Directory.Exists(config)
-        ? Directory.GetFiles(config, "*.cfg").Order(StringComparer.Ordinal) : [config];
-
-    private static IEnumerable<string> Lines(ImmutableArray<SeenFile> files)
-    {
-        try
-        {
-            return [.. files.Where(static one => one.Status is { IsFile: true })
-                .SelectMany(static one => File.ReadLines(one.Path))];
-        }
-        catch (Exception unreadable) when (HaproxyFiles.IsUnreadable(unreadable))
-        {
-            return [];
-        }
     }
 
     private ImmutableArray<Entrance> Read(IEnumerable<string> lines)
@@ -90,19 +75,8 @@ internal sealed class HaproxyEntrances(string config, IReadOnlyList<string> envi
 
     private sealed record Entrance(IPAddress Address, int Port, bool IsForBoth)
     {
-        /// <summary>Reads <c>*:80</c>, <c>192.168.1.100:80-90</c> and the like; null when it is none of the
-        /// network.</summary>
-        public static Entrance? Read(string place, List<string> words)
-        {
-            var text = place.StartsWith("ipv4@", StringComparison.Ordinal)
-                || place.StartsWith("ipv6@", StringComparison.Ordinal) ? place[5..] : place;
-            var colon = text.LastIndexOf(':');
-            if (colon < 0 || !ushort.TryParse(text[(colon + 1)..].Split('-')[0],
-                NumberStyles.None, CultureInfo.InvariantCulture, out var port)) return null;
-            var host = text[..colon].Trim('[', ']');
-            if (host is "" or "*") host = place.StartsWith("ipv6@", StringComparison.Ordinal) ? "::" : "0.0.0.0";
-            return IPAddress.TryParse(host, out var address) ? new(address, port, words.Contains("v4v6")) : null;
-        }
+        public static Entrance? Read(string place, List<string> words) =>
+            BindAddress.Read(place) is { } bind ? new(bind.Address, bind.Port, words.Contains("v4v6")) : null;
 
         public bool IsOf(IPAddress address) => Address.Equals(address)
             || (Address.Equals(IPAddress.Any) && address.AddressFamily == AddressFamily.InterNetwork)

@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using Ha.Agent.Interop;
+using Ha.Core.Resources;
 
 namespace Ha.Agent.Haproxy;
 
@@ -46,19 +47,15 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
     private string root = "/";
 
     /// <summary>Reads it.</summary>
-    /// <param name="config">The main file, or a directory of them.</param>
+    /// <param name="config">Files and directories, separated by spaces.</param>
     public HaproxyFiles Read(string config)
     {
-        var main = new SeenFile(config, FileStatus.Of(config));
-        if (main.Status is { IsDirectory: true })
-        {
-            // As HAProxy does: its .cfg files in order of their names.
-            foreach (var file in Entries(config).Where(static one => one.EndsWith(".cfg", StringComparison.Ordinal)
-                && !Path.GetFileName(one).StartsWith('.'))) ReadConfiguration(file);
-        }
-        else ReadConfiguration(config);
+        var paths = HaproxyParameters.ConfigPaths(config);
+        var main = new SeenFile(paths[0], FileStatus.Of(paths[0]));
+        foreach (var path in paths.Skip(1).Where(static path => !File.Exists(path))) found[path] = FileStatus.Of(path);
+        foreach (var file in HaproxyFiles.Parsed(config)) ReadConfiguration(file);
 
-        found.Remove(config);
+        found.Remove(main.Path);
         foreach (var path in written) found.Remove(path);
         return new HaproxyFiles(
             [main, .. found.Take(Most).Select(static one => new SeenFile(one.Key, one.Value))],
@@ -251,7 +248,8 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
         }
     }
 
-    private static IEnumerable<string> Entries(string directory)
+    /// <summary>The entries of a directory by name; none if it cannot be read.</summary>
+    public static IEnumerable<string> Entries(string directory)
     {
         try
         {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using Ha.Agent.Interop;
+using Ha.Core.Resources;
 
 namespace Ha.Agent.Haproxy;
 
@@ -18,10 +19,29 @@ internal readonly record struct SeenFile(string Path, FileStatus? Status);
 internal sealed record HaproxyFiles(ImmutableArray<SeenFile> All, ImmutableArray<string> Certificates)
 {
     /// <summary>Finds them; the main file alone when it cannot be read.</summary>
-    /// <param name="config">The main file, or a directory of them.</param>
+    /// <param name="config">Files and directories, separated by spaces.</param>
     /// <param name="environment">NAME=value entries that HAProxy gets.</param>
     public static HaproxyFiles Find(string config, IEnumerable<string> environment) =>
         new HaproxyFileSearch(environment).Read(config);
+
+    /// <summary>The files that HAProxy parses, in order: of a directory, its <c>.cfg</c> files by name.</summary>
+    /// <param name="config">Files and directories, separated by spaces.</param>
+    public static IEnumerable<string> Parsed(string config) => HaproxyParameters.ConfigPaths(config)
+        .SelectMany(static path => !Directory.Exists(path) ? [path] : HaproxyFileSearch.Entries(path).Where(
+            static file => file.EndsWith(".cfg", StringComparison.Ordinal) && !Path.GetFileName(file).StartsWith('.')));
+
+    /// <summary>The lines of files; none if one of them cannot be read.</summary>
+    public static IEnumerable<string> Lines(IEnumerable<string> files)
+    {
+        try
+        {
+            return [.. files.Where(static file => FileStatus.Of(file) is { IsFile: true }).SelectMany(File.ReadLines)];
+        }
+        catch (Exception unreadable) when (IsUnreadable(unreadable))
+        {
+            return [];
+        }
+    }
 
     /// <summary>Their names.</summary>
     public IEnumerable<string> Paths => All.Select(static one => one.Path);

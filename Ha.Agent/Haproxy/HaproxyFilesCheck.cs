@@ -78,14 +78,14 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
                 settings.Binary);
         }
 
-        if (!File.Exists(settings.Config) && !Directory.Exists(settings.Config))
+        if (Array.Find(settings.ConfigPaths, static path => !File.Exists(path) && !Directory.Exists(path))
+            is { } missing)
         {
             return new(OperationOutcome.NotInstalled,
-                $"{settings.Config} is missing on this node: copy it there, or set the parameter config.",
-                settings.Config);
+                $"{missing} is missing on this node: copy it there, or set the parameter config.", missing);
         }
 
-        var end = programs.Run(call, settings.Binary, ["-c", "-f", settings.Config], environment, "-c",
+        var end = programs.Run(call, settings.Binary, ["-c", .. settings.ConfigArguments], environment, "-c",
             new OutputExcerpt(KeptOutput));
         if (end.Failure is { } failure)
         {
@@ -93,13 +93,13 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
             var said = Shortened(failure.Output);
             return failure with
             {
-                Output = said, WaitsFor = wasRun ? Condition(settings.Config, said) : failure.WaitsFor,
+                Output = said, WaitsFor = wasRun ? Condition(settings.ConfigPaths[0], said) : failure.WaitsFor,
             };
         }
 
         if (end.Code == 0) return null;
         var error = FirstError(end.Output);
         return OperationResult.Waiting(
-            Condition(settings.Config, error), $"{settings.Config} is refused by haproxy -c: {error}.");
+            Condition(settings.ConfigPaths[0], error), $"{settings.Config} is refused by haproxy -c: {error}.");
     }
 }

@@ -15,6 +15,7 @@ internal sealed partial class HaproxyInstance
     private HaproxyFilesCheck? certificatesOf;
     private MonotonicTime nextUnread;
     private string toldRefusal = "";
+    private bool warnedOfDirectory;
 
     // An address may come at any moment, and then its clients shall meet what the files say.
     private void LookAtUnread()
@@ -50,7 +51,7 @@ internal sealed partial class HaproxyInstance
         string? refusal;
         try
         {
-            refusal = ReloadNow(known);
+            refusal = ReloadNow(known) is { IsWell: false } failed ? failed.Result.Output : null;
         }
         finally
         {
@@ -88,6 +89,15 @@ internal sealed partial class HaproxyInstance
             Post(EventKind.ConfigurationWarning, EventSeverity.Warning,
                 CertificateEnds.Sentence(one, now, $" of HAProxy {id} on {surroundings.Node}"));
         }
+    }
+
+    private void WarnOfUnreadDirectory(HaproxySettings of)
+    {
+        var finding = UnreadDirectory.Find(id, of.Config);
+        if (warnedOfDirectory == (finding is not null)) return;
+        warnedOfDirectory = finding is not null;
+        if (finding is not null) Post(EventKind.ConfigurationWarning, EventSeverity.Warning, finding.ToString());
+        else Tell(EventKind.ConfigurationMended, EventSeverity.Info, "has no unread file in conf.d any more");
     }
 
     private void Tell(EventKind kind, EventSeverity severity, string what) =>

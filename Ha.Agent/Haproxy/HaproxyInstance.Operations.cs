@@ -16,6 +16,9 @@ internal sealed partial class HaproxyInstance
     /// <summary>How long a process that works, or is being traced, may leave its runtime socket unanswered.</summary>
     public static readonly TimeSpan LongestLateness = TimeSpan.FromSeconds(10);
 
+    /// <summary>The same while its master loads the configuration, for a reload that the agent did not order.</summary>
+    private static readonly TimeSpan LongestReloadByHand = TimeSpan.FromMinutes(2);
+
     private readonly ServerIntents servers = new();
     private ImmutableArray<ServerIntent> wanted = [];
 
@@ -61,11 +64,15 @@ internal sealed partial class HaproxyInstance
     /// <returns>What went wrong; null when it was done.</returns>
     public string? Reload()
     {
-        lock (operations) return ReloadNow(null);
+        lock (operations)
+        {
+            var look = ReloadNow(null);
+            return look.IsWell && !look.IsUnreachable ? null : look.Result.Output;
+        }
     }
 
     // By whoever holds the operations. What was checked as it is now need not be checked again.
-    private string? ReloadNow(HaproxyFilesCheck? check)
+    private HaproxyLook ReloadNow(HaproxyFilesCheck? check)
     {
         var now = settings;
         var control = Control(now);
@@ -79,10 +86,10 @@ internal sealed partial class HaproxyInstance
             }
 
             var look = control.Reload(OwnCall(LongestReload), check);
-            if (!look.IsWell) return look.Result.Output;
+            if (!look.IsWell) return look;
             Enter(now, look, check);
             ApplyIntents(now, isNew: true);
-            return null;
+            return look;
         }
         finally
         {
@@ -145,7 +152,7 @@ internal sealed partial class HaproxyInstance
 
             var now = LoopClocks.Monotonic;
             if (lateSince == MonotonicTime.Never) lateSince = now;
-            if (now - lateSince >= LongestLateness) return look;
+            if (now - lateSince >= (look.IsReloading ? LongestReloadByHand : LongestLateness)) return look;
         }
 
         var late = look.Result.Output.TrimEnd('.');

@@ -22,7 +22,7 @@ internal sealed partial class HaproxyInstance
             Node = surroundings.Node,
             At = DateTimeOffset.UtcNow,
             IsRunning = master is not null,
-            Configuration = new HaproxyConfiguration(of.Config, check?.Hash, check?.Problem?.Output, check?.At,
+            Configuration = new HaproxyConfiguration(of.ConfigPaths[0], check?.Hash, check?.Problem?.Output, check?.At,
                 master is null || loaded is null || check?.Hash is null ? null : loaded == check.Hash)
             {
                 EndingCertificates = ending,
@@ -35,6 +35,7 @@ internal sealed partial class HaproxyInstance
         }
 
         var answer = line.Ask(of.Socket, of.CheckTimeout, StatusText.Commands);
+        if (found.UnreachableWorker(answer) is not null) return status with { Problem = FormerWorkers.Problem + "." };
         if (answer.Problem is not { } silence) return StatusText.Read(answer.Text, master.Id, status);
         return status with
         {

@@ -101,6 +101,7 @@ internal sealed partial class HaproxyInstance
         {
             LookAtFiles(of);
             LookAtCertificates();
+            WarnOfUnreadDirectory(of);
             bool isBad;
             int files;
             lock (gate) (isBad, files) = (configuration is { Problem: not null }, configuration?.Files.All.Length ?? 0);
@@ -136,11 +137,13 @@ internal sealed partial class HaproxyInstance
     private HaproxyLook? FindSuccessor(RunningProcess master, Life now, HaproxySettings of)
     {
         var until = LoopClocks.Monotonic + of.CheckTimeout;
-        while (!closed && LoopClocks.Monotonic < until)
+        var latest = until + LongestReloadByHand;
+        while (!closed && LoopClocks.Monotonic < MonotonicTime.Min(until, latest))
         {
             if (master.EndsWithin(BetweenQuestions)) return null;
             var look = Control(of).Question(master, [master], of.CheckTimeout, through: false);
             if (look.IsWell && look.Worker != now.Worker) return look;
+            if (look.IsReloading) until = LoopClocks.Monotonic + of.CheckTimeout;
         }
 
         return null;

@@ -6,8 +6,14 @@ namespace Ha.Agent.Haproxy;
 /// <summary>An HAProxy as configured: <c>builtin:haproxy</c>.</summary>
 internal sealed record HaproxySettings
 {
-    /// <summary>Main configuration file.</summary>
+    /// <summary>Configuration files and directories, separated by spaces.</summary>
     public required string Config { get; init; }
+
+    /// <summary>The paths in <see cref="Config"/>; the first is the main one.</summary>
+    public string[] ConfigPaths => HaproxyParameters.ConfigPaths(Config);
+
+    /// <summary>The arguments that make HAProxy read them.</summary>
+    public IEnumerable<string> ConfigArguments => ConfigPaths.SelectMany(static path => new[] { "-f", path });
 
     /// <summary>The program.</summary>
     public required string Binary { get; init; }
@@ -59,7 +65,7 @@ internal sealed record HaproxySettings
             CheckTimeout = TimeSpan.FromMilliseconds(Number(HaproxyParameters.CheckTimeout, ref problem)),
             StopGrace = TimeSpan.FromSeconds(Number(HaproxyParameters.StopGrace, ref problem)),
         };
-        if (new[] { settings.Config, settings.Binary, socket }.FirstOrDefault(static path =>
+        if (settings.ConfigPaths.Append(settings.Binary).Append(socket).FirstOrDefault(static path =>
             !HaproxyParameters.IsPath(path)) is { } bad) problem = $"'{bad}' is not an absolute path";
         if (socket.Length > HaproxyParameters.LongestSocket)
         {

@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
@@ -38,6 +39,20 @@ internal sealed unsafe class RunningProcess : IDisposable
     /// that does not answer either stands still.
     /// </summary>
     public bool IsStopped => Stat(Id) is ["T", ..] && !HasEnded;
+
+    /// <summary>Whether it is a master in a reload: it blocks SIGUSR2 until it has loaded its configuration.</summary>
+    public bool IsReloading
+    {
+        get
+        {
+            Span<byte> buffer = stackalloc byte[ReadAtOnce];
+            var status = buffer[..Math.Max(0, Read($"/proc/{Id}/status", buffer))];
+            var label = "SigBlk:\t"u8;
+            return status.IndexOf(label) is > 0 and var at
+                && Utf8Parser.TryParse(status[(at + label.Length)..], out ulong blocked, out _, 'x')
+                && (blocked & (1UL << (Libc.SignalUser2 - 1))) != 0 && !HasEnded;
+        }
+    }
 
     /// <summary>Processor time that it has used, in ticks.</summary>
     public long Work => Stat(Id) is { } stat ? WorkOf(stat) : 0;

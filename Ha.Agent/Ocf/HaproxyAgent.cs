@@ -26,7 +26,7 @@ internal static class HaproxyAgent
         <shortdesc lang="en">HAProxy, controlled by HaAppliance</shortdesc>
         <parameters>
         <parameter name="config" unique="1" required="0">
-        <longdesc lang="en">Its main configuration file.</longdesc>
+        <longdesc lang="en">Its configuration files and directories, separated by spaces.</longdesc>
         <shortdesc lang="en">Configuration file</shortdesc>
         <content type="string" default="/etc/haproxy/haproxy.cfg"/>
         </parameter>

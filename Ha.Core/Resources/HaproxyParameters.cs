@@ -8,7 +8,7 @@ public static class HaproxyParameters
     /// <summary>The type.</summary>
     public const string Type = "builtin:haproxy";
 
-    /// <summary>Its main configuration file.</summary>
+    /// <summary>Its configuration files and directories, separated by spaces.</summary>
     public const string Config = "config";
 
     /// <summary>What <see cref="Config"/> is when left out.</summary>
@@ -46,6 +46,10 @@ public static class HaproxyParameters
     /// <summary>All names.</summary>
     public static readonly ImmutableArray<string> Names =
         [Config, Binary, Socket, CheckUrl, .. Numbers.Select(static number => number.Name)];
+
+    /// <summary>The paths in a value of <see cref="Config"/>, in the order in which HAProxy reads them.</summary>
+    public static string[] ConfigPaths(string config) =>
+        config.Split(' ', StringSplitOptions.RemoveEmptyEntries) is { Length: > 0 } paths ? paths : [config];
 
     /// <summary>
     /// Whether it is an absolute path without <c>.</c>, <c>..</c> and what HAProxy gives a meaning to.

@@ -38,8 +38,10 @@ internal sealed class HaproxyChecks(DocumentFindings findings)
     private void CheckPath(
         string pointer, ImmutableSortedDictionary<string, string> values, string name, string example)
     {
-        if (!values.TryGetValue(name, out var text) || HaproxyParameters.IsPath(text)) return;
-        findings.Error(Pointer.To(pointer, name), $"{Quote(text)} is not an absolute path",
+        if (!values.TryGetValue(name, out var text)) return;
+        var paths = name == HaproxyParameters.Config ? HaproxyParameters.ConfigPaths(text) : [text];
+        if (Array.Find(paths, static path => !HaproxyParameters.IsPath(path)) is not { } bad) return;
+        findings.Error(Pointer.To(pointer, name), $"{Quote(bad)} is not an absolute path",
             $"write for example `\"{example}\"`");
     }
 
@@ -48,6 +50,8 @@ internal sealed class HaproxyChecks(DocumentFindings findings)
         string pointer, ImmutableSortedDictionary<string, string> values, string name, string? preset)
     {
         if (values.GetValueOrDefault(name, preset!) is not { } text) return;
+        // Further paths may be shared, such as a directory of common backends.
+        if (name == HaproxyParameters.Config) text = HaproxyParameters.ConfigPaths(text)[0];
         var at = Pointer.To(pointer, name);
         if (!firstUse.TryAdd($"{name} {text}", at))
             findings.Error(at, $"{Quote(text)} is used before, at {firstUse[$"{name} {text}"]}", "give each its own");

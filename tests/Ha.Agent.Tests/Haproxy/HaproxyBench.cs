@@ -36,7 +36,7 @@ internal sealed class HaproxyBench : IDisposable
     /// <summary>What the engine was told.</summary>
     public ConcurrentQueue<ClusterInput> Posted { get; } = [];
 
-    /// <summary>Parameters besides the configuration. The environment variable HAPROXY names another program than
+    /// <summary>Parameters of the resource. The environment variable HAPROXY names another program than
     /// Debian's, for a try with another version.</summary>
     public Dictionary<string, string> Parameters { get; } =
         System.Environment.GetEnvironmentVariable("HAPROXY") is { Length: > 0 } other
@@ -62,7 +62,10 @@ internal sealed class HaproxyBench : IDisposable
     public ResourceDefinition Definition => new()
     {
         Id = Id, Class = "builtin", Type = "haproxy",
-        Parameters = new Dictionary<string, string>(Parameters) { ["config"] = Config }
+        Parameters = new Dictionary<string, string>(Parameters)
+            {
+                ["config"] = Parameters.GetValueOrDefault("config", Config),
+            }
             .ToImmutableSortedDictionary(StringComparer.Ordinal),
     };
 

@@ -9,6 +9,7 @@ public class HaproxyChecksTests
     [InlineData("confg", "/a",
         "/resources/0/parameters/confg: builtin:haproxy has no parameter [confg]; write `\"config\"`")]
     [InlineData("config", "haproxy.cfg", "is not an absolute path; write for example `\"/etc/haproxy/haproxy.cfg\"`")]
+    [InlineData("config", "/etc/haproxy/haproxy.cfg conf.d", "[conf.d] is not an absolute path")]
     [InlineData("binary", "/usr/../haproxy", "is not an absolute path")]
     [InlineData("socket", "/run/a,b", "is not an absolute path")]
     [InlineData("check_url", "http://localhost/", "is not a URL with an address in digits")]
@@ -36,6 +37,15 @@ public class HaproxyChecksTests
         "/resources/1/parameters/config: [/etc/haproxy/haproxy.cfg] is used before, at /resources/0/parameters/config",
         Documents.Finding("""
             {"resources":[{"id":"h","type":"builtin:haproxy"},{"id":"i","type":"builtin:haproxy"}]}
+            """),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void TwoWithTheSameFirstPath_AreRejected() => Assert.Contains(
+        "[/a.cfg] is used before",
+        Documents.Finding("""
+            {"resources":[{"id":"h","type":"builtin:haproxy","parameters":{"config":"/a.cfg /conf.d"}},
+                          {"id":"i","type":"builtin:haproxy","parameters":{"config":"/a.cfg"}}]}
             """),
         StringComparison.Ordinal);
 

@@ -1,0 +1,60 @@
+using System.Globalization;
+
+namespace Ha.Agent.Haproxy;
+
+/// <summary>
+/// Each reload leaves a former worker until its last connection ends, and the master keeps a descriptor for each. The
+/// master of HAProxy 2.6 has room for about 214. Beyond that it cannot reach the current worker, which serves all the
+/// same, so a restart would only drop the connections. A few reloads later it stops serving.
+/// </summary>
+internal static class FormerWorkers
+{
+    private const int Many = 200;
+    private const string NoConnection = "Can't connect to the target CLI";
+
+    /// <summary>What is wrong and the remedy, without a full stop.</summary>
+    public const string Problem = "its master cannot reach the worker or list its processes, because too many former "
+        + "workers have piled up; statistics and server states do not work until a reload with fewer of them. Add "
+        + "`mworker-max-reloads 100` to the global section and reload, which ends the oldest ones";
+
+    /// <summary>Whether a query may have failed for that reason.</summary>
+    public static bool MayExplain(SocketAnswer answer) =>
+        answer.Problem is not null || answer.Text.Trim().Length == 0
+        || answer.Text.StartsWith(NoConnection, StringComparison.Ordinal);
+
+    /// <summary>The current worker if the query failed for that reason; otherwise null.</summary>
+    public static RunningProcess? UnreachableWorker(this HaproxyProcesses found, SocketAnswer answer)
+    {
+        if (!MayExplain(answer) || found.Master is not { IsStopped: false, IsReloading: false } master)
+            return null;
+        var workers = found.Workers.ToList();
+        // The worker keeps its descriptor, and so stays unreachable, after the former ones have ended.
+        if (workers.Count < Many && !(answer.Text.StartsWith(NoConnection, StringComparison.Ordinal)
+            && HasHighDescriptor(master))) return null;
+        return workers.MaxBy(static worker => (RunningProcess.BeginOf(worker.Id), worker.Id)) is
+            { IsStopped: false } newest ? newest : null;
+    }
+
+    /// <summary>Whether a reload would add to too many former workers, because the files set no limit.</summary>
+    public static bool ForbidReload(HaproxySettings settings, IReadOnlyList<string> environment)
+    {
+        using var found = HaproxyProcesses.Find(settings);
+        return found.Workers.Count() >= Many && !HaproxyFiles.Lines(HaproxyFiles.Parsed(settings.Config))
+            .Select(new ConfigurationWords(environment).Cut)
+            .Any(static words => words is ["mworker-max-reloads", var text]
+                && int.TryParse(text, CultureInfo.InvariantCulture, out var limit) && limit < Many);
+    }
+
+    private static bool HasHighDescriptor(RunningProcess master)
+    {
+        try
+        {
+            return Directory.EnumerateFileSystemEntries($"/proc/{master.Id}/fd")
+                .Any(static path => int.Parse(Path.GetFileName(path), CultureInfo.InvariantCulture) >= Many);
+        }
+        catch (Exception gone) when (HaproxyFiles.IsUnreadable(gone))
+        {
+            return false;
+        }
+    }
+}

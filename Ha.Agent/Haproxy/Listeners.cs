@@ -1,0 +1,51 @@
+using System.Globalization;
+using System.Net;
+
+namespace Ha.Agent.Haproxy;
+
+/// <summary>Finds the TCP listeners of a process in <c>/proc</c>.</summary>
+internal static class Listeners
+{
+    private const string Listening = "0A";
+    private const int MaxDescriptors = 65_536;
+    private static readonly string[] Tables = ["/proc/thread-self/net/tcp", "/proc/thread-self/net/tcp6"];
+
+    /// <summary>Its listeners; all listeners of this network if its descriptors cannot be read.</summary>
+    public static List<IPEndPoint> Of(int process)
+    {
+        var sockets = Sockets(process);
+        // The kernel lists the listeners before the connections.
+        return
+        [
+            .. Tables.Where(File.Exists).SelectMany(static table => File.ReadLines(table).Skip(1)
+                    .Select(static line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+                    .TakeWhile(static fields => fields[3] == Listening))
+                .Where(fields => sockets?.Contains($"socket:[{fields[9]}]") ?? true)
+                .Select(static fields => Parse(fields[1].Split(':'))),
+        ];
+    }
+
+    private static HashSet<string>? Sockets(int process)
+    {
+        try
+        {
+            HashSet<string> links =
+            [
+                .. new DirectoryInfo($"/proc/{process}/fd").EnumerateFileSystemInfos().Take(MaxDescriptors)
+                    .Select(static descriptor => descriptor.LinkTarget).OfType<string>(),
+            ];
+            return links.Count > 0 ? links : null;
+        }
+        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
+        {
+            // In a container without CAP_SYS_PTRACE.
+            return null;
+        }
+    }
+
+    // The address is written as 32-bit numbers in the byte order of this machine.
+    private static IPEndPoint Parse(string[] place) => new(
+        new IPAddress(place[0].Chunk(8).SelectMany(static word =>
+            BitConverter.GetBytes(uint.Parse(word, NumberStyles.HexNumber, CultureInfo.InvariantCulture))).ToArray()),
+        int.Parse(place[1], NumberStyles.HexNumber, CultureInfo.InvariantCulture));
+}
