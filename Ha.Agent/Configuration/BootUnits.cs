@@ -10,14 +10,21 @@ namespace Ha.Agent.Configuration;
 /// </summary>
 internal static class BootUnits
 {
-    private const string Suffix = ".service";
+    private const string Suffix = UnitName.Service;
     private static readonly string[] UnitFolders =
         ["/etc/systemd/system", "/run/systemd/system", "/usr/lib/systemd/system", "/lib/systemd/system"];
+
+    /// <summary>The directories of unit files, generated ones included.</summary>
+    public static IReadOnlyList<string> AllFolders { get; } =
+    [
+        .. UnitFolders, "/usr/local/lib/systemd/system", "/run/systemd/generator", "/run/systemd/generator.early",
+        "/run/systemd/generator.late", "/run/systemd/transient",
+    ];
 
     /// <summary>The unit that stands for a resource on this host; null when it is no service.</summary>
     public static string? UnitOf(ResourceDefinition resource) => resource.Class switch
     {
-        "systemd" => resource.Type.Contains('.', StringComparison.Ordinal) ? resource.Type : resource.Type + Suffix,
+        "systemd" => UnitName.Complete(resource.Type),
         "heartbeat" or "lsb" => resource.Type + Suffix,
         _ => null,
     };
@@ -43,7 +50,8 @@ internal static class BootUnits
         try
         {
             if (Wanted(unit, Path.Combine(root, "etc/systemd/system"))) return true;
-            return !UnitFolders.Any(folder => File.Exists(Path.Combine(root, folder[1..], unit)))
+            return UnitName.IsService(unit)
+                && !UnitFolders.Any(folder => File.Exists(Path.Combine(root, folder[1..], unit)))
                 && HasStartLink(unit[..^Suffix.Length], Path.Combine(root, "etc"));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -59,9 +67,7 @@ internal static class BootUnits
         if (!Directory.Exists("/run/systemd/system")) return true;
         var at = unit.IndexOf('@', StringComparison.Ordinal);
         var template = at < 0 ? unit : unit[..(at + 1)] + unit[unit.LastIndexOf('.')..];
-        string[] folders = [.. UnitFolders, "/usr/local/lib/systemd/system", "/run/systemd/generator",
-            "/run/systemd/generator.early", "/run/systemd/generator.late", "/run/systemd/transient"];
-        return folders.Any(folder =>
+        return AllFolders.Any(folder =>
             File.Exists(Path.Combine(folder, unit)) || File.Exists(Path.Combine(folder, template)));
     }
 

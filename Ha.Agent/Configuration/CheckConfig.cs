@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ha.Agent.Arbiter;
+using Ha.Agent.Haproxy;
 using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Agent.State;
@@ -83,6 +84,7 @@ internal static class CheckConfig
         try
         {
             var start = ConfigurationFiles.Read(stateDirectory, bootstrap, TimeProvider.System);
+            var resources = start.Active?.Groups.SelectMany(static group => group.Resources).ToList() ?? [];
             return reading with
             {
                 Configuration = start.Active is null ? null : bootstrap,
@@ -93,6 +95,8 @@ internal static class CheckConfig
                     .. Foreign(reading.LocalNode, configDirectory, bootstrap, start),
                     .. AskArbiter(reading.LocalNode, stateDirectory, bootstrap, start),
                     .. BootUnits.Findings(start.Active),
+                    .. MetaUnits.Findings(resources),
+                    .. UnreadDirectory.Findings(resources),
                 ],
             };
         }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Ha.Agent.Configuration;
+using Ha.Agent.Haproxy;
 using Ha.Agent.Programs;
 using Ha.Core.Findings;
 using Ha.Core.Resources;
@@ -36,16 +37,23 @@ internal sealed class ResourceCheck(ScriptEnvironment environment, AgentInventor
         }
 
         var config = resource.Parameters.GetValueOrDefault(HaproxyParameters.Config) ?? HaproxyParameters.DefaultConfig;
-        return !resource.IsHaproxy || File.Exists(config) ? []
-            : [new(
-                FindingSeverity.Warning, HaproxyParameters.Config, $"this node has no file {config}", "put it there")];
+        if (!resource.IsHaproxy) return [];
+        return
+        [
+            .. HaproxyParameters.ConfigPaths(config).Where(static path => !Path.Exists(path))
+                .Select(static path => new ParameterFinding(FindingSeverity.Warning, HaproxyParameters.Config,
+                    $"this node has no file {path}", "put it there")),
+            .. UnreadDirectory.Findings([resource]).Select(static found =>
+                new ParameterFinding(found.Severity, HaproxyParameters.Config, found.Problem, found.Advice)),
+        ];
     }
 
     private static ImmutableArray<ParameterFinding> CheckUnit(ResourceDefinition resource) =>
         BootUnits.UnitOf(resource) is { } unit && !BootUnits.Exists(unit)
             ? [new(FindingSeverity.Warning, "", $"this node has no unit {unit}",
                 "install its service, or correct the type")]
-            : [];
+            : [.. MetaUnits.Findings([resource])
+                .Select(static found => new ParameterFinding(found.Severity, "", found.Problem, found.Advice))];
 
     private ImmutableArray<ParameterFinding> CheckScript(ResourceDefinition resource) =>
         Unwatched(environment, resource) is { } finding ? [finding]

@@ -1,4 +1,4 @@
-using System.Collections.Immutable;
+using Ha.Agent.Configuration;
 using Ha.Agent.Programs;
 using Ha.Core.Contracts;
 
@@ -6,13 +6,14 @@ namespace Ha.Agent.Resources;
 
 /// <summary>
 /// <c>systemd:UNIT</c>: a unit of the host's service manager, through <c>systemctl</c>, which waits for the end of the
-/// job. A unit in the cluster's hands must not be enabled: the cluster decides where it runs.
+/// job. A unit in the cluster's hands must not be enabled: the cluster decides where it runs. A meta unit, such
+/// as Debian's <c>postgresql.service</c>, is started, monitored and stopped together with its parts.
 /// </summary>
 /// <param name="environment">What every program gets.</param>
 /// <param name="programs">Runs them.</param>
 internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun programs) : IAgentClass
 {
-    private const string Properties = "--property=LoadState,ActiveState,SubState,Result";
+    private const int MaxShowBytes = 64 * 1024;
 
     /// <inheritdoc/>
     public OperationResult Run(AgentCall call)
@@ -27,19 +28,38 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
     public OperationResult Ask(ProgramCall call, string name)
     {
         if (Unit(name, out var unit) is { } refused) return refused;
-        var end = Call(call, "show", Properties, unit);
+        if (Show(call, [unit], out var states) is { } failure) return failure;
+        var own = states[0].Result;
+        if (Show(call, [.. states[0].WantedParts], out var parts) is { } unknown) return unknown;
+        List<OperationResult> all =
+            [own, .. parts.Where(static part => part.StaysActive).Select(static part => part.Result)];
+        if (all.Count == 1 || own.Outcome == OperationOutcome.NotInstalled) return own;
+        var down = all.FindAll(static result => result.Outcome != OperationOutcome.Succeeded);
+        var text = string.Join(' ', (down.Count > 0 ? down : all).Take(3).Select(static result => result.Output));
+        if (down.Count == 0) return OperationResult.Succeeded(text);
+        // "Not running" would let the cluster start it elsewhere without a stop here.
+        return all.Skip(1).All(static part => part.Outcome == OperationOutcome.NotRunning)
+            ? new(OperationOutcome.NotRunning, text) : OperationResult.Failed($"{unit} runs only in part: {text}");
+    }
+
+    /// <summary>Reads the states of units, in their order; returns the failure if that is not possible.</summary>
+    private OperationResult? Show(ProgramCall call, string[] units, out UnitState[] states)
+    {
+        states = [];
+        if (units.Length == 0) return null;
+        var end = programs.Run(call, environment.Systemctl,
+            ["--no-pager", "--no-ask-password", "show", UnitState.Properties, .. units], environment.Variables,
+            $"show {units[0]}", new OutputExcerpt(MaxShowBytes), apart: true);
         if (end.Failure is { } failure) return failure;
-        if (end.Code != 0) return OperationResult.Failed(end.Sentence);
-        var properties = end.Output.Split('\n').Select(static line => line.Split('=', 2))
-            .Where(static pair => pair.Length == 2)
-            .DistinctBy(static pair => pair[0])
-            .ToImmutableSortedDictionary(static pair => pair[0], static pair => pair[1], StringComparer.Ordinal);
-        return Judge(unit, properties);
+        var blocks = end.Answer.Split("\n\n");
+        if (end.Code != 0 || blocks.Length != units.Length) return OperationResult.Failed(end.Sentence);
+        states = [.. units.Zip(blocks, static (unit, lines) => new UnitState(unit, lines))];
+        return null;
     }
 
     private static OperationResult? Unit(string name, out string unit)
     {
-        unit = name.Contains('.', StringComparison.Ordinal) ? name : name + ".service";
+        unit = UnitName.Complete(name);
         return name.Length > 0 && name[0] != '-' && !name.Contains('/', StringComparison.Ordinal) ? null
             : new(OperationOutcome.NotConfigured,
                 $"'{name}' is no name of a unit: write systemd:NAME, for example systemd:nginx.");
@@ -48,9 +68,16 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
     private OperationResult Change(AgentCall call, string unit)
     {
         var verb = ScriptVerb.Of(call.Kind);
-        if (call.Kind == OperationKind.Start && Order(call, unit) is { } refused) return refused;
-        if (call.Kind == OperationKind.Stop) LeaveOrder(call, unit);
-        var end = Call(call, verb, unit);
+        var starts = call.Kind == OperationKind.Start;
+        if (Show(call, [unit], out var states) is { } failed) return failed;
+        if (Show(call, [.. starts ? states[0].WantedParts : states[0].Parts], out var parts) is { } unknown)
+            return unknown;
+        // systemctl waits only for the jobs of the units that it is given.
+        string[] units =
+            [unit, .. parts.Where(part => starts ? part.CanStart : part.CanStop).Select(static part => part.Name)];
+        if (starts && Order(call, units) is { } refused) return refused;
+        if (!starts) LeaveOrder(call, units);
+        var end = Call(call, [verb, .. units]);
         if (end.Failure is { } failure) return failure;
         if (end.Code == 0) return OperationResult.Succeeded(end.Output);
         var state = Ask(call, unit);
@@ -61,53 +88,37 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
         }
 
         return OperationResult.Failed(ProgramEnd.WithOutput(
-            $"systemctl {verb} {unit} exited with {end.Code}; look at: journalctl -u {unit}", end.Output));
-    }
-
-    private static OperationResult Judge(string unit, ImmutableSortedDictionary<string, string> properties)
-    {
-        var load = properties.GetValueOrDefault("LoadState", "");
-        var active = properties.GetValueOrDefault("ActiveState", "");
-        var text = $"{unit} is {active} ({properties.GetValueOrDefault("SubState", "")}).";
-        return (load, active) switch
-        {
-            (_, "active" or "reloading" or "refreshing") => OperationResult.Succeeded(text),
-            ("not-found", _) => new(OperationOutcome.NotInstalled,
-                $"There is no unit {unit} on this node: install the service, or correct the name."),
-            ("masked", _) => new(OperationOutcome.NotInstalled, $"{unit} is masked: systemctl unmask {unit}."),
-            ("bad-setting" or "error", _) => new(OperationOutcome.NotInstalled,
-                $"{unit} cannot be loaded ({load}): systemd-analyze verify {unit} shows why."),
-            (_, "inactive") => new(OperationOutcome.NotRunning, text),
-            (_, "failed") => new(OperationOutcome.NotRunning,
-                $"{unit} has failed ({properties.GetValueOrDefault("Result", "")}): journalctl -u {unit} shows why."),
-            // Activating: not there yet. Deactivating: not gone yet. Neither is an answer to build on.
-            _ => OperationResult.Failed(text),
-        };
+            $"systemctl {verb} {unit} exited with {end.Code}; look at: journalctl -u {string.Join(" -u ", units)}",
+            end.Output));
     }
 
     /// <summary>
     /// At the host's shutdown systemd stops everything at once; this agent must leave the cluster before the services
     /// that it controls are taken from under it, and must be the only one that starts them again.
     /// </summary>
-    private OperationResult? Order(AgentCall call, string unit)
+    private OperationResult? Order(AgentCall call, string[] units)
     {
         const string text = "# Written by ha-agent: the cluster controls this unit.\n[Unit]\nBefore=ha-agent.service\n"
             + "[Service]\nRestart=no\n";
-        var file = OrderFile(unit);
-        if (!unit.EndsWith(".service", StringComparison.Ordinal) || File.Exists(file)) return null;
-        try
+        var files = units.Where(UnitName.IsService).Select(OrderFile).Where(static file => !File.Exists(file)).ToList();
+        if (files.Count == 0) return null;
+        foreach (var file in files)
         {
-            Directory.CreateDirectory(Path.GetDirectoryName(file)!);
-            File.WriteAllText(file, text);
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            return OperationResult.Failed($"{file} could not be written: {refused.Message}");
+            try
+            {
+                Directory.CreateDirectory(Path.GetDirectoryName(file)!);
+                File.WriteAllText(file, text);
+            }
+            catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
+            {
+                files.FindAll(File.Exists).ForEach(File.Delete);
+                return OperationResult.Failed($"{file} could not be written: {refused.Message}");
+            }
         }
 
         var end = Call(call, "daemon-reload");
         if (end.Failure is null && end.Code == 0) return null;
-        File.Delete(file);
+        files.ForEach(File.Delete);
         return end.Failure ?? OperationResult.Failed(end.Sentence);
     }
 
@@ -115,13 +126,13 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
     /// While this agent itself is being stopped, systemd would hold the unit's stop back until the agent has ended, and
     /// the agent waits for it. When the order cannot be taken back, the stop is tried all the same.
     /// </summary>
-    private void LeaveOrder(AgentCall call, string unit)
+    private void LeaveOrder(AgentCall call, string[] units)
     {
-        var file = OrderFile(unit);
-        if (!File.Exists(file)) return;
+        var files = units.Select(OrderFile).Where(File.Exists).ToList();
+        if (files.Count == 0) return;
         try
         {
-            File.Delete(file);
+            files.ForEach(File.Delete);
             Call(call, "daemon-reload");
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using Ha.Agent.Configuration;
 
 namespace Ha.Agent.Commands.Setup;
 
@@ -105,7 +106,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         if (File.Exists(Path.Combine(paths.ConfigDirectory, "resource.d", name))) return name;
         // Made by systemd from an init script: that can be asked itself.
         var isScript = File.Exists($"/run/systemd/generator.late/{name}.service");
-        if (!isScript && HostServices.Exists(name + ".service")) return $"systemd::{name}";
+        if (!isScript && HostServices.Exists(UnitName.Complete(name))) return $"systemd::{name}";
         return File.Exists(Path.Combine("/etc/init.d", name)) ? name
             : throw new SetupException($"--service {name}: no such service here; install it first, on both servers");
     }

@@ -20,8 +20,9 @@ internal static class NodeStart
     public static void HandOver(BootstrapReading reading, AgentPaths paths, bool runsOn)
     {
         if (!HostServices.HasSystemd) return;
-        var units = reading.Configuration!.Groups.SelectMany(static group => group.Resources)
-            .Select(BootUnits.UnitOf).OfType<string>().Distinct().Where(HostServices.Exists).ToList();
+        var resources = reading.Configuration!.Groups.SelectMany(static group => group.Resources).ToList();
+        foreach (var warning in MetaUnits.Findings(resources)) Console.Out.WriteLine($"  {warning}");
+        var units = resources.Select(BootUnits.UnitOf).OfType<string>().Distinct().Where(HostServices.Exists).ToList();
         foreach (var unit in units)
         {
             var (enabled, active) = (HostServices.IsEnabled(unit), HostServices.IsActive(unit));

@@ -1,3 +1,4 @@
+using Ha.Agent.Configuration;
 using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Agent.Tests.Hosts;
@@ -61,7 +62,7 @@ public sealed class SystemdUnitTests : IDisposable
     [Fact]
     public void AllProgramsOfOneOperation_ShareItsLimit()
     {
-        FakeSystemctl("exec sleep 600");
+        FakeSystemctl("[ $3 = show ] || exec sleep 600");
 
         Assert.Equal(OperationOutcome.TimedOut,
             Run("web", OperationKind.Start, TimeSpan.FromMilliseconds(300)).Outcome);
@@ -121,6 +122,92 @@ public sealed class SystemdUnitTests : IDisposable
         Assert.Equal(OperationOutcome.NotInstalled, Do("absent", OperationKind.Start));
         Assert.Equal(OperationOutcome.NotInstalled, Do("absent", OperationKind.Probe));
         Assert.Equal(OperationOutcome.Succeeded, Do("absent", OperationKind.Stop));
+    }
+
+    [Theory]
+    [InlineData("php8.2-fpm", "php8.2-fpm.service")]
+    [InlineData("postgresql@9.6-main", "postgresql@9.6-main.service")]
+    [InlineData("web.service", "web.service")]
+    [InlineData("a.mount", "a.mount")]
+    public void Name_IsAService_UnlessItEndsInAUnitType(string name, string unit)
+    {
+        FakeSystemctl($"echo \"$*\" >{folder.File("last")}");
+
+        Assert.Equal(OperationOutcome.Succeeded, Run(name, OperationKind.Start).Outcome);
+
+        Assert.EndsWith($" start {unit}\n", File.ReadAllText(folder.File("last")), StringComparison.Ordinal);
+        Assert.Equal(unit != "a.mount", Directory.Exists(folder.File($"units/{unit}.d")));
+        Assert.Equal(unit, BootUnits.UnitOf(new ResourceDefinition { Id = "res", Class = "systemd", Type = name }));
+        Assert.False(BootUnits.StartsAtBoot(unit, folder.Directory));
+    }
+
+    [Fact]
+    public void MetaUnitOfARealSystemd_IsMonitoredAndStoppedByItsInstances()
+    {
+        const string first = "db@15-main.service", second = @"db@16\x2da.service";
+        using var host = new SystemdHost();
+        // The dependencies of Debian's postgresql.service and postgresql@.service, with a server that stops slowly.
+        host.AddUnit("db@.service", "[Unit]\nPartOf=db.service\nBefore=db.service\n"
+            + "[Service]\nExecStart=/bin/sleep 1000\nExecStop=/bin/sleep 0.3\nRestart=always\n");
+        host.AddUnit("skipped.service",
+            "[Unit]\nPartOf=db.service\nConditionPathExists=/absent\n[Service]\nExecStart=/bin/sleep 1000\n");
+        host.AddUnit("once.service", "[Unit]\nPartOf=db.service\n[Service]\nType=oneshot\nExecStart=/bin/true\n");
+        host.AddUnit("db.service", $"[Unit]\nWants={first} {second} skipped.service once.service\n"
+            + "[Service]\nType=oneshot\nExecStart=/bin/true\nRemainAfterExit=on\n");
+        var environment = folder.Environment with { Systemctl = host.Systemctl, UnitDirectory = host.UnitDirectory };
+        OperationOutcome Do(OperationKind kind) => Run("db", kind, environment: environment).Outcome;
+        void Kill(string unit)
+        {
+            host.Run("kill", "--signal=KILL", unit);
+            Wait.Until(() => host.Run("is-active", unit) == "failed", $"{unit} has ended and is not restarted", 60);
+        }
+
+        Assert.Equal(OperationOutcome.NotRunning, Do(OperationKind.Probe));
+        Assert.Equal(OperationOutcome.Succeeded, Do(OperationKind.Start));
+        Assert.Equal(OperationOutcome.Succeeded, Do(OperationKind.Monitor));
+        Kill(first);
+        Assert.Equal(OperationOutcome.Failed, Do(OperationKind.Monitor));
+        Kill(second);
+        Assert.Equal(OperationOutcome.NotRunning, Do(OperationKind.Monitor));
+        Assert.Equal(OperationOutcome.Succeeded, Do(OperationKind.Start));
+        Assert.Equal(OperationOutcome.Succeeded, Do(OperationKind.Monitor));
+
+        Assert.Equal(OperationOutcome.Succeeded, Do(OperationKind.Stop));
+        Assert.Equal("inactive\ninactive", host.Run("is-active", first, second));
+
+        // An instance that runs without its meta unit must not pass for stopped.
+        host.Run("start", first);
+        Assert.Equal(OperationOutcome.Failed, Do(OperationKind.Probe));
+        Assert.Equal(OperationOutcome.Succeeded, Do(OperationKind.Stop));
+        Assert.Equal(OperationOutcome.NotRunning, Do(OperationKind.Probe));
+    }
+
+    [Fact]
+    public void MetaUnit_AndAnInstanceThatItStartsAtBoot_AreWarnedAbout()
+    {
+        string Add(string path)
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(folder.File(path))!);
+            return folder.File(path);
+        }
+
+        string[] Advice(string type) =>
+        [
+            .. MetaUnits.Findings([new() { Id = "res", Class = "systemd", Type = type }], folder.Directory)
+                .Select(static finding => finding.Advice),
+        ];
+        var template = Add("lib/systemd/system/db@.service");
+        File.WriteAllText(template, "[Unit]\nPartOf=db.service\n");
+        File.WriteAllText(Add("lib/systemd/system/web@.service"), "[Unit]\n");
+        File.CreateSymbolicLink(Add("run/systemd/generator/db.service.wants/db@15-main.service"), template);
+
+        Assert.Contains("db@15-main", Assert.Single(Advice("db")), StringComparison.Ordinal);
+        Assert.Empty(Advice("web"));
+        Assert.Empty(Advice("db@15-main"));
+
+        File.CreateSymbolicLink(Add("etc/systemd/system/multi-user.target.wants/db.service"), template);
+        Assert.Contains("disable db.service", Assert.Single(Advice("db@15-main")), StringComparison.Ordinal);
+        Assert.Empty(Advice("db@16-manual"));
     }
 
     private void FakeSystemctl(string body) => folder.AddRaw("systemctl", "#!/bin/sh\n" + body + "\n", folder: ".");

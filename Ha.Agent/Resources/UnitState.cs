@@ -1,0 +1,81 @@
+using Ha.Agent.Configuration;
+using Ha.Agent.Programs;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Resources;
+
+/// <summary>What <c>systemctl show</c> reports about one unit.</summary>
+internal sealed class UnitState
+{
+    /// <summary>The option that selects the properties which are read here.</summary>
+    public const string Properties = "--property=LoadState,ActiveState,SubState,Result,Type,RemainAfterExit,"
+        + "ConsistsOf,Wants,Requires,CanStart,CanStop,ConditionResult,ConditionTimestampMonotonic";
+
+    private readonly Dictionary<string, string> properties = new(StringComparer.Ordinal);
+
+    /// <summary>Reads the NAME=value lines of one unit.</summary>
+    public UnitState(string name, string lines)
+    {
+        Name = name;
+        foreach (var line in lines.Split('\n'))
+        {
+            if (line.Split('=', 2) is [var property, var value]) properties.TryAdd(property, value);
+        }
+    }
+
+    /// <summary>The complete name.</summary>
+    public string Name { get; }
+
+    /// <summary>The services with <c>PartOf=</c> this unit, if it is a meta unit; its stop ends them.</summary>
+    public IEnumerable<string> Parts => IsMeta ? Units("ConsistsOf").Where(UnitName.IsService) : [];
+
+    /// <summary>The parts that its start also starts.</summary>
+    public IEnumerable<string> WantedParts => Parts.Intersect(Units("Wants").Concat(Units("Requires")));
+
+    /// <summary>Whether systemctl may start it: it is not masked, and does not refuse manual starts.</summary>
+    public bool CanStart => this["CanStart"] == "yes" && this["LoadState"] == "loaded";
+
+    /// <summary>Whether systemctl may stop it.</summary>
+    public bool CanStop => this["CanStop"] == "yes" && this["LoadState"] == "loaded";
+
+    /// <summary>False for a part that is inactive by design: masked, skipped by a condition, or a one-off.</summary>
+    public bool StaysActive => this["LoadState"] != "masked"
+        && (this["Type"], this["RemainAfterExit"]) is not ("oneshot", "no")
+        && (this["ConditionResult"], this["ConditionTimestampMonotonic"]) is not ("no", not "0");
+
+    /// <summary>The state as the result of a monitor.</summary>
+    public OperationResult Result
+    {
+        get
+        {
+            var (load, active) = (this["LoadState"], this["ActiveState"]);
+            var text = $"{Name} is {active} ({this["SubState"]}).";
+            return (load, active) switch
+            {
+                (_, "active" or "reloading" or "refreshing") => OperationResult.Succeeded(text),
+                ("not-found", _) => new(OperationOutcome.NotInstalled,
+                    $"There is no unit {Name} on this node: install the service, or correct the name."),
+                ("masked", _) => new(OperationOutcome.NotInstalled, $"{Name} is masked: systemctl unmask {Name}."),
+                ("bad-setting" or "error", _) => new(OperationOutcome.NotInstalled,
+                    $"{Name} cannot be loaded ({load}): systemd-analyze verify {Name} shows why."),
+                (_, "inactive") => new(OperationOutcome.NotRunning, text),
+                (_, "failed") => new(OperationOutcome.NotRunning,
+                    $"{Name} has failed ({this["Result"]}): journalctl -u {Name} shows why."),
+                // Activating: not there yet. Deactivating: not gone yet. Neither is an answer to build on.
+                _ => OperationResult.Failed(text),
+            };
+        }
+    }
+
+    // It has no process of its own, so it stays active whatever becomes of its parts.
+    private bool IsMeta => Name.EndsWith(".target", StringComparison.Ordinal)
+        || (this["Type"], this["RemainAfterExit"]) is ("oneshot", "yes");
+
+    private string this[string property] => properties.GetValueOrDefault(property, "");
+
+    // systemctl quotes a name that contains a backslash.
+    private IEnumerable<string> Units(string property) =>
+        this[property].Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select(static name => name.Trim('"').Replace(@"\\", @"\", StringComparison.Ordinal))
+            .Order(StringComparer.Ordinal);
+}
