@@ -5,7 +5,7 @@ namespace Ha.Agent.Programs;
 /// <summary>
 /// Where operations get a control group (cgroup v2) of their own, below the one that this agent runs in. A process can
 /// leave its process group and its session, but not its control group. Without cgroup v2, or without the right to make
-/// groups in it, there is none, and a descendant is known by its environment only (<see cref="OperationScope"/>).
+/// groups in it, there is none, and a descendant is known by its <see cref="OperationMark"/> only.
 /// </summary>
 internal sealed class ControlGroup
 {

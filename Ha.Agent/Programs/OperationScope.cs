@@ -1,27 +1,19 @@
-using System.Globalization;
-using System.Text;
 using Ha.Agent.Interop;
 
 namespace Ha.Agent.Programs;
 
 /// <summary>
 /// Everything that one operation starts, so that an operation that hangs can be ended whole: also what has left its
-/// process group and session (setsid). Two marks: a control group where there is one, and an entry in the environment,
-/// which a process inherits unless it is started with a clean one.
+/// process group and session (setsid). Two marks: a control group where there is one, and an
+/// <see cref="OperationMark"/>.
 /// </summary>
 internal sealed class OperationScope : IDisposable
 {
-    /// <summary>The entry of the environment.</summary>
-    public const string Variable = "HA_OPERATION";
-
     /// <summary>A killed process may have started another just before: so often is looked again.</summary>
     private const int Rounds = 5;
 
-    private static long last;
-
     private readonly ControlGroup? groups;
     private readonly string? group;
-    private readonly byte[] mark;
 
     /// <summary>A new one, still empty.</summary>
     /// <param name="groups">Null: no control groups here.</param>
@@ -29,17 +21,18 @@ internal sealed class OperationScope : IDisposable
     {
         this.groups = groups;
         group = groups?.Create();
-        Entry = string.Create(CultureInfo.InvariantCulture,
-            $"{Variable}={Environment.ProcessId}.{Environment.TickCount64}.{Interlocked.Increment(ref last)}");
-        mark = Encoding.ASCII.GetBytes(Entry);
     }
 
     /// <summary>The NAME=value that belongs into the program's environment.</summary>
-    public string Entry { get; }
+    public string Entry => Mark.Entry;
+
+    /// <summary>Identifies the program and its descendants.</summary>
+    public OperationMark Mark { get; } = OperationMark.Create();
 
     /// <summary>The program was started.</summary>
     public void Enter(int process)
     {
+        Mark.Apply(process);
         if (group is not null) ControlGroup.Enter(group, process);
     }
 
@@ -47,7 +40,7 @@ internal sealed class OperationScope : IDisposable
     public void Kill()
     {
         if (group is not null) ControlGroup.Kill(group);
-        // What was started before the program was in its group is found by its environment.
+        // What was started before the program was in its group is found by its mark.
         for (var round = 0; round < Rounds && KillMarked(); round++)
         {
         }
@@ -62,32 +55,7 @@ internal sealed class OperationScope : IDisposable
     private bool KillMarked()
     {
         var found = false;
-        foreach (var directory in Directory.EnumerateDirectories("/proc"))
-        {
-            if (!int.TryParse(Path.GetFileName(directory), CultureInfo.InvariantCulture, out var process)) continue;
-            if (process <= 1 || process == Environment.ProcessId || !IsMarked(directory)) continue;
-            found |= Libc.Kill(process, Libc.SignalKill) == 0;
-        }
-
+        foreach (var process in Mark.Find()) found |= Libc.Kill(process.Id, Libc.SignalKill) == 0;
         return found;
-    }
-
-    private bool IsMarked(string directory)
-    {
-        try
-        {
-            // A dead process that nobody has collected yet has an empty environment.
-            var environment = File.ReadAllBytes(Path.Combine(directory, "environ")).AsSpan();
-            foreach (var entry in environment.Split((byte)0))
-            {
-                if (environment[entry].SequenceEqual(mark)) return true;
-            }
-
-            return false;
-        }
-        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
-        {
-            return false;
-        }
     }
 }

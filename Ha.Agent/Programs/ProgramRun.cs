@@ -13,6 +13,12 @@ internal readonly record struct ProgramEnd(string Command, OperationResult? Fail
     /// <summary>What it printed on standard output alone, where that was kept apart; else all of it.</summary>
     public string Answer { get => field ?? Output; init; }
 
+    /// <summary>Its process id; 0 if it was not started.</summary>
+    public int Process { get; init; }
+
+    /// <summary>Identifies the processes that it left running.</summary>
+    public OperationMark Mark { get; init; }
+
     /// <summary><c>COMMAND exited with CODE: OUTPUT</c>.</summary>
     public string Sentence => WithOutput($"{Command} exited with {Code}", Output);
 
@@ -81,7 +87,7 @@ internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, 
                 new(command, Failure(command, exit, call.Limit) ?? OfTheShell(command, exit),
                     exit.Code, Told(call, exit))
                 {
-                    Answer = exit.Answer,
+                    Answer = exit.Answer, Process = child.Id, Mark = scope.Mark,
                 });
         }
     }

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
 using Ha.Agent.Commands;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.HeartbeatFiles;
@@ -26,6 +28,9 @@ internal sealed record ScriptEnvironment(string ConfigurationDirectory, Immutabl
     /// Where OCF agents keep small files while the machine is up (<c>HA_RSCTMP</c>); null: where they do by themselves.
     /// </summary>
     public string? ResourceTemporaryDirectory { get; init; }
+
+    /// <summary>Where the agent keeps its own files about resources until a reboot; null: it keeps none.</summary>
+    public string? RecordDirectory { get; init; }
 
     /// <summary>Program that speaks to systemd.</summary>
     public string Systemctl { get; init; } = "/usr/bin/systemctl";
@@ -58,6 +63,10 @@ internal sealed record ScriptEnvironment(string ConfigurationDirectory, Immutabl
         }
     }
 
+    /// <summary>The path of a file in <see cref="RecordDirectory"/>; the key may be any text.</summary>
+    public string? RecordFile(string key, string extension) => RecordDirectory is null ? null : Path.Combine(
+        RecordDirectory, Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key)), 0, 16) + extension);
+
     private static bool IsOcfRoot(string variable) => variable.StartsWith("OCF_ROOT=", StringComparison.Ordinal);
 
     /// <summary>The environment of the programs of one agent.</summary>
@@ -70,6 +79,7 @@ internal sealed record ScriptEnvironment(string ConfigurationDirectory, Immutabl
     public static ScriptEnvironment Create(AgentPaths paths, string node, HaCf configuration) =>
         Create(paths.ConfigDirectory, node, configuration) with
         {
+            RecordDirectory = Path.Combine(paths.RuntimeDirectory, "resources"),
             ResourceTemporaryDirectory = paths.RuntimeDirectory == AgentPaths.DefaultRuntimeDirectory
                 ? null
                 : Path.Combine(paths.RuntimeDirectory, "resource-agents"),

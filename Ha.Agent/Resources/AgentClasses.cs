@@ -20,10 +20,10 @@ internal sealed class AgentClasses
         IAgentClass? heartbeat = null, Action<string, string>? tell = null)
         : this(builtin, new Dictionary<string, IAgentClass>
         {
-            ["exec"] = new ExecProgram(scripts, programs),
-            ["heartbeat"] = heartbeat ?? new HeartbeatScript(scripts, programs),
-            ["lsb"] = new LsbScript(scripts, programs),
-            ["ocf"] = new OcfAgent(scripts, programs, tell),
+            ["exec"] = new OrphanCleanup(new ExecProgram(scripts, programs), scripts),
+            ["heartbeat"] = new OrphanCleanup(heartbeat ?? new HeartbeatScript(scripts, programs), scripts),
+            ["lsb"] = new OrphanCleanup(new LsbScript(scripts, programs), scripts),
+            ["ocf"] = new OrphanCleanup(new OcfAgent(scripts, programs, tell), scripts),
             ["systemd"] = new SystemdUnit(scripts, programs),
         })
     {

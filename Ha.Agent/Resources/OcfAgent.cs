@@ -29,9 +29,10 @@ internal sealed class OcfAgent(
         if (OcfAgents.Locate(environment.OcfRoot, resource.Provider, resource.Type) is not { } path)
             return new(OperationOutcome.NotInstalled, OcfAgents.Advice(environment.OcfRoot, resource));
         if (environment.ResourceTemporaryDirectory is { } directory) MakeReady(directory);
-        var end = programs.Run(call, path, [verb], Variables(environment, call, verb), verb);
+        using var log = new OcfLog(environment, resource.Id);
+        var end = programs.Run(call, path, [verb], log.Apply(Variables(environment, call, verb)), verb);
         if (end.Failure is { } failure) return failure;
-        var result = OcfExitCode.Judge(call, end);
+        var result = OcfExitCode.Judge(call, end, end.Code == 0 ? null : log.LastError(resource.Id, end.Process));
         NoteDegraded(call, end, result);
         return call.Kind == OperationKind.Start && result.Outcome != OperationOutcome.Succeeded
             ? result with { WaitsFor = OcfConditions.Missing(resource) } : result;

@@ -13,9 +13,10 @@ internal static class OcfExitCode
     /// <summary>Judges the end of an agent.</summary>
     /// <param name="call">The operation.</param>
     /// <param name="end">How its program ended, with an exit code.</param>
-    public static OperationResult Judge(AgentCall call, ProgramEnd end)
+    /// <param name="logged">The last error that it logged, if any.</param>
+    public static OperationResult Judge(AgentCall call, ProgramEnd end, string? logged = null)
     {
-        var said = Reason(end.Output);
+        var said = Reason(end.Output) ?? logged ?? end.Output;
         return end.Code switch
         {
             0 => OperationResult.Succeeded(end.Output),
@@ -63,11 +64,11 @@ internal static class OcfExitCode
         _ => "no code of the OCF API",
     };
 
-    /// <summary>The last reason that the agent marked as such; else all that it printed.</summary>
-    private static string Reason(string output)
+    /// <summary>The last reason that the agent marked as such; null if there is none.</summary>
+    private static string? Reason(string output)
     {
         var begin = output.LastIndexOf(ReasonMark, StringComparison.Ordinal);
-        if (begin < 0) return output;
+        if (begin < 0) return null;
         var reason = output[(begin + ReasonMark.Length)..];
         var end = reason.IndexOf('\n', StringComparison.Ordinal);
         return (end < 0 ? reason : reason[..end]).Trim();
