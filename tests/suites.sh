@@ -40,7 +40,7 @@ install_tools() {
     if selected packages; then
         # The last line is what package.sh needs: two builds side by side cannot both call apt.
         names+=(containernetworking-plugins curl haproxy heartbeat iproute2 iptables kmod mmdebstrap nftables podman
-            podman-compose resource-agents runc systemd util-linux
+            podman-compose prometheus resource-agents runc systemd util-linux
             binutils git lowdown man-db rpm)
     fi
     if selected machines; then

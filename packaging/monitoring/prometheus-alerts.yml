@@ -1,8 +1,16 @@
 # Alert rules for Prometheus: copy to its rules directory and name the file under rule_files.
 # They go by what GET /metrics of each node says (docs/api.md). One node is enough for an alert, for the others may be cut off.
+# Each cluster needs a scrape job of its own.
 groups:
   - name: ha-appliance
     rules:
+      # The jobs that scrape a cluster. A failed scrape removes the node's own series, so this one remembers the job
+      # from its first answer until the job is removed.
+      - record: job:ha_cluster:info
+        expr: >
+          (group by (job) (ha_agent_up) or group by (job) (last_over_time(job:ha_cluster:info[1d])))
+          and on (job) up
+
       - alert: HaServiceDown
         expr: max by (job) (ha_verdict{state="down"}) == 1
         for: 10s
@@ -12,7 +20,7 @@ groups:
           description: "'ha-agent status' on any node, and GET /api/v1/verdict, say what is wrong and what to do."
 
       - alert: HaNobodyKnows
-        expr: max by (job) (ha_agent_up) == 0 or absent(ha_agent_up)
+        expr: (job:ha_cluster:info unless on (job) ha_agent_up == 1) or absent(job:ha_cluster:info)
         for: 30s
         labels: { severity: critical }
         annotations:
@@ -41,6 +49,13 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The agent behind {{ $labels.instance }} is silent"
+
+      - alert: HaApiDown
+        expr: up == 0 and on (job) job:ha_cluster:info
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Prometheus cannot scrape {{ $labels.instance }}: the node or its ha-api is down"
 
       - alert: HaMaintenanceForgotten
         expr: max by (job) (ha_maintenance) == 1
