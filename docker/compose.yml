@@ -5,9 +5,6 @@
 #   docker compose -f docker/compose.yml exec s1 cat /keys/api-token
 # Let s1 die: docker compose -f docker/compose.yml kill s1
 x-node: &node
-  build:
-    context: ..
-    dockerfile: docker/Dockerfile
   image: ha-appliance
   environment:
     HA_NODES: s1 s2
@@ -24,14 +21,20 @@ x-node: &node
 services:
   s1:
     <<: *node
+    # Only one service builds the image: two builds that export the same tag at once collide.
+    build:
+      context: ..
+      dockerfile: docker/Dockerfile
     hostname: s1
     ports: ["127.0.0.1:8080:8080"]
   s2:
     <<: *node
+    pull_policy: never
     hostname: s2
     ports: ["127.0.0.1:8081:8080"]
   client:
     image: ha-appliance
+    pull_policy: never
     depends_on: [s1, s2]
     entrypoint: [bash, -c, "while :; do curl -sS -m 1 http://10.77.0.100/ 2>&1 || true; sleep 1; done"]
     cap_drop: [ALL]

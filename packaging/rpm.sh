@@ -15,12 +15,22 @@ cp -a "$tree" "$root"
 mkdir -p "$root/usr/share/zsh/site-functions"
 mv "$root"/usr/share/zsh/vendor-completions/* "$root/usr/share/zsh/site-functions/"
 rmdir "$root/usr/share/zsh/vendor-completions"
+# SELinux labels /usr/lib as libraries, and systemd starts a program from there in its own confined domain. Links keep
+# the paths that the units, the Debian package and operators' scripts use.
+mkdir -p "$root/usr/libexec"
+mv "$root/usr/lib/ha-appliance" "$root/usr/libexec/"
+for program in ha-agent ha-api/ha-api ha-web/ha-web; do
+    mkdir -p "$(dirname "$root/usr/lib/ha-appliance/$program")"
+    ln -sr "$root/usr/libexec/ha-appliance/$program" "$root/usr/lib/ha-appliance/$program"
+done
+# logrotate knows this option from 3.21 on; RHEL 9 has 3.18, and no Heartbeat package whose rule it would resolve.
+sed -i '1,/^ignoreduplicates$/d' "$root/etc/logrotate.d/ha-appliance"
 (cd "$root" && find etc -type f -printf '%%config(noreplace) "/%p"\n' &&
     find usr \( -type f -o -type l \) -printf '"/%p"\n' &&
-    find usr/lib/ha-appliance usr/share/doc/ha-appliance -type d -printf '%%dir "/%p"\n') | sort >"$work/files"
+    find usr/{lib,libexec,share/doc}/ha-appliance -type d -printf '%%dir "/%p"\n') | sort >"$work/files"
 payload=w6.xzdio
 [ "${PACKAGE_COMPRESSION:-}" != none ] || payload=w1.gzdio
-sed -e "s/@VERSION@/$version/" -e "s/@PAYLOAD@/$payload/" -e "s/@GLIBC@/$(needed_glibc "$root")/" -e "s|@ROOT@|$root|" \
+sed -e "s/@VERSION@/$version/" -e "s/@PAYLOAD@/$payload/" -e "s/@GLIBC@/$(needed_glibc "$tree")/" -e "s|@ROOT@|$root|" \
     -e "/@COMMON@/{r $here/scripts/common.sh" -e 'd}' -e "/@FILES@/{r $work/files" -e 'd}' \
     "$here/rpm/ha-appliance.spec" >"$work/ha-appliance.spec"
 if ! rpmbuild -bb --target "$architecture" --define "_topdir $work/rpm" --define "_rpmdir $work" \

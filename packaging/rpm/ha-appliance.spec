@@ -15,10 +15,12 @@ License: LicenseRef-HaAppliance AND MIT AND Apache-2.0 AND BSD-3-Clause
 Group: System Environment/Daemons
 AutoReqProv: no
 Requires: glibc >= @GLIBC@
-Requires: libgcc
-Requires: libstdc++
-Requires: openssl-libs
-Requires: shadow-utils
+# By library and path, because Red Hat and SUSE name these packages differently.
+Requires: libgcc_s.so.1()(64bit)
+Requires: libstdc++.so.6()(64bit)
+Requires: libssl.so.3()(64bit)
+Requires: /usr/sbin/useradd
+Requires: ca-certificates
 Requires: systemd
 Recommends: nftables
 

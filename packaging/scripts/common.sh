@@ -42,13 +42,23 @@ name_foreign_units() {
     done
 }
 
+# An administrator forbids restarts by packages with a policy-rc.d that exits with 101 (Debian Policy 9.3.3).
+needs_restart() {
+    is_active "$1" || return 1
+    policy=0
+    [ ! -x /usr/sbin/policy-rc.d ] || /usr/sbin/policy-rc.d "$1" restart || policy=$?
+    [ "$policy" -eq 101 ] || return 0
+    echo "ha-appliance: policy-rc.d forbids the restart of $1, so the old version keeps running until you restart it."
+    return 1
+}
+
 # What runs goes on with the new programs. The agent is replaced while its services run on: no peer notices.
 after_upgrade() {
-    if is_active ha-agent.service; then
+    if needs_restart ha-agent.service; then
         TERM=dumb ha-agent restart || echo "ha-appliance: the old agent goes on; when you have mended that: ha-agent restart"
     fi
     for unit in ha-api.service ha-web.service; do
-        if is_active "$unit"; then
+        if needs_restart "$unit"; then
             systemctl restart "$unit" || true
         fi
     done

@@ -18,7 +18,15 @@ public sealed class RpmTests : PackageStory
         const string Root = "/var/tmp/empty";
         S1.Shell($"mkdir {Root}; rpm --root {Root} --force-debian --nodeps --noscripts -i /run/lab/packages/*.rpm");
         foreach (var program in (string[])["ha-agent version", "ha-api/ha-api --help", "ha-web/ha-web --help"])
+        {
             S1.Shell($"{Root}/usr/lib/ha-appliance/{program}");
+            // SELinux labels programs there, and libraries in /usr/lib.
+            Assert.StartsWith($"{Root}/usr/libexec/", S1.Run("realpath",
+                $"{Root}/usr/lib/ha-appliance/{program.Split(' ')[0]}"), StringComparison.Ordinal);
+        }
+
+        Assert.DoesNotContain("ignoreduplicates", S1.Run("cat", "/etc/logrotate.d/ha-appliance"),
+            StringComparison.Ordinal);
         S1.Run("rm", "-r", Root);
         S1.Host.Write("/etc/default/ha-api", "# changed by hand\n");
         S1.Host.Write("/etc/ha.d/ha.cf", "node s1\nbcast eth0\nlogfacility daemon\n");
@@ -28,6 +36,13 @@ public sealed class RpmTests : PackageStory
 
         Assert.Contains("ha-agent was restarted", Rpm("-U --replacepkgs"), StringComparison.Ordinal);
         Assert.Equal("# changed by hand\n", S1.Run("cat", "/etc/default/ha-api"));
+
+        // Both packages share the script that asks policy-rc.d.
+        string Processes() => S1.Run("systemctl", "show", "--property=MainPID", "ha-agent", "ha-api", "ha-web");
+        var before = Processes();
+        S1.Shell("echo 'exit 101' >/usr/sbin/policy-rc.d; chmod 755 /usr/sbin/policy-rc.d");
+        Rpm("-U --replacepkgs");
+        Assert.Equal(before, Processes());
 
         S1.Shell("rpm --force-debian -e ha-appliance");
         Assert.Equal("inactive\ninactive\ninactive\n",
