@@ -107,6 +107,12 @@ public sealed class DirectorTests(ITestOutputHelper output) : MachineStory(outpu
         WaitUntilOwnedBy(S2);
         WaitUntilBalanced("the power loss", S1.OffAt!.Value, [nat1, nat2], [direct1, direct2]);
         Assert.Equal(servers, open.Select(static connection => connection.Request()));
+
+        S1.PowerOn();
+        WaitUntilOwnedBy(S1);
+        WaitUntilBalanced("the failback", Claims.LastOf(S2)!.Value, [nat1, nat2], [direct1, direct2]);
+        Assert.Equal("", S2.Run("ipvsadm", "--save", "-n"));
+        Assert.Equal([S1.HardwareAddress, S2.HardwareAddress, S1.HardwareAddress], Claims.Owners);
     }
 
     private void WaitUntilBalanced(string cause, long from, RealServer[] nat, RealServer[] direct)

@@ -122,6 +122,7 @@ internal sealed class Rack : IDisposable
         turn.Dispose();
     }
 
+    // The bridge lan is promiscuous, because replies to the watch go to its made-up hardware address.
     private string Cables() => $"""
         link set lo up
         link add lan type bridge forward_delay 0 stp_state 0 mcast_snooping 0
@@ -137,7 +138,7 @@ internal sealed class Rack : IDisposable
         link set lan3 master lan up
         link set hb1 master hb up
         link set hb2 master hb up
-        link set lan up
+        link set lan up promisc on
         link set hb up
         address add {ClientAddress}/24 dev lan
         address add {S1.BoardAddress}/24 dev lan

@@ -1,0 +1,35 @@
+using Ha.Lab;
+using Xunit.Abstractions;
+
+namespace Ha.Machines.Tests;
+
+/// <summary>Heartbeats over the kernel's serial driver and an emulated UART.</summary>
+public sealed class SerialLineTests(ITestOutputHelper output) : MachineStory(output)
+{
+    [Fact]
+    public void BothNetworksAreCut_TheSerialLinePreventsATakeover_UntilTheOwnerLosesPower()
+    {
+        StartAndServe(media: "baud 115200\nserial /dev/ttyS1");
+
+        Rack.Partition();
+        var cut = LabClock.Now;
+        foreach (var address in (string[])[S1.Address, S1.HeartbeatAddress])
+            Assert.Equal(1, S2.Try("ping", "-c", "1", "-W", "2", address).ExitCode);
+        LabClock.Pause(3 * Deadtime);
+        var waited = LabClock.Now;
+        WaitUntil(() => Claims.FirstOf(S1, waited) is not null, "s1 released the virtual IP");
+        Assert.Equal([S1.HardwareAddress], Claims.Owners);
+        Tell($"s1 is the only owner {Seconds(cut)} after the cut:\n{Status(S2)}");
+
+        var requested = LabClock.Now;
+        S2.Run("ha-agent", "standby", "s1", "--wait");
+        WaitUntilOwnedBy(S2);
+        Tell($"the switchover over the serial line took {Seconds(requested)}");
+        S2.Run("ha-agent", "online", "s1", "--wait");
+        WaitUntilOwnedBy(S1);
+
+        S1.PowerOff();
+        WaitUntilOwnedBy(S2);
+        Assert.Equal([S1.HardwareAddress, S2.HardwareAddress, S1.HardwareAddress, S2.HardwareAddress], Claims.Owners);
+    }
+}
