@@ -16,6 +16,7 @@ internal sealed class LinkWatch(EngineOptions options, EngineStep step, PeerTabl
 {
     private readonly bool[] unicast =
         [.. options.Media.Select(medium => medium.StartsWith("ucast ", StringComparison.Ordinal)
+            || medium.StartsWith("ucast6 ", StringComparison.Ordinal)
             || medium.StartsWith("serial ", StringComparison.Ordinal))];
 
     /// <summary>How punctual heartbeats come in.</summary>
