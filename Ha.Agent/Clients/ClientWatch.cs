@@ -252,7 +252,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
             .Where(one => !served.Contains(one));
         var wanted = own.Wanted(served, others);
         open.Clear();
-        var isListened = AnyListens(cluster);
+        var (isListened, cpuBefore) = (AnyListens(cluster), LoopCalls.ThreadCpuTime());
         if (!isListened) own.Forget();
         else if (TryRead(wanted))
         {
@@ -260,7 +260,8 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
             toldIn = view.Id;
             foreach (var news in own.Look(open, isQuick)) sayings.Enqueue(news.ToText());
             // Listing very many connections takes long; it gets a fifth of one CPU at most.
-            quickLookAt = MonotonicTime.Max(quickLookAt, now + ((LoopClocks.Monotonic - now) * 5));
+            quickLookAt = MonotonicTime.Max(quickLookAt, now + ((LoopCalls.ThreadCpuTime() - cpuBefore) * 5));
+            if (own.HasUntold && quickLookAt == MonotonicTime.Never) quickLookAt = now + QuickLookInterval;
             if (own.IsLeaving) return;
         }
 

@@ -13,6 +13,7 @@ internal static partial class LoopCalls
     private const int OpenCreate = 0x40;
     private const uint OwnerReadsAndWritesGroupReads = 0b110_100_000;
     private const int EfdCloexecNonblock = 0x80000 | 0x800;
+    private const int ClockThreadCpu = 3;
     private const int ClockBoottime = 7;
     private const int ClockMonotonic = 1;
     private const int LockExclusiveNonblocking = 2 | 4;
@@ -71,6 +72,13 @@ internal static partial class LoopCalls
         Timespec boot, monotonic;
         if (clock_gettime(ClockMonotonic, &monotonic) != 0 || clock_gettime(ClockBoottime, &boot) != 0) return 0;
         return boot.Microseconds - monotonic.Microseconds;
+    }
+
+    /// <summary>The CPU time that the calling thread has used.</summary>
+    public static unsafe TimeSpan ThreadCpuTime()
+    {
+        Timespec used;
+        return clock_gettime(ClockThreadCpu, &used) == 0 ? TimeSpan.FromMicroseconds(used.Microseconds) : TimeSpan.Zero;
     }
 
     /// <summary>

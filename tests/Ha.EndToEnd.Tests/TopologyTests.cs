@@ -71,7 +71,7 @@ public sealed class TopologyTests(ITestOutputHelper output) : ClusterStory(outpu
         Assert.Equal(Few + Many, connections.Open(talking: Few, waiting: Many, Timeout));
         Last(1);
         Assert.Equal(Young, connections.Open(talking: 0, waiting: Young, Timeout, connection => connection.IsSent));
-        Last(0.3);
+        Last(0.25);
 
         S2.Node.Die();
 
