@@ -46,6 +46,8 @@ internal sealed class StoryCluster
 
     public AutoFailback Failback { get; }
 
+    public string Medium { get; init; } = "ucast eth0 peer";
+
     /// <summary>Changes what haresources means, for stories about safety.</summary>
     public Func<ActiveConfiguration, ActiveConfiguration> Reconfigure { get; set; } = configuration => configuration;
 
@@ -195,7 +197,7 @@ internal sealed class StoryCluster
         Generation = generation,
         Nodes = this[name].Lists ?? Names,
         Directives = this[name].Directives,
-        Media = ["ucast eth0 peer"],
+        Media = [Medium],
         Keys = this[name].Keys,
         Configuration = this[name].History.Current is { } kept
             ? Reconfigure(DocumentCompiler.Compile(kept.Document, this[name].Lists ?? Names))
