@@ -35,7 +35,7 @@ install_tools() {
     if selected agent end-to-end; then
         names+=(cluster-glue curl e2fsprogs etcd-server fence-agents haproxy heartbeat iproute2 ipmitool iputils-arping
             iputils-ping ipvsadm kmod ldirectord libxml2-utils nfs-kernel-server nftables nginx-light openipmi openssl
-            procps psmisc python3 resource-agents socat systemd util-linux)
+            procps psmisc python3 resource-agents snmp socat systemd util-linux)
     fi
     if selected packages; then
         # The last line is what package.sh needs: two builds side by side cannot both call apt.
@@ -47,6 +47,7 @@ install_tools() {
         names+=(cpio e2fsprogs iproute2 mmdebstrap openipmi qemu-system-x86 qemu-utils systemd util-linux xz-utils)
     fi
     if selected agent end-to-end machines packages; then names+=(gcc zlib1g-dev); fi
+    if selected api; then names+=(python3-aiosmtpd); fi
     if selected policy; then names+=(pacemaker-cli-utils); fi
     if selected web end-to-end; then names+=(chromium-headless-shell); fi
     need_packages "${names[@]}"
