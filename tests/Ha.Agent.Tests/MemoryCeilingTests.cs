@@ -35,7 +35,7 @@ public sealed class MemoryCeilingTests : IDisposable
         File.WriteAllText(script, $"#!/bin/sh\nenv >{seen}.new; mv {seen}.new {seen}; exec sleep 60\n");
         File.SetUnixFileMode(script, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         File.AppendAllText(Path.Combine(node.ConfigDirectory, "ha.cf"), $"respawn root {script}\n");
-        var agent = node.Start((Limit, "0x40000000"));
+        var agent = node.Start((Limit, "40000000"));
         node.WaitUntilItAnswers(agent);
         Wait.Until(() => File.Exists(seen), "the program runs", 60);
 
