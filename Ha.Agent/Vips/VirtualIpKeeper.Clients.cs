@@ -18,6 +18,12 @@ namespace Ha.Agent.Vips;
 internal sealed partial class VirtualIpKeeper
 {
     private const int MostCounted = 65_536;
+
+    /// <summary>
+    /// Addresses that overlap on both nodes although they have no client. Each costs runs of nft, and with hundreds
+    /// those that have clients would wait longer than <see cref="TakerPatience"/>.
+    /// </summary>
+    private const int MaxIdleDrains = 8;
     private static readonly TimeSpan CountPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan TellPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan ObstacleCheckInterval = TimeSpan.FromMilliseconds(200);
@@ -90,7 +96,8 @@ internal sealed partial class VirtualIpKeeper
         lock (vip.Gate)
         {
             // Where the service runs on, the next client may come before the other node has the address.
-            var mayCome = vip.WaitsFor is "" && outlets.IsServedOn(vip.Resource);
+            var mayCome = vip.WaitsFor is "" && outlets.IsServedOn(vip.Resource)
+                && managed.Count(static other => other.Left is { HadAny: false }) < MaxIdleDrains;
             if (lack is not null || (count == 0 && !mayCome)
                 || vip is not { Phase: AddressPhase.Held, Lost: null, AwayFor: null, Link.IsShared: true })
                 return resource.Run(vip, OperationKind.Stop);
