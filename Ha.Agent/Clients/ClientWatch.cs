@@ -26,7 +26,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private const string Abandoned = "abandoned ";
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
 
-    // A new connection is told at the second of these looks: with the pause between messages, within 250 ms.
+    // A new connection is reported at its second listing: within 250 ms, including the pause between messages.
     private static readonly TimeSpan QuickLookInterval = TimeSpan.FromMilliseconds(70);
 
     // The quick looks go on for so long after a SYN, for its handshake.

@@ -26,7 +26,7 @@ internal sealed partial class VirtualIpKeeper
         var far = address.AddressFamily == AddressFamily.InterNetwork ? FarFour : FarSix;
         if (routes.FindNextHop(far, link.Index) is not { } hop) return;
         List<IPAddress> targets = hop.Neighbour.Equals(far) ? [] : [hop.Neighbour];
-        // Every host that knows the sender of a broadcast request updates its entry, whoever the target is (RFC 826).
+        // Every host that knows the sender of a broadcast request updates its entry, for any target (RFC 826).
         if (far.Equals(FarFour) && !hop.Source.Equals(address)) targets.Add(hop.Source);
         lock (vip.Gate)
         {

@@ -6,9 +6,9 @@ using Ha.Lab.Topologies;
 namespace Ha.Lab.Troubles;
 
 /// <summary>
-/// Lets one trouble after the other happen to a cluster and judges by three rules: while one node is well the client
-/// has its service, but for detection and takeover; when the trouble has ended, all is well again soon, and nobody has
-/// typed anything; and no open connection hangs (<see cref="ConnectionRules"/>).
+/// Injects one fault after another into a cluster and checks three rules: while one node is healthy the client is
+/// served, except during detection and failover; after the fault the cluster recovers soon without an operator; and no
+/// open connection hangs (<see cref="ConnectionRules"/>).
 /// </summary>
 /// <param name="pauses">What this machine itself takes from everybody.</param>
 internal sealed class Ring(MachinePauses pauses) : IDisposable
