@@ -21,30 +21,12 @@ internal static class AddressesTogether
         ImmutableArray<TransitionAction> actions, ActiveConfiguration configuration)
     {
         var together = actions.ToBuilder();
-        // The action that an action was last collected for, plus one: no edge is added or followed twice.
-        var collectedFor = new int[actions.Length];
-        var open = new Stack<int>();
-        foreach (var action in actions)
+        foreach (var action in actions.Where(action => IsAddress(action, configuration)))
         {
-            ImmutableArray<int> companions = IsAddress(action, configuration)
-                ? [.. action.After.Where(number => AreTogether(actions[number], action, configuration))] : [];
-            if (companions.IsEmpty && action.After.All(number => together[number].With.IsEmpty)) continue;
-            var after = action.After.Except(companions).ToList();
-            // The monitor of one address does not wait for the others.
-            foreach (var number in after)
-            {
-                if (actions[number].Resource != action.Resource) open.Push(number);
-            }
-
-            while (open.TryPop(out var number))
-            {
-                if (collectedFor[number] == action.Number + 1) continue;
-                collectedFor[number] = action.Number + 1;
-                after.Add(number);
-                foreach (var companion in together[number].With) open.Push(companion);
-            }
-
-            together[action.Number] = action with { After = [.. after.Distinct().Order()], With = companions };
+            ImmutableArray<int> companions =
+                [.. action.After.Where(number => AreTogether(actions[number], action, configuration))];
+            if (companions.IsEmpty) continue;
+            together[action.Number] = action with { After = [.. action.After.Except(companions)], With = companions };
         }
 
         return together.ToImmutable();

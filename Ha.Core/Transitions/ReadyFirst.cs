@@ -27,19 +27,21 @@ internal sealed class ReadyFirst
         List<TransitionAction> actions, ActiveConfiguration configuration, ClusterState state)
     {
         var graph = new ReadyFirst(actions);
-        var changed = false;
+        var stopsByNeed = new SortedDictionary<int, List<int>>();
         foreach (var (number, start) in graph.FindMoves())
         {
             var stop = actions[number];
             if (configuration.ReportOf(stop.Resource, state, stop.Node) is not { State: ResourceState.Started })
                 continue;
-            ImmutableArray<int> needed = [.. graph.Needs(start).Union(graph.groupNeeds[(start.Group, start.Node)])
-                .Where(first => !graph.DependsOn(first, number))];
-            if (needed.IsEmpty) continue;
-            actions[number] = stop with { After = stop.After.AddRange(needed) };
-            changed = true;
+            foreach (var need in graph.Needs(start).Union(graph.groupNeeds[(start.Group, start.Node)]))
+            {
+                if (!stopsByNeed.TryGetValue(need, out var stops)) stopsByNeed.Add(need, stops = []);
+                stops.Add(number);
+            }
         }
 
+        var changed = false;
+        foreach (var (need, stops) in stopsByNeed) changed |= graph.Postpone(stops, need);
         return changed ? graph.Renumber() : [.. actions];
     }
 
@@ -62,29 +64,46 @@ internal sealed class ReadyFirst
         return moves;
     }
 
-    // Starts in the same group are left out: they wait for all stops of the group.
-    private IEnumerable<int> Needs(TransitionAction start) => start.After.Where(number =>
-        actions[number] is { Kind: OperationKind.Start } first && first.Node == start.Node
-        && first.Group != start.Group);
+    // Starts in the same group are left out: they wait for all stops of the group. Of another group the last start
+    // stands for those that it waits for.
+    private IEnumerable<int> Needs(TransitionAction start)
+    {
+        var needs = start.After.Where(number => actions[number] is { Kind: OperationKind.Start } first
+            && first.Node == start.Node && first.Group != start.Group).ToList();
+        return needs.Count < 2 ? needs : needs.Except(needs.SelectMany(need =>
+            actions[need].After.Where(before => actions[before].Group == actions[need].Group)));
+    }
+
+    // Makes stops wait for a start, except those that the start itself waits for.
+    private bool Postpone(List<int> stops, int need)
+    {
+        var waiting = stops.ToHashSet();
+        RemovePrerequisites(waiting, need);
+        foreach (var number in waiting)
+        {
+            var stop = actions[number];
+            if (!stop.After.Any(waiting.Contains)) actions[number] = stop with { After = stop.After.Add(need) };
+        }
+
+        return waiting.Count > 0;
+    }
 
     // Breadth first: in a chain that moves as a whole, the stop is two edges away.
-    private bool DependsOn(int number, int other)
+    private void RemovePrerequisites(HashSet<int> candidates, int number)
     {
         search++;
         open.Clear();
         open.Enqueue(number);
-        while (open.TryDequeue(out var next))
+        while (candidates.Count > 0 && open.TryDequeue(out var next))
         {
             foreach (var before in actions[next].After)
             {
-                if (before == other) return true;
                 if (seenIn[before] == search) continue;
                 seenIn[before] = search;
+                candidates.Remove(before);
                 open.Enqueue(before);
             }
         }
-
-        return false;
     }
 
     // Of those that may come next always the first: what nothing has changed keeps its order.

@@ -24,6 +24,9 @@ public sealed class TransitionEngine(
     private const int MostMoves = 4;
 
     private readonly StepState[] states = new StepState[graph.Actions.Length];
+
+    // The outcome of each action together with all that it goes with: pending, succeeded or failed.
+    private readonly StepState[] runs = new StepState[graph.Actions.Length];
     private readonly HashSet<string> moving = FindMoving(graph);
     private readonly int[] groupOf = NumberGroups(graph);
     private readonly ActionSnapshot[] shown = [.. graph.Actions.Select(static action =>
@@ -97,7 +100,12 @@ public sealed class TransitionEngine(
     {
         if (action < 0 || action >= states.Length || states[action] != StepState.Running) return false;
         states[action] = succeeded ? StepState.Succeeded : StepState.Failed;
-        if (!succeeded) CancelDependents();
+        for (var later = action; later < states.Length; later++)
+        {
+            if (!succeeded) CancelIfInVain(Graph.Actions[later]);
+            runs[later] = OutcomeOfRun(Graph.Actions[later]);
+        }
+
         return true;
     }
 
@@ -126,7 +134,7 @@ public sealed class TransitionEngine(
         if (states[action.Number] != StepState.Pending || (running >= batchLimit && !action.UnderWay)) return false;
         foreach (var before in action.After)
         {
-            if (states[before] != StepState.Succeeded) return false;
+            if (OutcomeFor(action, before) != StepState.Succeeded) return false;
         }
 
         foreach (var companion in action.With)
@@ -180,17 +188,30 @@ public sealed class TransitionEngine(
         return new(Id, Why, [.. shown]);
     }
 
-    // Prerequisites have smaller numbers, so one pass reaches everything that depends on a failure.
-    private void CancelDependents()
+    private StepState OutcomeFor(TransitionAction action, int prerequisite) =>
+        action.AwaitsCompanionsOf(Graph.Actions[prerequisite]) ? runs[prerequisite] : states[prerequisite];
+
+    private StepState OutcomeOfRun(TransitionAction action)
     {
-        foreach (var action in Graph.Actions)
+        if (states[action.Number] is StepState.Failed or StepState.Cancelled) return StepState.Failed;
+        var outcome = states[action.Number] == StepState.Succeeded ? StepState.Succeeded : StepState.Pending;
+        foreach (var companion in action.With)
         {
-            if (states[action.Number] == StepState.Pending
-                && (action.After.Any(one => states[one] is StepState.Failed or StepState.Cancelled)
-                    || action.With.Any(companion => states[companion] == StepState.Cancelled)))
-            {
-                states[action.Number] = StepState.Cancelled;
-            }
+            if (runs[companion] == StepState.Failed) return StepState.Failed;
+            if (runs[companion] == StepState.Pending) outcome = StepState.Pending;
+        }
+
+        return outcome;
+    }
+
+    // Prerequisites have smaller numbers, so one pass reaches everything that depends on a failure.
+    private void CancelIfInVain(TransitionAction action)
+    {
+        if (states[action.Number] == StepState.Pending
+            && (action.After.Any(one => OutcomeFor(action, one) is StepState.Failed or StepState.Cancelled)
+                || action.With.Any(companion => states[companion] == StepState.Cancelled)))
+        {
+            states[action.Number] = StepState.Cancelled;
         }
     }
 }

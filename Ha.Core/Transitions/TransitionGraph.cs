@@ -24,7 +24,10 @@ public sealed record TransitionAction
     /// <summary>Interval of a recurring monitor that is begun or ended, ms; 0 otherwise.</summary>
     public long IntervalMs { get; init; }
 
-    /// <summary>Numbers of the actions that must have succeeded before; all smaller than its own.</summary>
+    /// <summary>
+    /// Numbers of the actions that must have succeeded before; all smaller than its own. See also
+    /// <see cref="AwaitsCompanionsOf"/>.
+    /// </summary>
     public required ImmutableArray<int> After { get; init; }
 
     /// <summary>
@@ -47,6 +50,13 @@ public sealed record TransitionAction
         OperationKind.Cancel => $"end watching {Resource} on {Node}",
         OperationKind.Fence => $"fence {Node}",
     };
+
+    /// <summary>
+    /// Whether waiting for a prerequisite includes all that goes <see cref="With"/> it, so that one edge stands for a
+    /// run of addresses. The monitor or announcement of an address does not wait for the other addresses.
+    /// </summary>
+    public bool AwaitsCompanionsOf(TransitionAction prerequisite) =>
+        Kind == OperationKind.Start || Resource != prerequisite.Resource;
 
     /// <summary>Whether both do the same thing.</summary>
     public bool IsSameAs(TransitionAction other) => Kind == other.Kind && IntervalMs == other.IntervalMs
@@ -83,20 +93,25 @@ public sealed record TransitionGraph(ImmutableArray<TransitionAction> Actions)
     }
 
     /// <summary>
-    /// For each action, all that must have succeeded before it begins: its own prerequisites, and those of the actions
-    /// that it goes with. The result can have n * n numbers, so it is for output only.
+    /// For each action, all that must have succeeded before it begins: its own prerequisites with their companions, and
+    /// those of the actions that it goes with. The result can have n * n numbers, so it is for output only.
     /// </summary>
     public ImmutableArray<ImmutableSortedSet<int>> ExpandPrerequisites()
     {
         var all = ImmutableArray.CreateBuilder<ImmutableSortedSet<int>>(Actions.Length);
+        var runs = new List<ImmutableSortedSet<int>>(Actions.Length);
         foreach (var action in Actions)
         {
-            var inherited = action.With.Select(number => all[number])
-                .Aggregate(ImmutableSortedSet<int>.Empty, static (left, right) => left.Union(right));
-            all.Add(inherited.Union(action.After));
+            var awaited = action.After.Where(number => action.AwaitsCompanionsOf(Actions[number]));
+            all.Add(Union(action.With.Select(number => all[number]).Concat(awaited.Select(number => runs[number])))
+                .Union(action.After));
+            runs.Add(Union(action.With.Select(number => runs[number])).Add(action.Number));
         }
 
         return all.MoveToImmutable();
+
+        static ImmutableSortedSet<int> Union(IEnumerable<ImmutableSortedSet<int>> sets) =>
+            sets.Aggregate(ImmutableSortedSet<int>.Empty, static (left, right) => left.Union(right));
     }
 
     /// <summary>One line an action, with its prerequisites, for operators and golden tests.</summary>

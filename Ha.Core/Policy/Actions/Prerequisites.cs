@@ -16,19 +16,17 @@ internal sealed class Prerequisites(int[] numbers)
     /// <summary>The numbers of the steps that an action waits for, ascending.</summary>
     public ImmutableArray<int> Of(PlannedAction action)
     {
-        // A member that waits for another member inherits what the whole group waits for. Listing that for each member
-        // would give n * n edges to a group that moves.
-        var group = action.Resource?.Parent is { Kind: ResourceKind.Group } parent && WaitsForSibling(action)
-            ? parent : null;
+        var inherited = FindInheritedBeginning(action);
         foreach (var ordering in action.Before)
         {
             var first = ordering.First;
             if (!Sequence.Holds(ordering)) continue;
             if (numbers[first.Number] >= 0) found.Add(numbers[first.Number]);
-            else if (group is null || first.Resource != group || first.Kind != action.Kind || first.IsEnd)
+            else if (inherited is null || !IsBeginning(first, inherited, action.Kind))
                 found.UnionWith(known[first.Number]);
         }
 
+        if (action.IsEnd) RemoveImplied(action);
         if (found.Count == 0) return known[action.Number] = [];
         var steps = new int[found.Count];
         found.CopyTo(steps);
@@ -38,16 +36,48 @@ internal sealed class Prerequisites(int[] numbers)
         return known[action.Number] = [.. steps];
     }
 
-    private static bool WaitsForSibling(PlannedAction action)
+    // The last member stands for those that it waits for, or each follower of a group would get an edge to each.
+    private void RemoveImplied(PlannedAction end)
     {
-        if (action.Kind is not (ActionKind.Start or ActionKind.Stop)) return false;
+        foreach (var ordering in end.Before)
+        {
+            if (numbers[ordering.First.Number] < 0 || !Sequence.Holds(ordering)) continue;
+            foreach (var step in known[ordering.First.Number]) found.Remove(step);
+        }
+    }
+
+    // The group or clone whose beginning the action already waits for through a member. Listing those prerequisites
+    // again would give n * n edges to a group that moves, or to the groups that follow a clone.
+    private static Instance? FindInheritedBeginning(PlannedAction action)
+    {
+        if (action is not { Kind: ActionKind.Start or ActionKind.Stop, Resource: { } resource }) return null;
+        var whole = action.IsEnd ? resource : resource.Parent is { Kind: ResourceKind.Group } group ? group : null;
+        if (whole is null) return null;
+        foreach (var ordering in action.Before)
+        {
+            var member = ordering.First;
+            if (member.Kind == action.Kind && member.Resource?.Parent == whole && Sequence.Holds(ordering)
+                && (!action.IsEnd || FollowsBeginning(member, whole))) return whole;
+        }
+
+        return null;
+    }
+
+    // The end of a cloned group follows the beginning of the clone through its own beginning.
+    private static bool FollowsBeginning(PlannedAction action, Instance whole)
+    {
         foreach (var ordering in action.Before)
         {
             var first = ordering.First;
-            if (first.Kind == action.Kind && first.Resource?.Parent == action.Resource!.Parent
-                && Sequence.Holds(ordering)) return true;
+            if (!Sequence.Holds(ordering)) continue;
+            if (IsBeginning(first, whole, action.Kind)) return true;
+            if (action.IsEnd && IsBeginning(first, action.Resource!, action.Kind) && FollowsBeginning(first, whole))
+                return true;
         }
 
         return false;
     }
+
+    private static bool IsBeginning(PlannedAction action, Instance whole, ActionKind kind) =>
+        action.Resource == whole && action.Kind == kind && !action.IsEnd;
 }

@@ -23,15 +23,23 @@ internal static class LargeDocuments
         {
             resources = Services(count), clones = Each(0, count, static i => new { id = $"c{i}", resource = $"r{i}" }),
         },
-        ["addresses that follow a clone"] = static count => new
+        ["addresses that follow a clone"] = static count => BehindClone(count, MaxMembers),
+        ["many groups that follow a clone"] = static count => BehindClone(count, 2),
+        ["chain of long groups"] = static count =>
         {
-            resources = Addresses(count - 1).Append(new { id = "proxy", type = "systemd:proxy" }),
-            groups = LongGroups(count - 1),
-            clones = new[] { new { id = "proxies", resource = "proxy" } },
-            colocations = Each(0, LongGroups(count - 1).Count(),
-                static i => new { id = $"with-proxy-{i}", resource = $"g{i}", with = "proxies" }),
-            orders = Each(0, LongGroups(count - 1).Count(),
-                static i => new { id = $"proxy-first-{i}", first = "proxies", then = $"g{i}", kind = "optional" }),
+            var groups = Groups(count, Math.Min(count / 2, MaxMembers)).ToList();
+            var orders = Each(1, groups.Count,
+                static i => new { id = $"order-{i}", first = $"g{i - 1}", then = $"g{i}" });
+            return new { resources = Addresses(count), groups, orders };
+        },
+        ["services that follow a long group"] = static count =>
+        {
+            var members = Math.Min(count / 2, MaxMembers);
+            return new
+            {
+                resources = Addresses(members).Concat(Services(count).Skip(members)), groups = LongGroups(members),
+                orders = Each(members, count, static i => new { id = $"order-{i}", first = "g0", then = $"r{i}" }),
+            };
         },
         ["chain of constraints"] = static count => new
         {
@@ -55,6 +63,21 @@ internal static class LargeDocuments
         .Insert(1, """
             "options": { "noQuorumPolicy": "ignore" }, "resourceDefaults": { "multipleActive": "stopUnexpected" },
             """);
+
+    private static object BehindClone(int count, int groupSize)
+    {
+        var groups = Groups(count - 1, groupSize).ToList();
+        return new
+        {
+            resources = Addresses(count - 1).Append(new { id = "proxy", type = "systemd:proxy" }),
+            groups,
+            clones = new[] { new { id = "proxies", resource = "proxy" } },
+            colocations = Each(0, groups.Count,
+                static i => new { id = $"with-proxy-{i}", resource = $"g{i}", with = "proxies" }),
+            orders = Each(0, groups.Count,
+                static i => new { id = $"proxy-first-{i}", first = "proxies", then = $"g{i}", kind = "optional" }),
+        };
+    }
 
     private static IEnumerable<object> Addresses(int count) => Each(0, count, static i => new
     {

@@ -30,9 +30,10 @@ public sealed class PlannerScalingTests(ITestOutputHelper output)
     private static void AssertLinear(params ReplanningWalk[] walks)
     {
         foreach (var (small, large) in walks.Zip(walks.Skip(1)))
+        {
             Assert.InRange(large.MaxBytes, 1, small.MaxBytes * MaxGrowth);
-        // Beyond one long group the edges are not linear: ten groups that follow a clone have 21 times those of one.
-        Assert.InRange(walks[1].MaxEdges, 1, walks[0].MaxEdges * MaxGrowth);
+            Assert.InRange(large.MaxEdges, 1, small.MaxEdges * MaxGrowth);
+        }
     }
 
     private ReplanningWalk Walk(string shape, int resources, int stepsPerPlan)

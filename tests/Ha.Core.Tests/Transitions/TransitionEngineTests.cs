@@ -28,6 +28,29 @@ public sealed class TransitionEngineTests
         Assert.Equal([3], engine.TakeReady().Select(action => action.Number));
     }
 
+    [Theory]
+    [InlineData(true, StepState.Running)]
+    [InlineData(false, StepState.Cancelled)]
+    public void ServiceAfterARunOfAddresses_WaitsForAllOfThem_AndAMonitorOnlyForItsOwn(bool succeeds, StepState service)
+    {
+        var starts = Enumerable.Range(0, 4).Select(number => Action(number, OperationKind.Start, false)).ToList();
+        var engine = Walk(
+        [
+            starts[0], starts[1] with { With = [0] }, starts[2] with { With = [1] }, starts[3] with { After = [2] },
+            starts[2] with { Number = 4, Kind = OperationKind.Monitor, After = [2] },
+        ], limit: 30);
+        Assert.Equal([0, 1, 2], engine.Graph.ExpandPrerequisites()[3]);
+        Assert.Equal([0, 1, 2], engine.TakeReady().Select(action => action.Number));
+
+        engine.Complete(2, succeeded: true);
+        engine.Complete(1, succeeded: true);
+        Assert.Equal([4], engine.TakeReady().Select(action => action.Number));
+        engine.Complete(0, succeeds);
+        engine.TakeReady();
+
+        Assert.Equal(service, engine.StateOf(3));
+    }
+
     [Fact]
     public void HundredsOfGroupsMove_FewAreAwayAtOnce_TheFirstComeFirst()
     {

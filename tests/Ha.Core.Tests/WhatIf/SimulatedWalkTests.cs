@@ -263,7 +263,7 @@ public sealed class SimulatedWalkTests
             Plan
               0: stop haproxy on s1
               1: stop 192.168.1.100/24/eth0:0 on s1 after 0
-              2: start 192.168.1.100/24/eth0:0 on s2 after 0, 1
+              2: start 192.168.1.100/24/eth0:0 on s2 after 1
               3: start haproxy on s2 after 0, 2
               4: watch 192.168.1.100/24/eth0:0 on s2 after 1, 2
               5: watch haproxy on s2 after 0, 3
