@@ -1,6 +1,7 @@
 using Ha.Api.Agent;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
+using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Health;
 
@@ -15,24 +16,31 @@ internal static class ProbeEndpoints
     public static void MapProbes(this WebApplication app)
     {
         var probes = app.MapGroup("").WithTags("Probes").AllowAnonymous();
-        probes.MapProbe("/health/live", () => TypedResults.Ok(), "probeLive", "Whether this process answers");
-        probes.MapProbe("/health/ready", Ready, "probeReady",
+        probes.MapGet("/health/live", Live).Describe("probeLive", "Whether this process answers");
+        probes.MapGet("/health/ready", Ready).Describe("probeReady",
             "Whether this node's API shows the present state: its agent runs and reports");
-        probes.MapProbe("/primary", Primary, "probePrimary", "200 when at least one group is active on this node");
-        probes.MapProbe("/standby", Standby, "probeStandby",
+        probes.MapGet("/primary", Primary).Describe("probePrimary",
+            "200 when at least one group is active on this node");
+        probes.MapGet("/standby", Standby).Describe("probeStandby",
             "200 when this node is online and no group is active on it");
-        probes.MapProbe("/groups/{id}/active", GroupActive, "probeGroupActive",
+        probes.MapGet("/groups/{id}/active", GroupActive).Describe("probeGroupActive",
             "200 when the group is active on this node; slashes in the id have to be percent-encoded");
+
+        // The request delegate generator needs each handler to be named where it is mapped.
+        var heads = probes.MapGroup("").ExcludeFromDescription();
+        heads.MapMethods("/health/live", Head, Live);
+        heads.MapMethods("/health/ready", Head, Ready);
+        heads.MapMethods("/primary", Head, Primary);
+        heads.MapMethods("/standby", Head, Standby);
+        heads.MapMethods("/groups/{id}/active", Head, GroupActive);
     }
 
-    private static void MapProbe(this RouteGroupBuilder probes, string path, Delegate answer, string name,
-        string summary)
-    {
-        probes.MapGet(path, answer).WithName(name).WithSummary(summary)
+    private static void Describe(this RouteHandlerBuilder probe, string name, string summary) =>
+        probe.WithName(name).WithSummary(summary)
             .WithDescription("Anonymous. 200 or 503, without detail. HEAD is answered as well.")
             .Produces(StatusCodes.Status200OK).WithProblems(ProblemType.NotInRole, ProblemType.TooManyRequests);
-        probes.MapMethods(path, Head, answer).ExcludeFromDescription();
-    }
+
+    private static Ok Live() => TypedResults.Ok();
 
     private static IResult Ready(AgentClient agent, TimeProvider clock) => Answer(Fresh(agent, clock) is not null);
 

@@ -7,9 +7,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Ha.Api.History;
 
 /// <summary>Query parameters of the event list as they come in. A repeated parameter means one or the other.</summary>
-internal sealed record EventQueryText(
-    string[]? Kind, string[]? Severity, string[]? Node, string[]? Subject, string? From, string? To, string? Q,
-    string? Order, string? Cursor, string? Limit)
+/// <remarks>Properties, because the request delegate generator fails on a constructor with nullable strings.</remarks>
+internal sealed record EventQueryText
 {
     public static readonly KnownQuery Known = new(
     [
@@ -24,6 +23,17 @@ internal sealed record EventQueryText(
         KnownParameter.Cursor,
         KnownParameter.Limit(EventQuery.DefaultLimit, EventQuery.MaxLimit),
     ]);
+
+    public string[]? Kind { get; init; }
+    public string[]? Severity { get; init; }
+    public string[]? Node { get; init; }
+    public string[]? Subject { get; init; }
+    public string? From { get; init; }
+    public string? To { get; init; }
+    public string? Q { get; init; }
+    public string? Order { get; init; }
+    public string? Cursor { get; init; }
+    public string? Limit { get; init; }
 }
 
 /// <summary>A valid query for events.</summary>

@@ -26,9 +26,11 @@ public sealed class HistorySizeTests(SharedApi shared)
         {
             foreach (var order in new[] { "newest", "oldest" })
             {
-                var (query, errors) = EventQuery.Parse(new EventQueryText(
-                    Word(kind), Word(severity), null, Word(subject),
-                    "2026-01-01T00:00:00Z", null, null, order, cursor, null));
+                var (query, errors) = EventQuery.Parse(new EventQueryText
+                {
+                    Kind = Word(kind), Severity = Word(severity), Subject = Word(subject),
+                    From = "2026-01-01T00:00:00Z", Order = order, Cursor = cursor,
+                });
                 Assert.Empty(errors);
 
                 var plan = Plan(history => query!.Apply(history.Events.AsNoTracking()).Take(101));
