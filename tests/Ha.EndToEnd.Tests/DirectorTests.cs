@@ -61,7 +61,8 @@ public sealed class DirectorTests(ITestOutputHelper output) : ClusterStory(outpu
 
         Assert.Equal(0, S1.Cli("standby", "s1", "--wait").ExitCode);
         Balances(S2, 2);
-        Assert.Equal(0, Servers(S1.Node));
+        // ldirectord's stop only signals the daemon, which clears the table afterwards.
+        Balances(S1, 0);
     }
 
     [Fact]
@@ -85,7 +86,8 @@ public sealed class DirectorTests(ITestOutputHelper output) : ClusterStory(outpu
         Balances(S1, 2);
         Assert.Equal(0, S1.Cli("standby", "s1", "--wait").ExitCode);
         Balances(S2, 2);
-        Assert.Equal(0, Servers(S1.Node));
+        // ldirectord's stop only signals the daemon, which clears the table afterwards.
+        Balances(S1, 0);
     }
 
     private static void Prepare(LabNode node)
