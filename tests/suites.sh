@@ -90,10 +90,12 @@ prepare() {
 
 # run SUITE : leaves its output, its results, and its exit code and duration in $results.
 run() {
-    local suite=$1 began=$SECONDS code=0 project=${projects[$1]}
+    local suite=$1 began=$SECONDS code=0 project=${projects[$1]} profiled=0
+    # Profile-guided compilation pays only after some hundred seeds.
+    if [ "$suite" = simulation ] && [ "$tier" != gate ]; then profiled=1; fi
     # Test processes call new methods all the time. By default that postpones the optimization of hot ones for ever.
     # They also compile so much that write protection of the compiled code costs seconds.
-    DOTNET_TieredPGO=0 DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=0x200 \
+    DOTNET_TieredPGO=$profiled DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=0x200 \
         DOTNET_EnableWriteXorExecute=0 timeout --kill-after=30s "${limits[$suite]}" \
         dotnet test "artifacts/bin/$project/release/$project.dll" --nologo \
         --filter "${filters[$tier]}" --results-directory "$results" --logger "trx;LogFileName=$suite.trx" \
@@ -113,6 +115,16 @@ slowest() {
             split($1, time, ":")
             printf "  %7.1f s  %.150s\n", time[1] * 3600 + time[2] * 60 + time[3], substr($0, length($1) + 2)
         }'
+}
+
+# failures SUITE : each failed test with the start of its message and its place in the source.
+failures() {
+    [ ! -f "$results/$1.log" ] || awk '
+        /^  Failed / { print substr($0, 3, 200); lines = 0; places = 0; next }
+        /^  Error Message:/ { lines = 4; places = 2; next }
+        /^  Stack Trace:/ { lines = 0 }
+        lines > 0 { lines--; print substr($0, 1, 240); next }
+        places > 0 && sub(/^ *at .* in \/_\//, "   at ") { places--; print }' "$results/$1.log"
 }
 
 summary=()
@@ -187,6 +199,8 @@ run_suites() {
     for suite in "${background[@]}"; do report "$suite"; done
 
     echo
+    # Repeated here, because a build server may keep only the end of the output.
+    for suite in "${suites[@]}"; do failures "$suite"; done | sed -n 1,50p
     printf '%s\n' "${summary[@]}"
     printf '%-11s %5d s  details: %s\n' total "$SECONDS" "${results#"$root"/}"
     echo "$passed passed, $failed failed"
