@@ -30,14 +30,14 @@ internal sealed class DrainObstacles(string node, Func<ActiveConfiguration> conf
             byGroup.Clear();
             resources = cluster.Groups.SelectMany(static shown => shown.Resources)
                 .SelectMany(static resource => resource.Nodes, static (resource, on) => (resource, on))
-                .Where(pair => pair.on.Node == node)
                 .ToLookup(static pair => pair.resource.Id, static pair => pair.on, StringComparer.Ordinal);
         }
 
         if (byGroup.TryGetValue(group.Id, out var known)) return known;
         return byGroup[group.Id] = DrainObstacle.Find(active, group,
-            resource => resources![resource].FirstOrDefault()?.State,
+            resource => resources![resource].FirstOrDefault(on => on.Node == node)?.State,
             check => cluster.Checks.FirstOrDefault(shown => shown.Id == check)?.Nodes
-                .FirstOrDefault(on => on.Node == node)?.State);
+                .FirstOrDefault(on => on.Node == node)?.State,
+            resource => resources![resource].Any(on => on.Node != node && on.State == ResourceState.Started));
     }
 }

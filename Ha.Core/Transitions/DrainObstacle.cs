@@ -18,32 +18,39 @@ public sealed record DrainObstacle(string Id, bool IsCheck)
     /// <param name="group">The group of the virtual IP.</param>
     /// <param name="resourceState">The state of a resource on that node.</param>
     /// <param name="checkState">The state of a health check on that node.</param>
+    /// <param name="runsElsewhere">Whether a resource is started on another node.</param>
     public static DrainObstacle? Find(ActiveConfiguration configuration, ResourceGroup group,
-        Func<string, ResourceState?> resourceState, Func<string, CheckState?> checkState)
+        Func<string, ResourceState?> resourceState, Func<string, CheckState?> checkState,
+        Func<string, bool> runsElsewhere)
     {
-        var needed = GroupsNeededBy(configuration, group);
+        var needed = Colocated(configuration, group, static one => one.Dependent, static one => one.Primary);
         // A location rule can make any attribute the reason for the move.
         var failing = configuration.Checks.FirstOrDefault(check =>
             (check.Group is null ? check.Attribute is not null : needed.Exists(other => other.Id == check.Group))
             && checkState(check.Id) is { } state && CheckReport.VerdictOf(state) == CheckVerdict.Unhealthy);
         if (failing is not null) return new DrainObstacle(failing.Id, IsCheck: true);
+        // A proxy may pass its clients to a service that follows the address. While that service runs nowhere, a reset
+        // would gain them nothing.
+        var moved = Colocated(configuration, group, static one => one.Primary, static one => one.Dependent)
+            .SelectMany(static other => other.Resources).Where(resource => runsElsewhere(resource.Id));
         // A service that is stopping closes its connections itself, and needs the address for that.
-        var missing = needed.SelectMany(static other => other.Resources).FirstOrDefault(resource =>
+        var missing = needed.SelectMany(static other => other.Resources).Concat(moved).FirstOrDefault(resource =>
             !resource.IsVip && resourceState(resource.Id) is not (ResourceState.Started or ResourceState.Stopping));
         return missing is null ? null : new DrainObstacle(missing.Id, IsCheck: false);
     }
 
-    // The group itself, and all that must run on the same node for it, directly or not.
-    private static List<ResourceGroup> GroupsNeededBy(ActiveConfiguration configuration, ResourceGroup group)
+    // The group itself, and all that mandatory colocations lead to in one direction, directly or not.
+    private static List<ResourceGroup> Colocated(ActiveConfiguration configuration, ResourceGroup group,
+        Func<ColocationConstraint, string> from, Func<ColocationConstraint, string> to)
     {
-        var primaries = configuration.Model.Colocations
+        var next = configuration.Model.Colocations
             .Where(static colocation => colocation is { Score: >= Score.Infinity, NodeAttribute: "#uname" })
-            .ToLookup(colocation => configuration.GroupNamed(colocation.Dependent)?.Id,
-                colocation => configuration.GroupNamed(colocation.Primary), StringComparer.Ordinal);
-        List<ResourceGroup> needed = [group];
+            .ToLookup(colocation => configuration.GroupNamed(from(colocation))?.Id,
+                colocation => configuration.GroupNamed(to(colocation)), StringComparer.Ordinal);
+        List<ResourceGroup> found = [group];
         HashSet<string> seen = [group.Id];
-        for (var i = 0; i < needed.Count; i++)
-            needed.AddRange(primaries[needed[i].Id].OfType<ResourceGroup>().Where(primary => seen.Add(primary.Id)));
-        return needed;
+        for (var i = 0; i < found.Count; i++)
+            found.AddRange(next[found[i].Id].OfType<ResourceGroup>().Where(other => seen.Add(other.Id)));
+        return found;
     }
 }

@@ -58,7 +58,7 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
         foreach (var (host, index) in ((LabHost[])[Cluster.Lab.Client, .. Cluster.Lab.Nodes]).Select((h, i) => (h, i)))
             host.Run("ip", "addr", "add", $"10.8.0.{250 + index}/24", "dev", "eth0");
         var document = JsonNode.Parse(S1.Node.Read(Document))!;
-        var members = new JsonArray("address");
+        var members = new JsonArray();
         for (var number = 1; number <= 100; number++)
         {
             members.Add($"a{number}");
@@ -68,26 +68,75 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
         }
 
         document["groups"] = new JsonArray(new JsonObject { ["id"] = "many", ["members"] = members });
-        document["locations"]![0]!["resource"] = "many";
-        document["colocations"]![0]!["resource"] = "many";
-        document["orders"]![0]!["then"] = "many";
+        Copy(document, "locations", "resource", "many");
+        Copy(document, "colocations", "resource", "many");
+        Copy(document, "orders", "then", "many");
         foreach (var node in Cluster.Lab.Nodes) node.Write(Document, document.ToJsonString());
         Cluster.StartAndServe();
         WaitUntil(() => Cluster.Nodes.All(node => node.Snapshot is { Transition: null } now
             && now.Groups.All(group => group.State == GroupState.Active)), "not everything runs");
         using var clients = new ConnectedClients(Cluster.Lab, Count, address: Last);
+        var begun = LabClock.Now;
 
-        MoveTo(S2);
+        var moved = S1.Cli("move", "many", "--to", "s2", "--wait");
 
+        Assert.True(moved.ExitCode == 0, moved.Output + moved.Error);
         GoesOn(clients, S1);
         using var later = new ConnectedClients(Cluster.Lab, Count, address: Last);
         GoesOn(later, S2);
+        AssertServedAllTheTime(begun);
         foreach (var agent in Cluster.Lab.Nodes.SelectMany(node => node.Processes(HaNode.AgentProcess)))
         {
             using var process = System.Diagnostics.Process.GetProcessById(agent);
             Tell($"agent: {process.PeakWorkingSet64 >> 20} MiB at most");
             Assert.InRange(process.PeakWorkingSet64 >> 20, 1, 300);
         }
+    }
+
+    [Theory]
+    [InlineData("health check")]
+    [InlineData("service that follows the address")]
+    public void FormerNodeCanNoLongerServe_ItsClientsAreReset(string cause)
+    {
+        const string Document = "/var/lib/ha-appliance/cluster.json";
+        Build(Calm, haproxy: ReferenceHaproxy.Warm);
+        var document = JsonNode.Parse(S1.Node.Read(Document))!;
+        if (cause == "health check")
+        {
+            document["checks"] = JsonNode.Parse("""
+                [ { "id": "primary", "type": "file", "parameters": { "path": "/run/primary" }, "fall": 1,
+                    "interval": "1s", "timeout": "1s", "effect": { "group": "address" } } ]
+                """);
+        }
+        else
+        {
+            document["resources"]!.AsArray().Add(JsonNode.Parse("""{ "id": "app", "type": "ocf:heartbeat:Dummy" }"""));
+            Copy(document, "colocations", "resource", "app")["with"] = "address";
+            Copy(document, "orders", "then", "app")["first"] = "address";
+        }
+
+        foreach (var node in Cluster.Lab.Nodes)
+        {
+            node.Write(Document, document.ToJsonString());
+            node.Write("/run/primary", "");
+        }
+
+        Cluster.StartAndServe();
+        WaitUntil(() => Cluster.Nodes.All(node => node.Snapshot is { Transition: null } now
+            && now.Groups.All(group => group.State == GroupState.Active)), "not everything runs");
+        using var clients = new ConnectedClients(Cluster.Lab, Count);
+
+        var moved = S1.Cli("move", "address", "--to", "s2", "--wait");
+        Assert.True(moved.ExitCode == 0, moved.Output + moved.Error);
+        if (cause == "health check")
+        {
+            GoesOn(clients, S1);
+            S1.Node.Run("rm", "/run/primary");
+        }
+
+        // Shorter than the drain, whose end would reset them too.
+        WaitUntil(() => clients.Cut == Count, "the clients stay on a node that cannot serve them");
+        Probe.WaitUntilServedBy(S2.Node, Soon);
     }
 
     [Fact]
@@ -186,6 +235,15 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
         document["colocations"]![0]!["resource"] = "both";
         document["orders"]![0]!["then"] = "both";
         node.Write(Document, document.ToJsonString());
+    }
+
+    // Adds a copy of the example's first constraint of a kind, for another resource.
+    private static JsonNode Copy(JsonNode document, string constraints, string member, string resource)
+    {
+        var copy = document[constraints]![0]!.DeepClone();
+        (copy["id"], copy[member]) = ($"{constraints}-of-{resource}", resource);
+        document[constraints]!.AsArray().Add(copy);
+        return copy;
     }
 
     private void MoveTo(HaNode node)
