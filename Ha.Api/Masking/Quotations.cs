@@ -22,11 +22,20 @@ internal static partial class Quotations
     public static string MaskOutput(string text) =>
         text.Contains(':', StringComparison.Ordinal) ? Output().Replace(text, Replacement) : text;
 
+    /// <summary>
+    /// The agent shortens long output, also in the middle of a secret. The last word is masked whatever it is: masking
+    /// only the start of a known secret would let a caller guess that secret letter by letter.
+    /// </summary>
+    public static string MaskShortenedWords(string text) => ShortenedWord().Replace(text, SafeValues.Mask);
+
     /// <summary>For use while the secrets are unknown: every quotation follows a colon or a quotation mark.</summary>
     public static string MaskAll(string text) => Any().Replace(text, Replacement);
 
     [GeneratedRegex(@"(?<![a-z0-9+.-])[a-z][a-z0-9+.-]*://\S*[^\s.,;:)'""`]", SafeValues.Options, SafeValues.TimeoutMs)]
     private static partial Regex Url();
+
+    [GeneratedRegex(@"(?<!\S)\S{4,}?(?= ?(…|\.\.\.))", SafeValues.Options, SafeValues.TimeoutMs)]
+    private static partial Regex ShortenedWord();
 
     // The file and the line number stay.
     [GeneratedRegex(@"(?<kept>(\[/[^\s\[\]]+:\d+\]( ?:)?|\bline \d+( of \S+)?:) ).+",

@@ -68,10 +68,7 @@ internal sealed class Replacements
                 longest = (at, end.Replacement);
         }
 
-        // The agent shortens long output, also in the middle of a secret.
-        var isCut = at - start >= MinPart && at > (longest?.End ?? 0)
-            && text.AsSpan(at).TrimStart(' ') is ['…', ..] or ['.', '.', ..];
-        return isCut ? (at, SafeValues.Mask) : longest;
+        return longest;
     }
 
     private static bool IsBoundary(string text, int at) =>

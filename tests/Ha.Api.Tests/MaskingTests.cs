@@ -106,6 +106,14 @@ public sealed class MaskingTests : IAsyncLifetime
         Assert.Contains("'kanarPwd'", await BodyAsync(reader.GetAsync("/api/v1/groups/kanarPwd")),
             StringComparison.Ordinal);
 
+        // Nor the start of a secret, which would reveal it letter by letter.
+        Assert.Equal(await EchoAsync("kanarQ..."), await EchoAsync("kanarP..."));
+        Assert.Equal(await EchoAsync($"{CanaryCluster.Script[..^2]}_..."),
+            await EchoAsync($"{CanaryCluster.Script[..^1]}..."));
+
+        async Task<string> EchoAsync(string id) =>
+            (string)JsonNode.Parse(await BodyAsync(reader.GetAsync($"/api/v1/groups/{id}")))!["detail"]!;
+
         async Task<int> FindAsync(string text) =>
             (await reader.GetFromJsonAsync($"/api/v1/events?q={text}", HaJson.Default.PageClusterEvent))!.Items.Length;
 

@@ -34,18 +34,23 @@ public sealed record ConfigurationConflict
     /// </summary>
     public ImmutableArray<ConfigurationChange> OtherChanges { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>What happened and what to do, for operators.</summary>
+    /// <summary>What happened and what to do. It has no hash, which would confirm a guess of a masked value.</summary>
     public string Sentence => Own.Version == Other.Version
-        ? $"{Node} and {Peer} both have version {Own.Version} of the cluster configuration, but with different content "
-            + $"({Own.Hash[..8]} and {Other.Hash[..8]}){FurtherOnes}: {Advice}"
+        ? $"{Node} and {Peer} both have version {Own.Version} of the cluster configuration, but with different content"
+            + $"{FurtherOnes}: {Advice}"
         : $"version {Own.Version} on {Node} and version {Other.Version} on {Peer} of the cluster configuration were "
             + $"made independently of each other{FurtherOnes}: {Advice}";
 
     private string FurtherOnes => string.Concat(Further.Select(
-        one => $", and version {one.Has.Version} ({one.Has.Hash[..8]}) on {one.Node} of both of them"));
+        one => $", and version {one.Has.Version} on {one.Node} of both of them"));
 
     private static string Advice =>
         "what serves holds, else the newer, until an operator has compared them and picked one";
+
+    /// <summary>Whether the same nodes have the same configurations in both conflicts.</summary>
+    public bool IsSameAs(ConfigurationConflict? other) => other is not null
+        && (Node, Own, Peer, Other) == (other.Node, other.Own, other.Peer, other.Other)
+        && Further.SequenceEqual(other.Further);
 
     /// <summary>Describes a conflict.</summary>
     /// <param name="history">This node's configurations; not empty.</param>

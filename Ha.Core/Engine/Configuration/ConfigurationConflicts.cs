@@ -36,7 +36,7 @@ internal sealed class ConfigurationConflicts(EngineStep step, MessageSender send
     {
         var found = Find(known, newest);
         if (found is not null && cluster.HaveAllReports()) whoKnows = views.Current;
-        if (found?.Sentence == Current?.Sentence) return;
+        if (found?.IsSameAs(Current) ?? Current is null) return;
         var before = Current;
         Current = found;
         step.Decide();

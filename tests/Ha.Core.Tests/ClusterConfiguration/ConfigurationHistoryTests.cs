@@ -116,7 +116,7 @@ public class ConfigurationHistoryTests
         Assert.Equal(ConfigurationRelation.Conflict, ours.Compare(theirs.Offer()!));
         Assert.Equal(ConfigurationRelation.Conflict, theirs.Compare(ours.Offer()!));
         var conflict = ConfigurationConflict.Between(ours, "s1", "s2", theirs.Offer()!, theirs.Current!.Document);
-        Assert.StartsWith("s1 and s2 both have version 2.0 of the cluster configuration, but with different content (",
+        Assert.StartsWith("s1 and s2 both have version 2.0 of the cluster configuration, but with different content:",
             conflict.Sentence, StringComparison.Ordinal);
         Assert.Equal("1.0", conflict.Predecessor.ToString());
         Assert.Contains("ours", Assert.Single(conflict.OwnChanges).New, StringComparison.Ordinal);
