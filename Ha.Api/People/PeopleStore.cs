@@ -1,13 +1,11 @@
 using System.Security.Cryptography;
-using System.Text.Json;
 using Ha.Api.Security;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 
 namespace Ha.Api.People;
 
 /// <summary>
-/// The users with tokens of their own, as this node knows them. One file holds them with the hashes of the tokens;
+/// The users with tokens of their own, as this node knows them. <see cref="UserFiles"/> stores them, and
 /// <see cref="SharedPeople"/> replicates them.
 /// </summary>
 internal sealed class PeopleStore
@@ -15,21 +13,16 @@ internal sealed class PeopleStore
     public const int Most = 200;
 
     private readonly Lock gate = new();
-    private readonly string path;
+    private readonly UserFiles files;
     private volatile Replica<UserRecord> known = new([], []);
     private bool unsaved;
 
     public PeopleStore(ApiOptions options, ILogger<PeopleStore> log)
     {
-        path = options.OwnFile("people.json");
-        try
-        {
-            if (File.Exists(path)) known = Parse(File.ReadAllBytes(path));
-        }
-        catch (Exception damaged) when (damaged is IOException or UnauthorizedAccessException or JsonException)
-        {
-            log.PeopleUnreadable(path, damaged.Message); // the other nodes tell them again
-        }
+        files = new(options, log);
+        var (stored, changedByOlderRelease) = files.Read();
+        known = Normalize(stored.Records, stored.Removed);
+        known = WithLegacy(changedByOlderRelease);
     }
 
     /// <summary>All users in the order of their ids, and the ids of the removed ones.</summary>
@@ -52,20 +45,18 @@ internal sealed class PeopleStore
         {
             if (change(known.Records) is not { } changed) return null;
             var next = Normalize([.. known.Records.Where(user => user.Id != changed.Id), changed], known.Removed);
-            OwnerOnly.WriteFile(path, Serialize(next));
+            files.Write(next);
             (known, unsaved) = (next, false);
             return changed;
         }
     }
 
     /// <summary>Merges records of another node; true when something has changed.</summary>
-    public bool Merge(Replica<UserRecord> theirs) => Merge(theirs.Removed,
-        theirs.Records.Select(user => Find(user.Id)?.Merge(user) ?? user));
+    public bool Merge(Replica<UserRecord> theirs) => Apply(() =>
+        With(theirs.Records.Select(user => Find(user.Id)?.Merge(user) ?? user), theirs.Removed));
 
     /// <summary>Merges the list of an older node; true when something has changed.</summary>
-    public bool MergeLegacy(ImmutableArray<LegacyUser> theirs) => Merge(
-        theirs.Where(user => user.IsRemoved).Select(user => user.Id),
-        theirs.Where(user => !user.IsRemoved).Select(user => Find(user.Id)?.MergeLegacy(user) ?? UserRecord.Of(user)));
+    public bool MergeLegacy(ImmutableArray<LegacyUser> theirs) => Apply(() => WithLegacy(theirs));
 
     /// <summary>A new token and the hash that is stored.</summary>
     public static (string Token, string Sha256) NewToken()
@@ -78,17 +69,22 @@ internal sealed class PeopleStore
 
     private UserRecord? Find(string id) => known.Records.FirstOrDefault(user => user.Id == id);
 
-    // The sequence of merged records is lazy: it is evaluated under the lock.
-    private bool Merge(IEnumerable<string> removed, IEnumerable<UserRecord> merged)
+    private Replica<UserRecord> With(IEnumerable<UserRecord> merged, IEnumerable<string> removed) =>
+        Normalize([.. merged.UnionBy(known.Records, user => user.Id)], known.Removed.Concat(removed));
+
+    private Replica<UserRecord> WithLegacy(ImmutableArray<LegacyUser> theirs) => With(
+        theirs.Where(user => !user.IsRemoved).Select(user => Find(user.Id)?.MergeLegacy(user) ?? UserRecord.Of(user)),
+        theirs.Where(user => user.IsRemoved).Select(user => user.Id));
+
+    private bool Apply(Func<Replica<UserRecord>> merge)
     {
         lock (gate)
         {
-            var next = Normalize([.. merged.UnionBy(known.Records, user => user.Id)], known.Removed.Concat(removed));
-            var text = Serialize(next);
-            var changed = !text.AsSpan().SequenceEqual(Serialize(known));
+            var next = merge();
+            var changed = !UserFiles.Serialize(next).AsSpan().SequenceEqual(UserFiles.Serialize(known));
             // A revocation applies at once, also while the disk is full.
             (known, unsaved) = (next, unsaved || changed);
-            if (unsaved) OwnerOnly.WriteFile(path, text);
+            if (unsaved) files.Write(next);
             unsaved = false;
             return changed;
         }
@@ -106,18 +102,5 @@ internal sealed class PeopleStore
                 .Select(user => names.Add(user.Name) ? user : user.WithUniqueName())
                 .OrderBy(user => user.Id, StringComparer.Ordinal),
         ], [.. gone.Order(StringComparer.Ordinal)]);
-    }
-
-    private static byte[] Serialize(Replica<UserRecord> users) =>
-        JsonSerializer.SerializeToUtf8Bytes(users, ApiJson.Shared.ReplicaUserRecord);
-
-    private static Replica<UserRecord> Parse(byte[] text)
-    {
-        using var file = JsonDocument.Parse(text);
-        if (file.RootElement.ValueKind == JsonValueKind.Object && file.RootElement.TryGetProperty("people", out _))
-            return Normalize([.. file.Deserialize(ApiJson.Shared.LegacyUsers)!.People.Select(UserRecord.Of)], []);
-        return file.Deserialize(ApiJson.Shared.ReplicaUserRecord)
-            is { Records.IsDefault: false, Removed.IsDefault: false } users
-            ? users : throw new JsonException("The file holds no list of users.");
     }
 }

@@ -31,10 +31,36 @@ internal sealed record WebhookRecord(SharedWebhook Settings, long TargetAt, long
         own.With(change(own.Settings) with { ChangedAt = ChangeStamp.After(own.Settings.ChangedAt, now) }).CopyTo(row);
     }
 
-    public WebhookRecord Merge(WebhookRecord other)
+    // A stamp alone does not decide: a new format, or the upgrade of a node, also stamps a replaced address or key.
+    public WebhookRecord Merge(WebhookRecord other) => Merge(other,
+        Replacing(other, static settings => settings.Url), Replacing(other, static settings => settings.Secret));
+
+    /// <summary>
+    /// Applies what an older node reports, except an address or key that was replaced. A result that differs gets a
+    /// stamp that the node accepts.
+    /// </summary>
+    public WebhookRecord MergeLegacy(SharedWebhook theirs)
     {
-        var target = Later(other, static record => (record.TargetAt, Target(record.Settings)));
-        var secret = Later(other, static record => (record.SecretAt, record.Settings.Secret));
+        var current = theirs;
+        if (theirs.Url != Settings.Url && MayBeReplaced(theirs.Url))
+            current = current with { Url = Settings.Url, Format = Settings.Format };
+        if (MayBeReplaced(theirs.Secret)) current = current with { Secret = Settings.Secret };
+        var merged = Merge(With(current), target: null, secret: null);
+        var stamp = theirs.ChangedAt + (merged.Settings.Differs(theirs) ? 1 : 0);
+        return merged with { Settings = merged.Settings with { ChangedAt = Math.Max(Settings.ChangedAt, stamp) } };
+    }
+
+    public void CopyTo(WebhookRow row)
+    {
+        Settings.CopyTo(row);
+        (row.TargetAt, row.SecretAt, row.EnabledAt, row.FilterAt) = (TargetAt, SecretAt, EnabledAt, FilterAt);
+        row.Replaced = string.Join(' ', Replaced);
+    }
+
+    private WebhookRecord Merge(WebhookRecord other, WebhookRecord? target, WebhookRecord? secret)
+    {
+        target ??= Later(other, static record => (record.TargetAt, Target(record.Settings)));
+        secret ??= Later(other, static record => (record.SecretAt, record.Settings.Secret));
         var enabled = Later(other, static record => (record.EnabledAt, Enabled(record.Settings)));
         var filter = Later(other, static record => (record.FilterAt, Filter(record.Settings)));
         return new(Settings with
@@ -47,26 +73,13 @@ internal sealed record WebhookRecord(SharedWebhook Settings, long TargetAt, long
             Fingerprints.Union(Replaced, other.Replaced));
     }
 
-    /// <summary>
-    /// Applies what an older node reports, except an address or key that was replaced. A result that differs gets a
-    /// stamp that the node accepts.
-    /// </summary>
-    public WebhookRecord MergeLegacy(SharedWebhook theirs)
+    // The record that has replaced the value of the other one; null if neither or both have.
+    private WebhookRecord? Replacing(WebhookRecord other, Func<SharedWebhook, string> value)
     {
-        var current = theirs;
-        if (theirs.Url != Settings.Url && MayBeReplaced(theirs.Url))
-            current = current with { Url = Settings.Url, Format = Settings.Format };
-        if (MayBeReplaced(theirs.Secret)) current = current with { Secret = Settings.Secret };
-        var merged = Merge(With(current));
-        var stamp = theirs.ChangedAt + (merged.Settings.Differs(theirs) ? 1 : 0);
-        return merged with { Settings = merged.Settings with { ChangedAt = Math.Max(Settings.ChangedAt, stamp) } };
-    }
-
-    public void CopyTo(WebhookRow row)
-    {
-        Settings.CopyTo(row);
-        (row.TargetAt, row.SecretAt, row.EnabledAt, row.FilterAt) = (TargetAt, SecretAt, EnabledAt, FilterAt);
-        row.Replaced = string.Join(' ', Replaced);
+        var (own, theirs) = (Fingerprints.Of(value(Settings)), Fingerprints.Of(value(other.Settings)));
+        var replacesTheirs = Replaced.Contains(theirs) && !other.Replaced.Contains(theirs);
+        var replacesOwn = other.Replaced.Contains(own) && !Replaced.Contains(own);
+        return own == theirs || replacesTheirs == replacesOwn ? null : replacesTheirs ? this : other;
     }
 
     private WebhookRecord With(SharedWebhook next) => new(next,

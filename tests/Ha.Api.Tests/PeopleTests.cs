@@ -139,8 +139,8 @@ public sealed class PeopleTests
 
         using var client = api.NewClient(anna.Token);
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/v1/session")).StatusCode);
-        Assert.DoesNotContain(anna.Token!, await File.ReadAllTextAsync(api.StateFile("people.json")),
-            StringComparison.Ordinal);
+        Assert.All(["users.json", "people.json"], file =>
+            Assert.DoesNotContain(anna.Token!, File.ReadAllText(api.StateFile(file)), StringComparison.Ordinal));
     }
 
     [Fact]

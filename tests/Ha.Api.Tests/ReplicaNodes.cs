@@ -42,7 +42,6 @@ internal abstract class ReplicaNode(string name)
 /// <summary>The product's stores and protocol, on real files.</summary>
 internal sealed class CurrentNode : ReplicaNode, IDisposable
 {
-    private readonly ApiOptions options = new() { StateDirectory = Directory.CreateTempSubdirectory("ha-").FullName };
     private readonly OutboxSignal signal = new();
     private readonly AgentClient agent;
     private readonly SqliteFile<WebhooksContext> file;
@@ -51,10 +50,12 @@ internal sealed class CurrentNode : ReplicaNode, IDisposable
 
     public CurrentNode(string name) : base(name)
     {
-        agent = new(options, TimeProvider.System, NullLogger<AgentClient>.Instance);
-        file = new(options.OwnFile("webhooks.db"), static db => new(db), TimeProvider.System, NullLogger.Instance);
+        agent = new(Options, TimeProvider.System, NullLogger<AgentClient>.Instance);
+        file = new(Options.OwnFile("webhooks.db"), static db => new(db), TimeProvider.System, NullLogger.Instance);
         (Store, people, webhooks) = Open();
     }
+
+    public ApiOptions Options { get; } = new() { StateDirectory = Directory.CreateTempSubdirectory("ha-").FullName };
 
     public PeopleStore Store { get; private set; }
 
@@ -104,12 +105,12 @@ internal sealed class CurrentNode : ReplicaNode, IDisposable
     public void Dispose()
     {
         foreach (var part in new IDisposable[] { people, webhooks, file, agent, signal }) part.Dispose();
-        Directory.Delete(options.StateDirectory, recursive: true);
+        Directory.Delete(Options.StateDirectory, recursive: true);
     }
 
     private (PeopleStore, SharedPeople, SharedWebhooks) Open()
     {
-        var store = new PeopleStore(options, NullLogger<PeopleStore>.Instance);
+        var store = new PeopleStore(Options, NullLogger<PeopleStore>.Instance);
         return (store, new(store, agent, TimeProvider.System, NullLogger<SharedPeople>.Instance),
             new(file, agent, signal, TimeProvider.System, NullLogger<SharedWebhooks>.Instance));
     }

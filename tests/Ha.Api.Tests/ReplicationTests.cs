@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Ha.Api.People;
 using Ha.Api.Webhooks;
 
@@ -53,6 +54,44 @@ public sealed class ReplicationTests
             editor.Users.Select(user => (user.Name, user.Rights, user.Sha256)));
         Assert.Equal([("https://new", "new", EventSeverity.Error)],
             editor.Webhooks.Select(webhook => (webhook.Url, webhook.Secret, webhook.MinimumSeverity)));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void ReplacedAddressAndKey_WinOverANewFormat_AndOverANodeThatWasUpgradedWhileCutOff(bool upgraded)
+    {
+        using var s1 = new CurrentNode("s1");
+        using var s2 = new CurrentNode("s2");
+        s1.AddWebhook(Webhook("w", Start));
+        s1.EditWebhook("w", webhook => webhook with { Url = "https://new", Secret = "new" }, Start + 10);
+
+        // The migration gives every setting the stamp of the last change, as a new row has it.
+        s2.AddWebhook(Webhook("w", Start) with { ChangedAt = upgraded ? Start + Hour : Start });
+        if (!upgraded) s2.EditWebhook("w", webhook => webhook with { Format = WebhookFormat.Slack }, Start + Hour);
+        Converge(s2, s1);
+
+        Assert.Equal([("https://new", "new")], s2.Webhooks.Select(webhook => (webhook.Url, webhook.Secret)));
+    }
+
+    [Fact]
+    public void DowngradeAndUpgrade_KeepTheUsers_AndWhatTheOlderReleaseChanged()
+    {
+        using var s1 = new CurrentNode("s1");
+        foreach (var id in new[] { "deleted", "kept", "renewed" }) s1.AddUser(id, id, Both, $"old-{id}", Start);
+        var file = s1.Options.OwnFile("people.json");
+
+        var users = JsonSerializer.Deserialize(File.ReadAllBytes(file), ApiJson.Shared.LegacyUsers)!.People;
+        Assert.Equal(s1.Users, users);
+        File.WriteAllBytes(file, JsonSerializer.SerializeToUtf8Bytes(new(
+        [
+            users[0] with { Sha256 = "", ChangedAt = Start + 1 }, users[1],
+            users[2] with { Sha256 = "new", Rights = "Read", TokenSince = Start + 1, ChangedAt = Start + 1 },
+        ]), ApiJson.Shared.LegacyUsers));
+        s1.Restart();
+
+        Assert.Equal([("old-kept", "Read,Operate,Configure"), ("new", "Read")],
+            s1.Users.Select(user => (user.Sha256, user.Rights)));
     }
 
     [Fact]
@@ -217,11 +256,12 @@ public sealed class ReplicationTests
                     node.EditUser(user.Id, name, [.. Both.Where(user.Has)], now);
                     break;
                 case 7 or 8 or 9 when webhook is not null:
-                    node.EditWebhook(webhook.Id, own => random.Next(4) switch
+                    node.EditWebhook(webhook.Id, own => random.Next(5) switch
                     {
                         0 => own with { Url = $"https://new{fresh}" },
                         1 => own with { Secret = $"new{fresh}" },
                         2 => own with { Enabled = !own.Enabled },
+                        3 => own with { Format = own.Format is null ? WebhookFormat.Slack : null },
                         _ => own with { MinimumSeverity = (EventSeverity)random.Next(3) },
                     }, now);
                     break;
