@@ -78,7 +78,7 @@ internal static class ResourceChecks
             case "systemd" when !agent.Type.All(c => char.IsAsciiLetterOrDigit(c) || c is ':' or '_' or '.' or '@'
                 or '\\' or '-'):
                 findings.Error(type, $"{Quote(agent.Type)} cannot be the name of a unit",
-                    "write for example `\"systemd:postgresql\"`");
+                    "write for example `\"systemd:nginx\"`");
                 break;
             case "lsb" or "systemd":
                 Refuse(at, resource, findings, takesParameters: false, takesArguments: false);
