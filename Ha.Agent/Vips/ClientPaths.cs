@@ -14,7 +14,8 @@ namespace Ha.Agent.Vips;
 /// (<see cref="RemoveLeftOvers"/>). It lists the interfaces whose <c>accept_local</c> was switched on.
 /// </remarks>
 /// <param name="marker">That file.</param>
-internal sealed class ClientPaths(string marker) : IDisposable
+/// <param name="nft">Runs a script and returns its error; null: <see cref="PacketFilter"/> does.</param>
+internal sealed class ClientPaths(string marker, Func<string, string?>? nft = null) : IDisposable
 {
     // NFT_MSG_GETTABLE of the subsystem nftables, and NFTA_TABLE_NAME.
     private const ushort GetTables = 0xA01;
@@ -36,7 +37,8 @@ internal sealed class ClientPaths(string marker) : IDisposable
 
     /// <summary>Runs nft once.</summary>
     /// <returns>The error; null on success.</returns>
-    public string? Run(string script) => Record("") ?? PacketFilter.Run(script, out _);
+    public string? Run(string script) =>
+        Record("") ?? (nft is null ? PacketFilter.Run(script, out _) : nft(script));
 
     /// <summary>The agent's tables that the kernel has; null if it cannot be queried. Does not run nft.</summary>
     public List<FilterTable>? ListTables()

@@ -1,4 +1,5 @@
 using Ha.Lab.Clusters;
+using Ha.Lab.Probing;
 using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
@@ -20,10 +21,20 @@ public sealed class FailbackTests(ITestOutputHelper output) : ClusterStory(outpu
 
         Cluster.StartAndServe();
 
-        Partition(() => Cluster.Lab.Switch.PortDown(S1.Node), () => Cluster.Lab.Switch.PortUp(S1.Node), S2);
+        Partition(() => Cluster.Lab.Switch.PortDown(S1.Node), PlugInWhileClientsAreConnected, S2);
         Partition(() => Cluster.Lab.Switch.Cut(S2.Node), Cluster.Lab.Switch.Heal, S1);
         Partition(() => Cluster.Lab.Switch.Cut(S2.Node), Cluster.Lab.Switch.Heal, S1);
         Partition(() => Cluster.Lab.Switch.Cut(S1.Node), Cluster.Lab.Switch.Heal, S2);
+    }
+
+    private void PlugInWhileClientsAreConnected()
+    {
+        using var clients = new ConnectedClients(Cluster.Lab, 5);
+        Cluster.Lab.Switch.PortUp(S1.Node);
+        WaitUntilAtRest();
+        var answers = clients.Answers;
+        WaitUntil(() => clients.Cut > 0 || clients.Answers > answers + 20, "connected clients get no answer");
+        Assert.True(clients.Cut == 0, $"{clients.Cut} connections were cut: {clients.Problem}");
     }
 
     private void Partition(Action begin, Action end, HaNode connected)

@@ -38,6 +38,17 @@ public sealed class ContainerTests : IDisposable
         WaitUntilServedBy("s1");
     }
 
+    // Docker's defaults expose both defects, and podman's do not.
+    [Fact]
+    public void OneServiceBuildsTheImage_AndHaproxyHasAConnectionLimit()
+    {
+        static IEnumerable<string> FirstWords(string file) =>
+            File.ReadLines(file).Select(static line => line.Trim().Split(' ')[0]);
+
+        Assert.Single(FirstWords(Compose), "build:");
+        Assert.Contains("maxconn", FirstWords(Path.Combine(PodmanMachine.Repository, "docker/haproxy.cfg")));
+    }
+
     // The client prints each answer, one a second.
     private void WaitUntilServedBy(string node) => LabClock.WaitUntil(
         () => machine.Run("own", "podman", "logs", "--tail", "1", "docker_client_1").Trim() == $"hello from {node}",

@@ -22,6 +22,9 @@ public sealed class FirstStartTests(ITestOutputHelper output) : PackageStory
             .Contains("API token", StringComparison.Ordinal), Soon, () => S1.Shell("journalctl --no-pager -u ha-web"));
         Assert.Equal(S1.Run("cat", "/etc/ha-appliance/api-token"), S2.Run("cat", "/etc/ha-appliance/api-token"));
 
+        // Minimal hosts lack both: the unit's reload needs kill, and alerts need the public certificate authorities.
+        Assert.Empty(((string[])["ca-certificates", "procps"]).Except(
+            S1.Run("dpkg-query", "-W", "-f=${Depends}", "ha-appliance").Split(',', StringSplitOptions.TrimEntries)));
         Assert.All(["ha-api", "ha-web"], unit => Assert.InRange(Exposure(S1, unit), 0, 2.0));
 
         // A unit that somebody enables at boot beside the cluster is told while that is so.

@@ -11,6 +11,10 @@ public sealed class RpmTests : PackageStory
         string Rpm(string words) => S1.Shell($"rpm --force-debian --nodeps {words} /run/lab/packages/*.rpm 2>&1");
         Assert.Contains("digests OK", S1.Shell("rpm -K /run/lab/packages/*.rpm"), StringComparison.Ordinal);
 
+        // Not the names of packages: they differ between Red Hat and SUSE.
+        Assert.Empty(((string[])["libssl.so.3()(64bit)", "/usr/sbin/useradd"])
+            .Except(S1.Shell("rpm -qpR /run/lab/packages/*.rpm").Split('\n', StringSplitOptions.TrimEntries)));
+
         Assert.Contains("Begin with: ha-agent setup", Rpm("-i"), StringComparison.Ordinal);
         S1.Shell("rpm -V --nodeps ha-appliance");
 

@@ -32,6 +32,44 @@ public sealed class DrainTopologyTests : TwoKeepers
         AssertSpeaks(early, served);
     }
 
+    [Theory]
+    [InlineData(Four, "10.77.0.9")]
+    [InlineData(Six, "fd77::9")]
+    public void KernelWithoutTheEgressHook_Drains_AndTheNewOwnerConnectsFromTheAddress(string address, string backend)
+    {
+        next.HasEgressHook = false;
+        using var listener = KeeperNode.Listen(client);
+        former.Do(address, OperationKind.Start);
+        using var early = Connect(address);
+        using var served = former.Accept();
+        SwitchOver(address);
+
+        using var outbound = Connect(next.Host, backend, source: new IPEndPoint(IPAddress.Parse(address), 0));
+        using var accepted = KeeperNode.Accept(listener);
+
+        AssertSpeaks(accepted, outbound);
+        AssertSpeaks(early, served);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void DrainTimeIsOver_AClientThatStillWaitsIsReset(bool behindDnat)
+    {
+        using var container = behindDnat ? Container(former.Host) : null;
+        using var listener = container is null ? null : KeeperNode.Listen(container);
+        (former.DrainSeconds, next.DrainSeconds) = (1, 1);
+        former.Do(Four, OperationKind.Start);
+        using var waiting = Connect(Four);
+        former.WaitUntilReported(1);
+
+        former.Do(Four, OperationKind.Stop, counterpart: "2");
+        next.Do(Four, OperationKind.Start, counterpart: "1");
+
+        AssertIsReset(waiting);
+        Wait.Until(() => !former.Has(Four), "the end of the drain");
+    }
+
     [Fact]
     public void NewOwnerTranslatesAnInnerHostToTheAddress_ItsRepliesAreNotForwarded()
     {
@@ -136,21 +174,21 @@ public sealed class DrainTopologyTests : TwoKeepers
     {
         former.Host.Run(() => File.WriteAllText("/proc/sys/net/ipv4/conf/all/rp_filter", "1"));
         former.Do(address, OperationKind.Start);
-        using (var remote = Connect(address))
-        using (former.Accept())
-        using (var early = Connect(former.Host, address))
-        using (var served = former.Accept())
-        {
-            SwitchOver(address);
+        using var remote = Connect(address);
+        using var servedRemote = former.Accept();
+        using var early = Connect(former.Host, address);
+        using var served = former.Accept();
+        SwitchOver(address);
 
-            using var late = Connect(former.Host, address);
-            using var servedByNext = next.Accept();
-            AssertSpeaks(late, servedByNext);
-            AssertSpeaks(servedByNext, late);
-            AssertSpeaks(early, served);
-            AssertSpeaks(served, early);
-        }
+        using var late = Connect(former.Host, address);
+        using var servedByNext = next.Accept();
+        AssertSpeaks(late, servedByNext);
+        AssertSpeaks(servedByNext, late);
+        AssertSpeaks(early, served);
+        AssertSpeaks(served, early);
 
+        // The new connection stays open, and must not prolong the drain.
+        foreach (var socket in new[] { remote, servedRemote, early, served }) socket.Dispose();
         Wait.Until(() => former.Tables.Length == 0 && AcceptLocal() == "0\n", "the former node is as before");
 
         string AcceptLocal() => former.Host.Run(() => File.ReadAllText("/proc/sys/net/ipv4/conf/eth0/accept_local"));

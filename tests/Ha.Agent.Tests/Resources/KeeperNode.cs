@@ -45,7 +45,7 @@ internal sealed class KeeperNode : IDisposable
         clients = new ClientWatch(publication, Post);
         keeper = Host.Run(() => new VirtualIpKeeper(announcer, [], new KeeperOutlets(() => true, Posted.Enqueue)
         {
-            IsServedOn = static _ => true, Paths = new ClientPaths(folder.File("paths")),
+            IsServedOn = static _ => true, Paths = new ClientPaths(folder.File("paths"), RunNft),
             HardwareOf = node => KnowsHardware ? [$"02:00:00:00:00:0{node}"] : [],
             FindObstacle = _ => Obstacle, Changed = clients.Changed, AbandonClients = clients.Abandon,
         }));
@@ -60,6 +60,11 @@ internal sealed class KeeperNode : IDisposable
     public DrainObstacle? Obstacle { get; set; }
 
     public bool KnowsHardware { get; set; } = true;
+
+    /// <summary>False: nft rejects the egress hook, as it does before Linux 5.16.</summary>
+    public bool HasEgressHook { get; set; } = true;
+
+    public int DrainSeconds { get; set; } = 300;
 
     public ConcurrentQueue<ClusterInput> Posted { get; } = new();
 
@@ -90,7 +95,8 @@ internal sealed class KeeperNode : IDisposable
 
     public void Do(string address, OperationKind kind, string? counterpart = null)
     {
-        var vip = VirtualIpSettingsTests.Resource([("address", address), ("lease", "60")]);
+        var vip = VirtualIpSettingsTests.Resource(
+            [("address", address), ("lease", "60"), ("drain", $"{DrainSeconds}")]);
         var ends = new ConcurrentQueue<OperationResult>();
         Host.Run(() => addresses.Run([new RunOperation(1, vip, kind, Patience, true) { Counterpart = counterpart }],
             (_, result) => ends.Enqueue(result)));
@@ -118,6 +124,9 @@ internal sealed class KeeperNode : IDisposable
         foreach (var part in (IDisposable[])[keeper, clients, announcer, routes, service, publication, Host, folder])
             part.Dispose();
     }
+
+    private string? RunNft(string script) => PacketFilter.Run(
+        HasEgressHook ? script : script.Replace("hook egress", "hook unknown", StringComparison.Ordinal), out _);
 
     private bool Post(ClusterInput input)
     {

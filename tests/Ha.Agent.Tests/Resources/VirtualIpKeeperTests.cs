@@ -115,6 +115,23 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
         Wait.Until(() => posted.OfType<ResourceDisturbed>().Any(), "disturbed");
     }
 
+    // What `nmcli connection up` does.
+    [Fact]
+    public void RemovedBeforeTheHostsOwnAddress_IsRestoredAndAnnounced_WithoutAFailure()
+    {
+        var vip = Vip(Address, ("lease", "2"), ("arp_count", "1"));
+        Do(vip, OperationKind.Start);
+        using var sniffer = hosts.Two.Run(() => new FrameSniffer());
+
+        Remove(Address);
+        hosts.One.Execute("ip", "addr", "del", "10.77.0.1/24", "dev", "eth0");
+        hosts.One.Execute("ip", "addr", "add", "10.77.0.1/24", "dev", "eth0");
+
+        Assert.NotNull(sniffer.Next(IsAnnouncement, Patience));
+        Wait.Until(() => Has(Address) && WaitsFor() is null or "", "restored");
+        Assert.Empty(posted.OfType<ResourceDisturbed>());
+    }
+
     [Fact]
     public void LinkLocalAddressOnTwoInterfaces_EachIsStartedAndStoppedByItself()
     {

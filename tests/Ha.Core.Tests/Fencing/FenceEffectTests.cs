@@ -35,6 +35,29 @@ public sealed class FenceEffectTests
         Assert.Equal((FencePhase.Fenced, "off"), (story.Fencer.States[0].Phase, story.Fencer.ConfirmedState("s2")));
     }
 
+    [Theory]
+    [InlineData(FenceEffect.LeftOff, true)]
+    [InlineData(FenceEffect.AsRequested, false)]
+    public void DeviceLeavesTheNodeOff_TheOperatorIsAskedToStartIt(FenceEffect effect, bool isAsked) => Assert.Equal(
+        isAsked, Fence(Level("sbd"), ("sbd", effect)).Sentences.Exists(
+            static sentence => sentence.Contains("by hand", StringComparison.Ordinal)));
+
+    [Theory]
+    [InlineData("external/ipmi", true, true)]
+    [InlineData("ssh", true, false)]
+    [InlineData("external/sbd", true, false)]
+    [InlineData("external/ssh", false, false)]
+    [InlineData("external/hetzner", false, false)]
+    [InlineData("rcd_serial", false, false)]
+    [InlineData("drac3", false, false)]
+    [InlineData("meatware", false, false)]
+    public void StonithPlugin_Resets_AndIsOnlySwitchedWhereItSupportsThat(string plugin, bool off, bool on)
+    {
+        var abilities = FenceAbilities.OfStonithPlugin(plugin);
+
+        Assert.Equal((true, off, on), (abilities.Resets, abilities.CanSwitchOff, abilities.CanSwitchOn));
+    }
+
     [Fact]
     public void LevelOfTwoFabricSwitches_EndsWithoutOn()
     {

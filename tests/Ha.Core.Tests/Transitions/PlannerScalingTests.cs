@@ -4,8 +4,8 @@ using Xunit.Abstractions;
 namespace Ha.Core.Tests.Transitions;
 
 /// <summary>
-/// The planner runs on the heartbeat thread, so its cost must grow linearly: through a first start, a switchover and
-/// the end of a split-brain, with a new plan in the middle of each.
+/// The planner runs on the heartbeat thread, so its cost must grow linearly: through a first start during which the
+/// peer is lost, a switchover and the end of a split-brain, with new plans in the middle of each.
 /// </summary>
 public sealed class PlannerScalingTests(ITestOutputHelper output)
 {
@@ -40,7 +40,7 @@ public sealed class PlannerScalingTests(ITestOutputHelper output)
     {
         var walk = new ReplanningWalk(LargeDocuments.Text(shape, resources), seed: resources, stepsPerPlan);
         walk.Standby("s2");
-        walk.Settle();
+        walk.Settle(loseNode: "s2");
         Assert.Equal((resources, 0), (walk.StartedOn("s1"), walk.StartedOn("s2")));
         walk.Standby("s1");
         walk.Settle();

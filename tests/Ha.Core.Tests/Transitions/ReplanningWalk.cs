@@ -18,6 +18,7 @@ internal sealed class ReplanningWalk
     private readonly Random random;
     private readonly int stepsPerPlan;
     private ClusterIntents intents = ClusterIntents.None;
+    private string? lost;
 
     /// <param name="document">The cluster configuration.</param>
     /// <param name="seed">Decides the order of results.</param>
@@ -53,7 +54,8 @@ internal sealed class ReplanningWalk
     }
 
     /// <summary>Walks until the plan is empty.</summary>
-    public void Settle()
+    /// <param name="loseNode">A node that is lost from the first start until the end of the walk.</param>
+    public void Settle(string? loseNode = null)
     {
         for (var transitions = 0; Plan() is { IsEmpty: false } graph; transitions++)
         {
@@ -65,6 +67,7 @@ internal sealed class ReplanningWalk
             {
                 foreach (var action in engine.TakeReady())
                 {
+                    if (action.Kind == OperationKind.Start) lost = loseNode;
                     running.Add(action);
                     Change(action, report => Begun(report, action.Kind));
                 }
@@ -79,14 +82,19 @@ internal sealed class ReplanningWalk
 
             Assert.True(engine.Finished);
         }
+
+        lost = null;
     }
 
     private TransitionGraph Plan()
     {
         var state = new ClusterState
         {
-            Nodes = [.. reports.Select(static node =>
-                new NodeSituation { Name = node.Key, Presence = NodePresence.Member, Resources = [.. node.Value] })],
+            Nodes = [.. reports.Select(node => new NodeSituation
+            {
+                Name = node.Key, Presence = node.Key == lost ? NodePresence.Lost : NodePresence.Member,
+                Resources = [.. node.Value],
+            })],
             HaveQuorum = true, Intents = intents, At = Documents.Now,
         };
         var (bytes, began) = (GC.GetAllocatedBytesForCurrentThread(), Stopwatch.GetTimestamp());
