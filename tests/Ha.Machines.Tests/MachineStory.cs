@@ -13,6 +13,9 @@ public abstract class MachineStory(ITestOutputHelper output) : IDisposable
     /// <summary>The cluster's address.</summary>
     protected const string VirtualAddress = "192.168.1.100";
 
+    /// <summary>The line of ha.cf that arms the watchdog.</summary>
+    protected const string Watchdog = "watchdog /dev/watchdog";
+
     /// <summary>When a test gives up waiting: an emulated machine is 10 to 20 times slower than a real one, on a host
     /// that may be busy.</summary>
     private static readonly TimeSpan Soon = TimeSpan.FromMinutes(15);
@@ -38,15 +41,16 @@ public abstract class MachineStory(ITestOutputHelper output) : IDisposable
     /// <summary>Both machines run a cluster, and s1, the preferred node, has its address.</summary>
     /// <param name="document">The cluster configuration that they begin with; null: only the address.</param>
     /// <param name="prepare">Runs on each machine before its agent starts.</param>
-    /// <param name="media">Further lines of ha.cf.</param>
-    private protected void StartAndServe(string? document = null, Action<Machine>? prepare = null, string media = "")
+    /// <param name="settings">Further lines of ha.cf.</param>
+    private protected void StartAndServe(
+        string? document = null, Action<Machine>? prepare = null, string settings = Watchdog)
     {
         var from = LabClock.Now;
         rack = new Rack();
         claims = rack.Watch(VirtualAddress);
         Tell($"both machines are up after {Seconds(from)}");
         if (prepare is not null) Parallel.Invoke(() => prepare(S1), () => prepare(S2));
-        Parallel.Invoke(() => Install(S1, S2, document, media), () => Install(S2, S1, document, media));
+        Parallel.Invoke(() => Install(S1, S2, document, settings), () => Install(S2, S1, document, settings));
         WaitUntilOwnedBy(S1);
         WaitUntil(() => Status(S2).Contains("ACTIVE on s1", StringComparison.Ordinal), "the cluster does not settle");
         Tell($"s1 serves after {Seconds(from)}");
@@ -82,7 +86,7 @@ public abstract class MachineStory(ITestOutputHelper output) : IDisposable
     private protected static string Events(Machine machine) =>
         machine.Try("ha-agent", "events", "--limit", "60").Output;
 
-    private static void Install(Machine machine, Machine peer, string? document, string media)
+    private static void Install(Machine machine, Machine peer, string? document, string settings)
     {
         machine.Shell("""
             mount -t 9p -o trans=virtio,version=9p2000.L,msize=524288 program /mnt
@@ -104,8 +108,7 @@ public abstract class MachineStory(ITestOutputHelper output) : IDisposable
             logfacility local0
             ucast eth0 {peer.Address}
             ucast eth1 {peer.HeartbeatAddress}
-            {media}
-            watchdog /dev/watchdog
+            {settings}
             auto_failback on
             node s1
             node s2

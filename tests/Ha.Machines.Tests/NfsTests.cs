@@ -74,7 +74,8 @@ public sealed class NfsTests(ITestOutputHelper output) : MachineStory(output)
     [Fact]
     public void ServerLosesPower_ThenIsSwitchedBack_ClientsKeepTheirLocksAndHandles_AndNoAcknowledgedWriteIsLost()
     {
-        StartAndServe(Document, Prepare);
+        // No watchdog: with three busy machines on two processors, an agent can stall for its whole timeout.
+        StartAndServe(Document, Prepare, settings: "");
         Rack.StartClient();
         var client = Rack.Client;
         NfsWriter[] writers =

@@ -9,7 +9,7 @@ public sealed class SerialLineTests(ITestOutputHelper output) : MachineStory(out
     [Fact]
     public void BothNetworksAreCut_TheSerialLinePreventsATakeover_UntilTheOwnerLosesPower()
     {
-        StartAndServe(media: "baud 115200\nserial /dev/ttyS1");
+        StartAndServe(settings: $"{Watchdog}\nbaud 115200\nserial /dev/ttyS1");
 
         Rack.Partition();
         var cut = LabClock.Now;
