@@ -27,7 +27,7 @@ public sealed class NfsTests(ITestOutputHelper output) : MachineStory(output)
         echo '{VirtualAddress} nfs' >>/etc/hosts
         """;
 
-    // The timeouts and intervals are those of an emulated machine.
+    // The timeouts, intervals and the lease are those of an emulated machine.
     private static readonly string Document = $$"""
         {
           "operationDefaults": { "timeout": "10min" },
@@ -55,7 +55,7 @@ public sealed class NfsTests(ITestOutputHelper output) : MachineStory(output)
             },
             {
               "id": "nfs-address", "type": "builtin:vip",
-              "parameters": { "address": "{{VirtualAddress}}", "prefix": "24" }
+              "parameters": { "address": "{{VirtualAddress}}", "prefix": "24", "lease": "15" }
             },
             {
               "id": "nfs-notify", "type": "ocf:heartbeat:nfsnotify",
