@@ -131,6 +131,7 @@ internal sealed class Coordinator(EngineOptions options, EngineStep step, PeerTa
 
         if (pauses.FindUnheard() is not null || authority.WhyNothingMayStart() is not null
             || pace.IsPlannedLater()) return;
+        guard.NotePauses(pauses.LongPauses);
         var state = guard.Narrow(Situation(), running.Active, open);
         var decided = Plan(state);
         var plan = decided with { Graph = guard.Filter(decided.Graph) };

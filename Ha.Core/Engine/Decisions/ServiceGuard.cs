@@ -38,6 +38,7 @@ internal sealed class ServiceGuard
     // Groups that run on the other nodes: what of them this guard has stopped, it may start again.
     private readonly HashSet<string> kept = new(StringComparer.Ordinal);
     private MonotonicTime? since;
+    private int knownPauses;
 
     /// <summary>The transition that this guard has begun; null when none.</summary>
     public TransitionEngine? Walking { get; set; }
@@ -66,6 +67,14 @@ internal sealed class ServiceGuard
         Without = "";
         kept.Clear();
         Walking = null;
+    }
+
+    /// <summary>During a pause of this node an open node may have taken over what this guard has stopped.</summary>
+    /// <param name="longPauses">The number of such pauses so far.</param>
+    public void NotePauses(int longPauses)
+    {
+        if (longPauses != knownPauses) kept.Clear();
+        knownPauses = longPauses;
     }
 
     /// <summary>The state as if open nodes were off; what runs elsewhere stays, whatever operators want.</summary>

@@ -29,6 +29,9 @@ internal sealed class Pauses(EngineOptions options, EngineStep step, PeerTable p
     /// <summary>Whether a pause that was longer than the deadtime has ended just now.</summary>
     public bool HasJustEnded => endedAt is { } end && step.At - end < options.Deadtime * 2;
 
+    /// <summary>Counts the pauses during which a peer may have declared this node dead.</summary>
+    public int LongPauses { get; private set; }
+
     /// <summary>Whether the others have been told to expect one.</summary>
     public bool AreExcused => work.IsExcused;
 
@@ -60,6 +63,7 @@ internal sealed class Pauses(EngineOptions options, EngineStep step, PeerTable p
     {
         step.IsStalled = false;
         if (length >= options.Deadtime) endedAt = step.At;
+        if (length >= (AreExcused ? work.LongestDeadtime : options.Deadtime) / 2) LongPauses++;
         // Who stands still again before he has heard anybody knows no more than before.
         if (length >= options.Deadtime / 2 || unawareUntil is not null)
         {
