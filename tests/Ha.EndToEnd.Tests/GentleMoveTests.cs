@@ -110,7 +110,9 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
         }
         else
         {
-            document["resources"]!.AsArray().Add(JsonNode.Parse("""{ "id": "app", "type": "ocf:heartbeat:Dummy" }"""));
+            document["resources"]!.AsArray().Add(JsonNode.Parse("""
+                { "id": "app", "type": "ocf:heartbeat:Dummy", "parameters": { "state": "/run/app.state" } }
+                """));
             Copy(document, "colocations", "resource", "app")["with"] = "address";
             Copy(document, "orders", "then", "app")["first"] = "address";
         }
