@@ -102,7 +102,7 @@ public sealed class TransitionEngine(
         states[action] = succeeded ? StepState.Succeeded : StepState.Failed;
         for (var later = action; later < states.Length; later++)
         {
-            if (!succeeded) CancelIfInVain(Graph.Actions[later]);
+            if (!succeeded) CancelIfBlocked(Graph.Actions[later]);
             runs[later] = OutcomeOfRun(Graph.Actions[later]);
         }
 
@@ -205,7 +205,7 @@ public sealed class TransitionEngine(
     }
 
     // Prerequisites have smaller numbers, so one pass reaches everything that depends on a failure.
-    private void CancelIfInVain(TransitionAction action)
+    private void CancelIfBlocked(TransitionAction action)
     {
         if (states[action.Number] == StepState.Pending
             && (action.After.Any(one => OutcomeFor(action, one) is StepState.Failed or StepState.Cancelled)
