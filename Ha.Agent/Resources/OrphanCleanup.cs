@@ -55,6 +55,9 @@ internal sealed class OrphanCleanup(IAgentClass scripts, ScriptEnvironment envir
 
     private OperationResult Stop(AgentCall call, string file)
     {
+        // A recorded process that has ended is a crashed daemon or a launcher (double fork). A monitor shows which.
+        if (DaemonFile.Read(file).Exists(static daemon => daemon.Refresh() is null))
+            Monitor(call.Part(OperationKind.Monitor, call.Left / 4), file);
         var result = scripts.Run(call);
         return result.Outcome == OperationOutcome.Succeeded ? WithNote(result, EndOrphans(call, file)) : result;
     }

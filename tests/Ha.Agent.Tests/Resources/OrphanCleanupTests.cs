@@ -86,13 +86,15 @@ public sealed class OrphanCleanupTests : IDisposable
         var renamed = service with { Id = "renamed" };
         Succeed(renamed, OperationKind.Probe, formerId: service.Id);
 
-        Succeed(renamed, OperationKind.Stop, seconds: 3);
+        Succeed(renamed, OperationKind.Stop, seconds: 12);
 
         Assert.Equal(names[..3], names.Where(name => ProcessStatus.Read(processes[name].Id) is not null));
     }
 
-    [Fact]
-    public void DaemonThatReplacedItsLauncher_SurvivesAStopThatLeavesItRunning()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void DaemonThatReplacedItsLauncher_SurvivesAStopThatLeavesItRunning(bool monitored)
     {
         var service = Service("""
             sh -c 'sleep 600 & echo $! >daemon.pid; wait' & echo $! >launcher.pid
@@ -103,7 +105,7 @@ public sealed class OrphanCleanupTests : IDisposable
         launcher.Signal(Libc.SignalKill);
         Wait.Until(() => ProcessStatus.Read(launcher.Id) is null, "the launcher has exited", 60);
 
-        Succeed(service, OperationKind.Monitor);
+        if (monitored) Succeed(service, OperationKind.Monitor);
         Succeed(service, OperationKind.Stop);
 
         Assert.NotNull(ProcessStatus.Read(daemon.Id));
