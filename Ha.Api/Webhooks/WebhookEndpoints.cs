@@ -171,19 +171,24 @@ internal static class WebhookEndpoints
         settings.Secret is { } secret && WebhookRequest.CheckSecret(secret) is { } wrong
             ? new("/secret", wrong) : null);
 
-    private static Webhook Show(WebhooksContext outbox, WebhookRow row) => new()
+    private static Webhook Show(WebhooksContext outbox, WebhookRow row)
     {
-        Id = row.Id,
-        Url = row.Url,
-        Format = row.Format,
-        Enabled = row.Enabled,
-        DisabledReason = row.DisabledReason,
-        MinimumSeverity = row.MinimumSeverity,
-        Kinds = row.KindsOrAll(),
-        CreatedAt = UnixTime.FromMicroseconds(row.CreatedAtMicroseconds),
-        Pending = outbox.Deliveries.Count(message =>
-            message.WebhookId == row.Id && message.State == DeliveryState.Pending),
-        DeadLetters = outbox.Deliveries.Count(message =>
-            message.WebhookId == row.Id && message.State == DeliveryState.Dead),
-    };
+        // One query: between two, the sender could give up a pending message, which would then count twice.
+        var counts = outbox.Deliveries.Where(message => message.WebhookId == row.Id)
+            .GroupBy(message => message.State, (state, messages) => new { State = state, Count = messages.Count() })
+            .ToDictionary(static group => group.State, static group => group.Count);
+        return new()
+        {
+            Id = row.Id,
+            Url = row.Url,
+            Format = row.Format,
+            Enabled = row.Enabled,
+            DisabledReason = row.DisabledReason,
+            MinimumSeverity = row.MinimumSeverity,
+            Kinds = row.KindsOrAll(),
+            CreatedAt = UnixTime.FromMicroseconds(row.CreatedAtMicroseconds),
+            Pending = counts.GetValueOrDefault(DeliveryState.Pending),
+            DeadLetters = counts.GetValueOrDefault(DeliveryState.Dead),
+        };
+    }
 }
