@@ -22,10 +22,12 @@ internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSe
     public async Task RunAsync(Func<ImmutableArray<Right>?> permissions, CancellationToken stop)
     {
         using var news = agent.Listen(MostEventsWaiting);
-        while (permissions() is { } rights)
+        while (true)
         {
             var taken = news.Take();
             var state = agent.State;
+            // Read last, so that nothing that happened after a revocation is sent with the earlier permissions.
+            if (permissions() is not { } rights) return;
             var mask = rights.Contains(Right.Configure) ? null : await secrets.MaskAsync(stop);
             if (mask != lastMask) (lastMask, sent) = (mask, null); // the same snapshot reads differently
             if (SnapshotIsDue(state)) await SendAsync(state.Snapshot!, mask);
