@@ -97,15 +97,7 @@ internal sealed partial class VirtualIpKeeper
                 || resource.Find(vip) is not null) return;
             resource.Silence(vip);
             if (vip.Renewal is not null && LoopClocks.Monotonic - vip.RenewedAt >= vip.Lease) return;
-            if (resource.PlaceAnew(vip).WaitsFor is { Length: > 0 } condition)
-            {
-                vip.AwayFor = condition;
-                vip.NextRenewal = MonotonicTime.Never;
-                vip.LookAt = default;
-                return;
-            }
-
-            if (Repair(vip)) return;
+            if (Awaits(vip, resource.PlaceAnew(vip).WaitsFor) || Repair(vip)) return;
             lost = vip.Lost = $"{vip.Settings.Address} was removed from {vip.Link!.Name} by somebody else.";
             vip.NextRenewal = MonotonicTime.Never;
         }
@@ -113,13 +105,25 @@ internal sealed partial class VirtualIpKeeper
         outlets.Post(new ResourceDisturbed(vip.Resource, lost));
     }
 
+    // An address whose network is missing has not failed: it returns with the network.
+    private static bool Awaits(ManagedAddress vip, string? condition)
+    {
+        if (string.IsNullOrEmpty(condition)) return false;
+        vip.AwayFor = condition;
+        vip.NextRenewal = MonotonicTime.Never;
+        vip.LookAt = default;
+        return true;
+    }
+
     // systemd-networkd and NetworkManager drop foreign addresses when they restart. The services are not at fault.
     private bool Repair(ManagedAddress vip)
     {
         var now = LoopClocks.Monotonic;
         while (vip.Removals.TryPeek(out var oldest) && now - oldest > RemovalWindow) vip.Removals.Dequeue();
-        if (vip.Removals.Count == MaxRepairs || !guarded.Contains(vip.Resource) || !outlets.MayClaim()
-            || resource.Run(vip, OperationKind.Start).Outcome != OperationOutcome.Succeeded) return false;
+        if (vip.Removals.Count == MaxRepairs || !guarded.Contains(vip.Resource) || !outlets.MayClaim()) return false;
+        var start = resource.Run(vip, OperationKind.Start);
+        // The daemon may have removed the host's own address in the meantime.
+        if (start.Outcome != OperationOutcome.Succeeded) return Awaits(vip, start.WaitsFor);
         vip.Removals.Enqueue(now);
         complaints.Tell(EventKind.AddressRestored, EventSeverity.Warning, vip.Resource,
             $"Another program removed {vip.Settings.Address} from {vip.Link!.Name}, and the agent restored it. If "

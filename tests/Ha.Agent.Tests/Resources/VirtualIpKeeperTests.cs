@@ -99,7 +99,8 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
     [InlineData("fd77::100")]
     public void RemovedByANetworkDaemon_IsRestoredWithoutAFailure_UnlessThatRepeatsQuickly(string address)
     {
-        var vip = Vip(address, ("lease", "2"));
+        // No renewal is due during the test: it would restore the address too, without counting the removal.
+        var vip = Vip(address, ("lease", "60"));
         Do(vip, OperationKind.Start);
 
         for (var restarts = 0; restarts < 5; restarts++)
@@ -119,7 +120,7 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
     [Fact]
     public void RemovedBeforeTheHostsOwnAddress_IsRestoredAndAnnounced_WithoutAFailure()
     {
-        var vip = Vip(Address, ("lease", "2"), ("arp_count", "1"));
+        var vip = Vip(Address, ("lease", "60"), ("arp_count", "1"));
         Do(vip, OperationKind.Start);
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
 
