@@ -31,6 +31,9 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
 
     // The quick looks go on for so long after a SYN, for its handshake.
     private static readonly TimeSpan HandshakeTime = TimeSpan.FromMilliseconds(300);
+
+    // A handshake behind DNAT changes no counter when it completes, so listings continue for so long after its SYN.
+    private static readonly TimeSpan SlowHandshakeTime = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan LongestSleep = TimeSpan.FromMinutes(1);
 
     // Messages leave one by one, so that no heartbeat waits for a row of them.
@@ -69,6 +72,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private MonotonicTime lookAt = MonotonicTime.Never;
     private MonotonicTime quickLookAt = MonotonicTime.Never;
     private MonotonicTime quickLooksUntil;
+    private MonotonicTime readUntil;
     private SynAlarm? alarm;
     private bool anyArrived;
     private MonotonicTime sayAt;
@@ -254,7 +258,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         open.Clear();
         var (isListened, cpuBefore) = (AnyListens(cluster), LoopCalls.ThreadCpuTime());
         if (!isListened) own.Forget();
-        else if (TryRead(wanted))
+        else if (TryRead(wanted, now))
         {
             if (view.Id != toldIn) own.BeginAnew(((ulong)cluster.Generation << 32) | ++series);
             toldIn = view.Id;
@@ -285,9 +289,10 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         if (taken.Count > 0) TryQuery(connections => connections.Forget(taken, PeersClients.MostConnections));
     }
 
-    private bool TryRead(IReadOnlySet<UInt128> wanted)
+    private bool TryRead(IReadOnlySet<UInt128> wanted, MonotonicTime now)
     {
-        if (!(anyArrived |= arrivals.AnyNew()) && unused.SetEquals(wanted)) return true;
+        if (anyArrived |= arrivals.AnyNew()) readUntil = now + SlowHandshakeTime;
+        if (now >= readUntil && unused.SetEquals(wanted)) return true;
         var isRead = TryQuery(connections => connections.Read(wanted, open, 2 * ToldClients.MostConnections));
         unused = isRead && open.Count == 0 ? [.. wanted] : [];
         return isRead;
