@@ -13,6 +13,8 @@ internal static class NetworkCut
     private const string Remove = "add table netdev ha_drill\ndelete table netdev ha_drill\n"
         + "add table inet ha_drill\ndelete table inet ha_drill\n";
 
+    private static readonly TimeSpan NftTimeout = TimeSpan.FromSeconds(10);
+
     /// <summary>Begins it.</summary>
     /// <param name="time">For how long.</param>
     /// <param name="marker">A file that says that there may be a table to remove.</param>
@@ -22,7 +24,7 @@ internal static class NetworkCut
     {
         try
         {
-            return Cut(time, marker, apply ?? (static script => PacketFilter.Run(script, out _)));
+            return Cut(time, marker, apply ?? (static script => PacketFilter.Run(script, NftTimeout)));
         }
         catch (Exception broken) when (broken is IOException or UnauthorizedAccessException or NetlinkException)
         {
@@ -33,7 +35,7 @@ internal static class NetworkCut
     /// <summary>Removes what is left of one.</summary>
     public static void End(string marker)
     {
-        if (File.Exists(marker) && PacketFilter.Run(Remove, out _) is null) File.Delete(marker);
+        if (File.Exists(marker) && PacketFilter.Run(Remove, NftTimeout) is null) File.Delete(marker);
     }
 
     private static string? Cut(TimeSpan time, string marker, Func<string, string?> apply)

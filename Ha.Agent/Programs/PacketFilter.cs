@@ -10,18 +10,16 @@ internal static class PacketFilter
     private const string Program = "/usr/sbin/nft";
     private const int MostListed = 64 * 1024;
     private static readonly string[] Variables = ["PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LANG=C"];
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(1);
 
     /// <summary>Why it cannot be run; null: it can.</summary>
     public static string? Lack => File.Exists(Program) ? null : $"{Program} is missing: install nftables";
 
     /// <summary>Has it do what a script says: all of it, or nothing.</summary>
     /// <param name="script">In the language of nftables.</param>
-    /// <param name="answer">What it prints.</param>
+    /// <param name="timeout">How long the calling thread may wait.</param>
     /// <returns>What went wrong; null: nothing.</returns>
-    public static string? Run(string script, out string answer)
+    public static string? Run(string script, TimeSpan timeout)
     {
-        answer = "";
         if (Lack is { } lack) return lack;
         try
         {
@@ -31,8 +29,8 @@ internal static class PacketFilter
             if (child is null) return $"{Program} could not be started: {Errno.Text(errno)}";
             using (child)
             {
-                var exit = child.Wait(Limit);
-                answer = exit.Output;
+                var exit = child.Wait(timeout);
+                if (exit.End == ChildEnd.TimedOut) return $"{Program} did not end within {timeout.TotalSeconds} s";
                 return exit is { End: ChildEnd.Exited, Code: 0 } ? null
                     : $"{Program} refuses it: {exit.Output.Split('\n')[0]}";
             }

@@ -21,6 +21,9 @@ internal sealed class ClientPaths(string marker, Func<string, string?>? nft = nu
     private const ushort GetTables = 0xA01;
     private const ushort TableName = 1;
 
+    // Short, because the same thread renews the leases.
+    private static readonly TimeSpan NftTimeout = TimeSpan.FromSeconds(1);
+
     private static readonly string[] Prefixes =
         [DrainRules.SilentPrefix, DrainRules.ForwardingPrefix, DrainRules.LocalPrefix];
 
@@ -38,7 +41,7 @@ internal sealed class ClientPaths(string marker, Func<string, string?>? nft = nu
     /// <summary>Runs nft once.</summary>
     /// <returns>The error; null on success.</returns>
     public string? Run(string script) =>
-        Record("") ?? (nft is null ? PacketFilter.Run(script, out _) : nft(script));
+        Record("") ?? (nft is null ? PacketFilter.Run(script, NftTimeout) : nft(script));
 
     /// <summary>The agent's tables that the kernel has; null if it cannot be queried. Does not run nft.</summary>
     public List<FilterTable>? ListTables()

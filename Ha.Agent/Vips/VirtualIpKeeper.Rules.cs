@@ -21,7 +21,8 @@ internal sealed partial class VirtualIpKeeper
         var linkLocal = OwnAddresses(vip).Find(static own => own.Address.IsIPv6LinkLocal);
         var table = new DrainRules(vip.Settings.Address).Silence(linkLocal?.Address);
         left.IsSilent = true;
-        left.EndedBecause = paths.Install(table);
+        // One retry: a timeout on a busy host would otherwise reset every draining client.
+        left.EndedBecause = paths.Install(table) is null ? null : paths.Install(table);
         if (left.EndedBecause is not null) return;
         left.Tables.Add(table);
         RedirectLocalClients(vip, left);

@@ -28,7 +28,8 @@ public sealed class NetworkCutTests
         }
 
         Assert.Null(hosts.One.Run(() => NetworkCut.Begin(TimeSpan.FromMinutes(10), marker,
-            script => PacketFilter.Run(script.Replace("hook egress", egress, StringComparison.Ordinal), out _))));
+            script => PacketFilter.Run(
+                script.Replace("hook egress", egress, StringComparison.Ordinal), TimeSpan.FromMinutes(1)))));
         Send(one, 2, "during"u8);
         Send(two, 1, "during"u8);
         hosts.One.Run(() => NetworkCut.End(marker));

@@ -126,7 +126,7 @@ internal sealed class KeeperNode : IDisposable
     }
 
     private string? RunNft(string script) => PacketFilter.Run(
-        HasEgressHook ? script : script.Replace("hook egress", "hook unknown", StringComparison.Ordinal), out _);
+        HasEgressHook ? script : script.Replace("hook egress", "hook unknown", StringComparison.Ordinal), Patience);
 
     private bool Post(ClusterInput input)
     {
