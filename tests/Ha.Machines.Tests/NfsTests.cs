@@ -16,6 +16,13 @@ public sealed class NfsTests(ITestOutputHelper output) : MachineStory(output)
         systemctl start nfs-server
         """;
 
+    // An emulated machine notifies NFS 3 clients after about 70 s, when lockd's default grace period of 50 s is over.
+    private const string LongGracePeriod = """
+        echo 'options lockd nlm_grace_period=150' >/etc/modprobe.d/lockd.conf
+        modprobe lockd
+        echo 150 >/proc/sys/fs/nfs/nlm_grace_period
+        """;
+
     // The manual's commands. A reload takes an emulated systemd ten seconds, and the agent's installation makes one.
     private const string Preparation = $"""
         systemctl disable --no-reload --now nfs-server
@@ -110,6 +117,7 @@ public sealed class NfsTests(ITestOutputHelper output) : MachineStory(output)
 
     private static void Prepare(Machine machine)
     {
+        machine.Shell(LongGracePeriod);
         machine.Shell(Installation);
         machine.Shell(Preparation);
         if (machine.Name == "s1")
