@@ -39,8 +39,8 @@ install_tools() {
     fi
     if selected packages; then
         # The last line is what package.sh needs: two builds side by side cannot both call apt.
-        names+=(containernetworking-plugins curl haproxy heartbeat iproute2 iptables kmod mmdebstrap nftables podman
-            podman-compose prometheus resource-agents runc systemd util-linux
+        names+=(ca-certificates containernetworking-plugins curl haproxy heartbeat iproute2 iptables kmod mmdebstrap
+            nftables podman podman-compose procps prometheus resource-agents runc systemd util-linux
             binutils git lowdown man-db rpm)
     fi
     if selected machines; then

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
@@ -64,7 +65,7 @@ internal sealed class FakeAgent : IAsyncDisposable
     public ImmutableArray<ConfigurationDifference>? Differences { get; set; }
 
     /// <summary>The agents of the other nodes, which hear what clients of this one say.</summary>
-    public List<FakeAgent> Peers { get; } = [];
+    public ConcurrentBag<FakeAgent> Peers { get; } = [];
 
     public ImmutableList<JournalEntry> Journal => journal;
 

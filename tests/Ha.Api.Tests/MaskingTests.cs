@@ -14,6 +14,7 @@ namespace Ha.Api.Tests;
 public sealed class MaskingTests : IAsyncLifetime
 {
     private const string Configuration = "/api/v1/configuration";
+    private const string Differences = "/api/v1/haproxy/differences";
     private const string Alias = "backup::***";
 
     private ApiApplication api = null!;
@@ -26,6 +27,9 @@ public sealed class MaskingTests : IAsyncLifetime
             CanaryCluster.Plant(application.Agent, $"{application.RuntimeDirectory}/haproxy.cfg"));
         user = await PeopleTests.AddAsync(api.Client, """{"name":"viewer"}""");
         reader = api.NewClient(user.Token);
+        var secrets = api.Parts.GetRequiredService<KnownSecrets>();
+        await Until.TrueAsync(async () =>
+            await secrets.MaskAsync(CancellationToken.None) != SecretMask.WithoutConfiguration, "the mask is loaded");
     }
 
     public async Task DisposeAsync()
@@ -51,14 +55,14 @@ public sealed class MaskingTests : IAsyncLifetime
         await AppendEventsAsync();
         foreach (var happened in CanaryCluster.Events())
             seen[happened.Id] = (await hub.NextAsync("EventAppended")).ToString();
-        await Until.TrueAsync(async () => (await reader.GetStringAsync("/api/v1/haproxy/differences"))
+        await Until.TrueAsync(async () => (await reader.GetStringAsync(Differences))
             .Contains("server web1 10.0.0.1:80 check inter 2s ***", StringComparison.Ordinal), "s2 sends its file");
 
         List<string> withCanary = [];
         foreach (var path in GetRoutes())
         {
-            seen[path] = await BodyAsync(reader.GetAsync(path));
-            if (HasCanary(await BodyAsync(api.Client.GetAsync(path.Replace(Alias, CanaryCluster.Script)))))
+            seen[path] = await CompleteAnswerAsync(reader, path);
+            if (HasCanary(await CompleteAnswerAsync(api.Client, path.Replace(Alias, CanaryCluster.Script))))
                 withCanary.Add(path);
         }
 
@@ -195,6 +199,8 @@ public sealed class MaskingTests : IAsyncLifetime
         await api.StopAgentAsync();
         await api.RestartProgramAsync();
         using var client = api.NewClient(user.Token);
+        await Until.TrueAsync(
+            async () => (await client.GetAsync("/api/v1/events")).IsSuccessStatusCode, "the history is open");
 
         var events = await client.GetStringAsync("/api/v1/events?kind=checkFailed");
 
@@ -263,6 +269,18 @@ public sealed class MaskingTests : IAsyncLifetime
         request.Content = CommandTests.Json(document);
         request.Headers.Add("If-Match", "\"2.0\"");
         return await api.Client.SendAsync(request);
+    }
+
+    // Each request for the differences asks s2 again, and omits its file if it answers late.
+    private static async Task<string> CompleteAnswerAsync(HttpClient client, string path)
+    {
+        var body = "";
+        await Until.TrueAsync(async () =>
+        {
+            body = await BodyAsync(client.GetAsync(path));
+            return path != Differences || body.Contains("server web1", StringComparison.Ordinal);
+        }, "s2 sends its file");
+        return body;
     }
 
     private static async Task<string> BodyAsync(Task<HttpResponseMessage> request)

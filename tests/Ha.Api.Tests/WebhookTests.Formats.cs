@@ -75,6 +75,7 @@ public sealed partial class WebhookTests
         var id = (await two.GetAsync(Path, ApiJson.Shared.PageWebhook)).Items.Single().Id;
         using var deleted = await two.Client.DeleteAsync($"{Path}/{id}");
 
+        await Until.TrueAsync(async () => await WebhooksOfAsync(one) is [], "s1 deletes the webhook");
         await Until.TrueAsync(() => !one.Parts.GetRequiredService<WebhookSender>().IsSending(id), "s1 stops");
         Assert.Empty(await WebhooksOfAsync(one));
     }

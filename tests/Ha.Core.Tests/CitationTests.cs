@@ -58,13 +58,13 @@ public sealed partial class CitationTests
         .Select(static line => NotInAName().Replace(line.TrimStart('#').Trim().ToLowerInvariant(), "")
             .Replace(' ', '-'));
 
-    [GeneratedRegex(@"(?<![\w./$-])[\w./-]*\w\.md\b", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(@"(?<![\w./$-])[\w./-]*\w\.md\b", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Document();
 
     [GeneratedRegex(@"\]\((?<path>[^)#\s]*)(#(?<heading>[^)\s]+))?\)",
-        RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+        RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Link();
 
-    [GeneratedRegex(@"[^\w\- ]", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(@"[^\w\- ]", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex NotInAName();
 }

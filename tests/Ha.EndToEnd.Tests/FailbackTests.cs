@@ -10,7 +10,7 @@ public sealed class FailbackTests(ITestOutputHelper output) : ClusterStory(outpu
     [Fact]
     public void OwnerLosesItsCable_ThenEachNodeIsCutOff_TheGroupStaysWithTheClients()
     {
-        Build(Quick);
+        Build(Calm);
         foreach (var node in Cluster.Nodes)
         {
             ClusterFiles.Set(node.Node, "auto_failback", "off");
@@ -41,12 +41,14 @@ public sealed class FailbackTests(ITestOutputHelper output) : ClusterStory(outpu
     {
         WaitUntilAtRest();
         begin();
-        Last(1);
+        WaitUntil(() => Cluster.Nodes.All(static node => node.Snapshot?.View?.Members.Length == 1),
+            "the nodes do not detect the partition");
         Probe.WaitUntilServedBy(connected.Node, Soon);
         Last(2);
         end();
 
         WaitUntilAtRest();
+        WaitUntil(() => Cluster.Lab.Vip.Holders.Count == 1, "two nodes keep the address");
         Assert.True(Cluster.Lab.Vip.IsOnlyOn(connected.Node), Cluster.Story);
     }
 

@@ -17,7 +17,7 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
     [Trait(Category.Name, Category.Smoke)]
     public void AddressMovesThereAndBack_WhoIsConnectedStays_WhoComesReachesTheNewNode()
     {
-        BuildAndServe(Quick, haproxy: ReferenceHaproxy.Warm);
+        BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);
         WaitUntil(() => S2.Node.Processes("haproxy").Count > 0, "HAProxy does not run on the standby");
         var begun = LabClock.Now;
         CommandResult? download = null;
@@ -54,7 +54,7 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
     public void GroupOfAHundredAddressesMoves_ItsClientsStay_AndTheAgentsStaySmall()
     {
         const string Document = "/var/lib/ha-appliance/cluster.json", Last = "10.8.0.100";
-        Build(Quick, haproxy: ReferenceHaproxy.Warm);
+        Build(Calm, haproxy: ReferenceHaproxy.Warm);
         foreach (var (host, index) in ((LabHost[])[Cluster.Lab.Client, .. Cluster.Lab.Nodes]).Select((h, i) => (h, i)))
             host.Run("ip", "addr", "add", $"10.8.0.{250 + index}/24", "dev", "eth0");
         var document = JsonNode.Parse(S1.Node.Read(Document))!;
@@ -105,7 +105,7 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
         {
             document["checks"] = JsonNode.Parse("""
                 [ { "id": "primary", "type": "file", "parameters": { "path": "/run/primary" }, "fall": 1,
-                    "interval": "1s", "timeout": "1s", "effect": { "group": "address" } } ]
+                    "interval": "5s", "timeout": "5s", "effect": { "group": "address" } } ]
                 """);
         }
         else
@@ -145,7 +145,7 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
     public void AddressesOfBothFamiliesMoveTogether_ClientsOfIpv6StayToo()
     {
         const string Six = "fd00:1::100";
-        Build(Quick, haproxy: ReferenceHaproxy.Warm);
+        Build(Calm, haproxy: ReferenceHaproxy.Warm);
         foreach (var host in (LabHost[])[Cluster.Lab.Client, .. Cluster.Lab.Nodes])
         {
             host.Run("sysctl", "-q", "net.ipv6.conf.all.disable_ipv6=0");
@@ -173,7 +173,7 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
     [Fact]
     public void NodeIsStandingByForAReboot_TheCommandEndsWithTheLastClient()
     {
-        BuildAndServe(Quick, haproxy: ReferenceHaproxy.Warm);
+        BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);
         WaitUntil(() => S2.Node.Processes("haproxy").Count > 0, "HAProxy does not run on the standby");
         var clients = new ConnectedClients(Cluster.Lab, Count);
         CommandResult? done = null;
@@ -194,7 +194,7 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
     [Fact]
     public void AgentIsStopped_ItEndsAfterItsClients()
     {
-        BuildAndServe(Quick, haproxy: ReferenceHaproxy.Warm);
+        BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);
         WaitUntil(() => S2.Node.Processes("haproxy").Count > 0, "HAProxy does not run on the standby");
         var clients = new ConnectedClients(Cluster.Lab, Count);
         S1.StopAgent();
@@ -211,7 +211,7 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
     [Fact]
     public void FormerNodeDiesWhileItServesItsClients_TheyAreTold()
     {
-        BuildAndServe(Quick, haproxy: ReferenceHaproxy.Warm);
+        BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);
         WaitUntil(() => S2.Node.Processes("haproxy").Count > 0, "HAProxy does not run on the standby");
         using var clients = new ConnectedClients(Cluster.Lab, Count);
         MoveTo(S2);

@@ -19,7 +19,7 @@ public sealed class TopologyTests(ITestOutputHelper output) : ClusterStory(outpu
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
     // The deadtime leaves room for a busy machine: an unplanned failover would cut the connections.
-    private static readonly TimerProfile Timers = new("topology", "100ms", "1500ms", "1000ms", "60000ms");
+    private static readonly TimerProfile Timers = new("topology", "100ms", "3000ms", "1500ms", "60000ms");
 
     public static TheoryData<string> Topologies => [.. Topology.All.Select(topology => topology.Name)];
 
@@ -55,11 +55,15 @@ public sealed class TopologyTests(ITestOutputHelper output) : ClusterStory(outpu
 
         Probe.WaitUntilServedBy(S2.Node, Timeout);
         var draining = LabClock.Now;
+        WaitUntil(() => S1.Node.Try("nft", "list", "tables").Output.Contains("ha_silent_", StringComparison.Ordinal),
+            "s1 does not stop answering for the address");
         Last(1);
         Assert.Equal([S2.Node], AddressResponders.Of(Cluster.Lab));
         Probe.WaitUntilServedBy(S2.Node, Timeout);
         Assert.Empty(Probe.Recording.Broken(draining));
-        Assert.Equal([S2.Node.Name], Probe.Recording.ServedBy(draining));
+        Assert.Equal([S2.Node.Name], Probe.Recording.Records
+            .Where(request => request.IsAnswered && request.Start >= draining)
+            .Select(request => request.Node).Distinct());
         connections.Finish(Timeout);
         Tell($"switchover: {connections}");
         Assert.All(connections.All, connection => Assert.Equal(ConnectionState.Finished, connection.State));

@@ -15,7 +15,8 @@ internal static partial class Pacemaker
     private static readonly ScheduledActions NoPlan =
         new([], [], ImmutableSortedDictionary<string, string>.Empty) { IsInvalid = true };
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    // This suite runs at idle priority, so a short program can wait minutes for a processor.
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
 
     /// <summary>What Pacemaker would do with a CIB.</summary>
     /// <exception cref="InvalidOperationException">crm_simulate is not there or failed.</exception>
@@ -96,15 +97,16 @@ internal static partial class Pacemaker
     }
 
     [GeneratedRegex(@"\* Resource action: (?<rsc>\S+)\s+(?<op>\w+?)(=(?<ms>\d+))? on (?<node>\S+)",
-        RegexOptions.ExplicitCapture, 1000)]
+        RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex ActionLine();
 
-    [GeneratedRegex(@"\* Fencing (?<node>\S+) \(\w+\)", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\* Fencing (?<node>\S+) \(\w+\)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex FenceLine();
 
-    [GeneratedRegex(@"^\s*\* (?<rsc>\S+)\s+\((?!stonith:)[^)]*\):\s+(?<state>.*)$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^\s*\* (?<rsc>\S+)\s+\((?!stonith:)[^)]*\):\s+(?<state>.*)$", RegexOptions.ExplicitCapture,
+        Timeout.Infinite)]
     private static partial Regex PlaceLine();
 
-    [GeneratedRegex(@"\([^)]*\)", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"\([^)]*\)", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Remark();
 }

@@ -35,7 +35,7 @@ public sealed class HaproxyPageTests(Browser browser, DashboardSite site) : Dash
 
         await page.GetByRole(AriaRole.Link, new() { Name = "Only problems" }).ClickAsync();
         await Assertions.Expect(page)
-            .ToHaveURLAsync(new Regex("only=problems$", RegexOptions.None, TimeSpan.FromSeconds(1)));
+            .ToHaveURLAsync(new Regex("only=problems$", RegexOptions.None, Regex.InfiniteMatchTimeout));
         await Assertions.Expect(web2).ToBeVisibleAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Row, new() { Name = "web1" })).ToHaveCountAsync(0);
         await page.AssertFitsPhoneAsync();

@@ -33,12 +33,14 @@ public sealed class SessionTests(Browser browser, DashboardSite site) : Dashboar
         var (page, cookies) = await SignInAsync();
         await using var other = await Dashboard.StartTwinAsync("127.0.0.2", withSameKeys: true);
         Assert.Equal(HttpStatusCode.OK, await OpenWithAsync(cookies, other.Address));
+        var (_, otherSession) = await SignInAsync();
         await other.KillAsync();
-        Second.AcceptsSignOuts = false;
 
         await SignOutAsync(page);
         await other.StartAgainAsync();
 
+        // The other session continues. Its request also warms up the dashboard, which waits only briefly for an API.
+        Assert.Equal(HttpStatusCode.OK, await OpenWithAsync(otherSession, other.Address));
         Assert.Equal(HttpStatusCode.Found, await OpenWithAsync(cookies, other.Address));
     }
 

@@ -149,7 +149,7 @@ public sealed class WhatClientsGetTests(Browser browser, DashboardSite site) : D
         return page;
     }
 
-    private static Regex Pattern(string text) => new(text, RegexOptions.None, TimeSpan.FromSeconds(1));
+    private static Regex Pattern(string text) => new(text, RegexOptions.None, Regex.InfiniteMatchTimeout);
 
     private static ILocator Verdict(IPage page) =>
         page.GetByRole(AriaRole.Region, new() { Name = "Must I get up?" });

@@ -15,6 +15,7 @@ internal sealed class SnmpSwitch : IDisposable
     private static readonly Asn1Tag Response = new(TagClass.ContextSpecific, 2, isConstructed: true);
 
     private readonly UdpClient socket = new(new IPEndPoint(IPAddress.Loopback, 0));
+    private readonly HashSet<string> requests = [];
     private readonly Thread thread;
     private int status = Up;
 
@@ -58,7 +59,8 @@ internal sealed class SnmpSwitch : IDisposable
         ReadOnlyMemory<byte>[] header = [unit.ReadEncodedValue(), unit.ReadEncodedValue(), unit.ReadEncodedValue()];
         var binding = unit.ReadSequence().ReadSequence();
         var name = binding.ReadEncodedValue();
-        if (kind == SetRequest)
+        // A client that gets a late response sends the same request again.
+        if (kind == SetRequest && requests.Add(Convert.ToHexString(request)))
         {
             status = (int)binding.ReadInteger();
             Written.Enqueue(status);

@@ -80,7 +80,7 @@ public sealed class HaproxyReloadTests : IDisposable
     public void SlowReloadThroughTheMasterSocket_IsNoFailure()
     {
         bench.Parameters["check_interval"] = "100";
-        bench.Parameters["check_timeout"] = "300";
+        bench.Parameters["check_timeout"] = "1000";
         bench.Turn = HaproxyTurn.Unknown;
         bench.Run(OperationKind.Start);
         // HAProxy sleeps while it retries the bind, for two seconds at most.

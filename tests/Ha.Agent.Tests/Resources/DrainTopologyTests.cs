@@ -202,6 +202,7 @@ public sealed class DrainTopologyTests : TwoKeepers
         former.Do(address, OperationKind.Start);
         using var remote = Connect(address);
         using var local = Connect(former.Host, address);
+        former.WaitUntilReported(1);
         SwitchOver(address);
 
         former.Obstacle = new DrainObstacle("primary", IsCheck: true);
@@ -216,6 +217,7 @@ public sealed class DrainTopologyTests : TwoKeepers
     {
         former.Do(Four, OperationKind.Start);
         using var waiting = Connect(Four);
+        former.WaitUntilReported(1);
         next.KnowsHardware = false;
 
         former.Do(Four, OperationKind.Stop, counterpart: "2");

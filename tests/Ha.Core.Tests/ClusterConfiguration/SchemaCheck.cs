@@ -37,7 +37,7 @@ internal sealed class SchemaCheck(JsonElement root)
             case "pattern":
                 return value.ValueKind != JsonValueKind.String
                     || Regex.IsMatch(value.GetString()!, rule.GetString()!, RegexOptions.ECMAScript,
-                        TimeSpan.FromSeconds(1));
+                        Regex.InfiniteMatchTimeout);
             case "maxLength":
                 return value.ValueKind != JsonValueKind.String
                     || value.GetString()!.EnumerateRunes().Count() <= rule.GetInt32();

@@ -6,6 +6,7 @@ namespace Ha.Lab.Watching;
 /// <summary>Finds the nodes that respond to an ARP request or a neighbour solicitation for the virtual IP.</summary>
 internal static class AddressResponders
 {
+    private static readonly TimeSpan FirstReply = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LateReplies = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Makes the gateway resolve the virtual IP again, and returns the nodes that replied.</summary>
@@ -16,6 +17,7 @@ internal static class AddressResponders
         using var capture = PacketCapture.AtPortOf(lab.Gateway, frame => IsReply(frame.Bytes, address));
         lab.Gateway.Run("ip", "neigh", "flush", "to", vip);
         lab.Gateway.Try("ping", "-c", "1", "-W", "1", vip);
+        if (!LabClock.Holds(() => capture.Frames.Count > 0, FirstReply)) return [];
         LabClock.Pause(LateReplies);
         var senders = capture.Frames.Select(frame => Convert.ToHexStringLower(frame.Bytes, 6, 6)).ToHashSet();
         return [.. lab.Nodes.Where(node => senders.Contains(node.HardwareAddress.Replace(":", "")))];
