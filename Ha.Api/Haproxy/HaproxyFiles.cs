@@ -35,7 +35,8 @@ internal sealed class HaproxyFiles(AgentClient agent, LoadedTexts loaded)
             ? FilesOfNode.Compare(before, text, difference)
             : [difference with
             {
-                Remark = "Nobody saw what it has loaded: ha-api began to look after the files had changed.",
+                Remark = text.Problem ?? "The text that HAProxy has loaded is not known: the files changed before "
+                    + "ha-api read them. A reload loads the present files.",
             }];
     }
 }

@@ -55,13 +55,18 @@ internal sealed class LoadedTexts(AgentClient agent, TimeProvider clock) : Backg
         }
     }
 
-    private void Note(HaproxyStatus status)
+    /// <summary>Keeps the present text of the files, if the agent has found that very text loaded.</summary>
+    public void Note(HaproxyStatus status)
     {
-        if (status is not { Process.Pid: > 0 and var worker, Configuration: { IsLoaded: true, Path: var path } })
+        if (status is not { Process.Pid: > 0 and var worker, Configuration: { IsLoaded: true, CheckedAt: { } at } })
             return;
+        var path = status.Configuration.Path;
+        // A worker never loads other files. A copy can keep an old modification time, so the first text stays.
+        if (known.TryGetValue(status.Resource, out var kept) && kept.Worker == worker) return;
         var text = ConfigurationText.Read(path);
-        if (ConfigurationText.WrittenAt(path) >= status.At) return; // between the two looks: the next one tells
-        known[status.Resource] = new Loaded(worker, path, text);
+        // IsLoaded describes the files at the agent's last check, which can be seconds old.
+        if (text.Problem is null && ConfigurationText.WrittenAt(path) < at)
+            known[status.Resource] = new Loaded(worker, path, text);
     }
 
     private sealed record Loaded(int Worker, string Path, ConfigurationText Text);

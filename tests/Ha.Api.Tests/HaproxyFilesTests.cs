@@ -56,6 +56,23 @@ public sealed class HaproxyFilesTests : IDisposable
     }
 
     [Fact]
+    public async Task FileThatChangedAfterTheAgentsCheck_IsNotTakenForTheLoadedText()
+    {
+        var file = await WriteAsync("haproxy.cfg", Common);
+        await using var api = await ApiApplication.StartAsync();
+        var loaded = api.Parts.GetRequiredService<LoadedTexts>();
+        var status = Status("s1", file, "aaaa");
+
+        loaded.Note(status with { Configuration = status.Configuration with { CheckedAt = DateTimeOffset.UnixEpoch } });
+        Assert.Null(loaded.Of(status));
+
+        loaded.Note(status);
+        await WriteAsync("haproxy.cfg", Common + "    default_backend copied-with-its-old-time\n");
+        loaded.Note(status);
+        Assert.Equal("    bind *:80", Assert.Single(loaded.Of(status)!.Files).Lines.Last(line => line.Length > 0));
+    }
+
+    [Fact]
     public async Task OtherNodeIsSilent_ThatIsToldWhereItMatters()
     {
         var file = await WriteAsync("haproxy.cfg", Common);
@@ -153,8 +170,8 @@ public sealed class HaproxyFilesTests : IDisposable
     private static HaproxyStatus Status(string node, string path, string hash, bool isLoaded = true) =>
         HaproxyTests.Live("haproxy") with
         {
-            Node = node, At = DateTimeOffset.UtcNow.AddMinutes(1),
-            Configuration = new HaproxyConfiguration(path, hash, null, Sample.Noon, isLoaded),
+            Node = node, At = DateTimeOffset.UtcNow.AddMinutes(2),
+            Configuration = new HaproxyConfiguration(path, hash, null, DateTimeOffset.UtcNow.AddMinutes(1), isLoaded),
             Process = new HaproxyProcess
             {
                 Version = "2.6.12", MasterPid = 41, Pid = 42, UptimeSeconds = 9, Connections = 1, MaxConnections = 9,
