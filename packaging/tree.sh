@@ -94,7 +94,6 @@ copy_documentation() {
     cp "$root"/docs/*.md "$root"/docs/*.json "$target/"
     cp "$root"/packaging/examples/* "$target/examples/"
     cp "$root"/packaging/monitoring/* "$target/monitoring/"
-    rm -f "$target"/{lab,testing,performance,simulation,architecture,dependencies,wire-format}.md
     write_licences "$root" "$target/licences"
     find "$target" -type f -exec chmod 644 {} +
 }

@@ -25,6 +25,7 @@ public sealed class FirstStartTests(ITestOutputHelper output) : PackageStory
         // Minimal hosts lack both: the unit's reload needs kill, and alerts need the public certificate authorities.
         Assert.Empty(((string[])["ca-certificates", "procps"]).Except(
             S1.Run("dpkg-query", "-W", "-f=${Depends}", "ha-appliance").Split(',', StringSplitOptions.TrimEntries)));
+        AssertReferencedDocumentsAreInstalled();
         Assert.All(["ha-api", "ha-web"], unit => Assert.InRange(Exposure(S1, unit), 0, 2.0));
 
         // A unit that somebody enables at boot beside the cluster is told while that is so.
@@ -59,6 +60,19 @@ public sealed class FirstStartTests(ITestOutputHelper output) : PackageStory
         Assert.Empty(ServedBy());
         Assert.Equal("", S2.Try("bash", "-c", "ls -d /var/lib/ha-* /etc/ha-appliance /etc/ha.d/ha.cf "
             + "/usr/lib/ha-appliance /run/ha-appliance /etc/default/ha-* 2>/dev/null; getent group ha").Output);
+    }
+
+    // By dpkg's list, because a minimal host may not unpack documentation.
+    private void AssertReferencedDocumentsAreInstalled()
+    {
+        var ofUnits = S1.Run("systemctl", "show", "--value", "-p", "Documentation", "ha-agent", "ha-api", "ha-web")
+            .Split([' ', '\n', '"']).Where(static link => link.StartsWith("file://", StringComparison.Ordinal))
+            .Select(static link => new Uri(link).LocalPath).ToList();
+        var manual = Directory.GetFiles(Path.Combine(PodmanMachine.Repository, "docs"), "*.md")
+            .Select(static page => $"/usr/share/doc/ha-appliance/{Path.GetFileName(page)}");
+
+        Assert.Equal(3, ofUnits.Count);
+        Assert.Empty(ofUnits.Concat(manual).Except(S1.Run("dpkg-query", "-L", "ha-appliance").Split('\n')));
     }
 
     // What systemd thinks of the rights that a service has left: 0 none, 10 all of them.
