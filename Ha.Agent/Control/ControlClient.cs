@@ -33,8 +33,8 @@ internal sealed class ControlClient : IDisposable
             throw e.SocketErrorCode == SocketError.AccessDenied
                 ? new RequestFailedException(
                     $"no permission to ask the agent at {path}; be root or a member of group {ControlAccess.GroupName}")
-                : new NotRunningException(
-                    $"no agent answers at {path} ({Reason(e)}); start 'ha-agent run', or name its --runtime-dir");
+                : new NotRunningException($"no agent answers at {path} ({Reason(e)}); run 'systemctl start ha-agent', "
+                    + "or pass the --runtime-dir of an agent that was started with 'ha-agent run'");
         }
     }
 

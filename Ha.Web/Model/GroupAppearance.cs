@@ -103,9 +103,12 @@ public static class GroupAppearance
         return addresses.Count > 0 ? string.Join(", ", addresses) : group.Id;
     }
 
-    /// <summary>What one resource is called: its address, or the last word of its type and id.</summary>
-    public static string Name(ResourceSnapshot resource) =>
-        resource.Vip?.Address ?? resource.Id.Split("::")[0];
+    /// <summary>What one resource is called: its address, its systemd unit, or its id without arguments.</summary>
+    public static string Name(ResourceSnapshot resource) => resource.Vip?.Address ?? resource.Id.Split("::") switch
+    {
+        ["systemd", var unit, ..] => unit,
+        var words => words[0],
+    };
 
     /// <summary>All resources of a group in one breath: <c>192.168.1.100 and haproxy</c>.</summary>
     public static string Names(GroupSnapshot group)

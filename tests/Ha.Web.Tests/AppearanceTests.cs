@@ -107,6 +107,13 @@ public sealed class AppearanceTests
             group with { State = state, ActiveOn = [.. activeOn], PlacedOn = placedOn }));
     }
 
+    [Theory]
+    [InlineData("systemd::nginx", "nginx")]
+    [InlineData("Filesystem::/dev/sdb::/data", "Filesystem")]
+    [InlineData("systemd", "systemd")]
+    public void ResourceOfHaresources_IsNamedAfterItsUnitOrScript(string id, string name) => Assert.Equal(
+        name, GroupAppearance.Name(SampleCluster.Group("s1", SampleCluster.Then).Resources[1] with { Id = id }));
+
     [Fact]
     public void Group_IsCalledByItsAddressAndItsResourcesInOneBreath()
     {
