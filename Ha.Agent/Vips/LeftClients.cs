@@ -9,8 +9,8 @@ namespace Ha.Agent.Vips;
 /// <param name="until">When those that are left are cut off.</param>
 internal sealed class LeftClients(string to, MonotonicTime since, MonotonicTime until)
 {
-    /// <summary>The node that takes the address.</summary>
-    public string To { get; } = to;
+    /// <summary>The node that takes the address, or that has taken it last.</summary>
+    public string To { get; set; } = to;
 
     /// <summary>Since when.</summary>
     public MonotonicTime Since { get; } = since;
@@ -24,8 +24,8 @@ internal sealed class LeftClients(string to, MonotonicTime since, MonotonicTime 
     /// <summary>This host answers no more when somebody asks for the address.</summary>
     public bool IsSilent { get; set; }
 
-    /// <summary>Whether it was tried to send new local connections to the other node.</summary>
-    public bool HasTriedRedirect { get; set; }
+    /// <summary>The node of the last attempt to redirect new local connections; null before the first.</summary>
+    public string? RedirectedTo { get; set; }
 
     /// <summary>The nftables tables that are installed for this drain.</summary>
     public List<FilterTable> Tables { get; } = [];

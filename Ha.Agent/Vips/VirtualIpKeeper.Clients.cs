@@ -147,7 +147,8 @@ internal sealed partial class VirtualIpKeeper
         left.HadAny |= left.Count > 0;
         if (outlets.IsLeaving()) left.Until = MonotonicTime.Min(left.Until, now + LongestFarewell);
         var isOrphaned = !left.IsTaken && now - left.Since >= TakerPatience;
-        var isNeeded = left.EndedBecause is null && (left.Count > 0 || !left.IsSilent);
+        var isNeeded = left.EndedBecause is null
+            && (left.Count > 0 || !left.IsSilent || ForwardsToThirdNode(vip, left));
         if (isNeeded && now < left.Until && !isOrphaned && resource.Find(vip) is not null)
         {
             RedirectLocalClients(vip, left);
@@ -165,6 +166,10 @@ internal sealed partial class VirtualIpKeeper
         outlets.Changed();
         EndLeaving(vip, left, now);
     }
+
+    // After two moves in a row the new owner forwards to this node, and this node to the first one.
+    private static bool ForwardsToThirdNode(ManagedAddress vip, LeftClients left) =>
+        vip.PassedOn is { } passed && passed.Node != left.To;
 
     private string? FindObstacle(ManagedAddress vip, LeftClients left) =>
         vip.IsDrainAbandoned ? $"{left.To} cannot forward their packets" : outlets.FindObstacle(vip.Resource) switch

@@ -91,6 +91,8 @@ internal sealed partial class VirtualIpKeeper
                 || (vip.Settings.Scope is not null && vip.PlaceIndex != claim.InterfaceIndex)
                 || (vip.AskedLink != 0 && vip.AskedLink != claim.InterfaceIndex)) continue;
             Tell(vip, claim.HardwareText, isOwn: false);
+            if (vip.Left is { IsTaken: true } earlier && outlets.NodeOf(claim.HardwareText) is { } holder)
+                earlier.To = holder;
             if (vip.Left is { IsTaken: false } left)
                 (left.IsTaken, left.NextLook, left.NextCount) = (true, default, default);
             vip.Asked = 0;

@@ -23,16 +23,18 @@ internal sealed partial class VirtualIpKeeper
         left.IsSilent = true;
         // One retry: a timeout on a busy host would otherwise reset every draining client.
         left.EndedBecause = paths.Install(table) is null ? null : paths.Install(table);
-        if (left.EndedBecause is not null) return;
+        // Also after a timeout: nft may have installed the table before it was killed.
         left.Tables.Add(table);
-        RedirectLocalClients(vip, left);
+        if (left.EndedBecause is null) RedirectLocalClients(vip, left);
     }
 
     // Without this, programs on this node would open new connections to the old service for as long as the drain lasts.
     private void RedirectLocalClients(ManagedAddress vip, LeftClients left)
     {
-        if (left is not { IsSilent: true, HasTriedRedirect: false, Count: > 0 } || vip.Link is not { } link) return;
-        left.HasTriedRedirect = true;
+        if (!left.IsSilent || left.RedirectedTo == left.To || vip.Link is not { } link) return;
+        // A drain without clients is about to end, unless it forwards those of another node.
+        if (left.Count == 0 && !ForwardsToThirdNode(vip, left)) return;
+        left.RedirectedTo = left.To;
         var address = vip.Settings.Address;
         var own = OwnAddresses(vip).Find(found => found.Address.IsIPv6LinkLocal == address.IsIPv6LinkLocal);
         // Without an address of its own on the link, this node cannot be a client of the new owner.
@@ -40,9 +42,12 @@ internal sealed partial class VirtualIpKeeper
         var table = new DrainRules(address).LocalClients(link, own.Address, hardware, vip.Settings.Drain);
         var problem = (address.AddressFamily == AddressFamily.InterNetwork ? paths.AcceptLocal(link.Name) : null)
             ?? paths.Install(table);
+        left.Tables.RemoveAll(installed => installed.Name == table.Name);
         if (problem is null) left.Tables.Add(table);
         else
         {
+            // It may exist: for the previous owner, or because nft was killed after it had installed it.
+            paths.Remove(table);
             TellClients(vip, EventSeverity.Warning, $"Programs on this node reach its own service under {address} "
                 + $"until the drain ends, because they cannot be redirected to {left.To}: {problem}");
         }
@@ -55,7 +60,7 @@ internal sealed partial class VirtualIpKeeper
     private void RemoveRules(LeftClients left)
     {
         if (left.Tables.Count > 0) paths.Remove(left.Tables);
-        if (left.HasTriedRedirect && !Array.Exists(managed, static vip => vip.Left is { HasTriedRedirect: true }))
+        if (left.RedirectedTo is not null && !Array.Exists(managed, static vip => vip.Left?.RedirectedTo is not null))
             paths.RestoreAcceptLocal();
     }
 

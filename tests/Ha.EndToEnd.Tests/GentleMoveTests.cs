@@ -51,6 +51,27 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
     }
 
     [Fact]
+    public void AddressMovesOnToAThirdNode_ClientsOfTheFirstStay_AndProgramsOnEveryNodeReachTheThird()
+    {
+        BuildAndServe(Calm, nodes: 3, haproxy: ReferenceHaproxy.Warm);
+        WaitUntil(() => Cluster.Nodes.All(node => node.Node.Processes("haproxy").Count > 0), "HAProxy does not run");
+        using (var clients = new ConnectedClients(Cluster.Lab, Count))
+        {
+            MoveTo(S2);
+            MoveTo(S3);
+
+            // Longer than a drain without clients lasts.
+            Last(3);
+            GoesOn(clients, S1);
+            Assert.All(Cluster.Nodes, node => Assert.Equal(S3.Node.Name, node.Node.Try("curl", "-s", "-m", "30",
+                "-o", "/dev/null", "-w", "%header{x-served-by}", $"http://{Laboratory.VirtualAddress}/").Output));
+        }
+
+        WaitUntil(() => Cluster.Nodes.All(node => node.Node.Try("nft", "list", "tables").Output.Trim().Length == 0),
+            "rules of the packet filter are left");
+    }
+
+    [Fact]
     public void GroupOfAHundredAddressesMoves_ItsClientsStay_AndTheAgentsStaySmall()
     {
         const string Document = "/var/lib/ha-appliance/cluster.json", Last = "10.8.0.100";
