@@ -27,7 +27,7 @@ internal sealed class RepeatedResources(FileFindings findings)
     {
         accepted = null;
         if (isFirst) groupLine = line;
-        var identity = resource.Vip?.Address ?? word;
+        var identity = resource.Vip is { } vip ? IdentityOf(vip) : word;
         if (firstUse.TryAdd(identity, line))
         {
             accepted = resource with { Id = FreeId(resource.Id) };
@@ -56,6 +56,16 @@ internal sealed class RepeatedResources(FileFindings findings)
             "nothing needs to be done; put both groups on one line if they shall always be together");
         accepted = resource with { Id = FreeId(resource.Id) };
         return true;
+    }
+
+    // A link-local address is unique only on its link. One without an interface may be on any link.
+    private string IdentityOf(VirtualIp vip)
+    {
+        if (!vip.Address.StartsWith("fe80:", StringComparison.Ordinal) || firstUse.ContainsKey(vip.Address))
+            return vip.Address;
+        var scoped = $"{vip.Address}%{vip.Interface}";
+        return vip.Interface is not null ? scoped
+            : firstUse.Keys.FirstOrDefault(used => used.StartsWith(scoped, StringComparison.Ordinal)) ?? vip.Address;
     }
 
     private string FreeId(string id)

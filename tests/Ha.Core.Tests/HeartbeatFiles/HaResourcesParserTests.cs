@@ -38,6 +38,19 @@ public class HaResourcesParserTests
         Assert.Equal(new VirtualIp(address, prefix, interfaceName, label, broadcast), resource.Vip);
     }
 
+    [Theory]
+    [InlineData("fe80::1/64/eth0", "fe80::1/64/eth1", 2)]
+    [InlineData("fe80::1/64/eth0", "fe80::1/10/eth0", 1)]
+    [InlineData("fe80::1/64/eth0", "fe80::1/64", 1)]
+    [InlineData("fe80::1/64", "fe80::1/64/eth1", 1)]
+    [InlineData("fd00::1/64/eth0", "fd00::1/64/eth1", 1)]
+    public void SameAddressTwice_CountsTwiceOnlyIfLinkLocalOnDifferentInterfaces(string first, string second, int count)
+    {
+        var group = Assert.Single(Parse($"s1 IPv6addr::{first} IPv6addr::{second}\n", out _));
+
+        Assert.Equal(count, group.Resources.Length);
+    }
+
     [Fact]
     public void UnitOfSystemd_IsNamedBehindItsClass()
     {
