@@ -28,7 +28,8 @@ internal sealed class FencingDraft(HostFacts host, ValueCheck check, FileFinding
         if (Watchdog is null || host.IsCharacterDevice(value.Text)) return;
         findings.Warning(value.Line, value.Name,
             $"there is no watchdog device {Quote(value.Text)} on this host",
-            "load its driver (`modprobe softdog`) or correct the path; /dev/watchdog is usual");
+            "correct the path (usually /dev/watchdog), or load its driver at every start: run `systemctl edit "
+                + "ha-agent` and add `ExecStartPre=-modprobe softdog` under [Service]");
     }
 
     public void TakeStonith(DirectiveValue value)
