@@ -8,7 +8,7 @@ namespace Ha.Agent.Haproxy;
 /// <param name="Hash">Over all of them; null when the main file could not be read.</param>
 /// <param name="Problem">What is wrong, with file and line, one sentence without a full stop;
 /// null when nothing.</param>
-/// <param name="At">When it was checked, UTC.</param>
+/// <param name="At">When the check began, UTC.</param>
 internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, OperationResult? Problem, DateTimeOffset At)
 {
     private const int KeptOutput = 16 * 1024;
@@ -30,10 +30,11 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
         HaproxySettings settings, ProgramRun programs, IReadOnlyList<string> environment, ProgramCall call)
     {
         // What is written meanwhile must not count as checked: looked at before.
+        var at = DateTimeOffset.UtcNow;
         var files = HaproxyFiles.Find(settings.Config, environment);
         var hash = files.Hash();
         var problem = Check(settings, programs, environment, call, out var wasRun);
-        return new HaproxyFilesCheck(files, hash, problem, DateTimeOffset.UtcNow) { WasRun = wasRun };
+        return new HaproxyFilesCheck(files, hash, problem, at) { WasRun = wasRun };
     }
 
     /// <summary>What HAProxy said first against it: its first line of severity ALERT, without the ceremony.</summary>

@@ -22,7 +22,7 @@ internal sealed partial class HaproxyInstance
             Node = surroundings.Node,
             At = DateTimeOffset.UtcNow,
             IsRunning = master is not null,
-            Configuration = new HaproxyConfiguration(of.ConfigPaths[0], check?.Hash, check?.Problem?.Output, check?.At,
+            Configuration = new HaproxyConfiguration(of.Config, check?.Hash, check?.Problem?.Output, check?.At,
                 master is null || loaded is null || check?.Hash is null ? null : loaded == check.Hash)
             {
                 EndingCertificates = ending,

@@ -1,3 +1,5 @@
+using Ha.Core.Resources;
+
 namespace Ha.Api.Haproxy;
 
 /// <summary>What the main files of an HAProxy say, without their secrets. What they name is not read: it may be a key.
@@ -9,15 +11,12 @@ internal sealed record ConfigurationText(ImmutableArray<ConfigurationFile> Files
     private const int MostFiles = 100;
     private const int MostBytes = 1024 * 1024;
 
-    /// <param name="path">The main file, or a directory of them.</param>
+    /// <param name="path">The parameter <c>config</c>: files and directories of files.</param>
     public static ConfigurationText Read(string path)
     {
         try
         {
-            var names = Directory.Exists(path)
-                ? Directory.GetFiles(path, "*.cfg").Where(name => !Path.GetFileName(name).StartsWith('.'))
-                    .Order(StringComparer.Ordinal).Take(MostFiles).ToArray()
-                : [path];
+            var names = HaproxyParameters.ConfigPaths(path).SelectMany(FilesAt).Take(MostFiles).ToArray();
             if (names.Sum(name => new FileInfo(name).Length) > MostBytes)
                 return new([], $"{path} has more than {MostBytes >> 20} MiB: compare it on the nodes, with diff.");
             return new([.. names.Select(name =>
@@ -38,14 +37,18 @@ internal sealed record ConfigurationText(ImmutableArray<ConfigurationFile> Files
     {
         try
         {
-            string[] files = Directory.Exists(path) ? [path, .. Directory.GetFiles(path)] : [path];
-            return new DateTimeOffset(files.Max(File.GetLastWriteTimeUtc));
+            var paths = HaproxyParameters.ConfigPaths(path);
+            return new DateTimeOffset(paths.Concat(paths.SelectMany(FilesAt)).Max(File.GetLastWriteTimeUtc));
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
             return default;
         }
     }
+
+    private static IEnumerable<string> FilesAt(string path) => !Directory.Exists(path) ? [path]
+        : Directory.GetFiles(path, "*.cfg").Where(static name => !Path.GetFileName(name).StartsWith('.'))
+            .Order(StringComparer.Ordinal);
 }
 
 /// <summary>One file.</summary>

@@ -62,7 +62,7 @@ internal static partial class SafeValues
     [GeneratedRegex(@"^(config|configfile|binary|socket|device|directory|path|pid|pidFile|ca)\z", Options, TimeoutMs)]
     private static partial Regex PathName();
 
-    [GeneratedRegex(@"^/[a-z0-9_./+-]*\z", Options, TimeoutMs)]
+    [GeneratedRegex(@"^/[a-z0-9_./+-]*( +/[a-z0-9_./+-]*)*\z", Options, TimeoutMs)]
     private static partial Regex AbsolutePath();
 
     [GeneratedRegex(@"^(interface|nic|label|iflabel|fstype|unit|record|state|name)\z", Options, TimeoutMs)]

@@ -36,7 +36,7 @@ public sealed record HaproxyStatus
 }
 
 /// <summary>The configuration of a HAProxy on one node.</summary>
-/// <param name="Path">Its main file.</param>
+/// <param name="Path">Its main file, followed by any further paths of the parameter <c>config</c>.</param>
 /// <param name="Hash">
 /// SHA-256 over the main file and every file that it names (certificates, maps, lists, error pages) as they are on the
 /// disk, in lower-case hexadecimal digits; null when it could not be read.

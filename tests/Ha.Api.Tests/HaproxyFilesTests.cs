@@ -1,4 +1,5 @@
 using Ha.Api.Haproxy;
+using Ha.Api.Masking;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Ha.Api.Tests;
@@ -70,6 +71,21 @@ public sealed class HaproxyFilesTests : IDisposable
         await WriteAsync("haproxy.cfg", Common + "    default_backend copied-with-its-old-time\n");
         loaded.Note(status);
         Assert.Equal("    bind *:80", Assert.Single(loaded.Of(status)!.Files).Lines.Last(line => line.Length > 0));
+    }
+
+    [Fact]
+    public async Task ConfigNamesAFileAndADirectory_AllTheirFilesAreRead_AndThePathsAreNoSecret()
+    {
+        var main = await WriteAsync("haproxy.cfg", Common);
+        var part = await WriteAsync("conf.d/app.cfg", "backend app\n");
+        await WriteAsync("conf.d/app.cfg.orig", "backend old\n");
+        File.SetLastWriteTimeUtc(part, DateTime.UtcNow.AddHours(1));
+        var config = $"{main} {directory}/conf.d";
+
+        Assert.Equal([main, part], ConfigurationText.Read(config).Files.Select(static file => file.Path));
+        Assert.Equal(File.GetLastWriteTimeUtc(part), ConfigurationText.WrittenAt(config).UtcDateTime);
+        Assert.Equal(config, SafeValues.Parameter("config", config));
+        Assert.Equal("***", SafeValues.Parameter("config", $"{main} hunter2"));
     }
 
     [Fact]
