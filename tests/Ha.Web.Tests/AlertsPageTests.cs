@@ -45,6 +45,21 @@ public sealed class AlertsPageTests(Browser browser, DashboardSite site) : Dashb
     }
 
     [Fact]
+    public async Task TeamsAcceptsTheTest_TheOperatorIsAskedToCheckTheChannel()
+    {
+        First.Webhooks = Second.Webhooks =
+            [Slack with { Url = "https://teams.example/", Format = WebhookFormat.Teams }];
+        Answer(_ => Results.Json(
+            new WebhookTestResult { Delivered = true, Status = 202, DurationMs = 9 }, ApiSession.Json));
+        var page = await OpenAsync("/alerts");
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "Test teams.example …" }).ClickAsync();
+        await page.GetByRole(AriaRole.Dialog).GetByRole(AriaRole.Button, new() { Name = "Send a test" }).ClickAsync();
+
+        await Assertions.Expect(page.GetByText("check the channel")).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task MessageThatWasGivenUp_IsSentAgainByTheNodeThatHasIt()
     {
         First.Webhooks = Second.Webhooks = [Slack];
