@@ -88,8 +88,10 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, PeerT
             || !EchoField.TryFind(echo, peers.LocalNameUtf8, out var ours, out var sequence)
             || ours != options.Generation || !sender.TrySentAt(sequence, out var at)) return false;
         if (!peer.IsAlive) return at > peer.Heard.Last;
-        return peer.State == NodeState.Joining && at > peer.Heard.Since
-            && views.Current?.Contains(new Member(peer.Index, generation)) == true;
+        if (peer.State != NodeState.Joining || at <= peer.Heard.Since) return false;
+        // The higher generation may be known only from delayed packets: it has echoed nothing recent.
+        return peer.Echo.SentAt < peer.Heard.Since
+            || views.Current?.Contains(new Member(peer.Index, generation)) == true;
     }
 
     /// <summary>
