@@ -35,6 +35,7 @@ internal sealed class LoopOutlets(
         if (missed.IsNew(happened)) journal.Append(happened);
         reports.Log(happened);
         hooks.Offer(happened);
+        if (happened.Kind == EventKind.PartitionHealed) services.Addresses.NoteHeal();
         publication.Announce();
     }
 

@@ -55,7 +55,7 @@ internal sealed class NodeServices : IDisposable
                 IsDeaf = node => Node(node) is { IsDeaf: true }, IsServedOn = IsServedOn, Comes = Clients.Expect,
                 FindObstacle = new DrainObstacles(agent.Node, () => this.configured, agent.Publication).Find,
                 AbandonClients = Clients.Abandon,
-                ReturnDelay = ReturnDelay,
+                ReturnDelay = ReturnDelay, Cluster = () => agent.Publication.Current?.Snapshot,
             }, PrepareKeeper);
         Clients.Start(() => Addresses.Managed);
         var programs = new ProgramRun(agent.Scripts, agent.Groups, agent.Shortages);

@@ -111,7 +111,7 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// <summary>Keeper: since when it lacks something; Never while it does not.</summary>
     public MonotonicTime LackedSince { get; set; } = MonotonicTime.Never;
 
-    /// <summary>Keeper: when it is announced again because the interface works again.</summary>
+    /// <summary>Keeper: when it is announced again because its link or the cluster is whole again.</summary>
     public MonotonicTime AnnounceAt { get; set; } = MonotonicTime.Never;
 
     /// <summary>Keeper: when it was announced for that reason.</summary>

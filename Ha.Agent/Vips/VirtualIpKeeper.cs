@@ -28,6 +28,7 @@ internal sealed partial class VirtualIpKeeper : IDisposable
     private readonly ConflictProbes probes;
     private readonly InterfaceWatch interfaces;
     private readonly AwaitedNeighbours awaited;
+    private readonly HealAnnouncements heals;
     private readonly Complaints complaints;
     private readonly ClientPaths paths;
     private readonly List<NetworkChange> changes = [];
@@ -55,6 +56,7 @@ internal sealed partial class VirtualIpKeeper : IDisposable
         complaints = new Complaints(outlets);
         paths = outlets.Paths;
         interfaces = new InterfaceWatch(routes, mediaInterfaces, outlets);
+        heals = new HealAnnouncements(outlets.Cluster);
         awaited = new AwaitedNeighbours(routes, frames);
         thread = new Thread(() =>
         {
@@ -84,6 +86,13 @@ internal sealed partial class VirtualIpKeeper : IDisposable
     {
         LoopCalls.Signal(wake);
         outlets.Changed();
+    }
+
+    /// <summary>Loop: a partition has healed, so the addresses that stay here are announced again.</summary>
+    public void NoteHeal()
+    {
+        heals.NoteHeal();
+        LoopCalls.Signal(wake);
     }
 
     /// <summary>Loop: asks for foreign holders, then claims.</summary>
@@ -149,6 +158,7 @@ internal sealed partial class VirtualIpKeeper : IDisposable
         MoveAddresses();
         var now = LoopClocks.Monotonic;
         probes.Advance(now);
+        foreach (var vip in heals.TakeDue(managed, now)) vip.AnnounceAt = now + outlets.ReturnDelay();
         var look = guardChanged;
         guardChanged = false;
         foreach (var vip in managed)
@@ -173,7 +183,7 @@ internal sealed partial class VirtualIpKeeper : IDisposable
     {
         if (!moves.IsEmpty) return default;
         var next = MonotonicTime.Min(MonotonicTime.Min(probes.Next, interfaces.Next), awaited.Next);
-        next = MonotonicTime.Min(next, ruleCheckAt);
+        next = MonotonicTime.Min(next, MonotonicTime.Min(ruleCheckAt, heals.Next));
         foreach (var vip in managed)
         {
             next = MonotonicTime.Min(next, MonotonicTime.Min(vip.NextRenewal, vip.StrayCheckAt));

@@ -110,6 +110,9 @@ internal sealed record KeeperOutlets(Func<bool> MayClaim, Action<ClusterInput> P
     /// <summary>How long an address waits with its announcement after its link has returned.</summary>
     public Func<TimeSpan> ReturnDelay { get; init; } = static () => TimeSpan.Zero;
 
+    /// <summary>The cluster as this node sees it; null before the first snapshot.</summary>
+    public Func<ClusterSnapshot?> Cluster { get; init; } = static () => null;
+
     /// <summary>Whether a node hears nobody at all.</summary>
     public Func<string, bool> IsDeaf { get; init; } = static _ => false;
 

@@ -1,0 +1,59 @@
+using Ha.Core.Contracts;
+using Ha.Core.Time;
+
+namespace Ha.Agent.Vips;
+
+/// <summary>
+/// The addresses that are announced again after a partition. Clients may have learned another owner meanwhile, and if
+/// that one gives up by itself, no plan shows two owners and none orders an announcement.
+/// </summary>
+/// <remarks>An address waits until no other node has it: an earlier announcement would reset that node's clients.
+/// Used by the keeper's thread, except for <see cref="NoteHeal"/>.</remarks>
+/// <param name="cluster">The present snapshot; null before the first.</param>
+internal sealed class HealAnnouncements(Func<ClusterSnapshot?> cluster)
+{
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(2);
+
+    private List<ManagedAddress> waiting = [];
+    private MonotonicTime until;
+    private int heals;
+
+    /// <summary>When <see cref="TakeDue"/> has to be called next.</summary>
+    public MonotonicTime Next { get; private set; } = MonotonicTime.Never;
+
+    /// <summary>Any thread: a node that counted as dead is in contact again.</summary>
+    public void NoteHeal() => Interlocked.Increment(ref heals);
+
+    /// <summary>Returns the addresses to announce; each once after a partition.</summary>
+    public IReadOnlyList<ManagedAddress> TakeDue(IReadOnlyList<ManagedAddress> managed, MonotonicTime now)
+    {
+        if (Interlocked.Exchange(ref heals, 0) > 0)
+        {
+            waiting = [.. managed.Where(static vip => vip.Phase == AddressPhase.Held)];
+            (Next, until) = (now + CheckInterval, now + MaxWait);
+        }
+
+        if (now < Next) return [];
+        var uncontested = cluster() is { } snapshot ? Uncontested(snapshot) : [];
+        var due = waiting.FindAll(vip => uncontested.Contains(vip.Resource));
+        waiting.RemoveAll(vip => vip.Phase != AddressPhase.Held || uncontested.Contains(vip.Resource));
+        Next = waiting.Count > 0 && now < until ? now + CheckInterval : MonotonicTime.Never;
+        return due;
+    }
+
+    /// <summary>The resources that every other node in contact reports as stopped.</summary>
+    internal static HashSet<string> Uncontested(ClusterSnapshot snapshot)
+    {
+        var others = snapshot.Nodes.Where(static node =>
+            node is { IsLocal: false, State: not (NodeState.Dead or NodeState.Left or NodeState.Unknown) }).ToList();
+        if (others.Count == 0 || others.Exists(static node => node.State != NodeState.Online)) return [];
+        return
+        [
+            .. snapshot.Groups.SelectMany(static group => group.Resources)
+                .Where(resource => others.TrueForAll(node => resource.Nodes.Any(
+                    there => there.Node == node.Name && there.State == ResourceState.Stopped)))
+                .Select(static resource => resource.Id),
+        ];
+    }
+}
