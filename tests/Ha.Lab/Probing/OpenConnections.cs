@@ -17,6 +17,9 @@ internal sealed class OpenConnections(Laboratory lab) : IDisposable
 
     internal IReadOnlyList<OpenConnection> All => connections;
 
+    /// <summary>The states of the connections that the last <see cref="Open"/> gave up.</summary>
+    internal string Unserved { get; private set; } = "";
+
     /// <summary>Raises HAProxy's server timeout for waiting connections. Call it before HAProxy starts.</summary>
     internal static void AllowWaiting(LabNode node) => TopologyFiles.AddToBackend(node,
         $"http-request set-timeout server {HelloServer.MaxWait.TotalSeconds:0}s if {{ path_beg /wait/ }}");
@@ -39,6 +42,7 @@ internal sealed class OpenConnections(Laboratory lab) : IDisposable
             () => opened.TrueForAll(connection => isReady(connection) || connection.State != ConnectionState.Open),
             timeout);
         var ready = opened.ToLookup(isReady);
+        Unserved = string.Join(", ", ready[false].Select(connection => connection.State));
         foreach (var connection in ready[false]) connection.Dispose();
         connections.AddRange(ready[true]);
         return ready[true].Count();

@@ -44,7 +44,12 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
         var course = new Course(at.Cluster.Nodes);
         using var connections = new OpenConnections(at.Cluster.Lab);
         if (connections.Open(Connections, Connections, Course.Recovery) < 2 * Connections)
-            throw new InvalidOperationException("the healthy cluster does not serve new connections");
+        {
+            var problem = $"the healthy cluster does not serve new connections: {connections.Unserved}";
+            SaveReport(trouble, problem, TopologyNetwork.Describe(at.Cluster.Lab));
+            throw new InvalidOperationException(problem);
+        }
+
         Last(ConnectionAgeSeconds);
         var (from, fromAt) = (LabClock.Now, DateTimeOffset.UtcNow);
         Happen(trouble, at, course, connections);
@@ -81,9 +86,9 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
         if (trouble.MustEndConnections)
             broken.AddRange(ConnectionRules.CheckEnds(trouble, connections, at.Cluster, fromAt));
         var verdict = new Verdict(trouble, outages.Max(one => one.Milliseconds), well, broken);
-        if (broken.Count > 0) Forget(verdict, network);
+        if (broken.Count > 0) SaveReport(trouble, verdict.ToString(), network);
         // A switchover pins the service to its new node, which would change what the next fault does.
-        if (trouble.Kind.FollowsSwitchover) Forget();
+        if (broken.Count > 0 || trouble.Kind.FollowsSwitchover) Forget();
         return verdict;
     }
 
@@ -96,14 +101,13 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
 
     public void Dispose() => Forget();
 
-    private void Forget(Verdict verdict, string network)
+    private void SaveReport(Trouble trouble, string verdict, string network)
     {
         var folder = Path.Combine(Programs.RepositoryRoot, "artifacts", "troubles");
         Directory.CreateDirectory(folder);
-        File.WriteAllText(Path.Combine(folder, verdict.Trouble.Id.Replace('/', '-') + ".txt"),
+        File.WriteAllText(Path.Combine(folder, trouble.Id.Replace('/', '-') + ".txt"),
             $"{verdict}\n\n{string.Join("\n\n", kept!.Cluster.Nodes.Select(kept.Status))}\n\n{kept.Cluster.Story}\n"
             + network);
-        Forget();
     }
 
     private RingCluster Healthy(Trouble trouble)
