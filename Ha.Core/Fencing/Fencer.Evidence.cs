@@ -69,7 +69,9 @@ public sealed partial class Fencer
         else if (confirmation.IsManual)
         {
             course.Confirmation = null;
-            course.Rest();
+            // A call in progress keeps its course: its result still counts, and its outlets must be switched on.
+            if (course.Call is null) course.Rest();
+            else course.CalledOff = "it sends heartbeats again";
             Note(FenceNoteKind.AcknowledgementVoid, EventSeverity.Critical, course,
                 $"{target} (generation {generation}) is heard, although {confirmation.By} confirmed that it is off: "
                     + "the confirmation is void; two nodes may have served");

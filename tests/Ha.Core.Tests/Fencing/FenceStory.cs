@@ -40,6 +40,9 @@ internal sealed class FenceStory
 
     public List<FenceNode> Calls { get; } = [];
 
+    /// <summary>The number of calls whose result is still to come.</summary>
+    public int OpenCalls => answers.Count;
+
     public ClusterTime Now => new(new MonotonicTime(1_000_000_000 + micros), 1_700_000_000_000 + (micros / 1000));
 
     public static FenceDevice Device(string id, params string[] plugs) => new()
@@ -64,6 +67,13 @@ internal sealed class FenceStory
         var answer = Fencer.Request(node, generation, reason, Seconds(extraDelay), Now, effects);
         Take();
         return answer;
+    }
+
+    public void Order(FenceAction action, uint generation)
+    {
+        effects.Clear();
+        Fencer.Order("s2", generation, action, "alice", Now, effects);
+        Take();
     }
 
     /// <summary>A status came in; nothing proves more than that it was not on the way for too long.</summary>

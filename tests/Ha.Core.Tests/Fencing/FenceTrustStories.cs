@@ -178,6 +178,20 @@ public sealed class FenceTrustStories
     }
 
     [Fact]
+    public void AcknowledgementIsVoidedDuringACall_TheCallStillConfirms()
+    {
+        var story = new FenceStory(OneDevice).Lost();
+        story.Request();
+        Assert.Null(story.Fencer.Acknowledge("s2", 5, "alice", story.Now));
+        story.Hear();
+        story.Request();
+        story.Pass(10);
+
+        Assert.True(story.Fencer.IsConfirmed("s2", 5));
+        Assert.Single(story.Calls);
+    }
+
+    [Fact]
     public void AcknowledgementThatNamesTheWrongLife_OrANodeThatIsHeard_IsRefused()
     {
         var story = new FenceStory(OneDevice).Lost();
