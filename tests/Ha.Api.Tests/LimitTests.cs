@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
@@ -115,11 +116,12 @@ public sealed class LimitTests
             () => Directory.GetFiles(Path.GetDirectoryName(api.StateFile("x"))!, "*.db-wal").Length > 0,
             "there is a log");
 
-        foreach (var file in Directory.GetFiles(Path.GetDirectoryName(api.StateFile("x"))!, "*.db*"))
-        {
-            if (!file.EndsWith(".lock", StringComparison.Ordinal))
-                Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
-        }
+        // SQLite creates and deletes journals at any time. A FileInfo reads existence and mode in one call.
+        var files = Directory.GetFiles(Path.GetDirectoryName(api.StateFile("x"))!, "*.db*")
+            .Select(path => new FileInfo(path)).Where(file => file.Exists && file.Extension != ".lock").ToList();
+
+        Assert.Contains(files, file => file.Extension == ".db");
+        Assert.All(files, file => Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, file.UnixFileMode));
     }
 
     private static async Task<HttpResponseMessage> PutAsync(ApiApplication api)
@@ -139,11 +141,28 @@ public sealed class LimitTests
     private static async Task AskAsync(TcpClient client, string request)
     {
         await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes(request));
-        var answer = new byte[65_536];
-        var length = await client.GetStream().ReadAsync(answer);
-        Assert.StartsWith("HTTP/1.1 200", Encoding.ASCII.GetString(answer, 0, length), StringComparison.Ordinal);
-        // The rest of it, if it came in pieces.
-        while (client.Available > 0) Assert.NotEqual(0, await client.GetStream().ReadAsync(answer));
+        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        var buffer = new byte[65_536];
+        var response = "";
+        while (!IsComplete(response))
+        {
+            var length = await client.GetStream().ReadAsync(buffer, limit.Token);
+            Assert.NotEqual(0, length);
+            response += Encoding.Latin1.GetString(buffer, 0, length);
+        }
+
+        Assert.StartsWith("HTTP/1.1 200", response, StringComparison.Ordinal);
+    }
+
+    // The whole response must be read, or its end is taken for the start of the next one.
+    private static bool IsComplete(string response)
+    {
+        if (response.Split("\r\n\r\n", 2) is not [var head, var body]) return false;
+        const string LengthHeader = "Content-Length: ";
+        return head.Split("\r\n").FirstOrDefault(line => line.StartsWith(LengthHeader, StringComparison.Ordinal))
+            is { } header
+            ? body.Length == int.Parse(header[LengthHeader.Length..], CultureInfo.InvariantCulture)
+            : response.EndsWith("\r\n0\r\n\r\n", StringComparison.Ordinal);
     }
 
     private static async Task AwaitEndAsync(TcpClient client)
