@@ -189,7 +189,12 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         if (publication.Current?.Snapshot is { View: { } view } cluster)
         {
             foreach (var (peer, connections) in peers.Take(held.ContainsKey, peer => IsGone(cluster, view, peer), now))
-                (tickling ??= new Tickling()).Add(peer, connections, now);
+            {
+                tickling ??= new Tickling();
+                if (peer == cluster.Node) tickling.AddLocal(connections, now);
+                else tickling.Add(peer, connections, now);
+            }
+
             Tickle(now);
             if (now >= lookAt || isQuickLook) Look(cluster, view, now, isQuick: now < lookAt);
         }
@@ -262,7 +267,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         {
             if (view.Id != toldIn) own.BeginAnew(((ulong)cluster.Generation << 32) | ++series);
             toldIn = view.Id;
-            foreach (var news in own.Look(open, isQuick)) sayings.Enqueue(news.ToText());
+            Send(cluster.Node, own.Look(open, isQuick), now);
             // Listing very many connections takes long; it gets a fifth of one CPU at most.
             quickLookAt = MonotonicTime.Max(quickLookAt, now + ((LoopCalls.ThreadCpuTime() - cpuBefore) * 5));
             if (own.HasUntold && quickLookAt == MonotonicTime.Never) quickLookAt = now + QuickLookInterval;
@@ -274,6 +279,16 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         if (isQuick) return;
         ForgetDeparted();
         lookAt = served.Count + departed.Count > 0 ? now + LookInterval : MonotonicTime.Never;
+    }
+
+    // This node remembers the clients that it has cut off too: the address may return before another node resets them.
+    private void Send(string node, IEnumerable<ClientNews> changes, MonotonicTime now)
+    {
+        foreach (var news in changes)
+        {
+            sayings.Enqueue(news.ToText());
+            if (news.Change == ClientChange.Cut) peers.Hear(node, news, now);
+        }
     }
 
     // Only when another node has the address: if it came back here instead, the connections would go on.
@@ -339,7 +354,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private void Tickle(MonotonicTime now)
     {
         if (tickling is null) return;
-        tickling.Advance(held, now);
+        foreach (var news in own.Cut(tickling.Advance(held, now))) sayings.Enqueue(news.ToText());
         if (!tickling.IsOver(now)) return;
         foreach (var (peer, isBlocked, sentence) in tickling.Result())
             Report(isBlocked ? EventSeverity.Warning : EventSeverity.Info, peer, sentence);

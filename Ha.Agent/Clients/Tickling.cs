@@ -55,8 +55,8 @@ internal sealed class Tickling : IDisposable
     }
 
     /// <summary>
-    /// Adds clients on this host. They are not reported, because some have connected to this node already; a tickle
-    /// leaves those intact.
+    /// Adds clients on this host, or former clients of it. They are not reported, because some are connected to this
+    /// node or were reset already; a tickle leaves those intact.
     /// </summary>
     public void AddLocal(IEnumerable<ClientConnection> connections, MonotonicTime now)
     {
@@ -66,13 +66,20 @@ internal sealed class Tickling : IDisposable
     /// <summary>Sends what is due.</summary>
     /// <param name="held">The virtual IPs that this node holds now: nothing leaves from another one.</param>
     /// <param name="now">The time.</param>
-    public void Advance(IReadOnlyDictionary<UInt128, HeldAddress> held, MonotonicTime now)
+    /// <returns>Connections whose address has moved on before their last tickle. Its next owner must go on.</returns>
+    public List<ClientConnection> Advance(IReadOnlyDictionary<UInt128, HeldAddress> held, MonotonicTime now)
     {
-        if (now < free) return;
+        List<ClientConnection> unfinished = [];
+        if (now < free) return unfinished;
         for (var i = 0; i < MostAtOnce && due.TryPeek(out _, out var at) && at <= now; i++)
         {
             var (to, sent) = due.Dequeue();
-            if (!held.TryGetValue(to.Own, out var here)) continue;
+            if (!held.TryGetValue(to.Own, out var here))
+            {
+                unfinished.Add(to);
+                continue;
+            }
+
             // Only what a firewall does is of interest: a client that cannot be reached has gone.
             if (socket.Send(to, here.InterfaceIndex) == Errno.OperationNotPermitted) refused++;
             if (sent + 1 < here.TickleCount) due.Enqueue((to, sent + 1), now + Interval);
@@ -80,6 +87,7 @@ internal sealed class Tickling : IDisposable
         }
 
         free = now + Pause;
+        return unfinished;
     }
 
     /// <summary>What was done, in a sentence for each node whose clients were told. To be asked when it is over.

@@ -95,6 +95,14 @@ internal sealed class ToldClients
         return news;
     }
 
+    /// <summary>The messages that hand connections to the next owner of their address, to be reset there.</summary>
+    public List<ClientNews> Cut(IEnumerable<ClientConnection> connections)
+    {
+        var news = new List<ClientNews>();
+        Say(news, ClientChange.Cut, connections, static _ => { });
+        return news;
+    }
+
     private bool IsCut(ClientConnection one) => leaving.Contains(one.Own);
 
     private void Say(

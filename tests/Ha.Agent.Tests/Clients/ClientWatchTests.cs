@@ -1,3 +1,4 @@
+using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests.Clients;
@@ -58,6 +59,39 @@ public sealed class ClientWatchTests : IDisposable
         HostsWithClients.WaitUntilReset(cut);
         Assert.StartsWith(
             $"5 open connections to {Other} on s1", hosts.S2.WaitForReport().Sentence, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void AddressReturnsAfterItsServiceEnded_TheFormerClientsAreReset()
+    {
+        hosts.S1.Hold(Vip);
+        var service = hosts.S1.Serve();
+        var waiting = hosts.Connect(5, Vip);
+        hosts.S1.WaitUntilTold(5);
+
+        hosts.S1.GiveBack(Vip);
+        hosts.S1.WaitUntilTold(0);
+        service.Dispose(); // its resets cannot be sent without the address
+        hosts.S1.Hold(Vip);
+
+        HostsWithClients.WaitUntilReset(waiting);
+    }
+
+    [Fact]
+    public void AddressMovesOnBeforeTheLastTickle_TheNextOwnerIsGivenTheClients()
+    {
+        hosts.S1.Hold(Vip);
+        hosts.S1.Serve();
+        hosts.Connect(5, Vip);
+        hosts.S1.WaitUntilTold(5);
+        Die();
+        hosts.S2.Hold(Vip, tickles: 1000);
+        Wait.Until(() => hosts.S2.Host.Execute("ip", "neighbour").Contains("10.78.0.10 ", StringComparison.Ordinal),
+            "s2 has sent a tickle");
+
+        hosts.S2.GiveBack(Vip);
+
+        Wait.Until(() => hosts.S2.CutCount == 5, () => $"s2 has handed on {hosts.S2.CutCount} connections");
     }
 
     [Fact]

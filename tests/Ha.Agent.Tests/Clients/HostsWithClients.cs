@@ -114,6 +114,7 @@ internal sealed class ServingNode : IDisposable
     private readonly ClientWatch watch;
     private ManagedAddress[] addresses = [];
     private volatile bool isCutOff;
+    private int cutCount;
 
     public ServingNode(string name)
     {
@@ -131,6 +132,9 @@ internal sealed class ServingNode : IDisposable
     /// <summary>Connections that the other node was told of.</summary>
     public HashSet<ClientConnection> Told { get; } = [];
 
+    /// <summary>The number of connections that this node has reported as cut off.</summary>
+    public int CutCount => Volatile.Read(ref cutCount);
+
     public List<ShellReported> Reports { get; } = [];
 
     public void Hold(string address, int tickles = 3) => Host.Run(() =>
@@ -145,7 +149,7 @@ internal sealed class ServingNode : IDisposable
         {
             Phase = AddressPhase.Held, Link = link,
         };
-        Volatile.Write(ref addresses, [.. addresses, vip]);
+        Volatile.Write(ref addresses, [.. addresses.Where(known => known.Resource != address), vip]);
         watch.Changed();
     });
 
@@ -225,6 +229,7 @@ internal sealed class ServingNode : IDisposable
         if (input is not TellPeer told || isCutOff) return true;
         Other?.watch.Hear(new PeerTold(name, told.Topic, told.Text));
         var news = ClientNews.Read(told.Text)!;
+        if (news.Change == ClientChange.Cut) Interlocked.Add(ref cutCount, news.Connections.Count);
         lock (Told)
         {
             if (news.Change == ClientChange.Opened) Told.UnionWith(news.Connections);
