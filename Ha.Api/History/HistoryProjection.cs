@@ -14,6 +14,7 @@ internal sealed class HistoryProjection(SqliteFile<HistoryContext> file, ApiOpti
     private const int RetentionAfterEvents = 1000;
     private long? retentionDoneAt;
     private int sinceRetention;
+    private bool hasMark;
 
     public static void AddTo(IServiceCollection parts)
     {
@@ -28,8 +29,12 @@ internal sealed class HistoryProjection(SqliteFile<HistoryContext> file, ApiOpti
 
     public string Name => "the event history";
 
-    public JournalMark ReadMark() =>
-        file.Use(history => history.Marks.AsNoTracking().SingleOrDefault())?.ToMark() ?? JournalMark.Beginning;
+    public JournalMark ReadMark()
+    {
+        var mark = file.Use(history => history.Marks.AsNoTracking().SingleOrDefault());
+        hasMark = mark is not null;
+        return mark?.ToMark() ?? JournalMark.Beginning;
+    }
 
     public void Take(IReadOnlyList<JournalEntry> entries)
     {
@@ -41,12 +46,14 @@ internal sealed class HistoryProjection(SqliteFile<HistoryContext> file, ApiOpti
         file.Use(RemoveOld);
     }
 
-    private static void Append(HistoryContext history, IReadOnlyList<JournalEntry> entries)
+    private void Append(HistoryContext history, IReadOnlyList<JournalEntry> entries)
     {
+        var mark = history.Marks.SingleOrDefault();
+        // The follower retries from the start of the journal. Going on would leave out all earlier events.
+        if (mark is null && hasMark) throw new IOException("The history was deleted while events were being read.");
         var present = Present(history, [.. entries.Select(entry => entry.Event.Id)]).ToHashSet();
         history.Events.AddRange(
             entries.Where(entry => present.Add(entry.Event.Id)).Select(entry => EventRow.Of(entry.Event)));
-        var mark = history.Marks.SingleOrDefault();
         if (mark is null)
         {
             mark = new HistoryMark
@@ -57,6 +64,7 @@ internal sealed class HistoryProjection(SqliteFile<HistoryContext> file, ApiOpti
         }
         (mark.Position, mark.EventId) = JournalMark.Of(entries[^1]);
         history.SaveChanges(); // one transaction: events and mark
+        hasMark = true;
     }
 
     internal static IQueryable<string> Present(HistoryContext history, string[] ids) =>
