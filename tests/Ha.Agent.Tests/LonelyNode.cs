@@ -126,7 +126,8 @@ internal sealed class LonelyNode : IDisposable
     }
 
     public void WaitForLog(string text) => Wait.Until(
-        () => File.ReadAllText(Path.Combine(Root, "ha-log")).Contains(text, StringComparison.Ordinal),
+        () => File.Exists(Path.Combine(Root, "ha-log"))
+            && File.ReadAllText(Path.Combine(Root, "ha-log")).Contains(text, StringComparison.Ordinal),
         $"logged: {text}");
 
     public void WaitForEvent(EventKind kind)

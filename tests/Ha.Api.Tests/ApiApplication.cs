@@ -4,7 +4,12 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json.Serialization.Metadata;
+using Ha.Api.History;
+using Ha.Api.Operations;
+using Ha.Api.Storage;
+using Ha.Api.Webhooks;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -133,12 +138,28 @@ internal sealed class ApiApplication : IAsyncDisposable
     private async Task StartProgramAsync()
     {
         await Startup.StartAsync(app);
+        await OpenAsync<HistoryContext>();
+        await OpenAsync<OperationsContext>();
+        await OpenAsync<WebhooksContext>();
         var shown = Output.ToString();
         if (Token.Length == 0 && shown.Contains("API token ", StringComparison.Ordinal))
             Token = shown.Split("API token ")[1].Split(' ')[0];
         Client = NewClient(Token);
         Anonymous = NewClient(null);
     }
+
+    // A request waits only two seconds for a database that is being migrated.
+    private Task OpenAsync<T>() where T : DbContext => Until.TrueAsync(() =>
+    {
+        try
+        {
+            return Parts.GetRequiredService<SqliteFile<T>>().Use(static _ => true);
+        }
+        catch (Exception error) when (SqliteFault.IsStorageFault(error))
+        {
+            return false;
+        }
+    }, $"{typeof(T).Name} is open");
 
     public HttpClient NewClient(string? token)
     {

@@ -1,4 +1,7 @@
 using System.Net;
+using Ha.Api.Operations;
+using Ha.Api.Storage;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Ha.Api.Tests;
 
@@ -128,6 +131,8 @@ public sealed class CommandOnceTests
         await Until.TrueAsync(async () =>
             (await api.GetAsync("/api/v1/operations", HaJson.Default.PageCommandSnapshot)).Items.Length == 5,
             "all are listed");
+        var file = api.Parts.GetRequiredService<SqliteFile<OperationsContext>>();
+        await Until.TrueAsync(() => file.Use(static kept => kept.Operations.Count()) == 5, "all are saved");
         api.Agent.Show(Sample.Cluster(3));
         await api.RestartProgramAsync();
         await api.StateIsKnownAsync();

@@ -30,7 +30,9 @@ public sealed class HaproxyFilesTests : IDisposable
         foreach (var asked in new[] { one, two })
         {
             await StateOfAsync(asked);
-            var difference = Assert.Single(await AskAsync(asked));
+            ImmutableArray<HaproxyDifference> found = [];
+            await Until.TrueAsync(async () => !(found = await AskAsync(asked)).IsEmpty, "the other node answers");
+            var difference = Assert.Single(found);
 
             Assert.Equal(("haproxy", "s2", "s1"), (difference.Resource, difference.Node, difference.ComparedWith));
             Assert.Equal(expected, difference.Lines.AsEnumerable());

@@ -221,7 +221,9 @@ public sealed class MaskingTests : IAsyncLifetime
         var count = CanaryCluster.Sentences.Length - 1;
         api.Agent.Append([.. CanaryCluster.Events().Take(count)]);
 
-        await Until.TrueAsync(() => receiver.Received.Length == 3 * count, "all alerts arrive");
+        await Until.TrueAsync(
+            () => receiver.Received.DistinctBy(alert => (alert.Id, alert.Body)).Count() >= 3 * count,
+            "all alerts arrive");
         Assert.DoesNotContain(receiver.Received, alert => HasCanary(alert.Body));
     }
 

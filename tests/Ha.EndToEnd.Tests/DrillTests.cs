@@ -31,7 +31,8 @@ public sealed class DrillTests(ITestOutputHelper output) : ClusterStory(output)
         Try("kill-agent", S2);
         again.Join();
 
-        foreach (var node in Cluster.Nodes) Assert.Equal("", node.Node.Try("nft", "list", "tables").Output.Trim());
+        WaitUntil(() => Cluster.Nodes.All(node => node.Node.Try("nft", "list", "tables").Output.Trim().Length == 0),
+            "rules of the packet filter are left");
     }
 
     [Fact]

@@ -22,8 +22,10 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(out
         var begun = LabClock.Now;
         CommandResult? download = null;
         var downloading = new Thread(() => download = Cluster.Lab.Client.Try(
-            Soon, "curl", "-sN", $"http://{Laboratory.VirtualAddress}/download"));
+            Soon, "curl", "-sN", "--local-port", "9000", $"http://{Laboratory.VirtualAddress}/download"));
         downloading.Start();
+        WaitUntil(() => Cluster.Lab.Client.Try("ss", "-Htn", "state", "established", "sport = :9000").Output.Length > 0,
+            "the download does not begin");
         using (var clients = new ConnectedClients(Cluster.Lab, Count))
         {
             MoveTo(S2);

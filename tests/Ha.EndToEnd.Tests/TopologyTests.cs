@@ -1,6 +1,7 @@
 using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
+using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
 using Ha.Lab.Topologies;
 using Ha.Lab.Watching;
@@ -58,8 +59,10 @@ public sealed class TopologyTests(ITestOutputHelper output) : ClusterStory(outpu
         WaitUntil(() => S1.Node.Try("nft", "list", "tables").Output.Contains("ha_silent_", StringComparison.Ordinal),
             "s1 does not stop answering for the address");
         Last(1);
-        Assert.Equal([S2.Node], AddressResponders.Of(Cluster.Lab));
-        Probe.WaitUntilServedBy(S2.Node, Timeout);
+        IReadOnlyList<LabNode> responders = [];
+        WaitUntil(() => (responders = AddressResponders.Of(Cluster.Lab)).Count > 0, "no node answers for the address");
+        Assert.Equal([S2.Node], responders);
+        Probe.WaitUntilServedBy(S2.Node, Soon);
         Assert.Empty(Probe.Recording.Broken(draining));
         Assert.Equal([S2.Node.Name], Probe.Recording.Records
             .Where(request => request.IsAnswered && request.Start >= draining)
@@ -80,7 +83,7 @@ public sealed class TopologyTests(ITestOutputHelper output) : ClusterStory(outpu
 
         S2.Node.Die();
 
-        Probe.WaitUntilServedBy(S1.Node, Timeout);
+        Probe.WaitUntilServedBy(S1.Node, Soon);
         connections.Finish(Timeout);
         Tell($"failover: {connections}");
         var reset = connections.All.Count(connection => connection.State == ConnectionState.Reset);

@@ -23,11 +23,12 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     public async Task ApiKilled_TheFeedGoesOnViaTheOtherAtOnceWithoutDoubledEvents()
     {
         first.History = [SampleCluster.Event(2, "two"), SampleCluster.Event(1, "one")];
-        second.History = [SampleCluster.Event(3, "three"), SampleCluster.Event(2, "two"),
-            SampleCluster.Event(1, "one")];
         await using var feed = NewFeed(FakeApi.DefaultToken);
         await Waiting.ForAsync(() =>
             feed.View is { State: FeedState.Live, Events.Length: 2, Alive: not null }, "live via s1");
+        second.History = [SampleCluster.Event(3, "three"), SampleCluster.Event(2, "two"),
+            SampleCluster.Event(1, "one")];
+        second.AliveSigns = true;
 
         await first.DisposeAsync();
 
@@ -44,7 +45,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
         await using var feed = NewFeed(FakeApi.DefaultToken);
         await Waiting.ForAsync(() => feed.View is { State: FeedState.Live, Snapshot.Node: "s1" }, "live via s1");
 
-        first.AliveSigns = false;
+        (first.AliveSigns, second.AliveSigns) = (false, true);
 
         await Waiting.ForAsync(() => feed.View is { State: FeedState.Live, Snapshot.Node: "s2" }, "live via s2");
         Assert.Equal(ApiFaultKind.Silent, feed.View.Apis[0].Fault!.Kind);
@@ -56,7 +57,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
         await using var feed = NewFeed(FakeApi.DefaultToken);
         await Waiting.ForAsync(() => feed.View is { State: FeedState.Live, Snapshot.Node: "s1" }, "live via s1");
 
-        first.AgentRuns = false;
+        (first.AgentRuns, second.AliveSigns) = (false, true);
 
         await Waiting.ForAsync(() => feed.View is { State: FeedState.Live, Snapshot.Node: "s2" }, "live via s2");
         Assert.Equal(ApiFaultKind.NotReady, feed.View.Apis[0].Fault!.Kind);
@@ -125,8 +126,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
             only, new ApiSession(FakeApi.DefaultToken).FollowAsync, TimeProvider.System,
             NullLogger<ClusterFeed>.Instance);
 
-        await Waiting.ForAsync(() => newer.View.Apis[0].Fault is not null, "a fault");
-        Assert.Equal(ApiFaultKind.CertificateRefused, newer.View.Apis[0].Fault!.Kind);
+        await Waiting.ForAsync(() => newer.View.Apis[0].Fault?.Kind == ApiFaultKind.CertificateRefused, "a refusal");
         Assert.Contains("changed", newer.View.Apis[0].Fault!.Detail, StringComparison.Ordinal);
     }
 
@@ -217,8 +217,11 @@ public sealed class FeedFailoverTests : IAsyncLifetime
         Directory.Delete(folder, recursive: true);
     }
 
-    private ClusterFeed NewFeed(string token) =>
-        new(apis, new ApiSession(token).FollowAsync, TimeProvider.System, NullLogger<ClusterFeed>.Instance);
+    private ClusterFeed NewFeed(string token)
+    {
+        second.AliveSigns = false; // so that a feed which leaves a slow s1 returns to it
+        return new(apis, new ApiSession(token).FollowAsync, TimeProvider.System, NullLogger<ClusterFeed>.Instance);
+    }
 
     private IEnumerable<ApiEndpoint> Endpoints(params Uri[] addresses)
     {

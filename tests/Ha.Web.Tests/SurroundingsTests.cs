@@ -111,7 +111,7 @@ public sealed class SurroundingsTests(Browser browser, DashboardSite site) : Das
                 if (await stream.ReadAsync(new byte[8192]) > 0) await stream.WriteAsync(answer);
             }
         }
-        catch (SocketException)
+        catch (Exception error) when (error is SocketException or InvalidOperationException or IOException)
         {
             // The listener was stopped.
         }

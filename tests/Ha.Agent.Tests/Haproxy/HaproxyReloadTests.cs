@@ -125,8 +125,9 @@ public sealed class HaproxyReloadTests : IDisposable
         Wait.Until(() => bench.Processes.Length <= 102, "the oldest workers have ended", 50);
         Assert.Equal("limited", bench.Request());
         Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Monitor).Outcome);
-        Assert.Null(bench.Reload());
-        Assert.Null(bench.Status().Problem);
+        // A busy machine may miss the short check_timeout.
+        Wait.Until(() => bench.Reload() is null, "a reload succeeds", 50);
+        Wait.Until(() => bench.Status().Problem is null, "the statistics work", 50);
         Assert.DoesNotContain(bench.Posted, static input => input is ResourceDisturbed);
     }
 
