@@ -206,6 +206,19 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         }
 
         Say(now);
+        ForgetEarlyAttempts();
+    }
+
+    private void ForgetEarlyAttempts()
+    {
+        HashSet<UInt128> added = [];
+        foreach (var vip in addresses().Where(static vip => vip is { IsNewlyAdded: true, Phase: AddressPhase.Held }))
+        {
+            vip.IsNewlyAdded = false;
+            added.Add(RawSocketAddress.AddressOf(vip.Settings.Address));
+        }
+
+        if (added.Count > 0) TryQuery(connections => connections.ForgetAttempts(added, PeersClients.MostConnections));
     }
 
     private void EndDrain(PeerTold told)

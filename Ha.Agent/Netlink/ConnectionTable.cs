@@ -123,6 +123,9 @@ internal sealed class ConnectionTable : IDisposable
         Abort(addresses, static _ => true, max);
     }
 
+    /// <inheritdoc cref="NatTable.ForgetAttempts"/>
+    public void ForgetAttempts(IReadOnlySet<UInt128> addresses, int max) => translated.ForgetAttempts(addresses, max);
+
     public void Dispose()
     {
         socket.Dispose();

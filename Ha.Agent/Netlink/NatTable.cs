@@ -28,6 +28,7 @@ internal sealed class NatTable : IDisposable
     private const ushort ProtocolInformation = 4;
     private const ushort Zone = 18;
     private const ushort StatusMask = 26;
+    private const uint SeenReply = 0x02;
     private const uint SourceNat = 0x10;
     private const uint TargetNat = 0x20;
     private const int HeaderBytes = 4;
@@ -71,15 +72,22 @@ internal sealed class NatTable : IDisposable
         {
             if (entries.Count < max && OnNetwork(addresses, original, reply) is not null) entries.Add(entry.ToArray());
         });
-        foreach (var entry in entries)
+        Remove(entries);
+    }
+
+    /// <summary>
+    /// Deletes the connection attempts that arrived while the addresses were not on this host. A DNAT rule for local
+    /// addresses did not match them, and their entries would keep it from the client's retries for two minutes.
+    /// </summary>
+    public void ForgetAttempts(IReadOnlySet<UInt128> addresses, int max)
+    {
+        if (size.ReadNumber() == 0) return;
+        var entries = new List<byte[]>();
+        Dump(0, SeenReply | TargetNat, IsUnansweredAndUntranslated, (entry, original, _) =>
         {
-            // A request without a tuple would flush the table; Visit passes only entries that have one.
-            var attributes = entry.AsSpan(HeaderBytes);
-            var request = socket!.Begin(Delete, NetlinkSocket.Command, [entry[0], 0, 0, 0]);
-            request.Add(OriginalTuple | Nested, NetlinkMessage.Find(attributes, OriginalTuple));
-            if (NetlinkMessage.Find(attributes, Zone) is { IsEmpty: false } zone) request.Add(Zone, zone);
-            _ = socket.Exchange(request);
-        }
+            if (entries.Count < max && addresses.Contains(original.Target)) entries.Add(entry.ToArray());
+        });
+        Remove(entries);
     }
 
     public void Dispose()
@@ -88,46 +96,71 @@ internal sealed class NatTable : IDisposable
         socket?.Dispose();
     }
 
+    private void Remove(List<byte[]> entries)
+    {
+        foreach (var entry in entries)
+        {
+            // A request without a tuple would flush the table; Dump passes only entries that have one.
+            var attributes = entry.AsSpan(HeaderBytes);
+            var request = socket!.Begin(Delete, NetlinkSocket.Command, [entry[0], 0, 0, 0]);
+            request.Add(OriginalTuple | Nested, NetlinkMessage.Find(attributes, OriginalTuple));
+            if (NetlinkMessage.Find(attributes, Zone) is { IsEmpty: false } zone) request.Add(Zone, zone);
+            _ = socket.Exchange(request);
+        }
+    }
+
     // Either a client reaches a service behind the address (DNAT), or an inner host speaks as the address (SNAT).
     private static ClientConnection? OnNetwork(IReadOnlySet<UInt128> addresses, FlowTuple original, FlowTuple reply) =>
         addresses.Contains(original.Target)
             ? (original.Target, original.TargetPort) != (reply.Source, reply.SourcePort) ? original.AtTarget : null
             : addresses.Contains(reply.Target) && reply.Target != original.Source ? reply.AtTarget : null;
 
-    // Errors are ignored: without ctnetlink, the connections of sockets still count.
     private void Visit(Visitor visit)
     {
         var entries = size.ReadNumber();
         if (entries == 0) return;
-        socket ??= new NetlinkSocket(NetlinkSocket.Netfilter);
-        Span<byte> flag = stackalloc byte[4];
         foreach (var status in entries <= MaxUnfiltered ? (uint[])[0] : [SourceNat, TargetNat])
-        {
-            var request = socket.Begin(Get, NetlinkSocket.Dump, [0, 0, 0, 0]);
-            BinaryPrimitives.WriteUInt32BigEndian(flag, status);
-            if (status != 0)
-            {
-                request.Add(Status, flag);
-                request.Add(StatusMask, flag);
-            }
-
-            _ = socket.Exchange(request, entry =>
-            {
-                var attributes = entry.Length > HeaderBytes ? entry[HeaderBytes..] : [];
-                if (IsOpenAndTranslated(attributes)
-                    && ReadTuple(NetlinkMessage.Find(attributes, OriginalTuple)) is { } original
-                    && ReadTuple(NetlinkMessage.Find(attributes, ReplyTuple)) is { } reply)
-                    visit(entry, original, reply);
-            });
-        }
+            Dump(status, status, IsOpenAndTranslated, visit);
     }
+
+    // Errors are ignored: without ctnetlink, the connections of sockets still count. Older kernels ignore the mask.
+    private void Dump(uint status, uint mask, Func<ReadOnlySpan<byte>, bool> isWanted, Visitor visit)
+    {
+        socket ??= new NetlinkSocket(NetlinkSocket.Netfilter);
+        var request = socket.Begin(Get, NetlinkSocket.Dump, [0, 0, 0, 0]);
+        if (mask != 0)
+        {
+            Span<byte> flags = stackalloc byte[4];
+            BinaryPrimitives.WriteUInt32BigEndian(flags, status);
+            request.Add(Status, flags);
+            BinaryPrimitives.WriteUInt32BigEndian(flags, mask);
+            request.Add(StatusMask, flags);
+        }
+
+        _ = socket.Exchange(request, entry =>
+        {
+            var attributes = entry.Length > HeaderBytes ? entry[HeaderBytes..] : [];
+            if (isWanted(attributes)
+                && ReadTuple(NetlinkMessage.Find(attributes, OriginalTuple)) is { } original
+                && ReadTuple(NetlinkMessage.Find(attributes, ReplyTuple)) is { } reply)
+                visit(entry, original, reply);
+        });
+    }
+
+    // The state SYN_SENT.
+    private static bool IsUnansweredAndUntranslated(ReadOnlySpan<byte> attributes) =>
+        NetlinkMessage.Find(attributes, Status) is { Length: 4 } status
+        && (BinaryPrimitives.ReadUInt32BigEndian(status) & (SeenReply | TargetNat)) == 0
+        && TcpState(attributes) is [1];
+
+    private static ReadOnlySpan<byte> TcpState(ReadOnlySpan<byte> attributes) =>
+        NetlinkMessage.Find(NetlinkMessage.Find(NetlinkMessage.Find(attributes, ProtocolInformation), 1), 1);
 
     // The states from SYN_RECV to CLOSE_WAIT: at least one side has not closed.
     private static bool IsOpenAndTranslated(ReadOnlySpan<byte> attributes) =>
         NetlinkMessage.Find(attributes, Status) is { Length: 4 } status
         && (BinaryPrimitives.ReadUInt32BigEndian(status) & (SourceNat | TargetNat)) != 0
-        && NetlinkMessage.Find(NetlinkMessage.Find(NetlinkMessage.Find(attributes, ProtocolInformation), 1), 1)
-            is [>= 2 and <= 5];
+        && TcpState(attributes) is [>= 2 and <= 5];
 
     private static FlowTuple? ReadTuple(ReadOnlySpan<byte> tuple)
     {

@@ -159,6 +159,10 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// <summary>Any thread: the new owner cannot forward packets here, so the drain must end.</summary>
     public bool IsDrainAbandoned { get; set; }
 
+    /// <summary>Any thread: the address was added to the kernel, for the first time or again, and the connection
+    /// attempts that came before are still to be cleared.</summary>
+    public bool IsNewlyAdded { get; set; }
+
     /// <summary>Seconds of the lease as a time; zero: for ever.</summary>
     public TimeSpan Lease => TimeSpan.FromSeconds(Settings.LeaseSeconds);
 

@@ -47,7 +47,12 @@ internal sealed partial class VirtualIpKeeper
             errno = resource.Renew(vip);
             if (errno == Errno.None) vip.Renewed(now);
             else vip.NextRenewal = now + (vip.Lease / 8);
-            if (errno == Errno.None && late) resource.AnnounceAgain(vip);
+            if (errno == Errno.None && late)
+            {
+                resource.AnnounceAgain(vip);
+                vip.IsNewlyAdded = true;
+                outlets.Changed();
+            }
         }
 
         // Without its interface it is away: that is told as what it waits for.
@@ -125,6 +130,7 @@ internal sealed partial class VirtualIpKeeper
         // The daemon may have removed the host's own address in the meantime.
         if (start.Outcome != OperationOutcome.Succeeded) return Awaits(vip, start.WaitsFor);
         vip.Removals.Enqueue(now);
+        outlets.Changed();
         complaints.Tell(EventKind.AddressRestored, EventSeverity.Warning, vip.Resource,
             $"Another program removed {vip.Settings.Address} from {vip.Link!.Name}, and the agent restored it. If "
                 + "systemd-networkd was restarted, set KeepConfiguration=yes for this interface");

@@ -117,6 +117,7 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
     {
         vip.Release(AddressPhase.Held);
         vip.Claim = claim;
+        vip.IsNewlyAdded = true;
         vip.Link = link;
         vip.PlaceIndex = link.Index;
         vip.Renewal = claim.LeaseSeconds == 0 ? null : routes.BuildRenewal(claim);

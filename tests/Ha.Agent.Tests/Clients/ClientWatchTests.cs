@@ -95,6 +95,28 @@ public sealed class ClientWatchTests : IDisposable
     }
 
     [Fact]
+    public void ClientTriesBeforeTheAddressIsThere_ItsRetryReachesTheServiceBehindDnat()
+    {
+        var node = hosts.S1.Host;
+        node.Run(() => File.WriteAllText("/proc/sys/net/ipv4/ip_forward", "1"));
+        node.Run(() => File.WriteAllText("/proc/sys/net/ipv4/conf/all/send_redirects", "0"));
+        node.Run(() => File.WriteAllText("/proc/sys/net/ipv4/conf/eth0/send_redirects", "0"));
+        node.Execute("nft", "add table ip nat; add chain ip nat in { type nat hook prerouting priority dstnat; }; "
+            + "add rule ip nat in fib daddr type local tcp dport 80 redirect to :81");
+        hosts.S1.Serve(port: 81);
+        hosts.RouteTo(Vip, "10.78.0.1");
+        bool IsTracked() =>
+            node.Execute("cat", "/proc/net/nf_conntrack").Contains("sport=5000 ", StringComparison.Ordinal);
+        Assert.False(hosts.TryConnect(Vip, fromPort: 5000, TimeSpan.FromMilliseconds(50)));
+        Wait.Until(IsTracked, "the attempt is tracked");
+
+        hosts.S1.Hold(Vip);
+
+        Wait.Until(() => !IsTracked(), "the attempt is forgotten", seconds: 60);
+        Assert.True(hosts.TryConnect(Vip, fromPort: 5000, TimeSpan.FromMinutes(1)));
+    }
+
+    [Fact]
     public void ParameterIsZero_NobodyIsToldOfTheClients()
     {
         hosts.S1.Hold(Vip, tickles: 0);

@@ -53,6 +53,28 @@ public sealed class HostsWithClients : IDisposable
         return connected;
     }
 
+    /// <summary>Sends a SYN from a fixed port. The result is whether the connection was accepted in time.</summary>
+    internal bool TryConnect(string address, int fromPort, TimeSpan limit) => clients.Run(() =>
+    {
+        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        socket.Bind(new IPEndPoint(IPAddress.Any, fromPort));
+        socket.Blocking = false;
+        try
+        {
+            socket.Connect(IPAddress.Parse(address), 80);
+        }
+        catch (SocketException error) when (error.SocketErrorCode == SocketError.WouldBlock)
+        {
+            // The handshake goes on in the kernel.
+        }
+
+        return socket.Poll(limit, SelectMode.SelectWrite)
+            && socket.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.Error) is 0;
+    });
+
+    /// <summary>The clients send the packets for an address to this node, whether it has the address or not.</summary>
+    internal void RouteTo(string address, string node) => clients.Execute("ip", "route", "add", address, "via", node);
+
     /// <summary>Nothing reaches the node any more, and nothing comes from it.</summary>
     internal void CutOff(string node) => clients.Execute("ip", "link", "set", node, "down");
 
@@ -147,7 +169,7 @@ internal sealed class ServingNode : IDisposable
         announcer.AnnounceNow(link, parsed, new AnnouncementRhythm(3, TimeSpan.FromMilliseconds(100), TimeSpan.Zero));
         var vip = new ManagedAddress(address, new VirtualIpSettings { Address = parsed, TickleCount = tickles })
         {
-            Phase = AddressPhase.Held, Link = link,
+            Phase = AddressPhase.Held, Link = link, IsNewlyAdded = true,
         };
         Volatile.Write(ref addresses, [.. addresses.Where(known => known.Resource != address), vip]);
         watch.Changed();
