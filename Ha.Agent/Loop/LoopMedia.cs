@@ -107,6 +107,7 @@ internal sealed class LoopMedia : IDisposable
                 packet.Medium = medium;
                 packet.Datagram = buffer.AsMemory(0, reception.Length);
                 packet.Source = reception.Source;
+                packet.IsMediumGuessed = map.NamesAnother(medium, reception.Source);
                 received = packet;
                 return true;
         }

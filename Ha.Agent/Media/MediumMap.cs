@@ -48,6 +48,9 @@ internal sealed class MediumMap
         return reception.ToAll ? others : Unnamed(place, port) ?? others;
     }
 
+    /// <summary>Whether a medium is a unicast line to another address than the sender's.</summary>
+    public bool NamesAnother(int medium, UInt128 source) => media[medium] is UnicastMedium && peers[medium] != source;
+
     // Whoever is not known may be a peer whose name does not resolve yet. Taken for another one's, his packets would
     // leave a link behind that is dead for ever.
     private int? Unnamed(string place, int port)

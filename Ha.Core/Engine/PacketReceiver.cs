@@ -95,9 +95,9 @@ internal sealed class PacketReceiver(EngineOptions options, EngineStep step, Pee
         }
 
         if (verdict is SequenceVerdict.Stale) return;
-        links.Hear(peer, packet.Medium, packet.Source);
+        links.Hear(peer, packet);
         if (isStatus && sequence >= peer.Sequence.LastStatusSequence)
-            links.HearStatus(peer, packet.Medium, generation, isFirst: verdict.IsAccepted());
+            links.HearStatus(peer, packet, generation, isFirst: verdict.IsAccepted());
         if (!verdict.IsAccepted()) return;
         if (peer.Generation != generation) watch.BeginLife(peer, message, generation);
         if (missing > 0 && events.MayComplain(EventKind.PacketsLost, peer.Name, out var losses))
@@ -170,7 +170,7 @@ internal sealed class PacketReceiver(EngineOptions options, EngineStep step, Pee
         // These types have no sequence number, so a copy cannot be told from the original: they change nothing but
         // what is sent again, and only for the life we know.
         if (generation != peer.Generation) return;
-        links.Hear(peer, packet.Medium, packet.Source);
+        links.Hear(peer, packet);
         if (!message.TryGet(FieldNames.Destination, out var to) || !to.SequenceEqual(peers.LocalNameUtf8)) return;
         if (message.Type.SequenceEqual(MessageTypes.Acknowledgement))
         {

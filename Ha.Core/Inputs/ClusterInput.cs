@@ -31,6 +31,9 @@ public sealed class PacketReceived : ClusterInput
     /// from another machine of its name.
     /// </summary>
     public UInt128 Source { get; set; }
+
+    /// <summary>The medium is a unicast line that names another address than <see cref="Source"/>.</summary>
+    public bool IsMediumGuessed { get; set; }
 }
 
 /// <summary>

@@ -24,19 +24,21 @@ internal sealed class LinkWatch(EngineOptions options, EngineStep step, PeerTabl
         new(options.Nodes.Length, options.Media.Length, JitterReader.OutageFrom(options.Deadtime));
 
     /// <summary>A packet of a peer came in.</summary>
-    public void Hear(Peer peer, int medium, UInt128 source)
+    public void Hear(Peer peer, PacketReceived packet)
     {
-        if (!peer.Links[medium].Heard(step.Now, source)) return;
+        var medium = packet.Medium;
+        if (IsStray(peer, packet) || !peer.Links[medium].Heard(step.Now, packet.Source)) return;
         step.Show();
         events.Emit(EventKind.LinkUp, EventSeverity.Info, $"{peer.Name}:{options.Media[medium]}",
             $"link {peer.Name}:{options.Media[medium]} up");
     }
 
     /// <summary>A status came in that is no older than those before it.</summary>
-    public void HearStatus(Peer peer, int medium, uint generation, bool isFirst)
+    public void HearStatus(Peer peer, PacketReceived packet, uint generation, bool isFirst)
     {
+        if (IsStray(peer, packet)) return;
         if (work.GraceOf(peer) > TimeSpan.Zero) Gaps.Excuse(peer.Index);
-        else Gaps.Hear(peer.Index, medium, generation, step.Now, isFirst);
+        else Gaps.Hear(peer.Index, packet.Medium, generation, step.Now, isFirst);
     }
 
     /// <summary>After which silence a peer is late.</summary>
@@ -83,6 +85,19 @@ internal sealed class LinkWatch(EngineOptions options, EngineStep step, PeerTabl
         foreach (var other in peers)
         {
             if (other.Links[medium].Packets > 0) return true;
+        }
+
+        return false;
+    }
+
+    // A peer that has lost its address sends from another one. Counted on a third node's line, its packets would
+    // create a link that stays dead for ever.
+    private bool IsStray(Peer peer, PacketReceived packet)
+    {
+        if (!packet.IsMediumGuessed || !LeadsElsewhere(peer, packet.Medium)) return false;
+        foreach (var link in peer.Links)
+        {
+            if (link.Packets > 0) return true;
         }
 
         return false;

@@ -38,6 +38,13 @@ public sealed class MediumMapTests
         Assert.Equal(expected, Map.MediumOf(receivedOn, reception));
     }
 
+    [Theory]
+    [InlineData(1, "10.77.0.2", false)]
+    [InlineData(1, "172.17.0.1", true)]
+    [InlineData(2, "172.17.0.1", false)]
+    public void OnlyAUnicastLineToAnotherAddress_IsAGuess(int medium, string source, bool expected) =>
+        Assert.Equal(expected, Map.NamesAnother(medium, RawSocketAddress.AddressOf(IPAddress.Parse(source))));
+
     [Fact]
     public void NameDoesNotResolveYet_ItsPeersPacketsAreNotTakenForAnotherOnes()
     {

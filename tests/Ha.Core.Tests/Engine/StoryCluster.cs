@@ -46,7 +46,7 @@ internal sealed class StoryCluster
 
     public AutoFailback Failback { get; }
 
-    public string Medium { get; init; } = "ucast eth0 peer";
+    public ImmutableArray<string> Media { get; init; } = ["ucast eth0 peer"];
 
     /// <summary>Changes what haresources means, for stories about safety.</summary>
     public Func<ActiveConfiguration, ActiveConfiguration> Reconfigure { get; set; } = configuration => configuration;
@@ -197,7 +197,7 @@ internal sealed class StoryCluster
         Generation = generation,
         Nodes = this[name].Lists ?? Names,
         Directives = this[name].Directives,
-        Media = [Medium],
+        Media = Media,
         Keys = this[name].Keys,
         Configuration = this[name].History.Current is { } kept
             ? Reconfigure(DocumentCompiler.Compile(kept.Document, this[name].Lists ?? Names))

@@ -212,6 +212,9 @@ internal sealed partial class StoryNode(StoryCluster cluster, string name, strin
         Sentence = "two hosts have it",
     });
 
+    /// <summary>The medium that the driver names for a sender, and whether that is a guess.</summary>
+    public Func<UInt128, (int Medium, bool IsGuessed)> MediumOf { get; set; } = static _ => (0, false);
+
     public void Receive(byte[] datagram, UInt128 source = default)
     {
         if (engine is null) return;
@@ -223,6 +226,7 @@ internal sealed partial class StoryNode(StoryCluster cluster, string name, strin
 
         packet.Datagram = datagram;
         packet.Source = source;
+        (packet.Medium, packet.IsMediumGuessed) = MediumOf(source);
         Step(packet);
     }
 

@@ -12,7 +12,7 @@ public sealed class UnicastStories
     [InlineData("bcast eth0", true)]
     public void ThirdNodeIsNeverReceivedOnAMedium_OnlyABroadcastLinkIsDead(string medium, bool isDead)
     {
-        var cluster = new StoryCluster(AutoFailback.On, "s1", "s2", "s3") { Medium = medium };
+        var cluster = new StoryCluster(AutoFailback.On, "s1", "s2", "s3") { Media = [medium] };
         cluster.CutBoth("s1", "s3");
         cluster.CutBoth("s2", "s3");
         cluster.StartAll();
@@ -21,5 +21,29 @@ public sealed class UnicastStories
 
         var third = cluster["s1"].Snapshot.Nodes.Single(static node => node.Name == "s3");
         Assert.Equal(isDead, third.Links.Any(static link => link.State == LinkState.Dead));
+    }
+
+    [Fact]
+    public void PeerSendsFromAnotherAddressForAWhile_ItStaysOnline_AndGetsNoLinkOnAThirdNodesLine()
+    {
+        var cluster = new StoryCluster(AutoFailback.On, "s1", "s2", "s3")
+        {
+            Media = ["ucast eth0 10.0.0.2", "ucast eth0 10.0.0.3"],
+        };
+        var (s1, s2) = (cluster["s1"], cluster["s2"]);
+        var listed = s2.Address;
+        s1.MediumOf = source => source == listed ? (0, false) : (1, source != cluster["s3"].Address);
+        NodeSnapshot Second() => s1.Snapshot.Nodes.Single(static node => node.Name == "s2");
+        cluster.StartAll();
+        cluster.Run(TimeSpan.FromSeconds(30));
+
+        s2.Address = 0xAC110001;
+        cluster.Run(TimeSpan.FromSeconds(30));
+        Assert.Equal(NodeState.Online, Second().State);
+        s2.Address = listed;
+        cluster.Run(TimeSpan.FromSeconds(30));
+
+        var link = Assert.Single(Second().Links);
+        Assert.Equal(("ucast eth0 10.0.0.2", LinkState.Up), (link.Medium, link.State));
     }
 }
