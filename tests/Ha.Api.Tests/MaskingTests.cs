@@ -222,7 +222,7 @@ public sealed class MaskingTests : IAsyncLifetime
         api.Agent.Append([.. CanaryCluster.Events().Take(count)]);
 
         await Until.TrueAsync(
-            () => receiver.Received.DistinctBy(alert => (alert.Id, alert.Body)).Count() >= 3 * count,
+            () => receiver.Received.DistinctBy(alert => (alert.Id, alert.Body)).Count() == 3 * count,
             "all alerts arrive");
         Assert.DoesNotContain(receiver.Received, alert => HasCanary(alert.Body));
     }

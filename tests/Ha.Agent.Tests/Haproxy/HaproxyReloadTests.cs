@@ -125,10 +125,18 @@ public sealed class HaproxyReloadTests : IDisposable
         Wait.Until(() => bench.Processes.Length <= 102, "the oldest workers have ended", 50);
         Assert.Equal("limited", bench.Request());
         Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Monitor).Outcome);
-        // A busy machine may miss the short check_timeout.
-        Wait.Until(() => bench.Reload() is null, "a reload succeeds", 50);
-        Wait.Until(() => bench.Status().Problem is null, "the statistics work", 50);
+        Assert.Null(InTime(bench.Reload));
+        Assert.Null(InTime(() => bench.Status().Problem));
         Assert.DoesNotContain(bench.Posted, static input => input is ResourceDisturbed);
+
+        // A busy machine may miss the short check_timeout. Any other problem is returned at once.
+        static string? InTime(Func<string?> ask)
+        {
+            string? found = null;
+            Wait.Until(() => (found = ask())?.Contains("does not answer within", StringComparison.Ordinal) != true,
+                () => found!, 50);
+            return found;
+        }
     }
 
     [Fact]
