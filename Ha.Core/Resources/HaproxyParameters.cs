@@ -8,6 +8,12 @@ public static class HaproxyParameters
     /// <summary>The type.</summary>
     public const string Type = "builtin:haproxy";
 
+    /// <summary>The systemd service that runs HAProxy. Without it the agent starts the program itself.</summary>
+    public const string Unit = "unit";
+
+    /// <summary>The unit of the distributions' packages.</summary>
+    public const string DistributionUnit = "haproxy.service";
+
     /// <summary>Its configuration files and directories, separated by spaces.</summary>
     public const string Config = "config";
 
@@ -45,7 +51,15 @@ public static class HaproxyParameters
 
     /// <summary>All names.</summary>
     public static readonly ImmutableArray<string> Names =
-        [Config, Binary, Socket, CheckUrl, .. Numbers.Select(static number => number.Name)];
+        [Unit, Config, Binary, Socket, CheckUrl, .. Numbers.Select(static number => number.Name)];
+
+    /// <summary>The parameters that the command line of a <see cref="Unit"/> replaces.</summary>
+    public static readonly ImmutableArray<string> SetByUnit = [Config, Binary, Socket];
+
+    /// <summary>Whether a text is the complete name of a systemd service.</summary>
+    public static bool IsUnit(string text) => text.Length <= 255 && text.EndsWith(".service", StringComparison.Ordinal)
+        && char.IsAsciiLetterOrDigit(text[0]) && !text.EndsWith("@.service", StringComparison.Ordinal)
+        && text.All(static c => char.IsAsciiLetterOrDigit(c) || c is '_' or '.' or '@' or '-');
 
     /// <summary>The paths in a value of <see cref="Config"/>, in the order in which HAProxy reads them.</summary>
     public static string[] ConfigPaths(string config) =>

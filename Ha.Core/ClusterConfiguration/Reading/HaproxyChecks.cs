@@ -18,7 +18,8 @@ internal sealed class HaproxyChecks(DocumentFindings findings)
         CheckPath(pointer, values, HaproxyParameters.Config, HaproxyParameters.DefaultConfig);
         CheckPath(pointer, values, HaproxyParameters.Binary, HaproxyParameters.DefaultBinary);
         CheckPath(pointer, values, HaproxyParameters.Socket, "/run/haproxy-master.sock");
-        CheckOnce(pointer, values, HaproxyParameters.Config, HaproxyParameters.DefaultConfig);
+        if (values.TryGetValue(HaproxyParameters.Unit, out var unit)) CheckUnit(pointer, values, unit);
+        else CheckOnce(pointer, values, HaproxyParameters.Config, HaproxyParameters.DefaultConfig);
         CheckOnce(pointer, values, HaproxyParameters.Socket, null);
         if (values.TryGetValue(HaproxyParameters.Socket, out var socket)
             && socket.Length > HaproxyParameters.LongestSocket)
@@ -32,6 +33,23 @@ internal sealed class HaproxyChecks(DocumentFindings findings)
             findings.Error(Pointer.To(pointer, HaproxyParameters.CheckUrl),
                 $"{Quote(url)} is not a URL with an address in digits",
                 "write for example `\"http://127.0.0.1:80/health\"`; https is not asked");
+        }
+    }
+
+    private void CheckUnit(string pointer, ImmutableSortedDictionary<string, string> values, string unit)
+    {
+        if (!HaproxyParameters.IsUnit(unit))
+        {
+            findings.Error(Pointer.To(pointer, HaproxyParameters.Unit),
+                $"{Quote(unit)} is not the name of a systemd service",
+                $"write for example `\"{HaproxyParameters.DistributionUnit}\"`");
+        }
+
+        CheckOnce(pointer, values, HaproxyParameters.Unit, null);
+        foreach (var name in HaproxyParameters.SetByUnit.Where(values.ContainsKey))
+        {
+            findings.Error(Pointer.To(pointer, name), "the command line of the unit determines this value",
+                $"remove `{name}` or `{HaproxyParameters.Unit}`");
         }
     }
 

@@ -17,6 +17,9 @@ public class HaproxyChecksTests
     [InlineData("check_url", "http://127.0.0.1:99999/", "is not a URL")]
     [InlineData("check_interval", "50", "[50] is not a whole number of milliseconds from 100 to 60000")]
     [InlineData("stop_grace", "5s", "[5s] is not a whole number of seconds from 0 to 3600")]
+    [InlineData("unit", "haproxy", "[haproxy] is not the name of a systemd service")]
+    [InlineData("unit", "--now.service", "is not the name of a systemd service")]
+    [InlineData("unit", "../haproxy.service", "is not the name of a systemd service")]
     public void OneMistake_IsTold(string parameter, string value, string expected) => Assert.Contains(
         expected,
         Documents.Finding($$$"""
@@ -37,6 +40,26 @@ public class HaproxyChecksTests
         "/resources/1/parameters/config: [/etc/haproxy/haproxy.cfg] is used before, at /resources/0/parameters/config",
         Documents.Finding("""
             {"resources":[{"id":"h","type":"builtin:haproxy"},{"id":"i","type":"builtin:haproxy"}]}
+            """),
+        StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("config")]
+    [InlineData("binary")]
+    [InlineData("socket")]
+    public void PathThatTheUnitDetermines_IsRejected(string parameter) => Assert.Contains(
+        $"/resources/0/parameters/{parameter}: ",
+        Documents.Finding($$$"""
+            {"resources":[{"id":"h","type":"builtin:haproxy","parameters":{"unit":"a.service","{{{parameter}}}":"/a"}}]}
+            """),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void TwoWithTheSameUnit_AreRejected() => Assert.Contains(
+        "/resources/1/parameters/unit: [a.service] is used before",
+        Documents.Finding("""
+            {"resources":[{"id":"h","type":"builtin:haproxy","parameters":{"unit":"a.service"}},
+                          {"id":"i","type":"builtin:haproxy","parameters":{"unit":"a.service"}}]}
             """),
         StringComparison.Ordinal);
 
