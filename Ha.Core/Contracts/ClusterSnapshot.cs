@@ -79,6 +79,9 @@ public sealed record ClusterSnapshot
     /// </summary>
     public ImmutableArray<ClientLook> ClientLooks { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>What the members have found wrong with their own services; empty from an older agent.</summary>
+    public ImmutableArray<ServiceFinding> ServiceFindings { get; init => field = value.IsDefault ? [] : value; } = [];
+
     /// <summary>How many operations a snapshot carries at most.</summary>
     public const int MaxOperations = 16;
 }

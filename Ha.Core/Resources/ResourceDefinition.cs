@@ -86,14 +86,18 @@ public sealed record ResourceDefinition
     /// <summary>True for an HAProxy that this product controls itself.</summary>
     public bool IsHaproxy => Class == "builtin" && Type == "haproxy";
 
+    /// <summary>The systemd service through which an HAProxy is controlled; null if there is none.</summary>
+    public string? HaproxyUnit => IsHaproxy ? Parameters.GetValueOrDefault(HaproxyParameters.Unit) : null;
+
     /// <summary>
     /// Whether what runs as this is what another definition wants, whatever their ids: of an address nothing may say
-    /// otherwise, all else is configured alike.
+    /// otherwise, all else is configured alike. A <c>systemd:</c> resource also continues as the HAProxy of its unit.
     /// </summary>
     public bool GoesOnAs(ResourceDefinition other) => Vip is { } address
         ? other.Vip is { } wanted && address.Satisfies(wanted)
             && Parameters.SequenceEqual(other.Parameters)
-        : other.Vip is null && Digest.Length > 0 && Digest == other.Digest;
+        : (other.Vip is null && Digest.Length > 0 && Digest == other.Digest)
+            || (Class == "systemd" && other.HaproxyUnit is { } unit && (unit == Type || unit == $"{Type}.service"));
 
     /// <summary>Longest time an operation may take.</summary>
     public TimeSpan Timeout(Contracts.OperationKind kind) => kind switch

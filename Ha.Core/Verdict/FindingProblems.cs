@@ -1,0 +1,13 @@
+using Ha.Core.Contracts;
+
+namespace Ha.Core.Verdict;
+
+/// <summary>Turns what the nodes have found about their own services into warnings of the verdict.</summary>
+internal static class FindingProblems
+{
+    /// <summary>One warning for each finding. A second instance comes first, because it takes clients now.</summary>
+    public static IEnumerable<VerdictProblem> Of(ClusterSnapshot cluster) => cluster.ServiceFindings
+        .OrderBy(static finding => finding.Kind != ServiceFinding.SecondInstance)
+        .Select(static finding =>
+            new VerdictProblem(VerdictLevel.Warning, finding.Resource, finding.Sentence, finding.Remedy));
+}
