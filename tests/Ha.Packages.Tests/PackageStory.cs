@@ -1,18 +1,39 @@
-using System.Diagnostics;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 
 namespace Ha.Packages.Tests;
 
-/// <summary>Two fresh servers, and what an operator does with them.</summary>
+/// <summary>Fresh servers, and what an operator does with them.</summary>
 public abstract class PackageStory : IDisposable
 {
     protected static readonly TimeSpan Soon = TimeSpan.FromSeconds(90);
 
-    protected PackageStory()
+    // web1 and web2 are the same web server; the header X-Server names the one that HAProxy chose.
+    protected const string Website = """
+
+        frontend www
+            bind *:80
+            http-response set-header X-Served-By %[hostname]
+            default_backend web
+
+        backend web
+            http-response set-header X-Server %s
+            server web1 192.168.1.2:80 check
+            server web2 192.168.1.2:80 check
+
+        """;
+
+    protected PackageStory(int nodes = 2)
     {
-        Lab = new Laboratory(Server.Folders);
+        Lab = new Laboratory(new Dictionary<string, string>(Server.Folders)
+        {
+            // What released versions have stored, their programs, and the .NET that these need.
+            ["releases"] = Path.Combine(AppContext.BaseDirectory, "releases"),
+            ["released"] = Directory.CreateDirectory(Path.Combine(Programs.RepositoryRoot, "artifacts", "releases"))
+                .FullName,
+            ["dotnet"] = Command.DotnetRoot,
+        }, nodes);
         S1 = new Server(Lab.S1);
         S2 = new Server(Lab.S2);
     }
@@ -40,6 +61,31 @@ public abstract class PackageStory : IDisposable
         }
     }
 
+    /// <summary>Builds the cluster of the README, with Debian's haproxy.cfg and a website in it. s1 serves.</summary>
+    /// <returns>The output of the first server's setup.</returns>
+    protected string SetUpCluster()
+    {
+        Parallel.Invoke(S1.Boot, S2.Boot);
+        foreach (var server in (Server[])[S1, S2])
+        {
+            server.Host.Write("/etc/haproxy/haproxy.cfg", server.Host.Read("/etc/haproxy/haproxy.cfg") + Website);
+            server.Run("systemctl", "enable", "--quiet", "haproxy");
+            server.Run("systemctl", "restart", "haproxy");
+        }
+
+        var output = FollowReadme();
+        WaitUntilServedBy(S1);
+        return output;
+    }
+
+    /// <summary>Waits for a condition. The pause keeps a condition that runs a program from taking a core.</summary>
+    protected static void Eventually(Func<bool> condition, Func<string> otherwise) => LabClock.WaitUntil(() =>
+    {
+        if (condition()) return true;
+        LabClock.Pause(TimeSpan.FromMilliseconds(100));
+        return false;
+    }, Soon, otherwise);
+
     /// <summary>Types what the README says of two servers: document and product cannot part.</summary>
     /// <returns>What the first server's setup said.</returns>
     protected string FollowReadme()
@@ -56,34 +102,19 @@ public abstract class PackageStory : IDisposable
     protected string SetUpAsTheReadmeSays()
     {
         using var setup = S1.Start("bash", "-c", ReadmeCommands[1]);
-        return JoinAsToldBy(setup);
+        return S2.Join(setup);
     }
 
     private static string[] ReadmeCommands => File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "README.md"))
         .Split("**Two servers in five minutes.**")[1].Split("```\n")[1].Trim().Split('\n');
 
     /// <summary>The same, asked for step by step on a terminal.</summary>
-    protected string SetUpBothByAnswers()
+    protected string SetUpBothByAnswers(string answers = "s2\n\n192.168.1.100/24\nhaproxy\n")
     {
         using var terminal = S1.Start("script", "--quiet", "--return", "--command", "ha-agent setup", "/dev/null");
-        terminal.StandardInput.Write("s2\n\n192.168.1.100/24\nhaproxy\n");
+        terminal.StandardInput.Write(answers);
         terminal.StandardInput.Flush();
-        return JoinAsToldBy(terminal);
-    }
-
-    private string JoinAsToldBy(Process setup)
-    {
-        var said = new List<string>();
-        while (setup.StandardOutput.ReadLine() is { } line)
-        {
-            said.Add(line);
-            if (line.Trim() is var command && command.StartsWith("ha-agent setup --join ", StringComparison.Ordinal))
-                S2.Run(command.Split(' '));
-        }
-
-        setup.WaitForExit();
-        var all = string.Join('\n', said);
-        return setup.ExitCode == 0 ? all : throw new InvalidOperationException(all + setup.StandardError.ReadToEnd());
+        return S2.Join(terminal);
     }
 
     /// <summary>Who answers on the virtual address; empty: nobody.</summary>

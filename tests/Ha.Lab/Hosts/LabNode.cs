@@ -55,7 +55,7 @@ public sealed class LabNode : LabHost
             throw new InvalidOperationException($"{Name} does not boot: {init.StandardError.ReadToEnd()}");
         }
         initPid = int.Parse(File.ReadAllText($"/proc/{init.Id}/task/{init.Id}/children").Split(' ')[0]);
-        pidNamespace = File.ResolveLinkTarget($"/proc/{initPid}/ns/pid", false)!.Name;
+        pidNamespace = PidNamespaceOf(initPid);
         IsRunning = true;
         TopologyNetwork.Configure(this);
     }
@@ -128,12 +128,15 @@ public sealed class LabNode : LabHost
     /// <summary>
     /// Process ids, on this machine, of the node's processes with that name (as in <c>ps -o comm</c>).
     /// </summary>
-    public IReadOnlyList<int> Processes(string name)
+    public IReadOnlyList<int> Processes(string name) =>
+        [.. Processes(name, pidNamespace).Where(pid => pid != initPid)];
+
+    internal static IReadOnlyList<int> Processes(string name, string pidNamespace)
     {
         var found = new List<int>();
         foreach (var folder in Directory.EnumerateDirectories("/proc"))
         {
-            if (int.TryParse(Path.GetFileName(folder), out var pid) && pid != initPid && IsOnThisNode(pid, name))
+            if (int.TryParse(Path.GetFileName(folder), out var pid) && IsIn(pidNamespace, pid, name))
             {
                 found.Add(pid);
             }
@@ -141,6 +144,8 @@ public sealed class LabNode : LabHost
         found.Sort();
         return found;
     }
+
+    internal static string PidNamespaceOf(int pid) => File.ResolveLinkTarget($"/proc/{pid}/ns/pid", false)!.Name;
 
     /// <summary>
     /// Process ids, on this machine, of all processes of the node but its first, dead ones that nobody has collected
@@ -178,7 +183,7 @@ public sealed class LabNode : LabHost
     /// <summary>kill -TERM.</summary>
     public int Terminate(string name) => SignalAll(name, Libc.SigTerm);
 
-    private bool IsOnThisNode(int pid, string name)
+    private static bool IsIn(string pidNamespace, int pid, string name)
     {
         try
         {
@@ -210,7 +215,7 @@ public sealed class LabNode : LabHost
         return stat[stat.LastIndexOf(')') + 2] == 'Z';
     }
 
-    private static void Signal(int pid, int signal)
+    internal static void Signal(int pid, int signal)
     {
         const int NoSuchProcess = 3;
         var sent = Libc.Kill(pid, signal);

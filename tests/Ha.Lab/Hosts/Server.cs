@@ -1,8 +1,7 @@
 using System.Diagnostics;
-using Ha.Lab;
-using Ha.Lab.Hosts;
+using Ha.Lab.Clusters;
 
-namespace Ha.Packages.Tests;
+namespace Ha.Lab.Hosts;
 
 /// <summary>
 /// A server as an operator has it: systemd is its first process, and packages are installed with apt. It stands inside
@@ -17,24 +16,23 @@ public sealed class Server(LabNode node)
     /// <summary>The host it stands in.</summary>
     public LabNode Host => node;
 
-    /// <summary>
-    /// Folders that servers see below /run/lab: the packages, how systemd is started, what released versions have
-    /// written, their programs, and the .NET that these need.
-    /// </summary>
+    /// <summary>Folders that servers need below /run/lab: the packages, and the script that starts systemd.</summary>
     public static IReadOnlyDictionary<string, string> Folders { get; } = new SortedDictionary<string, string>
     {
-        // Beside bin/, where the build puts this very test.
-        ["packages"] = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "../../../packages")),
-        ["boot"] = Path.Combine(AppContext.BaseDirectory, "boot"),
-        ["releases"] = Path.Combine(AppContext.BaseDirectory, "releases"),
-        ["released"] = Directory.CreateDirectory(Path.Combine(AppContext.BaseDirectory, "../../../releases")).FullName,
-        ["dotnet"] = Command.DotnetRoot,
+        ["packages"] = Path.Combine(Programs.RepositoryRoot, "artifacts", "packages"),
+        ["boot"] = Path.Combine(Programs.RepositoryRoot, "tests", "Ha.Lab", "boot"),
     };
 
     /// <summary>Switches it on, and waits until systemd has started everything.</summary>
     public void Boot()
     {
         node.Boot();
+        StartSystemd();
+    }
+
+    /// <summary>Starts systemd on a host that is switched on, and waits until it has started everything.</summary>
+    public void StartSystemd()
+    {
         systemd = node.StartDaemon(
             "systemd", "unshare", "--pid", "--fork", "--kill-child", "--mount", "--cgroup", "--mount-proc",
             "bash", "/run/lab/boot/systemd", node.Disk);
@@ -70,6 +68,26 @@ public sealed class Server(LabNode node)
 
     /// <summary>Runs a line as an operator types it; a non-zero exit is an error.</summary>
     public string Shell(string line) => Run("bash", "-c", line);
+
+    /// <summary>Reads a running <c>ha-agent setup</c> of another server, and runs the command that it prints.</summary>
+    /// <returns>The output of that setup.</returns>
+    public string Join(Process setup)
+    {
+        var output = new List<string>();
+        while (setup.StandardOutput.ReadLine() is { } line)
+        {
+            output.Add(line);
+            if (line.Trim() is var command && command.StartsWith("ha-agent setup --join ", StringComparison.Ordinal))
+                Run(command.Split(' '));
+        }
+
+        setup.WaitForExit();
+        var all = string.Join('\n', output);
+        return setup.ExitCode == 0 ? all : throw new InvalidOperationException(all + setup.StandardError.ReadToEnd());
+    }
+
+    /// <summary>The ids, on this machine, of the server's processes with that name.</summary>
+    public IReadOnlyList<int> Processes(string name) => LabNode.Processes(name, LabNode.PidNamespaceOf(init));
 
     private bool IsUp() => Try("systemctl", "is-system-running", "--wait").Output is "running\n" or "degraded\n";
 
