@@ -5,8 +5,8 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Api.Haproxy;
 using Ha.Api.People;
-using Ha.Api.Security;
 using Ha.Api.Sharing;
+using Ha.Api.Tokens;
 using Ha.Api.Webhooks;
 using Microsoft.AspNetCore.SignalR;
 
@@ -19,6 +19,8 @@ namespace Ha.Api;
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(StoredToken))]
+[JsonSerializable(typeof(TokenState))]
+[JsonSerializable(typeof(SyncMessage<TokenRecord>))]
 [JsonSerializable(typeof(JsonNode))]
 [JsonSerializable(typeof(WebhookSettings))]
 [JsonSerializable(typeof(WebhookMessage))]

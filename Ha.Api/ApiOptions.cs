@@ -36,6 +36,9 @@ internal sealed class ApiOptions
     /// <summary>Seconds after which a connection ends on which nothing is asked and no token was shown.</summary>
     public int AnonymousIdleSeconds { get; set; } = 10;
 
+    /// <summary>Seconds that <c>token --new</c> waits for the confirmations of the nodes.</summary>
+    public int RenewalSeconds { get; set; } = 10;
+
     /// <summary>Section <c>Webhooks</c>.</summary>
     public WebhookOptions Webhooks { get; set; } = new();
 
@@ -57,6 +60,7 @@ internal sealed class ApiOptions
         if (ConnectionsPerAddress is < 1 or > ConnectionPlaces.Most)
             yield return "Api:ConnectionsPerAddress has to be 1 to 1,000.";
         if (AnonymousIdleSeconds is < 1 or > 3600) yield return "Api:AnonymousIdleSeconds has to be 1 to 3,600.";
+        if (RenewalSeconds is < 1 or > 3600) yield return "Api:RenewalSeconds has to be 1 to 3,600.";
         foreach (var error in Webhooks.Errors()) yield return error;
     }
 }

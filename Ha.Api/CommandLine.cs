@@ -1,4 +1,4 @@
-using Ha.Api.Security;
+using Ha.Api.Tokens;
 
 namespace Ha.Api;
 
@@ -9,7 +9,7 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
         ha-api - REST, push and history of one node
 
         ha-api [--urls https://0.0.0.0:8443] [--runtime-dir DIR] [--state-dir DIR] [--token-file FILE]
-        ha-api token --new [--state-dir DIR]      replace the API token and print the new one
+        ha-api token --new [--state-dir DIR]      replace the API token on all nodes and print it
         ha-api token --new --scope fencing        the same for the token that may switch nodes off
 
           --urls URL[;URL]    where to listen; https uses a self-signed certificate made at first start
@@ -17,6 +17,9 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
           --state-dir DIR     token, certificate and databases   (default /var/lib/ha-appliance)
           --token-file FILE   take the token from this file (mode 0600), for nodes that share one
           --Section:Key=VALUE any setting of appsettings.json
+
+        'token' uses the settings of the installed service, if there is one. Exit code 0: all nodes accept the
+        new token; 1: nothing changed; 3: the token is replaced, but a node has not confirmed it.
         """;
 
     private static readonly ImmutableDictionary<string, string> Switches = ImmutableDictionary.CreateRange(
@@ -40,7 +43,8 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
             else if (name == "--new" && verb is Verb.NewToken or Verb.NewFencingToken && value is null) continue;
             else if (name == "--scope" && verb == Verb.NewToken)
             {
-                if ((value ?? Next(args, ref i)) != FencingScope.Name) return Wrong("The only scope is 'fencing'.");
+                if ((value ?? Next(args, ref i)) != TokenScope.Fencing.Name)
+                    return Wrong("The only scope is 'fencing'.");
                 verb = Verb.NewFencingToken;
             }
             else if (Switches.TryGetValue(name, out var key) && (value ??= Next(args, ref i)) is not null)

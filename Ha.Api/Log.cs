@@ -88,6 +88,15 @@ internal static partial class Log
         "The sign-outs in {Path} cannot be read or written ({Reason}). After a restart the other nodes supply them.")]
     public static partial void SignOutsNotStored(this ILogger log, string path, string reason);
 
+    [LoggerMessage(43, LogLevel.Error,
+        "The token hashes in {Path} cannot be read or written ({Reason}). After a restart this node accepts the " +
+        "token in its own file until another node supplies them.")]
+    public static partial void TokensNotStored(this ILogger log, string path, string reason);
+
+    [LoggerMessage(44, LogLevel.Warning,
+        "This node's file holds a token of scope '{Scope}' that has been replaced, so the token is rejected.")]
+    public static partial void TokenStale(this ILogger log, string scope);
+
     [LoggerMessage(50, LogLevel.Warning, "Webhook {Id}: delivery of {Message} failed, attempt {Attempt}: {Reason}")]
     public static partial void WebhookFailed(this ILogger log, string id, string message, int attempt, string reason);
 

@@ -1,4 +1,5 @@
 using Ha.Api.Security;
+using Ha.Api.Tokens;
 using Ha.Hosting;
 using Microsoft.Extensions.Configuration.Json;
 
@@ -12,10 +13,8 @@ internal static class Startup
     private const int WrongUsage = 2;
     private const int WrongConfiguration = 6;
     internal const string DefaultUrls = "https://*:8443";
-    private const string TokenFileVariable = "HA_API_TOKEN_FILE";
-
-    /// <summary>What the package's unit gives the service as its environment.</summary>
-    private const string ServiceEnvironment = "/etc/default/ha-api";
+    private const string TokenFileKey = "Api:TokenFile";
+    private const string StateDirectoryKey = "Api:StateDirectory";
 
     public static async Task<int> RunAsync(CommandLine line, TextWriter output, TextWriter errors)
     {
@@ -39,14 +38,9 @@ internal static class Startup
         }
         try
         {
-            if (line.Verb == Verb.NewFencingToken)
-            {
-                await output.WriteLineAsync(FencingScope.Replace(options, TimeProvider.System));
-                return Done;
-            }
-            return line.Verb == Verb.NewToken
-                ? await ReplaceTokenAsync(options, output, errors)
-                : await ServeAsync(builder, options);
+            if (line.Verb == Verb.Serve) return await ServeAsync(builder, options);
+            var scope = line.Verb == Verb.NewToken ? TokenScope.Api : TokenScope.Fencing;
+            return await TokenCommand.RunAsync(scope, options, output, errors);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -67,11 +61,10 @@ internal static class Startup
             new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
         foreach (var file in builder.Configuration.Sources.OfType<JsonConfigurationSource>())
             file.ReloadOnChange = false; // nothing here is read again, and each watch costs an inotify instance
-        // Whoever makes a new token means the one that the service takes, whose environment is not this one's.
-        var tokenFile = Environment.GetEnvironmentVariable(TokenFileVariable)
-            ?? (line.Verb == Verb.NewToken ? TokenFileIn(ServiceEnvironment) : null);
-        if (tokenFile is { Length: > 0 }) builder.Configuration["Api:TokenFile"] = tokenFile;
+        if (Environment.GetEnvironmentVariable(InstalledService.TokenFileVariable) is { Length: > 0 } tokenFile)
+            builder.Configuration[TokenFileKey] = tokenFile;
         builder.Configuration.AddInMemoryCollection(line.Settings);
+        if (line.Verb != Verb.Serve) AddInstalledService(builder.Configuration);
         if (builder.Configuration["urls"] is null && !builder.Configuration.GetSection("Kestrel:Endpoints").Exists())
             builder.Configuration["urls"] = DefaultUrls;
         var options = builder.Configuration.GetSection("Api").Get<ApiOptions>() ?? new ApiOptions();
@@ -103,18 +96,11 @@ internal static class Startup
             app.Logger.ListeningWithoutTls(address);
     }
 
-    /// <summary>The token file that an environment file of systemd names; null when it names none.</summary>
-    internal static string? TokenFileIn(string file) => !File.Exists(file) ? null : File.ReadLines(file)
-        .Select(static line => line.Trim().Split('=', 2))
-        .LastOrDefault(static parts => parts is [TokenFileVariable, _])?[1].Trim('"', '\'', ' ');
-
-    private static async Task<int> ReplaceTokenAsync(ApiOptions options, TextWriter output, TextWriter errors)
+    private static void AddInstalledService(ConfigurationManager settings)
     {
-        await output.WriteLineAsync(TokenStore.Replace(options, TimeProvider.System));
-        if (options.TokenFile is { } file)
-            await errors.WriteLineAsync(
-                $"It stands in {file}: copy that file to the other nodes that share the token.");
-        return Done;
+        var (stateDirectory, tokenFile) = new InstalledService().Resolve(settings[StateDirectoryKey]);
+        if (stateDirectory is not null) settings[StateDirectoryKey] = stateDirectory;
+        if (tokenFile is { Length: > 0 }) settings[TokenFileKey] ??= tokenFile;
     }
 
     /// <summary>A part that runs by itself and that others also ask.</summary>

@@ -92,6 +92,8 @@ copy_documentation() {
     local root=$1 target=$2
     mkdir -p "$target/examples" "$target/licences" "$target/monitoring"
     cp "$root"/docs/*.md "$root"/docs/*.json "$target/"
+    # The rest of the source is not installed, so a link that leaves docs/ becomes plain text.
+    sed -i -E 's#\[([^]]*)\]\(\.\./[^)]*\)#\1#g' "$target"/*.md
     cp "$root"/packaging/examples/* "$target/examples/"
     cp "$root"/packaging/monitoring/* "$target/monitoring/"
     write_licences "$root" "$target/licences"

@@ -44,7 +44,7 @@ internal static class OpenApiDocument
             {
                 Type = SecuritySchemeType.Http,
                 Scheme = "bearer",
-                Description = "The token that the first start of ha-api printed.",
+                Description = "Your own token, or the one in /etc/ha-appliance/api-token.",
             });
             swagger.DescribeAllParametersInCamelCase();
             swagger.SupportNonNullableReferenceTypes();

@@ -76,12 +76,11 @@ internal sealed class LiveClients(
     private async Task RunAsync(LivePump pump, HubCallerContext connection, CancellationToken stop)
     {
         await Task.Yield();
-        var token = tokens.Fingerprint;
-        var own = connection.User?.FindFirst(BearerAuthentication.OwnTokenClaim)?.Value;
+        var hash = connection.User!.FindFirst(BearerAuthentication.TokenClaim)!.Value;
         try
         {
-            await pump.RunAsync(() => own is not null ? people.WithTokenHash(own)?.RightsOf()
-                : tokens.Fingerprint == token ? Rights.OfFirstToken : null, stop);
+            await pump.RunAsync(() => people.WithTokenHash(hash)?.RightsOf()
+                ?? (tokens.ScopeOf(hash) is null ? null : Rights.OfFirstToken), stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

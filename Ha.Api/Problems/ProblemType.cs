@@ -18,12 +18,13 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
         "and send again.");
 
     public static readonly ProblemType Unauthorized = new("unauthorized", 401, "A valid token is needed",
-        "Send the header 'Authorization: Bearer TOKEN'. The token was printed when ha-api started for the first " +
-        "time; 'ha-api token --new' replaces it.");
+        "Send the header 'Authorization: Bearer TOKEN'. Use your own token, or the cluster's: 'ha-agent setup' " +
+        "stores it in /etc/ha-appliance/api-token, and without setup ha-api prints it at its first start. " +
+        "'ha-api token --new' replaces it on all nodes, and updates that file only on the node where it runs.");
 
     public static readonly ProblemType Forbidden = new("forbidden", 403, "This token may not do that",
         "The token is valid but has no right to this. Switching nodes off, and saying that one is off, needs a " +
-        "token of its own: 'ha-api token --new --scope fencing' on the node that is asked makes and prints it.");
+        "token of its own: 'ha-api token --new --scope fencing' on any node makes and prints it.");
 
     public static readonly ProblemType NotFound = new("not-found", 404, "There is nothing at this address",
         "Check the path. Ids that contain slashes have to be percent-encoded: 192.168.1.100%2F24%2Feth0:0. " +

@@ -3,6 +3,7 @@ using System.Text.Encodings.Web;
 using Ha.Api.Live;
 using Ha.Api.People;
 using Ha.Api.Problems;
+using Ha.Api.Tokens;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.Extensions.Options;
@@ -15,18 +16,18 @@ namespace Ha.Api.Security;
 /// </summary>
 internal sealed class BearerAuthentication(
     IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logging, UrlEncoder encoder,
-    TokenStore tokens, FencingScope fencing, PeopleStore people, RefusedTokens refused)
+    TokenStore tokens, PeopleStore people, RefusedTokens refused)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, logging, encoder)
 {
     public const string SchemeName = "Bearer";
 
-    /// <summary>The hash of the token of somebody who has one of their own.</summary>
-    public const string OwnTokenClaim = "token";
+    /// <summary>The hash of the token, by which a long connection finds out that it was replaced.</summary>
+    public const string TokenClaim = "token";
     private const string HeaderPrefix = "Bearer ";
 
     public static void AddTo(IServiceCollection parts)
     {
-        parts.AddSingleton<TokenStore>().AddSingleton<FencingScope>().AddSingleton<RefusedTokens>();
+        parts.AddRunning<TokenStore>().AddHostedService<RenewalListener>().AddSingleton<RefusedTokens>();
         PeopleParts.AddTo(parts);
         parts.AddAuthentication(SchemeName)
             .AddScheme<AuthenticationSchemeOptions, BearerAuthentication>(SchemeName, null);
@@ -40,16 +41,16 @@ internal sealed class BearerAuthentication(
     {
         if (Presented() is not { Length: > 0 } token) return AuthenticateResult.NoResult();
         // People first: for a token that it does not know the shared one is read from the disk again.
-        var claims = people.OwnerOf(token) is { } person
-            ? Rights.Claims(person.Name, person.RightsOf()).Append(new Claim(OwnTokenClaim, person.Sha256))
-            : tokens.ActorOf(token) is { } actor ? Rights.Claims(actor, Rights.OfFirstToken)
-                : fencing.ActorOf(token) is { } fencer ? Rights.Claims(fencer, Rights.All) : null;
+        var hash = TokenStore.HashOf(token);
+        var claims = people.OwnerOf(token) is { } person ? Rights.Claims(person.Name, person.RightsOf())
+            : tokens.Authenticate(hash) is { } scope
+                ? Rights.Claims(scope.Actor, scope == TokenScope.Fencing ? Rights.All : Rights.OfFirstToken) : null;
         if (claims is null)
         {
             refused.Count(Context);
             return AuthenticateResult.Fail("The token is not valid.");
         }
-        var identity = new ClaimsIdentity(claims, SchemeName, ClaimTypes.Name, null);
+        var identity = new ClaimsIdentity(claims.Append(new(TokenClaim, hash)), SchemeName, ClaimTypes.Name, null);
         return AuthenticateResult.Success(new AuthenticationTicket(new ClaimsPrincipal(identity), SchemeName));
     }
 

@@ -1,149 +1,149 @@
 using System.Buffers.Text;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
+using Ha.Api.Agent;
+using Ha.Api.Sharing;
 using Ha.Api.Storage;
+using Ha.Api.Tokens;
 
 namespace Ha.Api.Security;
 
 /// <summary>
-/// The one API token. Its own file holds only the hash; a token file given by the operator holds the token. Both are
-/// read again when they change.
+/// Owns the <see cref="TokenState"/> of the API token and the fencing token: applies changes of this node's files,
+/// stores the result and replicates it.
 /// </summary>
-internal sealed class TokenStore
+internal sealed class TokenStore : SharedAmongNodes<TokenRecord>
 {
     private const string Prefix = "ha_";
     private const int RandomBytes = 32;
-    private const int ShortestToken = 20;
-    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
-    private const UnixFileMode Others = UnixFileMode.OtherRead | UnixFileMode.OtherWrite | UnixFileMode.GroupWrite;
 
     private readonly Lock gate = new();
-    private readonly string path;
-    private readonly bool isTokenFile;
-    private readonly TimeProvider clock;
+    private readonly TokenFiles files;
     private readonly ILogger log;
-    private volatile StoredToken current;
-    private DateTime changedAt;
-    private long lookedAt;
+    private readonly Dictionary<string, string> faults = new(StringComparer.Ordinal);
+    private volatile TokenState state = TokenState.Empty;
+    private TokenState stored = TokenState.Empty;
 
-    /// <param name="options">Where the token is.</param>
-    /// <param name="announce">Where a token that was just made is shown, once.</param>
+    /// <param name="options">Where the tokens are.</param>
+    /// <param name="announce">Shows the token of a first start, once.</param>
+    /// <param name="agent">The connection to the other nodes.</param>
     /// <param name="clock">The clock.</param>
     /// <param name="log">The log; never sees a token.</param>
     /// <exception cref="InvalidDataException">There is a token file that must not or cannot be used.</exception>
-    public TokenStore(ApiOptions options, TextWriter announce, TimeProvider clock, ILogger<TokenStore> log)
+    public TokenStore(
+        ApiOptions options, TextWriter announce, AgentClient agent, TimeProvider clock, ILogger<TokenStore> log)
+        : base(agent, "cluster-tokens", clock)
     {
-        (this.clock, this.log) = (clock, log);
-        isTokenFile = options.TokenFile is not null;
-        path = options.TokenFile ?? PathOf(options);
-        if (!isTokenFile && !File.Exists(path))
+        (files, this.log) = (new(options), log);
+        if (options.TokenFile is null && !files.HasIssued(TokenScope.Api))
         {
-            var token = Replace(options, clock);
+            var token = NewToken();
+            files.Write(TokenScope.Api, token, new(TokenScope.Api.Actor, HashOf(token), clock.GetUtcNow()));
             announce.WriteLine($"first start: API token {token}   (shown once; 'ha-api token --new' makes another)");
         }
-        changedAt = File.GetLastWriteTimeUtc(path);
-        current = Read();
-        lookedAt = clock.GetTimestamp();
+
+        _ = files.ReadLocal(TokenScope.Api); // an unusable token stops the start
+        Try(files.StatePath, () => state = stored = files.ReadState(), HeldUp);
+        Refresh();
     }
 
-    /// <summary>Changes when the token is replaced: whoever came in with the old one has to go.</summary>
-    public string Fingerprint => Current().Sha256;
-
-    /// <summary>The name of the actor that the token stands for; null when the token is wrong.</summary>
-    public string? ActorOf(string presented)
-    {
-        var hash = SHA256.HashData(Encoding.UTF8.GetBytes(presented));
-        if (Matches(Current(), hash) is { } actor) return actor;
-        return Matches(Current(lookNow: true), hash); // a token that was made just now is no wrong one
-    }
-
-    private static string? Matches(StoredToken token, byte[] hash) =>
-        CryptographicOperations.FixedTimeEquals(hash, Convert.FromHexString(token.Sha256)) ? token.Name : null;
-
-    /// <summary>
-    /// Makes a new token and returns it: the only moment it can be seen, but for a token file, which holds it.
-    /// </summary>
-    public static string Replace(ApiOptions options, TimeProvider clock)
-    {
-        var token = NewToken();
-        if (options.TokenFile is { } file)
-        {
-            // In place: its owner and group are those who may read it.
-            File.WriteAllText(file, token + "\n");
-            return token;
-        }
-
-        var stored = new StoredToken("operator", HashOf(token), clock.GetUtcNow());
-        OwnerOnly.WriteFile(PathOf(options), JsonSerializer.SerializeToUtf8Bytes(stored, ApiJson.Default.StoredToken));
-        return token;
-    }
-
-    /// <summary>A token that nobody can guess.</summary>
+    /// <summary>A token that cannot be guessed.</summary>
     public static string NewToken() => Prefix + Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(RandomBytes));
 
-    private static string PathOf(ApiOptions options) => options.OwnFile("token.json");
-
-    /// <summary>What is kept of a token.</summary>
+    /// <summary>The stored form of a token.</summary>
     public static string HashOf(string token) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
 
-    private StoredToken Current(bool lookNow = false)
+    /// <summary>The scope of the valid token with this hash; null when there is none.</summary>
+    public TokenScope? ScopeOf(string hash) => TokenScope.All.FirstOrDefault(scope =>
+        CryptographicOperations.FixedTimeEquals(
+            MemoryMarshal.AsBytes(hash.AsSpan()), MemoryMarshal.AsBytes(state.Accepted(scope.Name).AsSpan())));
+
+    /// <summary>The same for a request, whose token may have been issued a moment ago.</summary>
+    public TokenScope? Authenticate(string hash)
+    {
+        if (ScopeOf(hash) is { } scope) return scope;
+        Refresh();
+        return ScopeOf(hash);
+    }
+
+    /// <summary>Applies a renewal that was made on another node; true when its token is the valid one.</summary>
+    public bool Apply(TokenRecord renewal)
     {
         lock (gate)
         {
-            if (!lookNow && clock.GetElapsedTime(lookedAt) < LookInterval) return current;
-            lookedAt = clock.GetTimestamp();
-            var changed = File.GetLastWriteTimeUtc(path);
-            if (changed == changedAt) return current;
-            try
-            {
-                var read = Read();
-                changedAt = changed;
-                if (read.Sha256 != current.Sha256) log.TokenReplaced();
-                current = read;
-            }
-            catch (Exception error) when (error is IOException or InvalidDataException or UnauthorizedAccessException)
-            {
-                changedAt = changed; // said once for each change, not at every request
-                log.TokenUnreadable(error.Message);
-            }
-            return current;
+            if (Commit(state.Renew(renewal.Id, renewal.Sha256, renewal.Stamp))) Announce();
+            return state.Accepted(renewal.Id) == renewal.Sha256;
         }
     }
 
-    private StoredToken Read()
+    /// <summary>Reads this node's files. The last token stays valid while a file is unusable.</summary>
+    public void Refresh()
     {
-        if ((File.GetUnixFileMode(path) & Others) != UnixFileMode.None)
-            throw new InvalidDataException(
-                $"{path} holds a secret but others can read or change it: chmod 0600 {path}");
-        return isTokenFile ? FromTokenFile(File.ReadAllText(path).Trim()) : FromStore(File.ReadAllBytes(path));
+        lock (gate)
+        {
+            var (next, now) = (state, Clock.GetUtcNow().ToMicroseconds());
+            foreach (var scope in TokenScope.All)
+            {
+                // First the renewal: it has the time of the command, which may have run long before this start.
+                Try(scope.HashFile, () => next = files.ReadIssued(scope) is { ForCluster: true } issued
+                    ? next.Renew(scope.Name, issued.Sha256, issued.CreatedAt.ToMicroseconds()) : next,
+                    log.TokenUnreadable);
+                Try(scope.Name, () => next = next.WithLocal(scope.Name, files.ReadLocal(scope), now),
+                    log.TokenUnreadable);
+                if (next.Local.GetValueOrDefault(scope.Name) is { } local && local != next.Accepted(scope.Name)
+                    && local != state.Local.GetValueOrDefault(scope.Name)) log.TokenStale(scope.Name);
+            }
+
+            if (Commit(next)) Announce();
+        }
     }
 
-    private StoredToken FromTokenFile(string token) =>
-        token.Length >= ShortestToken && token.All(c => c is > ' ' and <= '~')
-            ? new StoredToken("operator", HashOf(token), clock.GetUtcNow())
-            : throw new InvalidDataException(
-                $"{path} has to hold one token of at least {ShortestToken} visible ASCII characters and nothing else.");
+    protected override Replica<TokenRecord> Read()
+    {
+        var present = state;
+        return new([.. present.Renewed.Values], [.. present.Replaced]);
+    }
 
-    private StoredToken FromStore(byte[] json)
+    protected override bool Merge(Replica<TokenRecord> theirs)
+    {
+        lock (gate) return Commit(state.Merge(theirs));
+    }
+
+    protected override void HeldUp(string reason) => log.TokensNotStored(files.StatePath, reason);
+
+    // A change applies even if the disk is full; each refresh retries the write.
+    private bool Commit(TokenState next)
+    {
+        var before = state;
+        state = next;
+        if (TokenScope.All.Any(scope => before.Accepted(scope.Name) is { } old && old != next.Accepted(scope.Name)))
+            log.TokenReplaced();
+        if (next != stored)
+        {
+            Try(files.StatePath, () =>
+            {
+                files.WriteState(next);
+                stored = next;
+            }, HeldUp);
+        }
+
+        return next != before;
+    }
+
+    // Reports a fault once, not at each refresh.
+    private void Try(string subject, Action access, Action<string> report)
     {
         try
         {
-            if (JsonSerializer.Deserialize(json, ApiJson.Default.StoredToken) is { Sha256.Length: 64 } token
-                && Convert.FromHexString(token.Sha256).Length == SHA256.HashSizeInBytes) return token;
+            access();
+            faults.Remove(subject);
         }
-        catch (Exception error) when (error is JsonException or FormatException)
+        catch (Exception error) when (TokenFiles.IsFault(error))
         {
-            throw new InvalidDataException(
-                $"{path} is damaged ({error.Message}): make a new token with 'ha-api token --new'.", error);
+            if (faults.GetValueOrDefault(subject) != error.Message) report(error.Message);
+            faults[subject] = error.Message;
         }
-        throw new InvalidDataException($"{path} has no hash in it: make a new token with 'ha-api token --new'.");
     }
 }
-
-/// <summary>The token as it is kept.</summary>
-/// <param name="Name">Name of the actor it stands for; shown in events.</param>
-/// <param name="Sha256">Hash in hex. A token of 32 random bytes needs no slow hash.</param>
-/// <param name="CreatedAt">When it was made.</param>
-internal sealed record StoredToken(string Name, string Sha256, DateTimeOffset CreatedAt);

@@ -21,9 +21,21 @@ internal static class OwnerOnly
     }
 
     /// <summary>Writes a whole file or none: into a temporary file that then takes the name.</summary>
-    public static void WriteFile(string path, ReadOnlySpan<byte> content)
+    public static void WriteFile(string path, ReadOnlySpan<byte> content) => Write(path, content, owner: null);
+
+    /// <summary>The same, but a file that root writes gets the owner of a service's directory.</summary>
+    public static void WriteFileForOwnerOf(string directory, string path, ReadOnlySpan<byte> content) => Write(
+        path, content, Environment.IsPrivilegedProcess && Directory.Exists(directory) ? FileOwner.Of(directory) : null);
+
+    private static void Write(string path, ReadOnlySpan<byte> content, FileOwner? owner)
     {
-        CreateDirectory(Path.GetDirectoryName(path)!);
+        var parent = Path.GetDirectoryName(path)!;
+        if (!Directory.Exists(parent))
+        {
+            CreateDirectory(parent);
+            owner?.Take(parent);
+        }
+
         var temporary = path + ".new";
         File.Delete(temporary);
         using (var file = new FileStream(temporary, new FileStreamOptions
@@ -31,6 +43,7 @@ internal static class OwnerOnly
             Mode = FileMode.CreateNew, Access = FileAccess.Write, UnixCreateMode = ReadWrite,
         }))
         {
+            owner?.Take(file);
             file.Write(content);
             file.Flush(flushToDisk: true);
         }

@@ -47,7 +47,8 @@ public sealed class FencingTests
     {
         using var output = new StringWriter();
         Assert.Equal(0, await Startup.RunAsync(CommandLine.Parse(
-            ["token", "--new", "--scope", "fencing", "--state-dir", api.StateDirectory]), output, output));
+            ["token", "--new", "--scope", "fencing", "--state-dir", api.StateDirectory,
+                "--runtime-dir", api.StateFile("no-agent")]), output, output));
         return output.ToString().Trim();
     }
 

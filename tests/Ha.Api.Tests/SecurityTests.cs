@@ -96,7 +96,8 @@ public sealed class SecurityTests(SharedApi shared) : IClassFixture<SharedApi>
         await hub.SnapshotAsync();
         using var output = new StringWriter();
 
-        Assert.Equal(0, await Startup.RunAsync(CommandLine.Parse(["token", "--new", "--state-dir", api.StateDirectory]),
+        Assert.Equal(0, await Startup.RunAsync(CommandLine.Parse(
+            ["token", "--new", "--state-dir", api.StateDirectory, "--runtime-dir", api.StateFile("no-agent")]),
             output, output));
 
         using var client = api.NewClient(output.ToString().Trim());
@@ -123,8 +124,8 @@ public sealed class SecurityTests(SharedApi shared) : IClassFixture<SharedApi>
 
         // A new one is made in the same place, for those who may read it.
         var (made, said) = (new StringWriter(), new StringWriter());
-        Assert.Equal(
-            0, await Startup.RunAsync(CommandLine.Parse(["token", "--new", "--token-file", file]), made, said));
+        Assert.Equal(0, await Startup.RunAsync(CommandLine.Parse(["token", "--new", "--token-file", file,
+            "--state-dir", api.StateFile("unused"), "--runtime-dir", api.StateFile("no-agent")]), made, said));
         Assert.Equal(await File.ReadAllTextAsync(file), made.ToString());
         Assert.Contains("copy that file to the other nodes", said.ToString(), StringComparison.Ordinal);
         using var renewed = api.NewClient(made.ToString().Trim());

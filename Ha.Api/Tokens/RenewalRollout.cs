@@ -1,0 +1,71 @@
+using System.Diagnostics;
+using System.Text.Json;
+using Ha.Api.Agent;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Ha.Api.Tokens;
+
+/// <summary>Sends a renewal to the APIs of the other nodes and collects the confirmations.</summary>
+internal static class RenewalRollout
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan ResendInterval = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Each node that can have an API, and whether it accepts the new token.</summary>
+    /// <exception cref="AgentUnavailableException">This node's agent does not answer.</exception>
+    public static async Task<List<(NodeSnapshot Node, bool Confirmed)>> RunAsync(
+        ApiOptions options, TokenRecord renewal)
+    {
+        using var agent = new AgentClient(options, TimeProvider.System, NullLogger<AgentClient>.Instance);
+        var reply = await agent.AskAsync(new() { Id = 1, Method = ControlMethod.Snapshot }, CancellationToken.None);
+        var nodes = reply.Snapshot!.Nodes.RemoveAll(static node => node.Product == NodeProduct.Heartbeat);
+        var request = new PeerMessage(
+            RenewalListener.RequestTopic, JsonSerializer.Serialize(renewal, ApiJson.Shared.TokenRecord));
+        var confirmed = new HashSet<string?>(StringComparer.Ordinal);
+        using var news = agent.Listen(eventCapacity: 0);
+        await agent.StartAsync(CancellationToken.None);
+        try
+        {
+            var (waiting, nextSend) = (Stopwatch.StartNew(), TimeSpan.Zero);
+            while (nodes.Any(node => IsReachable(node) && !confirmed.Contains(node.Name))
+                && waiting.Elapsed.TotalSeconds < options.RenewalSeconds)
+            {
+                if (agent.State.Connected && waiting.Elapsed >= nextSend)
+                {
+                    await agent.AskAsync(
+                        new() { Id = 1, Method = ControlMethod.Tell, Message = request }, CancellationToken.None);
+                    nextSend = waiting.Elapsed + ResendInterval;
+                }
+
+                await news.WaitAsync(PollInterval, CancellationToken.None);
+                confirmed.UnionWith(news.Take().Messages
+                    .Where(static message => message.Topic == RenewalListener.ConfirmationTopic)
+                    .Where(message => message.Text == request.Text)
+                    .Select(static message => message.Node));
+                if (IsAcceptedHere(options, renewal)) confirmed.Add(reply.Snapshot.Node);
+            }
+        }
+        finally
+        {
+            await agent.StopAsync(CancellationToken.None);
+        }
+
+        return [.. nodes.Select(node => (node, confirmed.Contains(node.Name)))];
+    }
+
+    public static bool IsReachable(NodeSnapshot node) =>
+        node.IsLocal || node.State is NodeState.Online or NodeState.Joining or NodeState.Leaving;
+
+    // A message does not reach its own node, so the service's file is the confirmation here.
+    private static bool IsAcceptedHere(ApiOptions options, TokenRecord renewal)
+    {
+        try
+        {
+            return new TokenFiles(options).ReadState().Accepted(renewal.Id) == renewal.Sha256;
+        }
+        catch (Exception error) when (TokenFiles.IsFault(error))
+        {
+            return false;
+        }
+    }
+}
