@@ -1,4 +1,5 @@
 using Ha.Api.Agent;
+using Ha.Core.Text;
 
 namespace Ha.Api.Haproxy;
 

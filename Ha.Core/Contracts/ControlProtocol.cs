@@ -110,6 +110,15 @@ public enum ControlMethod
 
     /// <summary>ha-api reports its <see cref="ControlRequest.AlertSender"/> → an empty reply.</summary>
     AlertSender = 18,
+
+    /// <summary><see cref="ControlRequest.Files"/> → files, a rollout or a rejection.</summary>
+    Files = 19,
+
+    /// <summary><see cref="ControlRequest.Services"/> → services, a preview, a rollout or a rejection.</summary>
+    Services = 20,
+
+    /// <summary><see cref="ControlRequest.Certificates"/> → certificates, a rollout or a rejection.</summary>
+    Certificates = 21,
 }
 
 /// <summary>One request on the control socket.</summary>
@@ -140,7 +149,7 @@ public sealed record ControlRequest
     /// <summary>For backup.</summary>
     public BackupRequest? Backup { get; init; }
 
-    /// <summary>For haproxyReload and drill: on whose behalf; null: the user at the other end of the socket.</summary>
+    /// <summary>On whose behalf a change is made; null: the user at the other end of the socket.</summary>
     public string? Actor { get; init; }
 
     /// <summary>For power: name of the node.</summary>
@@ -151,6 +160,15 @@ public sealed record ControlRequest
 
     /// <summary>For alertSender.</summary>
     public AlertSender? AlertSender { get; init; }
+
+    /// <summary>For files.</summary>
+    public FileRequest? Files { get; init; }
+
+    /// <summary>For services.</summary>
+    public ServiceRequest? Services { get; init; }
+
+    /// <summary>For certificates.</summary>
+    public CertificateRequestMessage? Certificates { get; init; }
 
     /// <summary>For tell.</summary>
     public PeerMessage? Message { get; init; }
@@ -212,6 +230,24 @@ public sealed record ControlReply
 
     /// <summary>The response to an incidents request.</summary>
     public RecentIncidents? Incidents { get; init; }
+
+    /// <summary>The response to a files request that changes nothing.</summary>
+    public FileReply? Files { get; init; }
+
+    /// <summary>The list of services.</summary>
+    public ImmutableArray<ServiceStatus>? Services { get; init; }
+
+    /// <summary>The preview of a change of a service.</summary>
+    public ServicePreview? Preview { get; init; }
+
+    /// <summary>The list of certificates.</summary>
+    public ImmutableArray<ManagedCertificate>? Certificates { get; init; }
+
+    /// <summary>The rollout that a change started, or that was requested.</summary>
+    public Rollout? Rollout { get; init; }
+
+    /// <summary>Why a request for files, services or certificates was rejected.</summary>
+    public ChangeRejection? Rejection { get; init; }
 
     /// <summary>Answer to backup.</summary>
     public BackupResult? Backup { get; init; }

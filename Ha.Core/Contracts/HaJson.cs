@@ -91,6 +91,15 @@ namespace Ha.Core.Contracts;
 [JsonSerializable(typeof(Page<VipStatus>))]
 [JsonSerializable(typeof(Page<CommandSnapshot>))]
 [JsonSerializable(typeof(Page<ResourceResult>))]
+[JsonSerializable(typeof(Page<FileSet>))]
+[JsonSerializable(typeof(Page<FileSetVersion>))]
+[JsonSerializable(typeof(Page<FileDifference>))]
+[JsonSerializable(typeof(FileChangeRequest))]
+[JsonSerializable(typeof(FileValidation))]
+[JsonSerializable(typeof(Page<ServiceStatus>))]
+[JsonSerializable(typeof(Page<ServiceTemplate>))]
+[JsonSerializable(typeof(Page<ManagedCertificate>))]
+[JsonSerializable(typeof(DashboardCertificate))]
 public sealed partial class HaJson : JsonSerializerContext;
 
 /// <summary>Writes an enum as a camelCase word; an unknown word is an error, a number is refused.</summary>

@@ -1,9 +1,11 @@
-namespace Ha.Api.Haproxy;
+using Ha.Core.Contracts;
+
+namespace Ha.Core.Text;
 
 /// <summary>Compares two texts line by line.</summary>
-internal static class LineDifference
+public static class LineDifference
 {
-    /// <summary>Lines that are told; a difference may have more.</summary>
+    /// <summary>The most lines that are returned; a diff may have more.</summary>
     public const int Most = 500;
 
     private const int Around = 3;

@@ -1,0 +1,270 @@
+using System.Text.Json.Serialization;
+
+namespace Ha.Core.Contracts;
+
+/// <summary>A load-balanced service: an entry of the cluster configuration's <c>services</c> section.</summary>
+public sealed record ServiceDefinition
+{
+    /// <summary>The name.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>The protocol. Default http.</summary>
+    public ServiceMode? Mode { get; init; }
+
+    /// <summary>Virtual IPs with ports, such as <c>192.168.1.100:443</c> or <c>[fd00::100]:443</c>.</summary>
+    public ImmutableArray<string> Listen { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The host names that select it on a shared port; <c>*.</c> may precede one. Empty: all others.</summary>
+    public ImmutableArray<string> Hosts { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The path prefixes that select it; the longest match wins. Empty: all.</summary>
+    public ImmutableArray<string> Paths { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The names of the managed certificates with which it terminates TLS.</summary>
+    public ImmutableArray<string> Certificates { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>Whether port 80 of the same addresses redirects to it.</summary>
+    public bool? RedirectToHttps { get; init; }
+
+    /// <summary>The backend servers.</summary>
+    public ImmutableArray<ServiceServer> Servers { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>How a server is chosen. Default roundRobin.</summary>
+    public BalanceMethod? Balance { get; init; }
+
+    /// <summary>The servers' health check. Default tcp.</summary>
+    public ServerCheck? Check { get; init; }
+
+    /// <summary>How a client keeps its server. Default none.</summary>
+    public SessionPersistence? Persistence { get; init; }
+
+    /// <summary>The timeouts.</summary>
+    public ServiceTimeouts? Timeouts { get; init; }
+
+    /// <summary>Headers to set or remove in requests.</summary>
+    public ImmutableArray<ServiceHeader> RequestHeaders { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>Headers to set or remove in responses.</summary>
+    public ImmutableArray<ServiceHeader> ResponseHeaders { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>Whether clients must send the PROXY protocol.</summary>
+    public bool? AcceptProxy { get; init; }
+
+    /// <summary>The PROXY protocol version that the servers get.</summary>
+    public ProxyProtocol? SendProxy { get; init; }
+
+    /// <summary>Client addresses and networks; if any is listed, all others are denied.</summary>
+    public ImmutableArray<string> Allow { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>Client addresses and networks that are denied, even if they are allowed.</summary>
+    public ImmutableArray<string> Deny { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The limit for each client address.</summary>
+    public ServiceRateLimit? RateLimit { get; init; }
+
+    /// <summary>Whether HTTP clients get the maintenance page, and other clients are rejected.</summary>
+    public bool? Maintenance { get; init; }
+
+    /// <summary>The HTML that is sent with status 503 during maintenance, or if no server is up.</summary>
+    public string? MaintenancePage { get; init; }
+
+    /// <summary>Raw HAProxy lines for its frontends. They need the permission <c>configure</c>.</summary>
+    public ImmutableArray<string> FrontendLines { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>Raw HAProxy lines for its backend. They need the permission <c>configure</c>.</summary>
+    public ImmutableArray<string> BackendLines { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The id of the <c>builtin:haproxy</c> resource; required if there are several.</summary>
+    public string? Haproxy { get; init; }
+}
+
+/// <summary>The protocol of a service.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<ServiceMode>))]
+public enum ServiceMode
+{
+    /// <summary>HTTP, routed by host name and path.</summary>
+    Http = 0,
+
+    /// <summary>Any TCP protocol.</summary>
+    Tcp = 1,
+
+    /// <summary>TLS that the servers terminate, routed by the SNI host name.</summary>
+    Passthrough = 2,
+}
+
+/// <summary>A backend server of a service.</summary>
+public sealed record ServiceServer
+{
+    /// <summary>An IP address or DNS name, with a port.</summary>
+    public required string Address { get; init; }
+
+    /// <summary>Its name in statistics and commands. Default: derived from the address.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>Its share of the traffic, 0 to 256. Default 1.</summary>
+    public int? Weight { get; init; }
+
+    /// <summary>Whether it gets traffic only while all other servers are down.</summary>
+    public bool? Backup { get; init; }
+
+    /// <summary>Whether connections to it use TLS. Default off.</summary>
+    public ServerTls? Tls { get; init; }
+
+    /// <summary>The name that is sent by SNI and verified. Default: its DNS name.</summary>
+    public string? TlsName { get; init; }
+}
+
+/// <summary>Whether connections to a backend server use TLS.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<ServerTls>))]
+public enum ServerTls
+{
+    /// <summary>No TLS.</summary>
+    Off = 0,
+
+    /// <summary>TLS, with a certificate that the system's authorities have signed.</summary>
+    Verified = 1,
+
+    /// <summary>TLS, with any certificate.</summary>
+    Unverified = 2,
+}
+
+/// <summary>How a service chooses a server.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<BalanceMethod>))]
+public enum BalanceMethod
+{
+    /// <summary>Each in turn, by weight.</summary>
+    RoundRobin = 0,
+
+    /// <summary>The one with the fewest connections.</summary>
+    LeastConnections = 1,
+
+    /// <summary>By a hash of the client address.</summary>
+    Source = 2,
+
+    /// <summary>By a hash of the request's path.</summary>
+    Uri = 3,
+
+    /// <summary>The less loaded of two random servers.</summary>
+    Random = 4,
+
+    /// <summary>The first one that is up.</summary>
+    First = 5,
+}
+
+/// <summary>The health check of a service's servers.</summary>
+public sealed record ServerCheck
+{
+    /// <summary>The protocol.</summary>
+    public required ServerCheckType Type { get; init; }
+
+    /// <summary>For http: the path. Default <c>/</c>.</summary>
+    public string? Path { get; init; }
+
+    /// <summary>For http: the Host header.</summary>
+    public string? Host { get; init; }
+
+    /// <summary>For http: the healthy statuses, such as <c>200,300-399</c>. Default 200-399.</summary>
+    public string? Status { get; init; }
+
+    /// <summary>For mysql and postgresql: the user name.</summary>
+    public string? User { get; init; }
+
+    /// <summary>Whether the check uses TLS although the traffic is passed through.</summary>
+    public bool? Tls { get; init; }
+
+    /// <summary>The port. Default: the server's.</summary>
+    public int? Port { get; init; }
+
+    /// <summary>The time between checks. Default <c>2s</c>.</summary>
+    public string? Interval { get; init; }
+
+    /// <summary>Consecutive successes until a server is up. Default 2.</summary>
+    public int? Rise { get; init; }
+
+    /// <summary>Consecutive failures until a server is down. Default 3.</summary>
+    public int? Fall { get; init; }
+}
+
+/// <summary>The protocol of a server's health check.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<ServerCheckType>))]
+public enum ServerCheckType
+{
+    /// <summary>A TCP connection.</summary>
+    Tcp = 0,
+
+    /// <summary>An HTTP request.</summary>
+    Http = 1,
+
+    /// <summary>The MySQL handshake.</summary>
+    Mysql = 2,
+
+    /// <summary>The PostgreSQL startup message.</summary>
+    Postgresql = 3,
+
+    /// <summary>The Redis command PING.</summary>
+    Redis = 4,
+
+    /// <summary>No check: the servers always count as up.</summary>
+    None = 5,
+}
+
+/// <summary>How a client keeps its server, also across a failover.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<SessionPersistence>))]
+public enum SessionPersistence
+{
+    /// <summary>It does not.</summary>
+    None = 0,
+
+    /// <summary>By a cookie that HAProxy inserts.</summary>
+    Cookie = 1,
+
+    /// <summary>By the client address, in a table that the nodes share.</summary>
+    Source = 2,
+}
+
+/// <summary>The timeouts of a service, as durations such as <c>30s</c>.</summary>
+public sealed record ServiceTimeouts
+{
+    /// <summary>For connecting to a server. Default <c>5s</c>.</summary>
+    public string? Connect { get; init; }
+
+    /// <summary>For an idle client. Default <c>1min</c> for HTTP, otherwise <c>1h</c>.</summary>
+    public string? Client { get; init; }
+
+    /// <summary>For an idle server. The default is that of the client.</summary>
+    public string? Server { get; init; }
+
+    /// <summary>For an idle WebSocket. Default <c>1h</c>.</summary>
+    public string? Tunnel { get; init; }
+}
+
+/// <summary>An HTTP header that a service sets or removes.</summary>
+public sealed record ServiceHeader
+{
+    /// <summary>The header's name.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>The literal value; null removes the header.</summary>
+    public string? Value { get; init; }
+}
+
+/// <summary>A version of the PROXY protocol.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<ProxyProtocol>))]
+public enum ProxyProtocol
+{
+    /// <summary>The text format.</summary>
+    V1 = 0,
+
+    /// <summary>The binary format.</summary>
+    V2 = 1,
+}
+
+/// <summary>A limit for each client address.</summary>
+public sealed record ServiceRateLimit
+{
+    /// <summary>The most HTTP requests, or otherwise connections, in a period.</summary>
+    public required int Limit { get; init; }
+
+    /// <summary>The period. Default <c>10s</c>.</summary>
+    public string? Period { get; init; }
+}

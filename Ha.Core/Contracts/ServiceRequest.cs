@@ -1,0 +1,108 @@
+using System.Text.Json.Serialization;
+
+namespace Ha.Core.Contracts;
+
+/// <summary>A request about load-balanced services on the control socket.</summary>
+public sealed record ServiceRequest
+{
+    /// <summary>What is requested.</summary>
+    public required ServiceAction Action { get; init; }
+
+    /// <summary>The service to remove.</summary>
+    public string? Id { get; init; }
+
+    /// <summary>For add and put. A listen address that is no virtual IP yet becomes one.</summary>
+    public ServiceDefinition? Service { get; init; }
+
+    /// <summary>Whether to respond with a <see cref="ServicePreview"/> and change nothing.</summary>
+    public bool Preview { get; init; }
+
+    /// <summary>Whether the caller lacks the permission <c>configure</c>.</summary>
+    public bool Restricted { get; init; }
+
+    /// <summary>The <see cref="ServiceStatus.Tag"/> that the service must still have.</summary>
+    public string? ExpectedTag { get; init; }
+
+    /// <summary>The reason that the history records.</summary>
+    public string? Reason { get; init; }
+}
+
+/// <summary>What a <see cref="ServiceRequest"/> asks for. A change responds with its rollout.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<ServiceAction>))]
+public enum ServiceAction
+{
+    /// <summary>All services.</summary>
+    List = 0,
+
+    /// <summary>Creates a service.</summary>
+    Add = 1,
+
+    /// <summary>Creates or replaces a service.</summary>
+    Put = 2,
+
+    /// <summary>Removes a service.</summary>
+    Remove = 3,
+}
+
+/// <summary>A service with the names under which HAProxy reports it.</summary>
+public sealed record ServiceStatus
+{
+    /// <summary>The definition.</summary>
+    public required ServiceDefinition Service { get; init; }
+
+    /// <summary>A value that changes with the definition.</summary>
+    public required string Tag { get; init; }
+
+    /// <summary>The id of its HAProxy resource.</summary>
+    public required string Resource { get; init; }
+
+    /// <summary>The name of its backend.</summary>
+    public required string Backend { get; init; }
+
+    /// <summary>The names of its frontends.</summary>
+    public ImmutableArray<string> Frontends { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The names of its servers, in their order.</summary>
+    public ImmutableArray<string> ServerNames { get; init => field = value.IsDefault ? [] : value; } = [];
+}
+
+/// <summary>The effect that a change of a service would have.</summary>
+public sealed record ServicePreview
+{
+    /// <summary>The generated HAProxy file.</summary>
+    public required string Path { get; init; }
+
+    /// <summary>The sections of that file that concern the service.</summary>
+    public required string Generated { get; init; }
+
+    /// <summary>The differences from the current file.</summary>
+    public ImmutableArray<ComparedLine> Lines { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The virtual IPs that the change would create.</summary>
+    public ImmutableArray<string> NewVirtualIps { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>Further effects, such as a restart of HAProxy.</summary>
+    public ImmutableArray<string> Warnings { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>What HAProxy rejects on the responding node.</summary>
+    public ImmutableArray<FileError> Errors { get; init => field = value.IsDefault ? [] : value; } = [];
+}
+
+/// <summary>The starting point for a common kind of service.</summary>
+public sealed record ServiceTemplate
+{
+    /// <summary>The name: <c>web</c>, <c>kubernetes</c>, <c>database</c> or <c>tcp</c>.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>The name for people.</summary>
+    public required string Title { get; init; }
+
+    /// <summary>What it sets.</summary>
+    public required string Description { get; init; }
+
+    /// <summary>The usual port.</summary>
+    public int? Port { get; init; }
+
+    /// <summary>The settings, without addresses and servers.</summary>
+    public required ServiceDefinition Service { get; init; }
+}
