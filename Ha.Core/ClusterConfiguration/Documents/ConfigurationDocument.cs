@@ -1,3 +1,4 @@
+using Ha.Core.Contracts;
 using Ha.Core.Policy.Model;
 
 namespace Ha.Core.ClusterConfiguration.Documents;
@@ -50,6 +51,9 @@ public sealed record ConfigurationDocument
 
     /// <summary>Health checks.</summary>
     public ImmutableArray<ConfiguredCheck> Checks { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>Load-balanced services, from which HAProxy files are generated.</summary>
+    public ImmutableArray<ServiceDefinition> Services { get; init => field = value.IsDefault ? [] : value; } = [];
 }
 
 /// <summary>Cluster-wide options.</summary>

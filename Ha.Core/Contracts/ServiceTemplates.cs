@@ -1,0 +1,61 @@
+namespace Ha.Core.Contracts;
+
+/// <summary>The starting points that the dashboard and the command line offer for a new service.</summary>
+public static class ServiceTemplates
+{
+    /// <summary>All templates, in the order in which they are offered.</summary>
+    public static ImmutableArray<ServiceTemplate> All { get; } =
+    [
+        new()
+        {
+            Name = "web",
+            Title = "Web application",
+            Description = "HTTP with a health check of / and cookie persistence.",
+            Port = 80,
+            Service = new()
+            {
+                Id = "web",
+                Mode = ServiceMode.Http,
+                Check = new() { Type = ServerCheckType.Http, Path = "/" },
+                Persistence = SessionPersistence.Cookie,
+            },
+        },
+        new()
+        {
+            Name = "kubernetes",
+            Title = "Kubernetes API",
+            Description = "TCP with an HTTPS health check of /readyz, and long timeouts for watches.",
+            Port = 6443,
+            Service = new()
+            {
+                Id = "kubernetes",
+                Mode = ServiceMode.Tcp,
+                Balance = BalanceMethod.LeastConnections,
+                Check = new() { Type = ServerCheckType.Http, Path = "/readyz", Status = "200", Tls = true },
+                Timeouts = new() { Client = "4h", Server = "4h" },
+            },
+        },
+        new()
+        {
+            Name = "database",
+            Title = "Database",
+            Description = "TCP to the first server that is up, with long timeouts for connection pools.",
+            Port = 5432,
+            Service = new()
+            {
+                Id = "database",
+                Mode = ServiceMode.Tcp,
+                Balance = BalanceMethod.First,
+                Check = new() { Type = ServerCheckType.Tcp },
+                Timeouts = new() { Client = "8h", Server = "8h" },
+            },
+        },
+        new()
+        {
+            Name = "tcp",
+            Title = "Plain TCP",
+            Description = "Any TCP protocol, to the server with the fewest connections.",
+            Service = new() { Id = "tcp", Mode = ServiceMode.Tcp, Balance = BalanceMethod.LeastConnections },
+        },
+    ];
+}
