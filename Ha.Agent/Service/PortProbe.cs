@@ -6,7 +6,14 @@ namespace Ha.Agent.Service;
 /// <param name="At">The time.</param>
 /// <param name="On">The node that held the virtual IP or, for a standby, is probed.</param>
 /// <param name="Protocol">The <see cref="ProbeProtocol"/> of the attempt.</param>
-internal sealed record AttemptStart(DateTimeOffset At, string? On, string Protocol);
+internal sealed record AttemptStart(DateTimeOffset At, string? On, string Protocol)
+{
+    /// <summary>
+    /// Whether packets for the virtual IP may reach the probed standby. It then gets responses even from servers that
+    /// serve only that address, and these say nothing about later requests.
+    /// </summary>
+    public bool IsProvisional { get; init; }
+}
 
 /// <summary>Schedules the attempts on one port, and derives its result from them. Reads no clock.</summary>
 /// <param name="node">The name of this node.</param>
@@ -33,13 +40,16 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
 
     private const int FailureThreshold = 2;
 
+    /// <summary>The new holder forwards packets to the former one for some seconds after the drain has ended.</summary>
+    private static readonly TimeSpan ForwardingTime = TimeSpan.FromSeconds(4);
+
     private AttemptStart? lastStart;
     private DateTimeOffset lastRequestAt, probedAt;
-    private DateTimeOffset? firstFailureAt, lastSuccessAt, lastResponseAt;
+    private DateTimeOffset? firstFailureAt, lastSuccessAt, lastResponseAt, lastHeldAt;
     private ServiceProbe? inherited;
     private AttemptOutcome lastFailure;
     private int failures;
-    private bool hasConnectedLocally, hasResponded, awaitsResponse, usesRequests;
+    private bool hasConnectedLocally, hasResponded, hasRespondedAsStandby, awaitsResponse, usesRequests;
 
     /// <summary>The port. A change of its protocol or routing invalidates earlier responses.</summary>
     public ProbeTarget Target
@@ -48,7 +58,7 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
         set
         {
             if ((value.Port.Protocol, value.Port.HasNoDefaultRoute)
-                != (field.Port.Protocol, field.Port.HasNoDefaultRoute)) hasResponded = false;
+                != (field.Port.Protocol, field.Port.HasNoDefaultRoute)) hasResponded = hasRespondedAsStandby = false;
             if (value.QuietRevision != field.QuietRevision) lastRequestAt = default;
             field = value;
         }
@@ -83,12 +93,20 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
     }
 
     /// <summary>Records the start of an attempt, and chooses its protocol.</summary>
-    public AttemptStart Begin(DateTimeOffset now, string? on, bool isServiceFailing = false, bool isDraining = false)
+    public AttemptStart Begin(DateTimeOffset now, string? on, bool isServiceFailing = false, bool isDraining = false,
+        bool hasOwner = true)
     {
+        if (isDraining) lastHeldAt = now;
+        var getsForwardedPackets = now - lastHeldAt < ForwardingTime;
+        // Without an owner, the neighbors' caches may still point to this node.
+        var isProvisional = Target.Route == ProbeRoute.Standby && (getsForwardedPackets || !hasOwner);
+        if (!isProvisional && lastStart is { IsProvisional: true })
+            (hasResponded, lastRequestAt) = (hasRespondedAsStandby, default);
+
         // A standby gets HTTP requests, which show whether it reaches the backend servers. It gets others only to show
-        // whether a failover would help. While it drains, it even reaches servers that serve only the virtual IP.
+        // whether a failover would help.
         var isSpare = Target.IsStandby && !isServiceFailing;
-        var showsReadiness = Target.Port.Protocol == ProbeProtocol.Http && !isDraining;
+        var showsReadiness = Target.Port.Protocol == ProbeProtocol.Http && !getsForwardedPackets;
         usesRequests = Target.Port.Protocol != ProbeProtocol.Tcp
             && (!Target.IsStandby || (Target.Route == ProbeRoute.Standby && (!isSpare || showsReadiness)));
         if (!usesRequests) (hasResponded, lastRequestAt) = (false, default);
@@ -98,7 +116,10 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
             && (now - lastRequestAt >= interval || failures > 0 || lastStart?.On != on
                 || (hasResponded && ((Target.IsMain && !isSpare) || awaitsResponse)));
         if (sendsRequest) (lastRequestAt, awaitsResponse) = (now, true);
-        return lastStart = new AttemptStart(now, on, sendsRequest ? Target.Port.Protocol : ProbeProtocol.Tcp);
+        return lastStart = new AttemptStart(now, on, sendsRequest ? Target.Port.Protocol : ProbeProtocol.Tcp)
+        {
+            IsProvisional = isProvisional,
+        };
     }
 
     /// <summary>Records the end of an attempt.</summary>
@@ -109,7 +130,7 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
     public void Complete(AttemptStart start, AttemptResult result, DateTimeOffset now, bool hasEmptyBackend = false)
     {
         var outcome = result.Outcome;
-        if (outcome == AttemptOutcome.NotRun) return;
+        if (outcome == AttemptOutcome.NotRun || (start.IsProvisional && lastStart?.IsProvisional != true)) return;
         if (outcome != AttemptOutcome.NotConnected)
         {
             if (start.On == node) hasConnectedLocally = true;
@@ -117,6 +138,7 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
         }
 
         if (outcome == AttemptOutcome.Responded) (hasResponded, awaitsResponse, lastResponseAt) = (true, false, now);
+        hasRespondedAsStandby |= outcome == AttemptOutcome.Responded && Target.IsStandby && !start.IsProvisional;
         // Otherwise an outage would count from a request that was sent minutes earlier.
         if (outcome == AttemptOutcome.Connected && Target.QuietRevision is not null && !awaitsResponse)
             lastResponseAt = now;
@@ -135,7 +157,7 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
     public void Pause(ServiceProbe? peers, DateTimeOffset now)
     {
         (lastStart, Result, failures, firstFailureAt) = (null, null, 0, null);
-        if (Target.IsStandby) hasResponded = false;
+        if (Target.IsStandby) (hasResponded, lastHeldAt) = (false, now);
         if (peers is null) return;
         inherited = peers;
         lastSuccessAt = lastResponseAt = peers.Problem is null ? now : peers.Since;

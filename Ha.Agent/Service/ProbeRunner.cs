@@ -182,7 +182,7 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
 
         var service = entries.GetValueOrDefault(new Key(target.Address, target.Port.Number, IsStandby: false));
         var start = entry.Probe.Begin(now, entry.On, isServiceFailing: service is { IsFailing: true },
-            isDraining: target.IsStandby && network.To(target.Address).IsLocal);
+            isDraining: IsStandbyWithAddress(target), hasOwner: entry.IsActive);
         if (target.Route is ProbeRoute.StandbyBound or ProbeRoute.StandbyMissing)
         {
             entry.Probe.Complete(start, target.Route == ProbeRoute.StandbyBound ? new(AttemptOutcome.Connected)
@@ -194,6 +194,9 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
         pending[run.Attempt.Socket] = entry.Last = run;
         if (run.Attempt.Start() is { } result) Finish(run, result, now);
     }
+
+    private bool IsStandbyWithAddress(ProbeTarget target) =>
+        target.Route == ProbeRoute.Standby && network.To(target.Address).IsLocal;
 
     // A former holder keeps the address while it drains, and would only reach itself.
     private IPAddress? Destination(Entry entry)
@@ -224,6 +227,8 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
         Close(run);
         // This node's interface may have gone down during the attempt.
         if (result.Problem is not null && Destination(run.Entry) is null) return;
+        // The virtual IP has arrived during the attempt, so the result is not that of a standby.
+        if (!run.Start.IsProvisional && IsStandbyWithAddress(run.Entry.Probe.Target)) return;
         run.Entry.Probe.Complete(run.Start, result, now, run.Entry.HasEmptyBackend);
     }
 

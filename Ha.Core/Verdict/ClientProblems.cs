@@ -8,7 +8,6 @@ namespace Ha.Core.Verdict;
 /// <summary>The problems that clients experience although the cluster's resources may all be running.</summary>
 internal static class ClientProblems
 {
-    /// <summary>The check type that only repeats the results of the service probes.</summary>
     /// <summary>The type of the check that compares the nodes.</summary>
     internal const string ServiceCheck = "service";
 

@@ -155,6 +155,44 @@ public sealed class PortProbeTests
         Assert.Equal("tcp", probe.Begin(At(0), "s2", isDraining: true).Protocol);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void FormerHolderWhoseServersRespondOnlyWhilePacketsAreForwarded_Passes(bool isServiceFailing)
+    {
+        probe.Target = probe.Target with { Route = ProbeRoute.Standby };
+        probe.Pause(null, At(0));
+
+        Finish(probe.Begin(At(1), "s2", isServiceFailing, isDraining: true), Responded);
+        for (var second = 2; second < 20; second++)
+            Finish(probe.Begin(At(second), "s2", isServiceFailing), second <= 3 ? Responded : NoResponse);
+
+        Assert.Null(Result.Problem);
+    }
+
+    [Fact]
+    public void StandbyWhoseServersRespondOnlyWhileTheAddressHasNoOwner_Passes()
+    {
+        probe.Target = probe.Target with { Route = ProbeRoute.Standby };
+
+        Finish(probe.Begin(At(0), "s2", hasOwner: false), Responded);
+        for (var second = 1; second < 20; second++) Finish(probe.Begin(At(second), "s2"), NoResponse);
+
+        Assert.Null(Result.Problem);
+    }
+
+    [Fact]
+    public void StandbyThatLostItsBackendWhileItHeldTheAddress_Fails()
+    {
+        probe.Target = probe.Target with { Route = ProbeRoute.Standby };
+        Finish(probe.Begin(At(0), "s2"), Responded);
+        probe.Pause(null, At(1));
+
+        for (var second = 2; second <= 6; second++) Finish(probe.Begin(At(second), "s2"), NoResponse);
+
+        Assert.NotNull(Result.Problem);
+    }
+
     [Fact]
     public void StandbyThatLosesItsBackend_Fails()
     {
@@ -249,6 +287,10 @@ public sealed class PortProbeTests
     }
 
     private static DateTimeOffset At(double seconds) => Start.AddSeconds(seconds);
+
+    private void Finish(AttemptStart start, AttemptOutcome ofRequest) => probe.Complete(start,
+        start.Protocol == ProbeProtocol.Tcp ? new(Connected) : new(ofRequest, ofRequest == Responded ? null : "failed"),
+        start.At);
 
     private void Attempt(double seconds, AttemptOutcome outcome, string? on = "s1", bool hasEmptyBackend = false) =>
         probe.Complete(probe.Begin(At(seconds), on), new(outcome, outcome is Responded or NotRun ? null : "failed"),
