@@ -156,9 +156,17 @@ public sealed record DashboardCertificate
     public string? Name { get; init; }
 }
 
+/// <summary>One of several certificates that are created together.</summary>
+/// <param name="Name">The name by which services refer to it.</param>
+/// <param name="Settings">What creates it.</param>
+public sealed record NamedCertificate(string Name, CertificateSettings Settings);
+
 /// <summary>A request about certificates on the control socket.</summary>
 public sealed record CertificateRequestMessage
 {
+    /// <summary>The size limit of <see cref="Batch"/>.</summary>
+    public const int MaxBatch = 100;
+
     /// <summary>What is requested.</summary>
     public required CertificateAction Action { get; init; }
 
@@ -167,6 +175,9 @@ public sealed record CertificateRequestMessage
 
     /// <summary>For add and put.</summary>
     public CertificateSettings? Settings { get; init; }
+
+    /// <summary>For add and put, instead of a name and settings: several certificates, all or none.</summary>
+    public ImmutableArray<NamedCertificate> Batch { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>The reason that the history records.</summary>
     public string? Reason { get; init; }
