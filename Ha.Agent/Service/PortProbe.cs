@@ -15,6 +15,16 @@ internal sealed record AttemptStart(DateTimeOffset At, string? On, string Protoc
     public bool IsProvisional { get; init; }
 }
 
+/// <summary>What this node knows about itself as a port's standby. It outlasts periods as the active node.</summary>
+internal sealed class StandbyHistory
+{
+    /// <summary>When the virtual IP was last seen on this node.</summary>
+    public DateTimeOffset? HeldAt { get; set; }
+
+    /// <summary>Whether the port has responded to an attempt that was not provisional.</summary>
+    public bool HasResponded { get; set; }
+}
+
 /// <summary>Schedules the attempts on one port, and derives its result from them. Reads no clock.</summary>
 /// <param name="node">The name of this node.</param>
 /// <param name="initial">The port.</param>
@@ -45,11 +55,11 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
 
     private AttemptStart? lastStart;
     private DateTimeOffset lastRequestAt, probedAt;
-    private DateTimeOffset? firstFailureAt, lastSuccessAt, lastResponseAt, lastHeldAt;
+    private DateTimeOffset? firstFailureAt, lastSuccessAt, lastResponseAt;
     private ServiceProbe? inherited;
     private AttemptOutcome lastFailure;
     private int failures;
-    private bool hasConnectedLocally, hasResponded, hasRespondedAsStandby, awaitsResponse, usesRequests;
+    private bool hasConnectedLocally, hasResponded, awaitsResponse, usesRequests;
 
     /// <summary>The port. A change of its protocol or routing invalidates earlier responses.</summary>
     public ProbeTarget Target
@@ -58,11 +68,14 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
         set
         {
             if ((value.Port.Protocol, value.Port.HasNoDefaultRoute)
-                != (field.Port.Protocol, field.Port.HasNoDefaultRoute)) hasResponded = hasRespondedAsStandby = false;
+                != (field.Port.Protocol, field.Port.HasNoDefaultRoute)) hasResponded = History.HasResponded = false;
             if (value.QuietRevision != field.QuietRevision) lastRequestAt = default;
             field = value;
         }
     } = initial;
+
+    /// <summary>Shared by the probes of the virtual IP and of this node's own listener.</summary>
+    public StandbyHistory History { get; init; } = new();
 
     /// <summary>The result; null until there is one, and while the port is not probed from here.</summary>
     public ServiceProbe? Result { get; private set; }
@@ -96,12 +109,12 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
     public AttemptStart Begin(DateTimeOffset now, string? on, bool isServiceFailing = false, bool isDraining = false,
         bool hasOwner = true)
     {
-        if (isDraining) lastHeldAt = now;
-        var getsForwardedPackets = now - lastHeldAt < ForwardingTime;
+        if (isDraining) History.HeldAt = now;
+        var getsForwardedPackets = now - History.HeldAt < ForwardingTime;
         // Without an owner, the neighbors' caches may still point to this node.
         var isProvisional = Target.Route == ProbeRoute.Standby && (getsForwardedPackets || !hasOwner);
         if (!isProvisional && lastStart is { IsProvisional: true })
-            (hasResponded, lastRequestAt) = (hasRespondedAsStandby, default);
+            (hasResponded, lastRequestAt) = (History.HasResponded, default);
 
         // A standby gets HTTP requests, which show whether it reaches the backend servers. It gets others only to show
         // whether a failover would help.
@@ -138,7 +151,7 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
         }
 
         if (outcome == AttemptOutcome.Responded) (hasResponded, awaitsResponse, lastResponseAt) = (true, false, now);
-        hasRespondedAsStandby |= outcome == AttemptOutcome.Responded && Target.IsStandby && !start.IsProvisional;
+        History.HasResponded |= outcome == AttemptOutcome.Responded && Target.IsStandby && !start.IsProvisional;
         // Otherwise an outage would count from a request that was sent minutes earlier.
         if (outcome == AttemptOutcome.Connected && Target.QuietRevision is not null && !awaitsResponse)
             lastResponseAt = now;
@@ -157,7 +170,7 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
     public void Pause(ServiceProbe? peers, DateTimeOffset now)
     {
         (lastStart, Result, failures, firstFailureAt) = (null, null, 0, null);
-        if (Target.IsStandby) (hasResponded, lastHeldAt) = (false, now);
+        if (Target.IsStandby) hasResponded = false;
         if (peers is null) return;
         inherited = peers;
         lastSuccessAt = lastResponseAt = peers.Problem is null ? now : peers.Since;

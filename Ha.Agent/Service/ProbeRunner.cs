@@ -55,9 +55,13 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
         foreach (var target in targets)
         {
             var key = new Key(target.Address, target.Port.Number, target.IsStandby, target.Peer);
-            var entry = entries[key] = before.GetValueOrDefault(key)
-                ?? new Entry(new PortProbe(node, target) { HasConnectedRemotely = reachedPeers.Contains(key) });
+            var entry = entries[key] = before.GetValueOrDefault(key) ?? new Entry(new PortProbe(node, target)
+            {
+                HasConnectedRemotely = reachedPeers.Contains(key),
+                History = entries.GetValueOrDefault(key with { IsStandby = false })?.Probe.History ?? new(),
+            });
             var holder = holders.GetValueOrDefault(target.Resource);
+            if (holder == node) entry.Probe.History.HeldAt = clock();
             var others = target.IsStandby ? [] : reached[(target.Address.ToString(), target.Port.Number)];
             entry.Probe.Target = target;
             entry.On = target.Peer?.Node ?? (target.IsStandby ? node : holder);
@@ -115,8 +119,9 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
         reachedPeers.Clear();
         foreach (var (key, entry) in entries.ToList())
         {
-            if (entry.Probe.Result is { } result ? result.Problem is not null : key.Peer is not null)
-                entries.Remove(key);
+            if (entry.Probe.Result is { } result ? result.Problem is null : key.Peer is null) continue;
+            entry.Probe.History.HasResponded = false;
+            entries.Remove(key);
         }
     }
 

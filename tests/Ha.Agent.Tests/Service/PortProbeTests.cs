@@ -161,7 +161,6 @@ public sealed class PortProbeTests
     public void FormerHolderWhoseServersRespondOnlyWhilePacketsAreForwarded_Passes(bool isServiceFailing)
     {
         probe.Target = probe.Target with { Route = ProbeRoute.Standby };
-        probe.Pause(null, At(0));
 
         Finish(probe.Begin(At(1), "s2", isServiceFailing, isDraining: true), Responded);
         for (var second = 2; second < 20; second++)
@@ -187,6 +186,7 @@ public sealed class PortProbeTests
         probe.Target = probe.Target with { Route = ProbeRoute.Standby };
         Finish(probe.Begin(At(0), "s2"), Responded);
         probe.Pause(null, At(1));
+        probe.History.HeldAt = At(1);
 
         for (var second = 2; second <= 6; second++) Finish(probe.Begin(At(second), "s2"), NoResponse);
 

@@ -128,6 +128,20 @@ public sealed class ProbeRunnerTests : IDisposable
     }
 
     [Fact]
+    public void NodeThatHasJustReleasedTheAddress_ProbesItsListenerWithoutARequest()
+    {
+        using var silent = Listen(80);
+        var service = Target(80, ProbeProtocol.Http);
+        runner.Assign(Snapshot("s2", holder: "s2"), [service], []);
+
+        runner.Assign(Snapshot("s2"), [service, service with { Route = ProbeRoute.Standby }], []);
+        // No time passes, so a request would neither get a response nor time out.
+        for (var round = 0; round < 20 && !runner.Results.Any(); round++) Step(TimeSpan.Zero);
+
+        Assert.True(Assert.Single(runner.Results) is { IsStandby: true, Problem: null });
+    }
+
+    [Fact]
     public void NoHolder_IsProbedInEveryRound()
     {
         runner.Assign(Snapshot("s2", holder: null), [Target(80)], []);
