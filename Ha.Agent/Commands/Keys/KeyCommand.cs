@@ -155,7 +155,7 @@ internal sealed class KeyCommand(AgentPaths paths)
             static (_, certificate, _, _) => certificate is not null);
         tls.AuthenticateAsClient(new SslClientAuthenticationOptions
         {
-            TargetHost = Certificates.InvitationName, EnabledSslProtocols = SslProtocols.Tls13,
+            TargetHost = SetupCertificates.InvitationName, EnabledSslProtocols = SslProtocols.Tls13,
         });
         var hash = tls.RemoteCertificate!.GetCertHash(HashAlgorithmName.SHA256);
         var ask = new JoinAsk(files.Node, code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(files.Node)));

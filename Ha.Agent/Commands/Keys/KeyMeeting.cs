@@ -20,7 +20,7 @@ internal sealed class KeyMeeting(JoinCode code) : IDisposable
     private const int LongestAsk = 4096;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    private readonly X509Certificate2 certificate = Certificates.OfOneHour();
+    private readonly X509Certificate2 certificate = SetupCertificates.OfOneHour();
     private readonly List<KeyLine> lines = [];
     private TcpListener? listener;
 

@@ -43,7 +43,7 @@ internal sealed partial class DashboardFiles(
     /// <param name="nodes">An address of each node.</param>
     public static DashboardKeys New(IEnumerable<string> names, IEnumerable<string> nodes) => new(
         "ha_" + Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(SecretBytes)),
-        Certificates.OfCluster("ha-cluster", ["localhost", "127.0.0.1", .. names]),
+        SetupCertificates.OfCluster("ha-cluster", ["localhost", "127.0.0.1", .. names]),
         SessionKey(DateTimeOffset.UtcNow),
         [.. nodes.Select(ApiOf)]);
 

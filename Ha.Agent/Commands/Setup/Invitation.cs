@@ -30,7 +30,7 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
     private const int LongestAsk = 4096;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    private readonly X509Certificate2 certificate = Certificates.OfOneHour();
+    private readonly X509Certificate2 certificate = SetupCertificates.OfOneHour();
     private TcpListener? listener;
 
     /// <summary>Opens the port.</summary>

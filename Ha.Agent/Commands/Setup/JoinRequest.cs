@@ -63,7 +63,7 @@ internal static class JoinRequest
             static (_, certificate, _, _) => certificate is not null);
         tls.AuthenticateAsClient(new SslClientAuthenticationOptions
         {
-            TargetHost = Certificates.InvitationName, EnabledSslProtocols = SslProtocols.Tls13,
+            TargetHost = SetupCertificates.InvitationName, EnabledSslProtocols = SslProtocols.Tls13,
         });
         var hash = tls.RemoteCertificate!.GetCertHash(HashAlgorithmName.SHA256);
         var ask = new JoinAsk(node, code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(node)))

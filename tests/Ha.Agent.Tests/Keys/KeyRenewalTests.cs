@@ -100,7 +100,7 @@ public sealed class KeyRenewalTests
         var client = new TcpClient();
         client.Connect(IPAddress.Loopback, port);
         var tls = new SslStream(client.GetStream(), false, static (_, certificate, _, _) => certificate is not null);
-        tls.AuthenticateAsClient(Certificates.InvitationName);
+        tls.AuthenticateAsClient(SetupCertificates.InvitationName);
         var hash = tls.RemoteCertificate!.GetCertHash(HashAlgorithmName.SHA256);
         JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(
             new JoinAsk(node, code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(node))),

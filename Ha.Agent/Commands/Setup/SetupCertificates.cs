@@ -5,7 +5,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace Ha.Agent.Commands.Setup;
 
 /// <summary>Self-signed certificates.</summary>
-internal static class Certificates
+internal static class SetupCertificates
 {
     /// <summary>Name in the certificate of an invitation. It proves nothing: the code does.</summary>
     public const string InvitationName = "ha-invitation";
