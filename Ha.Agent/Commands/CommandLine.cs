@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Help;
 using Ha.Agent.Arbiter;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
@@ -65,12 +66,14 @@ internal static partial class CommandLine
         var parsed = Tree().Parse(arguments);
         if (parsed.Errors.Count > 0) return UsageErrors.Tell(parsed, Console.Error);
 
-        return parsed.Invoke(new InvocationConfiguration
+        var code = parsed.Invoke(new InvocationConfiguration
         {
             // The agent decides itself what its signals mean; a crash must look like one.
             ProcessTerminationTimeout = null,
             EnableDefaultExceptionHandler = false,
         });
+        if (parsed.Action is HelpAction) Console.Out.Write(CommandExamples.Help(parsed.CommandResult.Command));
+        return code;
     }
 
     internal static RootCommand Tree()
@@ -81,7 +84,7 @@ internal static partial class CommandLine
         Command[] commands =
         [
             .. SettingUp(), .. Running(), .. Looking(), .. Acting(), .. Fencing(), .. Configuring(), .. Tending(),
-            .. Archiving(),
+            ServiceCommands(), CertificateCommands(), FileCommands(), .. Archiving(),
         ];
         foreach (var command in commands)
             root.Subcommands.Add(command);
@@ -215,6 +218,11 @@ internal static partial class CommandLine
             {
                 Console.Error.WriteLine($"ha-agent: {e.Message}");
                 return ExitCode.NotRunning;
+            }
+            catch (CommandException e)
+            {
+                Console.Error.WriteLine($"ha-agent: {e.Message}");
+                return e.Code;
             }
             catch (RequestFailedException e)
             {

@@ -1,5 +1,3 @@
-using System.ComponentModel;
-using System.Diagnostics;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Versions;
 
@@ -21,26 +19,16 @@ internal sealed class ConfigurationEdit(TextReader answers, TextWriter output, T
     public int Run(AgentPaths paths, string reason, bool force, TimeSpan? wait)
     {
         var before = ConfigurationCommands.Present(paths);
-        // Only its owner may read it: fence devices have passwords there.
-        var folder = Directory.CreateTempSubdirectory("ha-agent-").FullName;
-        var file = Path.Combine(folder, FileName);
-        File.WriteAllBytes(file, [.. before, (byte)'\n']);
-        while (true)
-        {
-            var hasEnded = OpenEditor(file);
-            if (!File.Exists(file) || File.ReadAllBytes(file).AsSpan().TrimEnd("\n"u8).SequenceEqual(before))
-            {
-                Directory.Delete(folder, recursive: true);
-                output.WriteLine("nothing was changed");
-                return hasEnded ? ExitCode.Done : ExitCode.Failed;
-            }
+        return new EditorSession(answers, output, errors).Run(FileName, [.. before, (byte)'\n'],
+            draft => Preview(paths, before, draft),
+            draft => ConfigurationCommands.Submit(
+                paths, File.ReadAllBytes(draft), ConfigurationCommands.VersionIn(before)!, reason, force, wait));
+    }
 
-            if (!hasEnded) return Keep(file);
-
-            if (ConfigurationCommands.Check(paths, file, json: false, output, errors) == ExitCode.Done) break;
-            if (!Asks("Edit it again?", otherwise: true)) return Keep(file);
-        }
-
+    private int Preview(AgentPaths paths, byte[] before, string file)
+    {
+        var code = ConfigurationCommands.Check(paths, file, json: false, output, errors);
+        if (code != ExitCode.Done) return code;
         foreach (var change in ConfigurationDiff.Between(
             ConfigurationText.Read(before), ConfigurationText.Read(File.ReadAllBytes(file))))
         {
@@ -52,52 +40,6 @@ internal sealed class ConfigurationEdit(TextReader answers, TextWriter output, T
             FailedNodes = [], FailedResources = [], Standby = [], Online = [], Configuration = file,
         };
         new SimulateCommand(simulation, output, errors).Run(paths);
-        if (!Asks("Apply it?", otherwise: false)) return Keep(file);
-        var code = ConfigurationCommands.Submit(
-            paths, File.ReadAllBytes(file), ConfigurationCommands.VersionIn(before)!, reason, force, wait);
-        if (code != ExitCode.Done) return Keep(file, code);
-        Directory.Delete(folder, recursive: true);
-        return code;
-    }
-
-    private bool OpenEditor(string file)
-    {
-        // Debian's `editor` is what the administrator has chosen.
-        var words = (Chosen("VISUAL") ?? Chosen("EDITOR") ?? "editor")
-            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        try
-        {
-            using var editor = Process.Start(new ProcessStartInfo(words[0], [.. words[1..], file]))!;
-            editor.WaitForExit();
-            if (editor.ExitCode == 0) return true;
-            errors.WriteLine($"ha-agent: {words[0]} exited with code {editor.ExitCode}");
-        }
-        catch (Win32Exception e)
-        {
-            errors.WriteLine($"ha-agent: {words[0]} cannot be started ({e.Message}); set EDITOR to your editor");
-        }
-
-        return false;
-    }
-
-    private static string? Chosen(string variable) =>
-        Environment.GetEnvironmentVariable(variable) is var name && string.IsNullOrWhiteSpace(name) ? null : name;
-
-    private bool Asks(string question, bool otherwise)
-    {
-        output.Write($"{question} {(otherwise ? "[Y/n]" : "[y/N]")} ");
-        output.Flush();
-        return answers.ReadLine()?.Trim() switch
-        {
-            null => false,
-            "" => otherwise,
-            var answer => answer.StartsWith('y') || answer.StartsWith('Y'),
-        };
-    }
-
-    private int Keep(string file, int code = ExitCode.Failed)
-    {
-        errors.WriteLine($"ha-agent: the cluster configuration was not changed; your edits are in {file}");
-        return code;
+        return ExitCode.Done;
     }
 }

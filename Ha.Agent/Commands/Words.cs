@@ -25,6 +25,14 @@ internal static class Words
     /// <summary>A wall-clock time in the operator's time zone.</summary>
     public static string LocalTime(DateTimeOffset at) => at.ToLocalTime().ToString("yyyy-MM-dd HH:mm:ss.fff");
 
+    /// <summary>A list that is short enough for a table.</summary>
+    public static string Some(IReadOnlyList<string> items) => items.Count switch
+    {
+        0 => "-",
+        <= 3 => string.Join(' ', items),
+        _ => $"{items[0]} {items[1]} and {items.Count - 2} more",
+    };
+
     /// <summary>One event as one line.</summary>
     public static string Line(JournalEntry entry)
     {

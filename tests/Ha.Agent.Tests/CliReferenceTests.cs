@@ -60,6 +60,8 @@ public sealed class CliReferenceTests
         }
 
         foreach (var option in command.Options.Where(static option => !option.Hidden)) AppendOption(page, option);
+        if (command.Subcommands.Count == 0 && CommandExamples.Of(command) is [_, ..] examples)
+            page.Append("\n```\n").AppendJoin('\n', examples).Append("\n```\n");
         foreach (var inner in command.Subcommands) AppendCommand(page, inner, path);
     }
 

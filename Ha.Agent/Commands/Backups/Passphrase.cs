@@ -37,17 +37,6 @@ internal static class Passphrase
                 "a passphrase is needed, and there is no terminal; pass --passphrase-file FILE", ExitCode.Usage);
         }
 
-        // Reading the terminal's state turns its echo off, before the prompt invites typing.
-        _ = Console.KeyAvailable;
-        Console.Error.Write(prompt);
-        var typed = new StringBuilder();
-        while (Console.ReadKey(intercept: true) is { Key: not ConsoleKey.Enter } key)
-        {
-            if (key.Key == ConsoleKey.Backspace) typed.Length = Math.Max(0, typed.Length - 1);
-            else if (!char.IsControl(key.KeyChar)) typed.Append(key.KeyChar);
-        }
-
-        Console.Error.WriteLine();
-        return typed.ToString();
+        return CommandInput.PromptSecret(prompt);
     }
 }

@@ -1,0 +1,170 @@
+using System.Collections.Immutable;
+using System.CommandLine;
+using System.Text;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Commands;
+
+/// <summary>The options of <c>certificate add</c>. No secret is an argument, which other users could read.</summary>
+internal sealed class CertificateOptions
+{
+    private readonly Option<string[]> files = new("--file")
+    {
+        Description = "Upload PEM files in any order, or one PKCS#12 file; repeatable", HelpName = "FILE",
+    };
+
+    private readonly Option<string?> passwordFile = new("--password-file")
+    {
+        Description = "Read the upload's password from this file. Default: prompt if needed", HelpName = "FILE",
+    };
+
+    private readonly Option<bool> selfSigned = new("--self-signed")
+    {
+        Description = "Create a self-signed certificate",
+    };
+
+    private readonly Option<bool> acme = new("--acme")
+    {
+        Description = "Order the certificate by ACME, and renew it automatically",
+    };
+
+    private readonly Option<string[]> domains = new("--domain")
+    {
+        Description = "Cover this name; repeatable", HelpName = "NAME",
+    };
+
+    private readonly Option<string?> email = new("--email")
+    {
+        Description = "Give the ACME authority this contact address", HelpName = "ADDRESS",
+    };
+
+    private readonly Option<bool> acceptTerms = new("--accept-terms")
+    {
+        Description = "Accept the ACME authority's terms of service",
+    };
+
+    private readonly Option<string?> url = new("--acme-url")
+    {
+        Description = "Use this ACME directory. Default: Let's Encrypt", HelpName = "URL",
+    };
+
+    private readonly Option<string?> authority = new("--acme-ca")
+    {
+        Description = "Trust the ACME directory's URL by this PEM certificate", HelpName = "FILE",
+    };
+
+    private readonly Option<string?> dns = new("--dns")
+    {
+        Description = "Use DNS-01 with this provider of lego. Default: HTTP-01", HelpName = "PROVIDER",
+    };
+
+    private readonly Option<string?> credentials = new("--dns-credentials")
+    {
+        Description = "Read the provider's NAME=VALUE lines from this file. Default: prompt", HelpName = "FILE",
+    };
+
+    private readonly Option<string[]> resolvers = new("--dns-resolver")
+    {
+        Description = "Query this name server for DNS-01; repeatable", HelpName = "HOST:PORT",
+    };
+
+    private readonly Option<bool> skipPropagation = new("--skip-propagation-check")
+    {
+        Description = "Do not wait for the zone's authoritative servers",
+    };
+
+    public Option[] All => [files, passwordFile, selfSigned, acme, domains, .. OfAcme, .. OfDns];
+
+    private Option[] OfAcme => [email, acceptTerms, url, authority, dns];
+
+    private Option[] OfDns => [credentials, resolvers, skipPropagation];
+
+    /// <summary>The settings of a command line, with the content of the files that it names.</summary>
+    public CertificateSettings Read(ParseResult line)
+    {
+        if (new Option[] { files, selfSigned, acme }.Count(option => Has(line, option)) != 1)
+            throw UsageError("pass exactly one of --file, --self-signed and --acme");
+        Require(line, [passwordFile], files);
+        Require(line, OfAcme, acme);
+        Require(line, OfDns, dns);
+        Require(line, [selfSigned, acme], domains);
+        Require(line, [acme], email);
+        Require(line, [acme], acceptTerms);
+        if (Has(line, files))
+        {
+            return Has(line, domains) ? throw UsageError("--domain cannot be combined with --file")
+                : WithPassword(Upload(line.GetValue(files)!), line.GetValue(passwordFile));
+        }
+
+        return new()
+        {
+            Source = Has(line, acme) ? CertificateSource.Acme : CertificateSource.SelfSigned,
+            Names = [.. line.GetValue(domains) ?? []], Acme = Has(line, acme) ? Order(line) : null,
+        };
+    }
+
+    /// <summary>Reads the lines of an environment file. An error never quotes a line.</summary>
+    internal static ImmutableArray<string> ParseCredentials(IEnumerable<string> lines)
+    {
+        const string Export = "export ";
+        var variables = ImmutableArray.CreateBuilder<string>();
+        foreach (var (index, line) in lines.Select(static text => text.Trim()).Index())
+        {
+            if (line is "" or ['#', ..]) continue;
+            var assignment = line.StartsWith(Export, StringComparison.Ordinal) ? line[Export.Length..] : line;
+            if (assignment.Split('=', 2, StringSplitOptions.TrimEntries) is not [{ Length: > 0 } name, var value])
+                throw UsageError($"line {index + 1} of the DNS credentials is not NAME=VALUE");
+            if (value is ['"', .., '"'] or ['\'', .., '\'']) value = value[1..^1];
+            variables.Add($"{name}={value}");
+        }
+
+        return variables.ToImmutable();
+    }
+
+    /// <summary>Reads PEM files or one PKCS#12 file.</summary>
+    public static CertificateSettings Upload(params string[] paths)
+    {
+        var contents = paths.Select(CommandInput.Read).ToList();
+        var texts = contents.ConvertAll(static content => Encoding.UTF8.GetString(content).TrimStart('\uFEFF'));
+        if (texts.TrueForAll(static text => text.Contains("-----BEGIN ", StringComparison.Ordinal)))
+            return new() { Source = CertificateSource.Upload, Pem = string.Join('\n', texts) };
+        return contents is [var only] ? new() { Source = CertificateSource.Upload, Pkcs12 = only }
+            : throw UsageError("several files must all be PEM; pass a PKCS#12 file alone");
+    }
+
+    private static CertificateSettings WithPassword(CertificateSettings upload, string? file)
+    {
+        if (file is not null) return upload with { Password = CommandInput.ReadText(file).Split('\r', '\n')[0] };
+        var mayBeEncrypted = upload.Pem?.Contains("ENCRYPTED", StringComparison.Ordinal) ?? true;
+        return mayBeEncrypted && !Console.IsInputRedirected
+            ? upload with { Password = CommandInput.PromptSecret("Password: ") } : upload;
+    }
+
+    private AcmeSettings Order(ParseResult line) => new()
+    {
+        Email = line.GetValue(email)!, AcceptTerms = line.GetValue(acceptTerms), Directory = line.GetValue(url),
+        DirectoryCa = line.GetValue(authority) is { } pem ? CommandInput.ReadText(pem) : null,
+        Challenge = Has(line, dns) ? AcmeChallenge.Dns : AcmeChallenge.Http, DnsProvider = line.GetValue(dns),
+        DnsCredentials = ParseCredentials(line.GetValue(credentials) is { } file
+            ? CommandInput.ReadText(file).Split('\n')
+            : Has(line, dns) && !Console.IsInputRedirected ? PromptCredentials() : []),
+        DnsResolvers = [.. line.GetValue(resolvers) ?? []], SkipPropagationCheck = line.GetValue(skipPropagation),
+    };
+
+    private static IEnumerable<string> PromptCredentials()
+    {
+        Console.Error.WriteLine("Enter the variables that 'lego dnshelp -c PROVIDER' lists, then an empty line.");
+        while (CommandInput.PromptSecret("NAME=VALUE (hidden): ") is { Length: > 0 } line) yield return line;
+    }
+
+    private static void Require(ParseResult line, Option[] options, Option needed)
+    {
+        if (!Has(line, needed) && options.FirstOrDefault(option => Has(line, option)) is { } given)
+            throw UsageError($"{given.Name} needs {needed.Name} {needed.HelpName}".TrimEnd());
+    }
+
+    private static bool Has(ParseResult line, Option option) =>
+        option is Option<bool> flag ? line.GetValue(flag) : line.GetResult(option) is { Tokens.Count: > 0 };
+
+    private static CommandException UsageError(string message) => new(message, ExitCode.Usage);
+}

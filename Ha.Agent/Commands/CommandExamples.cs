@@ -1,0 +1,50 @@
+using System.Collections.Immutable;
+using System.CommandLine;
+
+namespace Ha.Agent.Commands;
+
+/// <summary>The examples that follow a command's help, and appear in the command reference.</summary>
+internal static class CommandExamples
+{
+    /// <summary>The arguments of each example.</summary>
+    public static readonly ImmutableArray<string> All =
+    [
+        "service add shop --listen 192.168.1.100:8081 --server 192.168.1.2:80 --wait",
+        "service add www --template web --listen 192.168.1.100:443 --certificate www --server 10.0.0.1:80",
+        "service add db --file db.json --dry-run",
+        "service set shop --check http --check-path /health --persistence cookie --wait",
+        "service set shop --maintenance on --unset rate-limit",
+        "service add-server shop 192.168.1.3:80,weight=2 --wait",
+        "service remove-server shop 192.168.1.2:80 --wait",
+        "certificate add www --acme --domain www.example.com --email ops@example.com --accept-terms --wait",
+        "certificate add www --file fullchain.pem --file key.pem --replace",
+        "certificate add test --self-signed --domain test.example.com",
+        "certificate import /root/certificates/*.pem --wait",
+        "certificate renew www --wait",
+        "certificate dashboard www",
+        "files add /etc/haproxy/haproxy.cfg --wait",
+        "files add /etc/nginx --set nginx --resource nginx --validate \"nginx -t\" --reload \"nginx -s reload\"",
+        "files put /etc/haproxy/haproxy.cfg new.cfg --reason \"longer timeouts\" --wait",
+        "files edit /etc/haproxy/haproxy.cfg",
+        "files get /etc/haproxy/haproxy.cfg --version 3",
+        "files diff --from 3 --to 5",
+        "files diff --drift s2",
+        "files adopt --from s2 --wait",
+        "files rollback 3 --wait",
+    ];
+
+    /// <summary>The command lines that use a command, or one of its subcommands.</summary>
+    public static string[] Of(Command command)
+    {
+        var prefix = Prefix(command);
+        return [.. All.Where(example => prefix.Length > 0 && example.StartsWith(prefix, StringComparison.Ordinal))
+            .Select(static example => $"ha-agent {example}")];
+    }
+
+    /// <summary>The section for a command's help; empty if it has no examples.</summary>
+    public static string Help(Command command) =>
+        Of(command) is [_, ..] examples ? $"Examples:\n  {string.Join("\n  ", examples)}\n" : "";
+
+    private static string Prefix(Command command) =>
+        command.Parents.FirstOrDefault() is Command parent ? $"{Prefix(parent)}{command.Name} " : "";
+}

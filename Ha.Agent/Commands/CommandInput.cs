@@ -1,0 +1,53 @@
+using System.Text;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Commands;
+
+/// <summary>Reads what is too long or too secret for an argument.</summary>
+internal static class CommandInput
+{
+    /// <summary>The file name that means standard input.</summary>
+    public const string StandardInput = "-";
+
+    /// <summary>Reads a file, a pipe or standard input, up to the size limit of a managed file.</summary>
+    public static byte[] Read(string file)
+    {
+        var name = file == StandardInput ? "standard input" : $"'{file}'";
+        if (Directory.Exists(file)) throw new CommandException($"{name} is a directory; name a file", ExitCode.Failed);
+        try
+        {
+            using var stream = file == StandardInput ? Console.OpenStandardInput() : File.OpenRead(file);
+            var buffer = new byte[FileSet.MaxFileBytes + 1];
+            var length = stream.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false);
+            if (length == buffer.Length)
+                throw new CommandException($"{name} exceeds {FileSet.MaxFileBytes >> 20} MiB", ExitCode.Refused);
+            // Usually the command before the pipe has failed. An empty deny list would pass every validation.
+            return length > 0 || file != StandardInput ? buffer[..length] : throw new CommandException(
+                "standard input is empty, so nothing was changed; for empty content, name /dev/null", ExitCode.Usage);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new CommandException($"{name} cannot be read: {e.Message}", ExitCode.Failed);
+        }
+    }
+
+    /// <summary>Reads a file as UTF-8, without a byte order mark.</summary>
+    public static string ReadText(string file) => Encoding.UTF8.GetString(Read(file)).TrimStart('\uFEFF');
+
+    /// <summary>Reads a line from the terminal without showing it.</summary>
+    public static string PromptSecret(string prompt)
+    {
+        // Reading the terminal's state turns its echo off, before the prompt invites typing.
+        _ = Console.KeyAvailable;
+        Console.Error.Write(prompt);
+        var typed = new StringBuilder();
+        while (Console.ReadKey(intercept: true) is { Key: not ConsoleKey.Enter } key)
+        {
+            if (key.Key == ConsoleKey.Backspace) typed.Length = Math.Max(0, typed.Length - 1);
+            else if (!char.IsControl(key.KeyChar)) typed.Append(key.KeyChar);
+        }
+
+        Console.Error.WriteLine();
+        return typed.ToString();
+    }
+}

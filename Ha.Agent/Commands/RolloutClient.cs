@@ -1,0 +1,145 @@
+using System.Diagnostics;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using Ha.Agent.Control;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Commands;
+
+/// <summary>Sends requests about files, services and certificates, and follows the rollouts that they start.</summary>
+/// <param name="RuntimeDirectory">Where the agent's socket is.</param>
+/// <param name="Output">Standard output.</param>
+/// <param name="Errors">Standard error.</param>
+internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output, TextWriter Errors)
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>The reason that the history records.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>Whether to follow a rollout to its end, and not only through its validation.</summary>
+    public bool Wait { get; init; }
+
+    /// <summary>The longest time to follow it.</summary>
+    public TimeSpan Timeout { get; init; }
+
+    /// <summary>Whether standard output gets JSON.</summary>
+    public bool Json { get; init; }
+
+    public ControlReply Send(FileRequest request) => Send(new ControlRequest
+    {
+        Id = 0, Method = ControlMethod.Files, Files = request with { Reason = Reason },
+    });
+
+    public ControlReply Send(ServiceRequest request) => Send(new ControlRequest
+    {
+        Id = 0, Method = ControlMethod.Services, Services = request with { Reason = Reason },
+    });
+
+    public ControlReply Send(CertificateRequestMessage request) => Send(new ControlRequest
+    {
+        Id = 0, Method = ControlMethod.Certificates, Certificates = request with { Reason = Reason },
+    });
+
+    /// <summary>Prints a result as JSON or as text.</summary>
+    public int Print<T>(T value, JsonTypeInfo<T> type, Func<T, string> text)
+    {
+        Output.Write(Json ? JsonSerializer.Serialize(value, type) + "\n" : text(value));
+        return ExitCode.Done;
+    }
+
+    /// <summary>Prints validation errors; the result is the exit code.</summary>
+    public int Report(IReadOnlyList<FileError> errors)
+    {
+        foreach (var error in errors) Errors.WriteLine(FilesText.Error(error));
+        return errors.Count == 0 ? ExitCode.Done : ExitCode.Configuration;
+    }
+
+    /// <summary>Follows the rollout that a change has started; the result is the exit code.</summary>
+    public int Follow(ControlReply reply) =>
+        Follow(reply.Rollout ?? throw new RequestFailedException("the agent's response has no rollout"));
+
+    /// <summary>Follows a rollout; the result is the exit code.</summary>
+    public int Follow(Rollout rollout)
+    {
+        var clock = Stopwatch.StartNew();
+        var printed = new HashSet<RolloutStep>();
+        while (true)
+        {
+            foreach (var step in Wait && !Json ? rollout.Steps : [])
+            {
+                if (step.State is StepState.Succeeded or StepState.Failed && printed.Add(step))
+                    Output.WriteLine($"  {Words.Of(step.Action)} on {step.Node}  {Words.Of(step.State)}");
+            }
+
+            if (rollout.State != RolloutState.Running || IsAccepted(rollout) || clock.Elapsed >= Timeout)
+                return Conclude(rollout, clock.Elapsed);
+            Thread.Sleep(PollInterval);
+            rollout = Poll(rollout);
+        }
+    }
+
+    private ControlReply Exchange(ControlRequest request)
+    {
+        using var agent = ControlClient.Connect(RuntimeDirectory);
+        return agent.Ask(request);
+    }
+
+    private ControlReply Send(ControlRequest request)
+    {
+        var reply = Exchange(request);
+        return reply.Rejection is not { } rejection ? reply : throw new CommandException(
+            $"rejected ({Words.Of(rejection.Kind)}): {rejection.Detail}"
+                + string.Concat(rejection.Errors.Select(static error =>
+                    $"\nerror: {(error.Pointer.Length > 0 ? $"{error.Pointer}: " : "")}{error.Detail}")),
+            rejection.Kind == ChangeRejectionKind.Invalid ? ExitCode.Configuration : ExitCode.Refused);
+    }
+
+    private Rollout Poll(Rollout rollout)
+    {
+        try
+        {
+            var request = new FileRequest { Action = FileAction.Rollout, RolloutId = rollout.Id };
+            var reply = Exchange(new ControlRequest { Id = 0, Method = ControlMethod.Files, Files = request });
+            return reply.Rejection?.Kind == ChangeRejectionKind.Unavailable ? rollout : reply.Rollout
+                ?? throw new RequestFailedException(reply.Rejection?.Detail ?? "the agent's response has no rollout");
+        }
+        catch (Exception e) when (e is NotRunningException or RequestFailedException)
+        {
+            throw new CommandException($"the outcome of rollout {rollout.Id} is unknown: {e.Message}\n"
+                + $"'ha-agent files history --set {rollout.Set}' shows whether it was committed",
+                e is NotRunningException ? ExitCode.NotRunning : ExitCode.Failed);
+        }
+    }
+
+    // No node applies a change before all nodes have validated it.
+    private bool IsAccepted(Rollout rollout) => !Wait && rollout.Errors.IsEmpty
+        && !rollout.Steps.Any(static step => step.State == StepState.Failed)
+        && rollout.Steps.Any(static step =>
+            step is { Action: RolloutAction.Apply, State: StepState.Running or StepState.Succeeded });
+
+    private static bool FailedValidation(Rollout rollout) => rollout.Errors.Any(static error => error.Path is not null)
+        || rollout.Steps.Any(static step => step is { Action: RolloutAction.Validate, State: StepState.Failed });
+
+    private int Conclude(Rollout rollout, TimeSpan elapsed)
+    {
+        const string Progress = "'ha-agent files list' shows its progress";
+        var (code, outcome) = rollout.State switch
+        {
+            RolloutState.Succeeded => (ExitCode.Done,
+                $"version {rollout.Version} is live on all online nodes ({Words.Duration(elapsed)})"),
+            RolloutState.Rejected => (FailedValidation(rollout) ? ExitCode.Configuration : ExitCode.Failed,
+                "the change was rejected, and no node was changed"),
+            RolloutState.RolledBack => (ExitCode.Failed, "the change failed and was rolled back"),
+            RolloutState.Running when IsAccepted(rollout) => (ExitCode.Done,
+                $"the change is valid on all online nodes and is being applied; {Progress}"),
+            RolloutState.Running => (ExitCode.Failed,
+                $"rollout {rollout.Id} is still running after {Words.Duration(elapsed)}; {Progress}"),
+        };
+        Report(rollout.Errors);
+        if (Json) Output.WriteLine(JsonSerializer.Serialize(rollout, HaJson.Default.Rollout));
+        if (code != ExitCode.Done) Errors.WriteLine($"{rollout.Set}: {outcome}");
+        else if (!Json) Output.WriteLine($"{rollout.Set}: {outcome}");
+        return code;
+    }
+}

@@ -1,0 +1,93 @@
+using System.Collections.Immutable;
+using System.Text;
+using Ha.Agent.Control;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Commands;
+
+/// <summary>The commands below <c>service</c> (docs/services.md). Each returns its exit code.</summary>
+/// <param name="client">The agent.</param>
+/// <param name="dryRun">Whether changes are only previewed.</param>
+internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
+{
+    public int List() => client.Print(All(), HaJson.Default.ImmutableArrayServiceStatus, Table);
+
+    public int Show(string id) =>
+        client.Print(Find(id), HaJson.Default.ServiceStatus, static status => ServiceFileJson.Write(status.Service));
+
+    public int Templates() => client.Print(ServiceTemplates.All, HaJson.Default.ImmutableArrayServiceTemplate,
+        static templates => new StringBuilder().AppendTable(["TEMPLATE", "PORT", "SETTINGS"], templates.Select(
+            static template => new[] { template.Name, $"{template.Port}", template.Description })).ToString());
+
+    public int Add(ServiceDefinition service) => Change(new() { Action = ServiceAction.Add, Service = service });
+
+    public int Put(ServiceDefinition service, string? tag) => Change(Replacement(service, tag));
+
+    public int Remove(string id) => Change(new() { Action = ServiceAction.Remove, Id = id });
+
+    /// <summary>Changes a service, unless another user changes it in the meantime.</summary>
+    public int Update(string id, Func<ServiceStatus, ServiceDefinition> change)
+    {
+        var status = Find(id);
+        return Put(change(status), status.Tag);
+    }
+
+    public int AddServer(string id, ServiceServer server) => Update(id, status =>
+        status.Service.Servers.Any(known => known.Address == server.Address)
+            ? throw new CommandException($"{id} already has the server {server.Address}", ExitCode.Refused)
+            : status.Service with { Servers = status.Service.Servers.Add(server) });
+
+    public int RemoveServer(string id, string server) => Update(id, status =>
+    {
+        var servers = status.Service.Servers;
+        ImmutableArray<ServiceServer> kept = [.. servers.Where((known, index) =>
+            known.Address != server && status.ServerNames.ElementAtOrDefault(index) != server)];
+        return kept.Length < servers.Length ? status.Service with { Servers = kept } : throw new CommandException(
+            $"{id} has no server {server}; 'ha-agent service show {id}' lists its servers", ExitCode.Refused);
+    });
+
+    public int Edit(string id, EditorSession editor)
+    {
+        var status = Find(id);
+        return editor.Run($"{id}.json", Encoding.UTF8.GetBytes(ServiceFileJson.Write(status.Service)),
+            draft => Preview(Replacement(ServiceFileJson.Read(draft, id), tag: null)),
+            draft => Put(ServiceFileJson.Read(draft, id), status.Tag));
+    }
+
+    private static ServiceRequest Replacement(ServiceDefinition service, string? tag) =>
+        new() { Action = ServiceAction.Put, Id = service.Id, Service = service, ExpectedTag = tag };
+
+    private int Change(ServiceRequest request) => dryRun ? Preview(request) : client.Follow(client.Send(request));
+
+    private int Preview(ServiceRequest request)
+    {
+        var preview = client.Send(request with { Preview = true }).Preview
+            ?? throw new RequestFailedException("the agent's response has no preview");
+        client.Print(preview, HaJson.Default.ServicePreview, Describe);
+        return client.Report(preview.Errors);
+    }
+
+    private ImmutableArray<ServiceStatus> All() => client.Send(new ServiceRequest { Action = ServiceAction.List })
+        .Services ?? throw new RequestFailedException("the agent's response has no services");
+
+    private ServiceStatus Find(string id) => All().FirstOrDefault(status => status.Service.Id == id)
+        ?? throw new CommandException($"there is no service {id}; see 'ha-agent service list'", ExitCode.Refused);
+
+    private string Describe(ServicePreview preview) => new StringBuilder()
+        .Append(dryRun && preview.Generated.Length > 0 ? preview.Generated.Trim('\n') + "\n\n" : "")
+        .Append(FilesText.Differences(
+            preview.Lines.IsEmpty ? [] : [new FileDifference { Path = preview.Path, Lines = preview.Lines }]))
+        .AppendSection("New virtual IPs", preview.NewVirtualIps).AppendSection("Warnings", preview.Warnings).ToString();
+
+    private static string Table(ImmutableArray<ServiceStatus> services) => services.IsEmpty
+        ? "No service is defined. 'ha-agent service add --help' shows how to add one.\n"
+        : new StringBuilder().AppendTable(["SERVICE", "MODE", "LISTEN", "ROUTES", "SERVERS", "CERTIFICATES"],
+            services.Select(static status => status.Service).Select(static service => new[]
+            {
+                service.Id + (service.Maintenance == true ? " (maintenance)" : ""),
+                Words.Of(service.Mode ?? ServiceMode.Http), Words.Some(service.Listen),
+                Words.Some([.. service.Hosts, .. service.Paths]),
+                Words.Some([.. service.Servers.Select(static server => server.Address)]),
+                Words.Some(service.Certificates),
+            })).ToString();
+}
