@@ -13,6 +13,7 @@ using Ha.Api.Health;
 using Ha.Api.History;
 using Ha.Api.Incidents;
 using Ha.Api.Live;
+using Ha.Api.LoadBalancer;
 using Ha.Api.Masking;
 using Ha.Api.Metrics;
 using Ha.Api.Nodes;
@@ -51,6 +52,7 @@ internal static class Program
         AlertSettingsParts.AddTo(parts);
         LiveClients.AddTo(parts);
         DifferenceEndpoint.AddTo(parts);
+        LoadBalancerRoutes.AddTo(parts);
         WebhookParts.AddTo(parts);
         AlertSetupParts.AddTo(parts);
         OpenApiDocument.AddTo(parts);
@@ -84,6 +86,7 @@ internal static class Program
         api.MapTakeovers();
         api.MapResources();
         api.MapHaproxy();
+        api.MapLoadBalancer();
         api.MapConfiguration();
         api.MapSimulations();
         api.MapConfigurationCheck();

@@ -45,6 +45,11 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
     public Task<ControlReply> AskAsync(ControlRequest request, CancellationToken cancel) =>
         AskAsync(request, CommandTimeout, static reply => reply, cancel);
 
+    /// <summary>Sends a request that can take longer than a command.</summary>
+    /// <exception cref="AgentUnavailableException">It could not be sent, or the agent did not respond.</exception>
+    public Task<ControlReply> AskAsync(ControlRequest request, TimeSpan timeout, CancellationToken cancel) =>
+        AskAsync(request, timeout, static reply => reply, cancel);
+
     /// <summary>Has the agent write an encrypted backup, and opens it.</summary>
     /// <exception cref="AgentUnavailableException">It could not be asked, or did not answer in time.</exception>
     public Task<(Stream? Archive, string Failure)> OpenBackupAsync(BackupRequest backup, CancellationToken cancel) =>

@@ -22,7 +22,7 @@ internal sealed class DocumentTurns : IDisposable
     public void End() => turns.Release();
 
     /// <summary>What is answered when all turns are taken.</summary>
-    public static ProblemResult Busy => new(ProblemType.Busy, $"{Most} configuration uploads are already in progress.")
+    public static ProblemResult Busy => new(ProblemType.Busy, $"{Most} uploads are already in progress.")
     {
         RetryAfter = TimeSpan.FromSeconds(2),
     };
@@ -41,7 +41,7 @@ internal sealed class DocumentTurns : IDisposable
         catch (OperationCanceledException late) when (!request.HttpContext.RequestAborted.IsCancellationRequested)
         {
             throw new BadHttpRequestException(
-                "The configuration upload timed out.", StatusCodes.Status408RequestTimeout, late);
+                "The upload timed out.", StatusCodes.Status408RequestTimeout, late);
         }
         return body.GetBuffer().AsMemory(0, (int)body.Length);
     }

@@ -95,8 +95,10 @@ internal static class HiddenSecrets
         }
     }
 
-    private static List<JsonValue> WithScriptIds(JsonNode? tree) => tree is JsonValue ? [] :
-        [.. ConfiguredValue.Strings(tree)
+    // Services name no scripts, but the CSS of a maintenance page can look like one.
+    private static List<JsonValue> WithScriptIds(JsonNode? tree) => tree is not JsonObject sections ? [] :
+        [.. sections.Where(static section => section.Key != "services")
+            .SelectMany(static section => ConfiguredValue.Strings(section.Value))
             .Where(static text => text.ToString().Contains("::", StringComparison.Ordinal))];
 
     private static JsonNode? Parse(ReadOnlySpan<byte> document)

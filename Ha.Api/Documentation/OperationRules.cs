@@ -26,8 +26,25 @@ internal sealed class OperationRules : IOperationFilter
             Describe(operation, known);
         foreach (var inPath in operation.Parameters ?? [])
             if (inPath is OpenApiParameter { In: ParameterLocation.Path, Description: null } parameter)
-                parameter.Description = parameter.Name == "name"
-                    ? "The node name." : "The id, with slashes percent-encoded.";
+                parameter.Description = parameter.Name != "name" ? "The id, with slashes percent-encoded."
+                    : metadata.OfType<TagsAttribute>().Any(static tags => tags.Tags.Contains("Certificates"))
+                        ? "The certificate name." : "The node name.";
+        foreach (var header in metadata.OfType<KnownHeader>())
+        {
+            (operation.Parameters ??= []).Add(new OpenApiParameter
+            {
+                Name = header.Name, In = ParameterLocation.Header, Description = header.Description,
+                Schema = new OpenApiSchema { Type = JsonSchemaType.String },
+            });
+        }
+        if (metadata.OfType<AlternativeResponse>().FirstOrDefault() is { } alternative
+            && operation.Responses?["200"].Content?["application/json"] is OpenApiMediaType { Schema: { } usual } body)
+        {
+            body.Schema = new OpenApiSchema
+            {
+                OneOf = [usual, context.SchemaGenerator.GenerateSchema(alternative.Type, context.SchemaRepository)],
+            };
+        }
         if (metadata.OfType<TakesIdempotencyKey>().Any())
         {
             (operation.Parameters ??= []).Add(new OpenApiParameter
@@ -85,7 +102,7 @@ internal sealed class OperationRules : IOperationFilter
             .SingleOrDefault(parameter => parameter.Name == known.Name) is not { } parameter)
             throw new InvalidOperationException($"{operation.OperationId} has no query parameter '{known.Name}'.");
         parameter.Description = known.Description;
-        parameter.Required = false;
+        parameter.Required = known.IsRequired;
         if (parameter.Schema is not OpenApiSchema schema) return;
         if (known.Limits is { } limits)
         {
@@ -96,6 +113,10 @@ internal sealed class OperationRules : IOperationFilter
                 Maximum = $"{limits.Most}",
                 Default = limits.Usual,
             };
+        }
+        else if (known.IsNumber)
+        {
+            parameter.Schema = new OpenApiSchema { Type = JsonSchemaType.Integer, Format = "int64", Minimum = "0" };
         }
         else if (!known.Words.IsDefaultOrEmpty)
         {

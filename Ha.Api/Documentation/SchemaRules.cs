@@ -24,7 +24,19 @@ internal sealed partial class SchemaRules : ISchemaFilter
             """{"host":"mail.example.com","from":"ha@example.com","user":"ha","password":"secret"}""",
         [typeof(UrlSetting)] = """{"url":"https://example.com/path"}""",
         [typeof(CleanupRequest)] = """{"reason":"the disk was replaced"}""",
+        [typeof(FileChangeRequest)] = """{"path":"/etc/haproxy/haproxy.cfg","reason":"keep the nodes identical"}""",
+        [typeof(FileSetDefinition)] =
+            """{"directories":["/etc/nginx"],"validate":["nginx","-t"],"reload":["systemctl","reload","nginx"]}""",
+        [typeof(ServiceDefinition)] =
+            """{"id":"shop","listen":["192.168.1.100:8081"],"servers":[{"address":"192.168.1.2:80"}]}""",
+        [typeof(CertificateSettings)] = """{"source":"selfSigned","names":["shop.example.com"]}""",
+        [typeof(AcmeSettings)] = """{"email":"admin@example.com","acceptTerms":true,"challenge":"http"}""",
+        [typeof(DashboardCertificate)] = """{"name":"dashboard"}""",
     };
+
+    // Request bodies whose lists and flags may be omitted.
+    private static readonly HashSet<Type> WithDefaults =
+        [typeof(FileSetDefinition), typeof(ServiceDefinition), typeof(CertificateSettings), typeof(AcmeSettings)];
 
     public void Apply(IOpenApiSchema schema, SchemaFilterContext context)
     {
@@ -40,6 +52,10 @@ internal sealed partial class SchemaRules : ISchemaFilter
             if (IsNullable(context.Type, name)) continue;
             (own.Required ??= new HashSet<string>(StringComparer.Ordinal)).Add(name);
         }
+
+        if (!WithDefaults.Contains(context.Type)) return;
+        own.Required?.IntersectWith(HaJson.Default.GetTypeInfo(context.Type)!.Properties
+            .Where(static property => property.IsRequired).Select(static property => property.Name));
     }
 
     // The comments refer to members by their full names in C#; readers of the document know them as fields.

@@ -20,7 +20,7 @@ internal sealed record ConfigurationText(ImmutableArray<ConfigurationFile> Files
             if (names.Sum(name => new FileInfo(name).Length) > MostBytes)
                 return new([], $"{path} is larger than {MostBytes >> 20} MiB. Compare it on the nodes with diff.");
             return new([.. names.Select(name =>
-                new ConfigurationFile(name, [.. File.ReadLines(name).Select(HiddenWords.Hide)]))], null);
+                new ConfigurationFile(name, [.. HiddenWords.HideInFile(File.ReadLines(name))]))], null);
         }
         catch (UnauthorizedAccessException)
         {

@@ -11,6 +11,22 @@ internal static partial class HiddenWords
     private const int Limit = 1000;
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture;
 
+    /// <summary>Also hides private keys: a PEM file may be pasted into the configuration, or named as one.</summary>
+    public static IEnumerable<string> HideInFile(IEnumerable<string> lines)
+    {
+        var inKey = false;
+        foreach (var line in lines)
+        {
+            var isMarker = line.Contains("PRIVATE KEY-----", StringComparison.Ordinal);
+            yield return inKey || isMarker ? SecretParameters.Hidden : Hide(line);
+            if (isMarker)
+            {
+                inKey = line.LastIndexOf("-----BEGIN", StringComparison.Ordinal)
+                    > line.LastIndexOf("-----END", StringComparison.Ordinal);
+            }
+        }
+    }
+
     public static string Hide(string line)
     {
         line = InAddress().Replace(line, $"://{SecretParameters.Hidden}@");

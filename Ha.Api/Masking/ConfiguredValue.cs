@@ -4,9 +4,12 @@ using Ha.Core.Resources;
 
 namespace Ha.Api.Masking;
 
-/// <summary>A free-form value of a cluster configuration: a parameter, an argument or an arbiter endpoint.</summary>
+/// <summary>
+/// A free-form value of a cluster configuration: a parameter, an argument, an arbiter endpoint, or a service's header
+/// value or raw line.
+/// </summary>
 /// <param name="Node">The value in its JSON tree.</param>
-/// <param name="Container">The member that holds it: parameters, arguments or endpoints.</param>
+/// <param name="Container">The member that holds it: one of <see cref="Containers"/>.</param>
 /// <param name="Name">The name of a parameter; empty otherwise.</param>
 /// <param name="Pointer">Its JSON pointer.</param>
 /// <param name="Place">Identifies it across versions: list items count by their ids.</param>
@@ -15,11 +18,16 @@ internal sealed record ConfiguredValue(JsonValue Node, string Container, string 
     /// <summary>The shortest part of a value that is recognized alone.</summary>
     public const int MinPart = 4;
 
-    public static readonly IReadOnlyList<string> Containers = [Parameters, Arguments, "endpoints"];
+    public static readonly IReadOnlyList<string> Containers =
+        [Parameters, Arguments, Endpoints, RequestHeaders, ResponseHeaders, "frontendLines", "backendLines"];
     private const int MinValue = 3;
+    private const int MinServicePart = 6;
     private const int MinPathWord = 12;
     private const string Parameters = "parameters";
     private const string Arguments = "arguments";
+    private const string Endpoints = "endpoints";
+    private const string RequestHeaders = "requestHeaders";
+    private const string ResponseHeaders = "responseHeaders";
     private static readonly char[] Separators = [.. " \t\r\n=:@&?#,;/'\""];
 
     public string Value { get; } = Node.GetValue<string>();
@@ -32,7 +40,8 @@ internal sealed record ConfiguredValue(JsonValue Node, string Container, string 
     {
         Parameters => SafeValues.Parameter(Name, Value),
         Arguments => SafeValues.Argument(Value),
-        _ => SafeValues.Url(Value),
+        Endpoints => SafeValues.Url(Value),
+        _ => SafeValues.Mask,
     };
 
     public bool IsMask => SecretParameters.IsMask(Value);
@@ -44,6 +53,14 @@ internal sealed record ConfiguredValue(JsonValue Node, string Container, string 
     {
         var shown = Masked;
         if (shown == Value) return [];
+        if (Container is not (Parameters or Arguments or Endpoints))
+        {
+            // Headers and raw lines consist mostly of words, such as "server" or "https", that alerts need too.
+            return Value.Split(Separators).Append(Value).Where(static part =>
+                part.Length >= (part.All(char.IsAsciiLetterLower) ? MinPathWord : MinServicePart)
+                && !SafeValues.IsAddress(part));
+        }
+
         var path = Uri.TryCreate(Value, UriKind.Absolute, out var url) && !IsSecret ? url.AbsolutePath : "";
         // The plain words of a path, such as "health", also occur in ordinary messages.
         var ordinary = path.Split('/')
@@ -80,14 +97,20 @@ internal sealed record ConfiguredValue(JsonValue Node, string Container, string 
     private static void Walk(
         JsonNode? node, string? container, string name, string pointer, string place, List<ConfiguredValue> found)
     {
+        var inHeaders = container is RequestHeaders or ResponseHeaders;
+        if (inHeaders && name == "name") return;
         if (node is JsonValue value && container is not null && value.GetValueKind() == JsonValueKind.String)
             found.Add(new(value, container, name, pointer, place));
         if (node is JsonArray items)
         {
+            // Headers count by their names, unless a name is repeated.
+            var idMember = inHeaders && items.DistinctBy(static item => (item as JsonObject)?["name"]?.ToString())
+                .Count() == items.Count ? "name" : "id";
             for (var i = 0; i < items.Count; i++)
             {
                 // In a list of another length, a position no longer identifies an argument.
-                var id = (items[i] as JsonObject)?["id"] is JsonValue own ? own.ToString() : $"{i} of {items.Count}";
+                var id = (items[i] as JsonObject)?[idMember] is JsonValue own
+                    ? own.ToString() : $"{i} of {items.Count}";
                 Walk(items[i], container, "", $"{pointer}/{i}", $"{place}/{id}", found);
             }
         }

@@ -17,7 +17,7 @@ internal static class MaskedFields
         + "preferredNode by from to on servedBy requester before after comparedWith backend server attribute address "
         + "interface label medium hardware version configurationVersion expectedVersion toVersion transitionId hash "
         + "path pointer actor for code status heartbeatStatus mode algorithm result traceId nextLink token session "
-        + "kind needs uid incident mergedIds otherNode")
+        + "kind needs uid incident mergedIds otherNode set author drifted")
         .Split(' ').ToFrozenSet(StringComparer.Ordinal);
 
     // Facts that name a part of the cluster, which any token can read elsewhere, or that introduce their own quotation.
@@ -28,6 +28,19 @@ internal static class MaskedFields
     // What HAProxy's checks report without quoting the configuration or the server.
     private static readonly ImmutableArray<string> SocketErrors =
         ["Connection refused", "Connection reset by peer", "No route to host", "Network is unreachable"];
+
+    // Clients edit a service and send it back, so a partly masked field would replace the real one.
+    private static readonly FrozenSet<Type> ServiceTypes = FrozenSet.Create(
+        typeof(ServiceStatus), typeof(ServiceDefinition), typeof(ServiceServer), typeof(ServerCheck),
+        typeof(ServiceTimeouts), typeof(ServiceHeader), typeof(ServiceRateLimit), typeof(ServiceTemplate));
+
+    // Free-form values, the output of programs, and a hash that would confirm a guess of a file's content.
+    private static readonly FrozenSet<(Type, string)> HiddenFields = FrozenSet.Create(
+        (typeof(ServiceHeader), "value"), (typeof(ServiceDefinition), "frontendLines"),
+        (typeof(ServiceDefinition), "backendLines"), (typeof(FileSetDefinition), "validate"),
+        (typeof(FileSetDefinition), "reload"), (typeof(AcmeSettings), "dnsCredentials"),
+        (typeof(FileError), "message"), (typeof(FileSetNode), "problem"), (typeof(ManagedCertificate), "problem"),
+        (typeof(ManagedFile), "hash"));
 
     public static void Modify(JsonTypeInfo type, SecretMask mask)
     {
@@ -76,6 +89,11 @@ internal static class MaskedFields
 
     private static Func<object, string, string> Rule(Type type, string field, SecretMask mask) => field switch
     {
+        _ when HiddenFields.Contains((type, field)) => static (_, _) => SafeValues.Mask,
+        _ when ServiceTypes.Contains(type) => static (_, text) => text,
+        "generated" when type == typeof(ServicePreview) =>
+            static (_, text) => string.Join('\n', text.Split('\n').Select(HaproxyLines.Mask)),
+        "names" or "services" or "fingerprint" when type == typeof(ManagedCertificate) => static (_, name) => name,
         "output" when type == typeof(ResourceResult) => static (_, text) => text.Length == 0 ? "" : SafeValues.Mask,
         // With the rest of the configuration, its hash would confirm a guess of a masked value.
         "hash" when type == typeof(ConfigurationView) => static (_, _) => SafeValues.Mask,

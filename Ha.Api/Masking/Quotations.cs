@@ -50,7 +50,8 @@ internal static partial class Quotations
     private static partial Regex HaproxyError();
 
     // Differences between nodes, validation errors, and the text that a health check expects.
-    [GeneratedRegex(@"(?<kept>(?<!\S)/(resources|checks|fencing)(/\S*)? is (?=[""{\[]|missing)"
+    [GeneratedRegex(@"(?<kept>(?<!\S)/(resources|checks|fencing|services)(/\S*)? is (?=[""{\[]|missing)"
+        + @"|/services/\d+/\w+(Headers|Lines)(/\S*)?: "
         + @"|/(parameters|arguments|endpoints)(/\S*)?: |(without the text|does not contain) (?=')).+",
         SafeValues.Options | RegexOptions.Singleline, SafeValues.TimeoutMs)]
     private static partial Regex ConfiguredValue();

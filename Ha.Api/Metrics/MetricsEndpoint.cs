@@ -17,7 +17,8 @@ internal static class MetricsEndpoint
         typeof(MetricsEndpoint).Assembly.GetName().Version?.ToString(fieldCount: 3) ?? "";
 
     public static void AddTo(IServiceCollection parts) =>
-        parts.AddSingleton<EventCounters>().AddHostedService<EventFeed>().AddSingleton<IncidentMetrics>();
+        parts.AddSingleton<EventCounters>().AddHostedService<EventFeed>().AddSingleton<IncidentMetrics>()
+            .AddSingleton<LoadBalancerMetrics>();
 
     public static void MapMetrics(this WebApplication app) => app.MapGet("/metrics", Answer).WithName("getMetrics")
         .WithTags("Cluster").WithSummary("Get Prometheus metrics")
@@ -33,13 +34,14 @@ internal static class MetricsEndpoint
         .Produces<string>(StatusCodes.Status200OK, "text/plain")
         .WithProblems(ProblemType.Unauthorized, ProblemType.TooManyRequests);
 
-    private static async Task<ContentHttpResult> Answer(
-        AgentClient agent, EventCounters counters, IncidentMetrics incidents, TimeProvider clock, HttpContext context)
+    private static async Task<ContentHttpResult> Answer(AgentClient agent, EventCounters counters,
+        IncidentMetrics incidents, LoadBalancerMetrics loadBalancer, TimeProvider clock, HttpContext context)
     {
+        var managed = agent.State.IsFresh(clock) ? await loadBalancer.ReadAsync(context.RequestAborted) : "";
         var state = agent.State;
         if (await MaskFilter.ChooseAsync(context) is { } mask && state.Snapshot is { } snapshot)
             state = state with { Snapshot = mask.Snapshot(snapshot) };
-        return TypedResults.Text(Of(state, counters, incidents, clock), ContentType);
+        return TypedResults.Text(Of(state, counters, incidents, clock) + managed, ContentType);
     }
 
     private static string Of(AgentState state, EventCounters counters, IncidentMetrics incidents, TimeProvider clock)

@@ -49,6 +49,7 @@ internal sealed class AuditLog(
     {
         if (status == StatusCodes.Status429TooManyRequests) return; // nobody looked at it
         var note = AuditNote.Of(context);
+        if (note.IsDryRun) return;
         var target = note.Target ?? AuditTargets.OfRoute(context);
         var summary = endpoint.Metadata.GetMetadata<IEndpointSummaryMetadata>()?.Summary ?? "";
         var asked = context.Request.Headers[ForHeader].ToString();

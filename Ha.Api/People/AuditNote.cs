@@ -16,6 +16,9 @@ internal sealed class AuditNote
     /// <summary>Default: the target that the route names.</summary>
     public AuditTarget? Target { get; set; }
 
+    /// <summary>Whether the request only previews a change, and so gets no entry.</summary>
+    public bool IsDryRun { get; set; }
+
     public List<AuditChange> Changes { get; } = [];
 
     public static AuditNote Of(HttpContext context)

@@ -21,6 +21,11 @@ internal static class AuditTargets
 
     public static AuditTarget Node(string? name) => new("node", name);
 
+    public static AuditTarget Service(string? id) => new("service", id);
+
+    public static AuditTarget File(string? path, string? set) =>
+        path is null ? new("files", set) : new("file", path, set);
+
     public static AuditTarget Cluster(ClusterSnapshot? cluster) => new("cluster", cluster?.Cluster);
 
     /// <summary>The first segment of the route after <c>/api/v1</c>.</summary>
@@ -39,6 +44,10 @@ internal static class AuditTargets
             AuditReceivers.Collection => AuditReceivers.Find(context, id),
             "configuration" => Configuration(cluster?.ConfigurationVersion),
             "alert-settings" => new("setting", SegmentOf(context, 4)),
+            "files" => File(context.Request.Query["path"], context.Request.Query["set"]),
+            "services" => Service(id),
+            "certificates" => new("certificate", Value("name")),
+            "dashboard-certificate" => new("setting", "dashboard-certificate"),
             "nodes" => Node(Value("name")),
             "groups" when id is not null => Group(PathId.Decode(id)),
             "haproxy" when (Value("backend"), Value("server")) is ({ } backend, { } server) =>

@@ -33,6 +33,7 @@ internal static partial class AcceptedValues
             "System.Boolean" => "Must be true or false.",
             "System.Int32" or "System.Int64" or "System.UInt32" => "Must be an integer.",
             "System.String" => "Must be a string.",
+            "System.Byte" or "System.Byte[]" => "Must be a base64 string.",
             "System.DateTimeOffset" => "Must be an RFC 3339 time, for example 2026-11-22T03:00:00Z.",
             _ => error.Message.Contains("Immutable", StringComparison.Ordinal)
                 ? "Must be an array." : "Invalid value for this field.",

@@ -40,6 +40,21 @@ internal static class ProblemMapping
         };
     }
 
+    public static ProblemResult ToProblem(this ChangeRejection rejection) => new(rejection.Kind switch
+    {
+        ChangeRejectionKind.Invalid => ProblemType.InvalidChange,
+        ChangeRejectionKind.NotFound => ProblemType.NotFound,
+        ChangeRejectionKind.Forbidden => ProblemType.Forbidden,
+        ChangeRejectionKind.TooLarge => ProblemType.TooLarge,
+        ChangeRejectionKind.Outdated => ProblemType.PreconditionFailed,
+        ChangeRejectionKind.Conflict => ProblemType.Conflict,
+        ChangeRejectionKind.Unavailable => ProblemType.ChangeUnavailable,
+    }, rejection.Detail)
+    {
+        Errors = rejection.Errors,
+        RetryAfter = rejection.Kind == ChangeRejectionKind.Unavailable ? BusyRetry : null,
+    };
+
     public static ProblemResult ToProblem(this AgentUnavailableException error) => new(error.Fault switch
     {
         AgentFault.NotRunning => ProblemType.AgentNotRunning,

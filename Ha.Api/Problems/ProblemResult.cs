@@ -15,6 +15,8 @@ internal sealed record ProblemResult(ProblemType Type, string Detail) : IResult,
 
     public TimeSpan? RetryAfter { get; init; }
 
+    public Rollout? Rollout { get; init; }
+
     public int? StatusCode => OtherStatus ?? Type.Status;
 
     public static ProblemResult Malformed(params ImmutableArray<ProblemError> errors) =>
@@ -40,6 +42,7 @@ internal sealed record ProblemResult(ProblemType Type, string Detail) : IResult,
             TraceId = Activity.Current?.TraceId.ToHexString() ?? httpContext.TraceIdentifier,
             Retryable = Type.Retryable,
             Errors = Errors,
+            Rollout = Rollout,
         };
         await response.WriteAsJsonAsync(MaskFilter.Apply(httpContext, problem),
             ApiJson.Readable.Problem, MediaType, httpContext.RequestAborted);

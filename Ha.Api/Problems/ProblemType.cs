@@ -116,7 +116,8 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
         "The event history was rebuilt after the cursor was issued. Repeat the query without a cursor.");
 
     public static readonly ProblemType TooLarge = new("too-large", 413, "Request body too large",
-        "The limit is 64 KiB, or 4 MiB for a cluster configuration.");
+        "The limit is 4 MiB for a cluster configuration or a managed file, 512 KiB for a service or a certificate, " +
+        "and otherwise 64 KiB. A file set holds up to 32 MiB in 4,096 files.");
 
     public static readonly ProblemType UnsupportedMediaType =
         new("unsupported-media-type", 415, "Request body must be JSON",
@@ -143,6 +144,24 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
     public static readonly ProblemType BackupFailed = new("backup-failed", 409, "No backup was created",
         "'detail' states the cause, for example a full disk or another backup in progress. Fix it and retry, or use " +
         "another node.");
+
+    public static readonly ProblemType InvalidChange = new("invalid-change", 422,
+        "Invalid file, service or certificate",
+        "Nothing was changed. 'detail' states the cause, and 'errors' lists invalid fields by their JSON pointers.");
+
+    public static readonly ProblemType PreconditionFailed = new("precondition-failed", 412, "Concurrent change",
+        "The file or service has changed since you read it. Read it again and reapply your change.");
+
+    public static readonly ProblemType ChangeUnavailable = new("change-unavailable", 503, "Temporarily unavailable",
+        "'detail' states why the cluster cannot process the request at the moment. Retry after the time in the " +
+        "Retry-After header, or use another node.", Retryable: true);
+
+    public static readonly ProblemType RolloutRejected = new("rollout-rejected", 422, "Change was rejected",
+        "No node was changed. 'rollout.errors' lists each error with its node, file and line.");
+
+    public static readonly ProblemType RolledBack = new("rolled-back", 409, "Change was rolled back",
+        "A node could not apply the change, so the nodes restored the previous version. 'rollout.errors' lists " +
+        "each error with its node, file and line.");
 
     public static readonly ProblemType AgentRefused =
         new("agent-refused", 502, "Agent rejected the request",
@@ -181,5 +200,6 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
         CursorExpired, TooLarge,
         UnsupportedMediaType, KeyReused, Busy, TooManyRequests, InternalError, NotReloaded, AgentRefused,
         AgentNotRunning, NoState, StorageUnavailable, NotInRole, AgentNoAnswer, BackupFailed, OtherError,
+        InvalidChange, PreconditionFailed, ChangeUnavailable, RolloutRejected, RolledBack,
     ];
 }

@@ -38,6 +38,11 @@ internal sealed record KnownParameter(
     public static readonly KnownParameter Cursor = new("cursor",
         "The position to continue from, taken from the previous page's 'nextLink'.");
 
+    public bool IsRequired { get; init; }
+
+    /// <summary>Whether it is a non-negative integer without further limits.</summary>
+    public bool IsNumber { get; init; }
+
     public static KnownParameter Limit(int usual, int most) =>
         new("limit", "The maximum number of items per page.", Limits: (1, most, usual));
 }

@@ -6,13 +6,13 @@ public enum Right
     /// <summary>Read everything except users, the audit log and webhooks.</summary>
     Read = 0,
 
-    /// <summary>Switchover, standby, maintenance mode and HAProxy servers.</summary>
+    /// <summary>Switchover, standby, maintenance mode, services and HAProxy servers.</summary>
     Operate = 1,
 
     /// <summary>Fence nodes, and confirm that a node is off.</summary>
     Fence = 2,
 
-    /// <summary>Change the cluster configuration and webhooks; equivalent to root on every node.</summary>
+    /// <summary>Change the configuration, files, certificates and webhooks; equivalent to root on every node.</summary>
     Configure = 3,
 
     /// <summary>Manage users, tokens and permissions, and read the audit log.</summary>
@@ -106,13 +106,14 @@ public sealed record AuditEntry
 /// <summary>The object of an audited request.</summary>
 /// <param name="Kind">
 /// <c>user</c>, <c>receiver</c>, <c>configuration</c>, <c>server</c>, <c>resource</c>, <c>group</c>, <c>node</c>,
-/// <c>setting</c> or <c>cluster</c>. More kinds may be added.
+/// <c>setting</c>, <c>service</c>, <c>certificate</c>, <c>file</c>, <c>files</c> (a file set) or <c>cluster</c>.
+/// More kinds may be added.
 /// </param>
 /// <param name="Name">
 /// The name at the time of the request: for a receiver its host, for the configuration the version that was changed,
 /// for a server <c>backend/server</c>. Null if it is unknown.
 /// </param>
-/// <param name="Id">The id of a user or receiver, or the HAProxy resource of a server if the request names it.</param>
+/// <param name="Id">The id of a user or receiver; a server's resource or a file's set if the request names it.</param>
 public sealed record AuditTarget(string Kind, string? Name = null, string? Id = null)
 {
     /// <summary>The kind and the name, for people.</summary>

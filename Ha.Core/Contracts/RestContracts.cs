@@ -163,6 +163,9 @@ public sealed record Problem
 
     /// <summary>The invalid parts of the request; empty if the request is well-formed.</summary>
     public required ImmutableArray<ProblemError> Errors { get; init; }
+
+    /// <summary>The failed rollout, for the codes <c>rollout-rejected</c> and <c>rolled-back</c>.</summary>
+    public Rollout? Rollout { get; init; }
 }
 
 /// <summary>One invalid part of a request.</summary>

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using Ha.Api.Tests.LoadBalancer;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Versions;
 
@@ -93,6 +94,7 @@ internal static class CanaryCluster
             Outcome = OperationOutcome.Failed, Reason = Printed, Output = "kanarOutput",
         }])];
         agent.Haproxies = [Haproxy("s1", haproxyFile)];
+        agent.OnLoadBalancer = SampleLoadBalancer.RespondAsync;
         agent.Situation = Situation();
         agent.Incidents = [Incident()];
         agent.Show(Snapshot("s1"));

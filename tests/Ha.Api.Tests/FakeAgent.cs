@@ -60,6 +60,10 @@ internal sealed class FakeAgent : IAsyncDisposable
     /// <summary>What a request for a backup is answered with.</summary>
     public Func<BackupRequest, BackupResult> OnBackup { get; set; } = static _ => new(Failure: "no backup is prepared");
 
+    /// <summary>Responds to requests about files, services and certificates; by default as an older agent.</summary>
+    public Func<ControlRequest, Task<ControlReply>> OnLoadBalancer { get; set; } =
+        static _ => Task.FromResult(new ControlReply { Id = 0, Error = "not a control request" });
+
     /// <summary>What decisions are made from.</summary>
     public ClusterSituation? Situation { get; set; }
 
@@ -198,7 +202,7 @@ internal sealed class FakeAgent : IAsyncDisposable
             {
                 var request = JsonSerializer.Deserialize(line, HaJson.Default.ControlRequest)!;
                 if (request.Method == ControlMethod.Subscribe) await SubscribeAsync(stream, request);
-                else if (Reply(request) is { } reply)
+                else if (await ReplyAsync(request) is { } reply)
                     await WriteAsync(stream, JsonSerializer.Serialize(reply, HaJson.Default.ControlReply));
                 else await Task.Delay(Timeout.Infinite, stop.Token);
             }
@@ -208,6 +212,10 @@ internal sealed class FakeAgent : IAsyncDisposable
             // The client left, or the test ends.
         }
     }
+
+    private async Task<ControlReply?> ReplyAsync(ControlRequest request) =>
+        request.Method is ControlMethod.Files or ControlMethod.Services or ControlMethod.Certificates
+            ? await OnLoadBalancer(request).WaitAsync(stop.Token) : Reply(request);
 
     private ControlReply? Reply(ControlRequest request)
     {

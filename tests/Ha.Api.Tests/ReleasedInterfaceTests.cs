@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Ha.Api.Live;
 using Ha.Api.Problems;
+using Ha.Api.Tests.LoadBalancer;
 using Ha.Tests;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
@@ -67,10 +68,12 @@ public sealed partial class ReleasedInterfaceTests(SharedApi shared)
     internal static async Task<string> ScrapeEveryKindOfSeriesAsync()
     {
         await using var api = await ApiApplication.StartAsync();
+        api.Agent.OnLoadBalancer = SampleLoadBalancer.RespondAsync;
         api.Agent.Show(WithEveryKindOfSeries(Sample.Cluster(version: 2)));
         var text = "";
         await Until.TrueAsync(async () => (text = await api.Client.GetStringAsync("/metrics"))
             .Contains("ha_check_state{", StringComparison.Ordinal)
+            && text.Contains("ha_certificate_state{", StringComparison.Ordinal)
             && text.Contains("ha_incidents_open{", StringComparison.Ordinal)
             && text.Contains("ha_heartbeat_lateness", StringComparison.Ordinal), "the new snapshot and a sign of life");
         return text;

@@ -1,0 +1,67 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Ha.Api.Configuration;
+using Ha.Api.Haproxy;
+using Ha.Api.Masking;
+
+namespace Ha.Api.Tests.LoadBalancer;
+
+/// <summary>Header values, raw lines and private keys in the configuration, its differences and events.</summary>
+public sealed class ServiceMaskingTests
+{
+    private static readonly byte[] Document = Encoding.UTF8.GetBytes(
+        $$"""{"services":[{{JsonSerializer.Serialize(SampleLoadBalancer.Shop, HaJson.Default.ServiceDefinition)}}]}""");
+
+    private static readonly SecretMask Mask = new(
+        ConfiguredValue.In(JsonNode.Parse(Document)).SelectMany(static value => value.Parts()), [], ScriptIds.None,
+        isComplete: true);
+
+    [Fact]
+    public void MaskedDocument_HasNoCanary_AndIsRestoredExactly()
+    {
+        var masked = HiddenSecrets.HideAll(Document).ToJsonString();
+        var errors = ImmutableArray.CreateBuilder<ProblemError>();
+
+        var restored = HiddenSecrets.Restore(Encoding.UTF8.GetBytes(masked), Document, errors);
+
+        Assert.DoesNotMatch(CanaryCluster.Marker, masked);
+        Assert.Empty(errors);
+        Assert.True(JsonNode.DeepEquals(JsonNode.Parse(Document), JsonNode.Parse(restored.Span)));
+    }
+
+    [Theory]
+    [InlineData("X-Site", "X-Other", "/services/0/requestHeaders/0/value")]
+    [InlineData("\"backendLines\":[", "\"backendLines\":[\"retries 1\",", "/services/0/backendLines/1")]
+    public void MaskWhoseValueIsUncertain_IsRejected(string from, string to, string pointer)
+    {
+        var edited = HiddenSecrets.HideAll(Document).ToJsonString().Replace(from, to, StringComparison.Ordinal);
+        var errors = ImmutableArray.CreateBuilder<ProblemError>();
+
+        HiddenSecrets.Restore(Encoding.UTF8.GetBytes(edited), Document, errors);
+
+        Assert.Equal(pointer, Assert.Single(errors).Pointer);
+    }
+
+    [Theory]
+    [InlineData("/services/0/requestHeaders/0/value", "\"kanar\"")]
+    [InlineData("/services/0/responseHeaders/0", """{"name":"X","value":"kanar"}""")]
+    [InlineData("/services/0/backendLines", """["kanar"]""")]
+    [InlineData("/services/0", """{"id":"a","frontendLines":["kanar ...""")]
+    public void Difference_IsMasked_AlsoWhereAnEventQuotesIt(string pointer, string json)
+    {
+        Assert.DoesNotMatch(CanaryCluster.Marker, Mask.Apply(new ConfigurationDifference(pointer, null, json)).New!);
+        Assert.DoesNotMatch(CanaryCluster.Marker, Mask.Text($"the versions differ: {pointer} is {json} on s2"));
+    }
+
+    [Fact]
+    public void Message_LosesConfiguredValues_ButNotOrdinaryWords() =>
+        Assert.Equal("acl ok, *** and ***", Mask.Text("acl ok, kanarFrontend and kanarRequest"));
+
+    [Theory]
+    [InlineData("PRIVATE KEY")]
+    [InlineData("EC PRIVATE KEY")]
+    public void PrivateKeyInAComparedFile_IsHiddenFromEveryToken(string label) => Assert.Equal(
+        ["global", "***", "***", "***", "defaults"],
+        HiddenWords.HideInFile(["global", $"-----BEGIN {label}-----", "kanar", $"-----END {label}-----", "defaults"]));
+}
