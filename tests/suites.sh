@@ -48,9 +48,10 @@ install_tools() {
         names+=(cpio e2fsprogs iproute2 mmdebstrap openipmi qemu-system-x86 qemu-utils systemd util-linux xz-utils)
     fi
     if selected agent end-to-end machines packages; then names+=(gcc zlib1g-dev); fi
+    if selected agent end-to-end packages; then names+=(dnsmasq-base lego pebble); fi
     if selected api; then names+=(prometheus python3-aiosmtpd); fi
     if selected policy; then names+=(pacemaker-cli-utils); fi
-    if selected web end-to-end; then names+=(chromium-headless-shell); fi
+    if selected web end-to-end packages; then names+=(chromium-headless-shell); fi
     need_packages "${names[@]}"
 }
 

@@ -72,7 +72,8 @@ public static class ControlClient
         Ask(node, new ControlRequest { Id = 1, Method = ControlMethod.Command, Command = command })?.Answer
             ?? throw new InvalidOperationException($"the agent on {node.Name} did not respond to a command");
 
-    private static ControlReply? Ask(LabNode node, ControlRequest request)
+    /// <summary>Sends any request; null when no agent responds.</summary>
+    internal static ControlReply? Ask(LabNode node, ControlRequest request)
     {
         var path = node.PathOf($"/run/ha-appliance/{ControlProtocol.SocketName}");
         if (!node.IsRunning || !File.Exists(path))

@@ -56,7 +56,7 @@ internal static class HostInit
     /// <summary>The host shares the machine's programs, but not the machine's own cluster or logs.</summary>
     private static void ForgetTheMachine()
     {
-        foreach (var folder in (string[])["/var/lib/ha-appliance", "/var/lib/heartbeat"])
+        foreach (var folder in (string[])["/var/lib/ha-appliance", "/var/lib/heartbeat", "/etc/haproxy/ha-appliance"])
         {
             if (Directory.Exists(folder))
             {

@@ -55,6 +55,11 @@ public class LabHost
     /// <summary>Starts a program on this host, streams redirected.</summary>
     internal Process Start(params string[] arguments) => Command.Start([.. Enter, .. arguments]);
 
+    /// <summary>Starts a server that ends when it is disposed of, or when this process is killed.</summary>
+    internal Daemon StartServer(string log, params string[] arguments) => new(
+        Start(["unshare", "--pid", "--fork", "--kill-child", "sh", "-c", "\"$@\" & read -r _", log, .. arguments]),
+        Path.Combine(Lab.Folder, "logs", $"{Name}-{log}.log"), keepInput: true);
+
     /// <summary>Sends one UDP datagram from this host.</summary>
     public void SendDatagram(string address, int port, ReadOnlySpan<byte> payload)
     {

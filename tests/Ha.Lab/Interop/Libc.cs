@@ -32,6 +32,7 @@ internal static partial class Libc
     internal const ulong SiocGIfFlags = 0x8913;
     internal const ulong SiocSIfFlags = 0x8914;
 
+    internal const int SigInt = 2;
     internal const int SigKill = 9;
     internal const int SigTerm = 15;
     internal const int SigCont = 18;
