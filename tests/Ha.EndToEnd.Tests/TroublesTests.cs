@@ -45,6 +45,29 @@ public sealed class TroublesTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void Rollouts_ThatSucceedFailOrAreInterrupted_LeaveOneWholeVersionOnAllNodes()
+    {
+        Trouble[] faults =
+        [
+            Warm("rollout", Place.Active),
+            Warm("rollout-invalid", Place.Active),
+            Warm("rollout-fails", Place.Active),
+            Warm("rollout-killed", Place.Active) with { RolloutPercent = 70 },
+            Warm("rollout-cut", Place.Standby, seconds: 2) with { RolloutPercent = 50 },
+            Warm("rollout-off", Place.Active, seconds: 1) with { RolloutPercent = 80 },
+        ];
+        using var pauses = new MachinePauses();
+        using var ring = new Ring(pauses);
+
+        Assert.All(faults, (fault, number) =>
+        {
+            var verdict = ring.Judge(fault with { Number = number + 1 });
+            output.WriteLine(verdict.ToString());
+            Assert.Empty(verdict.Broken);
+        });
+    }
+
+    [Fact]
     public void EverySeed_ReachesAllTopologiesInItsFirst24Faults()
     {
         for (ulong seed = 1; seed <= 100; seed++)

@@ -9,7 +9,7 @@ namespace Ha.Lab.Troubles;
 /// Injects one fault after another into a cluster and checks these rules: while one node is healthy the client is
 /// served, except during detection and failover; after the fault the cluster recovers soon without an operator; no open
 /// connection hangs (<see cref="ConnectionRules"/>); and health, incidents and alerts match what the client experienced
-/// (<see cref="ReportingRules"/>, <see cref="ReadinessRule"/>).
+/// (<see cref="ReportingRules"/>, <see cref="ReadinessRule"/>). <see cref="RolloutTrial"/> checks rollouts.
 /// </summary>
 /// <param name="pauses">What this machine itself takes from everybody.</param>
 internal sealed class Ring(MachinePauses pauses) : IDisposable
@@ -42,6 +42,7 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
     internal Verdict Judge(Trouble trouble)
     {
         var at = Healthy(trouble);
+        using var rollout = trouble.Kind.Rollout is null ? null : new RolloutTrial(trouble, at);
         if (at.Reporting.Prepare(trouble.Kind) is { Count: > 0 } unready)
             throw Abort(trouble, $"the cluster is not healthy before the fault: {string.Join("; ", unready)}");
         var course = new Course(at.Cluster.Nodes);
@@ -51,7 +52,7 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
 
         Last(ConnectionAgeSeconds);
         var (from, fromAt) = (LabClock.Now, DateTimeOffset.UtcNow);
-        var broken = Happen(trouble, at, course, connections);
+        var broken = Happen(trouble, at, course, connections, rollout);
         var (ended, endedAt) = (LabClock.Now, DateTimeOffset.UtcNow);
 
         IReadOnlyList<string> open;
@@ -69,6 +70,7 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
         }
         var well = open.Count == 0 ? SecondsSince(ended) : (double?)null;
 
+        if (rollout is not null) broken.AddRange(rollout.AfterRecovery());
         var responders = trouble.Kind.FollowsSwitchover ? ConnectionRules.CheckResponders(at.Cluster) : [];
         // Finishing the connections ends the drain and removes its rules.
         var network = TopologyNetwork.Describe(at.Cluster.Lab);
@@ -126,11 +128,14 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
         if (kept is { } known && (known.Size != trouble.Nodes || known.Service != trouble.Service
             || known.Cluster.Lab.Topology != trouble.Topology))
             Forget();
+        // Other faults edit HAProxy's files, and must be reproducible without the rollouts before them.
+        if (kept is { HasManagedFiles: true } && trouble.Kind.Rollout is null) Forget();
         return kept ??= new RingCluster(trouble.Nodes, trouble.Service, trouble.Topology, pauses);
     }
 
     /// <returns>The violations that were found while the fault lasted.</returns>
-    private List<string> Happen(Trouble trouble, RingCluster at, Course course, OpenConnections connections)
+    private List<string> Happen(
+        Trouble trouble, RingCluster at, Course course, OpenConnections connections, RolloutTrial? rollout)
     {
         var active = at.Active;
         var others = at.Cluster.Nodes.Where(node => node != active).ToList();
@@ -150,7 +155,7 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
             {
                 if (time > 0) Last(trouble.Pause);
                 broken.AddRange(Strike(trouble, at, [.. turns[turn].Select(node => new Patient(at.Cluster, node))],
-                    course, connections));
+                    course, connections, rollout));
             }
         }
         return broken;
@@ -165,9 +170,10 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
         Last(1);
     }
 
-    private IReadOnlyList<string> Strike(
-        Trouble trouble, RingCluster at, IReadOnlyList<Patient> patients, Course course, OpenConnections connections)
+    private IReadOnlyList<string> Strike(Trouble trouble, RingCluster at, IReadOnlyList<Patient> patients,
+        Course course, OpenConnections connections, RolloutTrial? rollout)
     {
+        rollout?.BeforeFault();
         var from = LabClock.Now;
         var ends = new Action?[patients.Count];
         IReadOnlyList<string> broken = [];
@@ -183,6 +189,7 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
             Last(Math.Max(0, trouble.Seconds - SecondsSince(begun)));
             if (trouble is { Kind.DisablesStandby: true, IsUndetectable: false })
                 broken = CheckUnreadyStandby(at, course, begun);
+            if (rollout is not null) broken = rollout.DuringFault(patients);
         }
         finally
         {

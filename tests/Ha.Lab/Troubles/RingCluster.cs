@@ -11,12 +11,16 @@ namespace Ha.Lab.Troubles;
 /// <summary>The cluster that troubles happen to, its client, and what an operator would find wrong with it.</summary>
 internal sealed class RingCluster : IDisposable
 {
+    /// <summary>The loopback port of HAProxy's health check.</summary>
+    internal const int CheckPort = 8089;
+
     private const int DiskMegabytes = 192;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan ProbePace = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan ProbeLife = TimeSpan.FromHours(2);
     private static readonly TimeSpan Answered = TimeSpan.FromMilliseconds(500);
     private readonly HashSet<string> knownWarnings = [];
+    private Releases? releases;
 
     /// <summary>Builds it, starts ha-api and the agents as their units do, and waits until it is stable.</summary>
     internal RingCluster(int nodes, Service service, Topology topology, MachinePauses pauses)
@@ -57,6 +61,11 @@ internal sealed class RingCluster : IDisposable
     internal ClusterReports Reports { get; }
 
     internal ReportingRules Reporting { get; }
+
+    internal bool HasManagedFiles => releases is not null;
+
+    /// <summary>Makes HAProxy's files managed, unless they already are.</summary>
+    internal Releases ManageFiles() => releases ??= new Releases(Cluster.Lab);
 
     /// <summary>The node that serves; the first one when none does.</summary>
     internal HaNode Active => Cluster.Nodes.FirstOrDefault(node => node.Node.Name == Probe.LastNode) ?? Cluster.S1;
@@ -109,13 +118,13 @@ internal sealed class RingCluster : IDisposable
         machine.Write(HaproxyFile, machine.Read(HaproxyFile)
             .Replace(Cluster.Lab.Gateway.UrlHost, "app.example", StringComparison.Ordinal)
             .Replace("maxconn 4000", $"maxconn {IdleClients.Connections}", StringComparison.Ordinal)
-            + "\nfrontend look\n    bind 127.0.0.1:8089\n    monitor-uri /health\n");
+            + $"\nfrontend look\n    bind 127.0.0.1:{CheckPort}\n    monitor-uri /health\n");
         OpenConnections.AllowWaiting(machine);
         if (Service == Service.Own) OwnService.Install(node);
         if (Service != Service.Warm) return;
         var document = JsonNode.Parse(machine.Read(Document))!;
         document["resources"]!.AsArray().Single(one => (string?)one!["id"] == "haproxy")!["parameters"] =
-            new JsonObject { ["check_url"] = "http://127.0.0.1:8089/health" };
+            new JsonObject { ["check_url"] = $"http://127.0.0.1:{CheckPort}/health" };
         // As setup adds it, but with the shortest hold-down, so that the cluster recovers before the next fault.
         document["checks"] = JsonNode.Parse(
             """[{ "id": "service", "type": "service", "holdDown": "1s", "effect": { "group": "address" } }]""");

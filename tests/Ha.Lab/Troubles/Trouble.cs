@@ -45,6 +45,9 @@ internal sealed record Trouble(ulong Seed, int Number, int Nodes, Service Servic
     /// <summary>Whether <see cref="ReadinessRule"/> is checked after the recovery, which ends the cluster.</summary>
     internal bool EndsWithPowerOff { get; init; }
 
+    /// <summary>When the fault interrupts a rollout, as a percentage of an undisturbed rollout's duration.</summary>
+    internal int RolloutPercent { get; init; }
+
     /// <summary>Draws one: equal arguments give equal troubles.</summary>
     /// <param name="kinds">Kinds to draw from: each comes once before one comes twice.</param>
     /// <param name="seed">Seed of the run.</param>
@@ -76,6 +79,7 @@ internal sealed record Trouble(ulong Seed, int Number, int Nodes, Service Servic
             }
             : often < 3 || seconds > 10 ? (1, draw.Next(5, 120) / 10.0) : (draw.Next(2, 6), draw.Next(3, 40) / 10.0);
         if (kind.OnlyOn is { } only) (place, times) = (only, 1);
+        if (kind.Rollout is not null) (place, times) = (place == Place.InTurn ? Place.Active : place, 1);
         seconds = Math.Max(seconds, kind.MinSeconds);
         // Two minutes in all, whichever way.
         if (place == Place.InTurn) seconds = Math.Round(seconds / nodes, 1);
@@ -83,6 +87,7 @@ internal sealed record Trouble(ulong Seed, int Number, int Nodes, Service Servic
             kind.StrikesAll ? Place.Active : place, kind.IsBlow ? 0 : seconds, times, pause)
         {
             Topology = Deal(Topology.All, seed, 4, (number - 1) / SameTopology),
+            RolloutPercent = From(seed, 6, number).Next(0, 101),
         };
     }
 
@@ -114,7 +119,8 @@ internal sealed record Trouble(ulong Seed, int Number, int Nodes, Service Servic
         var often = Times == 1 ? ""
             : string.Create(CultureInfo.InvariantCulture, $", {Times} times, {Pause} s apart");
         var service = Service.ToString().ToLowerInvariant();
-        return $"{Kind.Name}{where}{length}{often} ({Nodes} nodes, {service}, {Topology.Name})";
+        var moment = Kind.Rollout == RolloutScenario.Interrupted ? $" at {RolloutPercent} %" : "";
+        return $"{Kind.Name}{moment}{where}{length}{often} ({Nodes} nodes, {service}, {Topology.Name})";
     }
 
     // Each item comes once, in shuffled order, before any comes twice.

@@ -77,4 +77,7 @@ internal sealed record TroubleKind(string Name, string What, Leaves Leaves, Func
 
     /// <summary>The cluster can react only if a healthy standby gets responses from the backend.</summary>
     internal bool NeedsBackendOnStandby { get; init; }
+
+    /// <summary>The rollout that accompanies the fault; null: none.</summary>
+    internal RolloutScenario? Rollout { get; init; }
 }

@@ -119,12 +119,33 @@ internal static class TroubleKinds
         new("set-back", "the machine is reverted to a snapshot", OthersWell,
             on => on.SetBack()),
 
+        // Rollouts of HAProxy's files.
+        Rollout("rollout", "two files are changed on all nodes", RolloutScenario.Valid, _ => Patient.Over)
+            with { IsBlow = true, StrikesAll = true, IsHarmless = true },
+        Rollout("rollout-invalid", "a file with a syntax error is submitted", RolloutScenario.Invalid,
+            _ => Patient.Over) with { IsBlow = true, StrikesAll = true, IsHarmless = true },
+        Rollout("rollout-fails", "/etc/haproxy is read-only during a rollout", RolloutScenario.Obstructed,
+            on => on.ReadOnly("/etc/haproxy")) with { IsBlow = true },
+        Rollout("rollout-killed", "the agent is killed during a rollout", RolloutScenario.Interrupted,
+            on => on.AgentKilled(Patient.Over)) with { IsBlow = true },
+        Rollout("rollout-off", "the machine loses power during a rollout", RolloutScenario.Interrupted,
+            on => on.Off()),
+        Rollout("rollout-cut", "the network is partitioned during a rollout", RolloutScenario.Interrupted,
+            on => on.Switch.Disturb($"iifname \"{on.Port}\" drop", $"oifname \"{on.Port}\" drop")),
+
         // API and dashboard.
         new("front-ends-killed", "the API and dashboard are killed", NodeWell,
             on => on.FrontEndsKilled(databasesBroken: false)) { IsBlow = true },
         new("databases-broken", "the API and dashboard are killed, and their databases are corrupted", NodeWell,
             on => on.FrontEndsKilled(databasesBroken: true)) { IsBlow = true },
     ];
+
+    private static TroubleKind Rollout(
+        string name, string what, RolloutScenario scenario, Func<Patient, Action> begin) =>
+        new(name, what, scenario == RolloutScenario.Interrupted ? OthersWell : NodeWell, begin)
+        {
+            Needs = Service.Warm, Rollout = scenario,
+        };
 
     private static TroubleKind Standby(string name, string what, Func<Patient, Action> begin) =>
         new(name, what, OthersWell, begin)
