@@ -1,11 +1,16 @@
 #!/usr/bin/env bash
-# Runs failover benchmarks in the lab and prints a Markdown table. See docs/performance.md.
+# Runs benchmarks in the lab and prints a Markdown table. See docs/performance.md.
 #   ./bench.sh [BENCHMARK] [--runs N] [--minutes N] [--out FILE] [--shield]
 # Benchmarks, with their defaults:
 #   compare     --runs 11 --minutes 10  the default: HaAppliance, keepalived and Heartbeat in one table. Runs usual,
 #                                       fast, the fast profile under load, idle and return; takes half an hour
 #   installed   --runs 11 --minutes 1   the package with setup's defaults against Debian's keepalived, on systemd
 #                                       hosts: node failure, HAProxy killed, switchover, memory and CPU
+#   load-balancer                       the next four in one table
+#   change      --runs 11               time until a change of a service is live on both nodes
+#   throughput  --runs 11               a generated service against a hand-written haproxy.cfg, with wrk
+#   reloads                             failed requests during 100 changes and 20 ACME renewals, with wrk
+#   scale       --runs 5                500 services, 5,000 servers, 1,000 certificates: one change, heartbeat delay
 #   usual       --runs 11               keepalive of 100 ms: switchover, HAProxy killed, node failure
 #   fast        --runs 11               node failure with the shortest timers
 #   failover    --runs 11               node failure, standby, graceful stop, cold start
@@ -53,8 +58,11 @@ if [ "${1:-}" = components ]; then
     done
     exit
 fi
-need_packages cluster-glue fence-agents haproxy heartbeat iproute2 ipmitool iputils-arping iputils-ping keepalived \
-    nftables openipmi procps psmisc python3 resource-agents rt-tests util-linux
+case "${1:-}" in
+load-balancer | change | throughput | reloads | scale) tools=(curl lego openssl pebble wrk) ;;
+*) tools=(cluster-glue fence-agents heartbeat ipmitool keepalived openipmi psmisc python3 resource-agents rt-tests) ;;
+esac
+need_packages haproxy iproute2 iputils-arping iputils-ping nftables procps util-linux "${tools[@]}"
 use_native_lab
 if [ "${1:-}" = installed ]; then
     need_packages ca-certificates systemd

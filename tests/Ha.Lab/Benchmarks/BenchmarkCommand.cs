@@ -13,6 +13,11 @@ internal static class BenchmarkCommand
     {
         [Usual] = (size, results) => CompareBenchmark.Run(size.Runs(), size.Minutes(10), results),
         [Installed] = (size, results) => InstalledBenchmark.Run(size.Runs(), size.Minutes(1), results),
+        ["load-balancer"] = (size, results) => LoadBalancerBenchmark.Run(size.Runs(), results),
+        ["change"] = (size, results) => LoadBalancerBenchmark.RunChange(size.Runs(), results),
+        ["throughput"] = (size, results) => LoadBalancerBenchmark.RunThroughput(size.Runs(), results),
+        ["reloads"] = (_, results) => LoadBalancerBenchmark.RunUnderLoad(results),
+        ["scale"] = (size, results) => LoadBalancerBenchmark.RunScale(size.Runs(ScaleBenchmark.DefaultRuns), results),
         ["usual"] = (size, results) => CompareBenchmark.RunUsualTimes(size.Runs(), results),
         ["fast"] = (size, results) => CompareBenchmark.RunShortestTimes(size.Runs(), results),
         ["idle"] = (size, results) => CompareBenchmark.RunAtRest(size.Runs(), size.Minutes(1), results),
