@@ -7,7 +7,12 @@ cd "$root"
 . packaging/prepare.sh
 need_root
 need_dotnet
-need_packages chromium-headless-shell haproxy iproute2 nftables iputils-ping iputils-arping procps util-linux
+need_packages ca-certificates chromium-headless-shell curl haproxy iproute2 iputils-arping iputils-ping lego nftables \
+    openssl pebble procps systemd util-linux
 step "building" compile build tests/Ha.EndToEnd.Tests -c Release
 publish_programs
 dotnet test artifacts/bin/Ha.EndToEnd.Tests/release/Ha.EndToEnd.Tests.dll --nologo --filter Screenshots
+step "building the package tests" compile build tests/Ha.Packages.Tests -c Release
+PACKAGE_COMPRESSION=none step "building the package" ./package.sh --deb
+HA_SCREENSHOTS=$root/docs/images dotnet test artifacts/bin/Ha.Packages.Tests/release/Ha.Packages.Tests.dll --nologo \
+    --filter GettingStartedTests

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Ha.Core.Contracts;
+using Ha.Lab.LoadBalancing;
 
 namespace Ha.Packages.Tests;
 
@@ -26,4 +27,16 @@ internal static class ServerState
 
     /// <summary>The output of <c>ha-agent status</c>, for the message of a failed test.</summary>
     public static string StatusText(this Server server) => server.Try("ha-agent", "status").ToString();
+
+    /// <summary>The status, the managed files and the logs, for the output of a failed test.</summary>
+    public static string Diagnostics(this Server server) => !server.Host.IsRunning
+        ? $"{server.Host.Name} is powered off"
+        : new LoadBalancerClient(server.Host).Describe() + "\n" + server.Try("bash", "-c", """
+            exec 2>&1
+            ha-agent status; ha-agent certificate list; pgrep --list-full haproxy
+            cat /etc/haproxy/ha-appliance/services.cfg
+            journalctl --no-pager -n 80 -u ha-agent
+            journalctl --no-pager -n 20 -u haproxy
+            journalctl --no-pager -n 30 -u ha-api -u ha-web
+            """).Output;
 }
