@@ -50,6 +50,9 @@ public sealed record ActiveConfiguration
     /// <summary>Health checks, in configured order.</summary>
     public ImmutableArray<CheckDefinition> Checks { get; init; } = [];
 
+    /// <summary>Whether it defines load-balanced services, which older releases cannot read.</summary>
+    public bool HasServices { get; init; }
+
     /// <summary>Votes of the nodes, in the order of ha.cf; empty: one each.</summary>
     public ImmutableArray<int> Votes { get; init; } = [];
 

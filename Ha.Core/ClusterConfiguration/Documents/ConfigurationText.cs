@@ -51,6 +51,14 @@ public static class ConfigurationText
     public static byte[] Write(ConfigurationDocument document) =>
         JsonSerializer.SerializeToUtf8Bytes(document, TypeInfo);
 
+    /// <summary>Changes the version in a text that <see cref="Write"/> made, without serializing it again.</summary>
+    public static byte[] WithVersion(ReadOnlySpan<byte> text, ConfigurationVersion version)
+    {
+        // The version is the first member, so the first closing brace is its end.
+        var head = Write(new ConfigurationDocument { Version = version }).AsSpan();
+        return [.. head[..head.IndexOf((byte)'}')], .. text[text.IndexOf((byte)'}')..]];
+    }
+
     /// <summary>Reads a text that <see cref="Write"/> made. What operators write is read by the reader, which finds
     /// mistakes.</summary>
     /// <exception cref="JsonException">It is no such text.</exception>

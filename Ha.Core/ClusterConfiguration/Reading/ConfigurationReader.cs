@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Unicode;
 using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Contracts;
 using Ha.Core.Safety;
 
 namespace Ha.Core.ClusterConfiguration.Reading;
@@ -59,6 +60,16 @@ public static class ConfigurationReader
             : new(document, active, findings.ToImmutable());
     }
 
+    /// <summary>Checks a service by itself, even one with null fields. The pointers are relative to it.</summary>
+    public static ImmutableArray<DocumentFinding> CheckService(ServiceDefinition service)
+    {
+        const string at = "/services/0";
+        var findings = new DocumentFindings();
+        if (Structure(ConfigurationText.Write(new() { Services = [service] }), findings) is { Services: [var read] })
+            new ServiceFieldChecks(at, read, findings).Run();
+        return [.. findings.ToImmutable().Select(static finding => finding.Within(at) ?? finding)];
+    }
+
     /// <summary>Checks what the members of a document mean together.</summary>
     internal static void Check(ConfigurationDocument document, ClusterFacts facts, DocumentFindings findings)
     {
@@ -69,6 +80,7 @@ public static class ConfigurationReader
         ConstraintChecks.Run(document, names);
         FencingChecks.Run(document, names);
         HealthChecks.Run(document, names);
+        ServiceChecks.Run(document, findings);
     }
 
     // Null if the text cannot be parsed. Invalid values are dropped, so that the rest can still be checked.

@@ -10,6 +10,10 @@ namespace Ha.Core.ClusterConfiguration.Reading;
 /// <param name="Advice">What to write or do instead, without a final stop.</param>
 public sealed record DocumentFinding(FindingSeverity Severity, string Pointer, string Problem, string Advice)
 {
+    /// <summary>The finding with a pointer relative to a value; null if it is outside that value.</summary>
+    public DocumentFinding? Within(string parent) => $"{Pointer}/".StartsWith($"{parent}/", StringComparison.Ordinal)
+        ? this with { Pointer = Pointer[parent.Length..] } : null;
+
     /// <summary><c>POINTER: problem; advice</c>.</summary>
     public override string ToString() =>
         $"{(Pointer.Length == 0 ? "configuration" : Pointer)}: {Problem}; {Advice}";

@@ -156,5 +156,6 @@ internal static class DocumentShapes
         new("orders", new ListShape(ConstraintShapes.Order, 0, MaxConstraints), "Order constraints"),
         new("fencing", FencingShapes.Fencing, "Fencing and other split-brain protection"),
         new("checks", new ListShape(CheckShapes.Check, 0, CheckShapes.MaxChecks), "Health checks"),
+        new("services", new ListShape(ServiceShapes.Service, 0, ServiceShapes.MaxServices), "Load-balanced services"),
     ]);
 }

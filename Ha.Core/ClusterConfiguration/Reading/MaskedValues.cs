@@ -1,5 +1,6 @@
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Findings;
+using Ha.Core.LoadBalancer;
 using Ha.Core.Resources;
 
 namespace Ha.Core.ClusterConfiguration.Reading;
@@ -30,7 +31,10 @@ internal static class MaskedValues
             .Concat(Find("/checks", document.Checks,
                 static item => (item.Id, item.Parameters.Values.Concat(item.Arguments))))
             .Concat(Find("/fencing/devices", document.Fencing?.Devices ?? [],
-                static item => (item.Id, item.Parameters.Values)));
+                static item => (item.Id, item.Parameters.Values)))
+            // A service's URL with a masked part is no mask: its values are masked whole.
+            .Concat(Find("/services", document.Services, static item =>
+                (item.Id, ServiceMasks.Secrets(item).Where(static value => value == SecretParameters.Hidden))));
 
     private static IEnumerable<(string Owner, string Pointer)> Find<T>(
         string list, ImmutableArray<T> items, Func<T, (string Id, IEnumerable<string> Values)> read) =>

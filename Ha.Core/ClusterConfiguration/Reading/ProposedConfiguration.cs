@@ -10,11 +10,23 @@ namespace Ha.Core.ClusterConfiguration.Reading;
 /// </summary>
 public sealed class ProposedConfiguration
 {
-    private ProposedConfiguration(ConfigurationReading reading)
+    /// <summary>Room for the digits of the version that the cluster assigns.</summary>
+    private const int VersionBytes = 32;
+
+    private ProposedConfiguration(ConfigurationReading reading, int maxBytes)
     {
         Reading = reading;
         if (reading.Document is not { } document) return;
-        Text = ConfigurationText.Write(document);
+        var text = ConfigurationText.Write(document);
+        if (text.Length > maxBytes)
+        {
+            Reading = new(null, null, [new(FindingSeverity.Error, "",
+                $"with indentation, the size exceeds the limit of {ConfigurationReader.MaxBytes >> 20} MiB",
+                "remove unneeded fields, or shorten long values")]);
+            return;
+        }
+
+        Text = text;
         Hash = ConfigurationText.Hash(Text.Span);
     }
 
@@ -42,7 +54,20 @@ public sealed class ProposedConfiguration
         {
             HeldBefore = facts.HeldBefore || present?.Nodes.Any(node => !facts.Nodes.Contains(node.Name)) == true,
         });
-        return new(facts.HeldBefore ? reading : MaskedValues.Reject(reading, present));
+        if (reading.Document is { Services.IsEmpty: false } document)
+            reading = reading with { Document = ShareServices(document, present) };
+        return facts.HeldBefore ? new(reading, ConfigurationReader.MaxBytes)
+            : new(MaskedValues.Reject(reading, present), ConfigurationReader.MaxBytes - VersionBytes);
+    }
+
+    // The history retains many versions. Copies of thousands of servers would lengthen every garbage collection.
+    private static ConfigurationDocument ShareServices(ConfigurationDocument document, ConfigurationDocument? present)
+    {
+        var unchanged = ServiceEquality.Unchanged(present, document);
+        return document with
+        {
+            Services = [.. document.Services.Select(service => unchanged.GetValueOrDefault(service.Id, service))],
+        };
     }
 
     internal static CommandRejection RefusalOf(ConfigurationReading reading)

@@ -64,7 +64,7 @@ internal static class Texts
         return colon > 0 && text[..colon].All(char.IsAsciiLetterLower) && IsWord(text[(colon + 1)..]);
     }
 
-    private static bool IsMadeOf(string text, string others) =>
+    public static bool IsMadeOf(string text, string others) =>
         text.Length > 0 && text.All(c => char.IsAsciiLetterOrDigit(c) || others.Contains(c, StringComparison.Ordinal));
 
     private static bool IsEndpoint(string text)

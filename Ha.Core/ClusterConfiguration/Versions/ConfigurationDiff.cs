@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Contracts;
 using Ha.Core.Resources;
 
 namespace Ha.Core.ClusterConfiguration.Versions;
@@ -32,12 +33,19 @@ public static class ConfigurationDiff
     public static ImmutableArray<ConfigurationChange> Between(ConfigurationDocument old, ConfigurationDocument @new)
     {
         var changes = ImmutableArray.CreateBuilder<ConfigurationChange>();
-        Compare("", Tree(old), Tree(@new), changes);
+        var unchanged = ServiceEquality.Unchanged(old, @new);
+        Compare("", Tree(old, unchanged), Tree(@new, unchanged), changes);
         return changes.ToImmutable();
     }
 
-    private static JsonNode Tree(ConfigurationDocument document) =>
-        JsonSerializer.SerializeToNode(document with { Version = default }, ConfigurationText.TypeInfo)!;
+    // Of an unchanged service only the position matters, which spares a tree of thousands of servers.
+    private static JsonNode Tree(ConfigurationDocument document, Dictionary<string, ServiceDefinition> unchanged) =>
+        JsonSerializer.SerializeToNode(document with
+        {
+            Version = default,
+            Services = [.. document.Services.Select(service =>
+                unchanged.ContainsKey(service.Id) ? new ServiceDefinition { Id = service.Id } : service)],
+        }, ConfigurationText.TypeInfo)!;
 
     private static void Compare(
         string pointer, JsonNode? old, JsonNode? @new, ImmutableArray<ConfigurationChange>.Builder changes)
@@ -91,7 +99,8 @@ public static class ConfigurationDiff
         var keys = new List<string>(items.Count);
         foreach (var item in items)
         {
-            if (item is not JsonObject known || (known["id"] ?? known["name"]) is not JsonValue name) return null;
+            if (item is not JsonObject known
+                || (known["id"] ?? known["name"] ?? known["address"]) is not JsonValue name) return null;
             // Of monitors there may be several, of different intervals.
             var interval = known["id"] is null ? known["interval"] : null;
             keys.Add($"{name}{(interval is null ? "" : $" {interval}")}");
@@ -104,25 +113,29 @@ public static class ConfigurationDiff
     {
         if (value is null) return null;
         var names = pointer.Split('/');
-        if (names.Length > 2 && names[^2] == "parameters" && SecretParameters.IsSecret(names[^1]))
-            return $"\"{SecretParameters.Hidden}\"";
+        var inService = names is [_, "services", ..];
+        if (IsSecret(names[^1], names is [_, .., "parameters", _], inService)) return $"\"{SecretParameters.Hidden}\"";
         var shown = value.DeepClone();
-        Hide(shown, isParameters: names[^1] == "parameters");
+        Hide(shown, isParameters: names[^1] == "parameters", inService);
         return Shorten(shown.ToJsonString(ConfigurationText.TypeInfo.Options));
     }
 
-    private static void Hide(JsonNode? value, bool isParameters)
+    // In a service, only headers have a field named value.
+    private static bool IsSecret(string name, bool isParameter, bool inService) => inService
+        ? name is "value" or "frontendLines" or "backendLines" : isParameter && SecretParameters.IsSecret(name);
+
+    private static void Hide(JsonNode? value, bool isParameters, bool inService)
     {
         if (value is JsonArray items)
         {
-            foreach (var item in items) Hide(item, isParameters: false);
+            foreach (var item in items) Hide(item, isParameters: false, inService);
         }
 
         if (value is not JsonObject known) return;
         foreach (var (name, member) in known.ToList())
         {
-            if (isParameters && SecretParameters.IsSecret(name)) known[name] = SecretParameters.Hidden;
-            else Hide(member, name == "parameters");
+            if (IsSecret(name, isParameters, inService)) known[name] = SecretParameters.Hidden;
+            else Hide(member, name == "parameters", inService);
         }
     }
 

@@ -101,14 +101,15 @@ public sealed record ConfigurationHistory
     /// <param name="at">When.</param>
     /// <param name="reason">Why; may be empty.</param>
     /// <param name="ancestors">Versions before it, as far as they are not kept here.</param>
+    /// <param name="text">Its canonical text, if the caller has it.</param>
     /// <exception cref="ArgumentException">It is not newer (S5).</exception>
     public ConfigurationHistory Adopt(ConfigurationDocument document, string actor, DateTimeOffset at, string reason,
-        ImmutableArray<ConfigurationAncestor> ancestors = default)
+        ImmutableArray<ConfigurationAncestor> ancestors = default, ReadOnlySpan<byte> text = default)
     {
         if (Current is { } current && document.Version <= current.Version)
             throw new ArgumentException(
                 $"Version {document.Version} is not newer than {current.Version}.", nameof(document));
-        var text = ConfigurationText.Write(document);
+        if (text.IsEmpty) text = ConfigurationText.Write(document);
         var record = new ConfigurationRecord
         {
             Document = document, Hash = ConfigurationText.Hash(text), Size = text.Length, Actor = actor, At = at,

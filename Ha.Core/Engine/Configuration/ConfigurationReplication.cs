@@ -127,19 +127,21 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
 
     /// <summary>Makes a configuration the active one.</summary>
     /// <param name="document">The document.</param>
-    /// <param name="compiled">What its reader made of it, whatever version it had then.</param>
+    /// <param name="proposed">What its reader made of it, whatever version it had then.</param>
     /// <param name="origin">Who made it.</param>
     /// <param name="ancestors">Versions before it, as far as they are not kept here.</param>
-    public void Adopt(ConfigurationDocument document, ActiveConfiguration compiled, ConfigurationOrigin origin,
+    public void Adopt(ConfigurationDocument document, ProposedConfiguration proposed, ConfigurationOrigin origin,
         ImmutableArray<ConfigurationAncestor> ancestors)
     {
         var before = running.Active.Version;
         origin = origin with { Actor = OneLine.Of(origin.Actor), Reason = OneLine.Of(origin.Reason) };
-        History = History.Adopt(document, origin.Actor, origin.At, origin.Reason, ancestors);
-        documentText = default;
+        // Serializing a large document again would delay heartbeats.
+        documentText = proposed.Reading.Document!.Version == document.Version ? proposed.Text
+            : ConfigurationText.WithVersion(proposed.Text.Span, document.Version);
+        History = History.Adopt(document, origin.Actor, origin.At, origin.Reason, ancestors, documentText.Span);
         Given = null;
         Borrowed = null;
-        var active = compiled with { Version = document.Version, Hash = History.Current!.Hash };
+        var active = proposed.Reading.Active! with { Version = document.Version, Hash = History.Current!.Hash };
         Run(active, ReplicationMessages.ReplicationAppliedCause(active.Version.ToString()));
         events.Emit(EventKind.ConfigurationAdopted, EventSeverity.Info, options.LocalNode,
             ReplicationMessages.ReplicationApplied(
@@ -258,7 +260,7 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         }
 
         var origin = from.Report?.Origin ?? new ConfigurationOrigin(from.Name, step.Now.Wall, "");
-        Adopt(reading.Document!, reading.Active!, origin, from.Report?.Configuration?.Ancestors ?? []);
+        Adopt(reading.Document!, proposed, origin, from.Report?.Configuration?.Ancestors ?? []);
     }
 
     private void Borrow(Peer from, ConfigurationReading reading, ReadOnlyMemory<byte> text)

@@ -189,7 +189,7 @@ internal sealed class Submissions(EngineOptions options, EngineStep step, PeerTa
 
         var known = replication.MemberOffers();
         var next = replication.History.Next(proposed.Reading.Document!, known.Max(one => one.Offer.Version));
-        replication.Adopt(next, proposed.Reading.Active!,
+        replication.Adopt(next, proposed,
             new ConfigurationOrigin(command.Actor, step.Now.Wall, command.Reason),
             [.. known.Select(one => new ConfigurationAncestor(one.Offer.Version, one.Offer.Hash))]);
     }

@@ -1,0 +1,21 @@
+namespace Ha.Core.Catalog;
+
+/// <summary>Messages about load-balanced services.</summary>
+public static class LoadBalancerMessages
+{
+    /// <summary>An HAProxy has no connection to the stick tables of other nodes.</summary>
+    public static Message TablesNotShared(string node, IReadOnlyList<string> peers) => Message.Of(
+        $"HAProxy on {node} shares no tables with {peers:and}, so a failover resets source persistence and rate limits");
+
+    /// <summary>The remedy for <see cref="TablesNotShared"/>.</summary>
+    public static Message TablesNotSharedRemedy(int port) =>
+        Message.Of($"Allow TCP port {port} between the nodes, and check that their host names differ");
+
+    /// <summary>The reason of the configuration version that undoes a failed change of services.</summary>
+    public static Message ServicesRestored(string version, string output) =>
+        Message.Of($"Restored the previous services because version {version} failed; output: {output:text}");
+
+    /// <summary>A failed change of services is still in the configuration.</summary>
+    public static Message ServicesNotRestored(string version, string output) => Message.Of(
+        $"The services of version {version} are not live; fix them or roll the configuration back; output: {output:text}");
+}
