@@ -42,12 +42,12 @@ public sealed class ManagedFilesTests(ITestOutputHelper output) : IDisposable
     {
         foreach (var node in Lab.Nodes)
         {
-            node.Write(NginxFile, Nginx(node.Name));
+            node.Write(NginxFile, Nginx("one"));
             node.Run("nginx");
         }
         Lab.S1.Run("ha-agent", "files", "add", NginxFile, "--set", "nginx", "--directory", "/etc/nginx",
             "--validate", "/usr/sbin/nginx -t", "--reload", "/usr/sbin/nginx -s reload", "--wait");
-        AssertOnBothNodes(NginxFile, Nginx, "s1");
+        AssertOnBothNodes(NginxFile, Nginx, "one");
 
         Put(Lab.S2, NginxFile, Nginx("two"));
         AssertOnBothNodes(NginxFile, Nginx, "two");
@@ -57,7 +57,7 @@ public sealed class ManagedFilesTests(ITestOutputHelper output) : IDisposable
         AssertOnBothNodes(NginxFile, Nginx, "two");
 
         Lab.S2.Run("ha-agent", "files", "rollback", "--set", "nginx", "--wait");
-        AssertOnBothNodes(NginxFile, Nginx, "s1");
+        AssertOnBothNodes(NginxFile, Nginx, "one");
     }
 
     public void Dispose()

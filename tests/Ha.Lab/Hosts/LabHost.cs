@@ -100,7 +100,8 @@ public class LabHost
             // Inherited as 1 from a machine that forwards: an ex-owner would pass on packets for the virtual address.
             File.WriteAllText("/proc/sys/net/ipv4/ip_forward", "0");
             File.WriteAllText("/proc/sys/net/ipv6/conf/all/disable_ipv6", Lab.Topology.IsIpv6 ? "0" : "1");
-            File.WriteAllText("/proc/sys/net/ipv4/ip_local_port_range", "10000 65000");
+            // Above the ports of HAProxy's peers and of the ACME authority, which start listening late.
+            File.WriteAllText("/proc/sys/net/ipv4/ip_local_port_range", "16000 65000");
             return 0;
         });
         Command.Run(["ip", "-n", Namespace, "-batch", "-"], $"""
