@@ -9,6 +9,7 @@ using Ha.Agent.Journal;
 using Ha.Agent.Logging;
 using Ha.Agent.Loop;
 using Ha.Agent.Resources;
+using Ha.Agent.Rollouts;
 using Ha.Agent.State;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Reading;
@@ -78,7 +79,8 @@ internal sealed class NodeAnswers(EngineOptions options, NodeServices services, 
         stopping.RefuseAsync(command, document, cancellation);
 
     /// <inheritdoc/>
-    public string? Tell(PeerMessage message) => inputs.Tell(message);
+    public string? Tell(PeerMessage message) =>
+        message.Topic == FileSets.Topic ? $"the topic {message.Topic} is reserved for agents" : inputs.Tell(message);
 
     /// <inheritdoc/>
     public void WarnOfDocument(Message message) => reports.OfDocument(message);

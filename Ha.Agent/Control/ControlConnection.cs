@@ -119,6 +119,12 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
                     return Failed(request.Id, "method alertSender needs the field alertSender");
                 sources.ReportAlertSender(sender);
                 return new ControlReply { Id = request.Id };
+            case ControlMethod.Files:
+                return ReplyTo(request, await RunBlockingAsync(sources.Files, request, cancellation));
+            case ControlMethod.Services:
+                return ReplyTo(request, await RunBlockingAsync(sources.Services, request, cancellation).Unwrap());
+            case ControlMethod.Certificates:
+                return ReplyTo(request, await RunBlockingAsync(sources.Certificates, request, cancellation));
             case ControlMethod.Results:
                 return Bounded(new ControlReply { Id = request.Id, Results = sources.Node.ResultsOf(request.Resource) },
                     "the output of the operations");
@@ -126,6 +132,14 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
 
         throw new System.Diagnostics.UnreachableException($"control method {request.Method}");
     }
+
+    private Task<T> RunBlockingAsync<T>(
+        Func<ControlRequest, string, T> respond, ControlRequest request, CancellationToken cancellation) =>
+        Task.Factory.StartNew(() => respond(request, Actor(request.Actor ?? "")), cancellation,
+            TaskCreationOptions.HideScheduler, sources.BlockingRequests);
+
+    private static ControlReply ReplyTo(ControlRequest request, ControlReply reply) =>
+        Bounded(reply with { Id = request.Id }, "the response");
 
     private ControlReply DrillReply(ControlRequest request, DrillRequest drill) =>
         sources.Node.BeginDrill(drill, Actor(request.Actor ?? ""), out var refusal) is { } begun

@@ -36,6 +36,20 @@ internal sealed class ControlSources
     /// <summary>Takes the report of the local ha-api.</summary>
     public Action<AlertSender> ReportAlertSender { get; init; } = static _ => { };
 
+    /// <summary>Responds to an actor's request about managed files; may block.</summary>
+    public Func<ControlRequest, string, ControlReply> Files { get; init; } = Unsupported;
+
+    /// <summary>Responds to an actor's request about services; may block before it awaits.</summary>
+    public Func<ControlRequest, string, Task<ControlReply>> Services { get; init; } =
+        static (request, actor) => Task.FromResult(Unsupported(request, actor));
+
+    /// <summary>Responds to an actor's request about certificates; may block.</summary>
+    public Func<ControlRequest, string, ControlReply> Certificates { get; init; } = Unsupported;
+
+    /// <summary>Limits those requests to half of the thread pool, so that status and commands stay available.</summary>
+    public TaskScheduler BlockingRequests { get; } =
+        new ConcurrentExclusiveSchedulerPair(TaskScheduler.Default, maxConcurrencyLevel: 3).ConcurrentScheduler;
+
     /// <summary>What clients on other nodes have said.</summary>
     public PeerMessages Messages { get; init; } = new();
 
@@ -69,4 +83,7 @@ internal sealed class ControlSources
         if (why is TimeoutException or State.StateException)
             Node.Log($"control connection of {peer.Name}: {why.Message}");
     }
+
+    private static ControlReply Unsupported(ControlRequest request, string actor) =>
+        new() { Id = request.Id, Error = $"this agent does not support the method {request.Method}" };
 }

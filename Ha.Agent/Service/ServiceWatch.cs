@@ -52,6 +52,7 @@ internal sealed class ServiceWatch : IDisposable
     private readonly DefectGuard guard;
     private readonly Thread thread;
     private volatile Observations observed = new([], [], []);
+    private volatile Func<IEnumerable<ServiceFinding>>[] furtherSources = [];
     private long round;
 
     /// <param name="publication">Provides the snapshots.</param>
@@ -76,6 +77,9 @@ internal sealed class ServiceWatch : IDisposable
         thread = new Thread(Work) { IsBackground = true, Name = "service watch" };
         thread.Start();
     }
+
+    /// <summary>Adds a source of this node's findings, while the agent starts. It must not block.</summary>
+    public void AddSource(Func<IEnumerable<ServiceFinding>> source) => furtherSources = [.. furtherSources, source];
 
     /// <summary>Loop: queues a peer's observations; false if the message has another topic.</summary>
     public bool Takes(PeerTold message)
@@ -142,8 +146,11 @@ internal sealed class ServiceWatch : IDisposable
         var started = isStarted ? statuses : [];
         backends.Publish(cluster, backendSearch.In(started));
         servers.Publish(cluster, serverSearch.Update(cluster.Node, started, prober.Now()));
-        findings.Publish(
-            cluster, history.Update([.. statuses.SelectMany(HaproxyFindings.Of), .. sources.FindUnits(cluster)]));
+        findings.Publish(cluster, history.Update(
+        [
+            .. statuses.SelectMany(HaproxyFindings.Of), .. sources.FindUnits(cluster),
+            .. furtherSources.SelectMany(static source => source()),
+        ]));
     }
 
     private void Publish(Observations next)

@@ -110,12 +110,6 @@ public sealed record ClusterSnapshot
     public const int MaxOperations = 16;
 }
 
-/// <summary>An agreed cluster membership.</summary>
-/// <param name="Id">The view id, <c>epoch.proposer</c>; increases with every membership change.</param>
-/// <param name="Coordinator">The member that runs the policy engine.</param>
-/// <param name="Members">The members, in the order of ha.cf.</param>
-public sealed record ViewSnapshot(string Id, string Coordinator, ImmutableArray<string> Members);
-
 /// <summary>The state of a node, as the local node sees it.</summary>
 public sealed record NodeSnapshot
 {

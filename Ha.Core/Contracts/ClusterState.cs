@@ -47,6 +47,9 @@ public sealed record NodeSituation
     /// <summary>Whether the connectivity has been stable for long enough to move groups.</summary>
     public bool IsConnectivitySteady { get; init; }
 
+    /// <summary>The groups for whose services another member has newer managed files; null if none.</summary>
+    public ImmutableArray<string>? OutdatedGroups { get; init; }
+
     /// <summary>How long ago that report was made, ms.</summary>
     public long ReportAgeMs { get; init; }
 }

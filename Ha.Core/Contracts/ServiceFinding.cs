@@ -4,8 +4,9 @@ namespace Ha.Core.Contracts;
 /// <param name="Node">The reporting node.</param>
 /// <param name="Resource">Id of the resource.</param>
 /// <param name="Kind">
-/// <c>secondInstance</c>, <c>runsWhileStopped</c>, <c>noFrontend</c>, <c>outdatedProgram</c> or
-/// <c>certificateExpiry</c>. Later versions may add kinds.
+/// <c>secondInstance</c>, <c>runsWhileStopped</c>, <c>noFrontend</c>, <c>outdatedProgram</c>,
+/// <c>certificateExpiry</c>, <c>fileDrift</c>, <c>filesOutdated</c>, <c>fileConflict</c>, <c>servicesNotApplied</c>,
+/// <c>certificateOrder</c>, <c>managedCertificateExpiry</c> or <c>acmeClientMissing</c>. Later versions may add kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
 /// <param name="Remedy">The remedy, without a final period.</param>
@@ -25,6 +26,18 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>A certificate expires soon, or has expired.</summary>
     public const string CertificateExpiry = "certificateExpiry";
+
+    /// <summary>Managed files were edited on disk.</summary>
+    public const string FileDrift = "fileDrift";
+
+    /// <summary>A node cannot install the committed version of a file set.</summary>
+    public const string FilesOutdated = "filesOutdated";
+
+    /// <summary>Both sides of a partition changed a file set.</summary>
+    public const string FileConflict = "fileConflict";
+
+    /// <summary>The files that the configuration generates could not be rolled out.</summary>
+    public const string ServicesNotApplied = "servicesNotApplied";
 
     /// <summary>The key in <see cref="ClusterEvent.Data"/> that pairs a warning with the event that ends it.</summary>
     public const string EventKey = "finding";

@@ -53,7 +53,6 @@ public sealed class ClusterEngine
     private readonly SnapshotReader snapshots;
 
     /// <summary>The engine of one life of a node. Nothing happens before the first <see cref="Step"/>.</summary>
-    /// <param name="options">Validated configuration and identity.</param>
     public ClusterEngine(EngineOptions options)
     {
         var peers = new PeerTable(options);
@@ -165,11 +164,9 @@ public sealed class ClusterEngine
     public long SnapshotVersion => step.SnapshotVersion;
 
     /// <summary>The cluster as this node sees it now.</summary>
-    /// <param name="now">The driver's clocks.</param>
     public ClusterSnapshot Snapshot(ClusterTime now) => snapshots.Read(now);
 
     /// <summary>What decisions are made from, as this node knows it: complete only on the coordinator.</summary>
-    /// <param name="at">The driver's clocks.</param>
     public ClusterState State(ClusterTime at) => snapshots.State(at);
 
     /// <summary>Handles one input. The only place where state changes.</summary>
@@ -255,6 +252,9 @@ public sealed class ClusterEngine
                 break;
             case ServiceConfigurationSeen seen:
                 files.Note(seen);
+                break;
+            case FileSetsInstalled installed:
+                files.Note(installed);
                 break;
             case ClientsDraining seen:
                 own.NoteDrain(seen);

@@ -71,8 +71,11 @@ internal static class ClusterProtocol
     /// <summary>Encrypted messages (<see cref="MessageEncryption"/>).</summary>
     public const int Encryption = 3;
 
+    /// <summary>Managed files, and the <c>services</c> section of the configuration.</summary>
+    public const int ManagedFiles = 4;
+
     /// <summary>What this version understands.</summary>
-    public const int Present = Encryption;
+    public const int Present = ManagedFiles;
 }
 
 /// <summary>Fields of our own in Heartbeat's frame.</summary>

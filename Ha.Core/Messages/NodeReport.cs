@@ -94,6 +94,9 @@ internal sealed record NodeReport
     /// <summary>The newer configuration that it cannot run; null when there is none.</summary>
     public ConfigurationRefusal? Refused { get; init; }
 
+    /// <summary>The installed versions of managed files; null if there are none.</summary>
+    public ImmutableArray<InstalledFileSet>? FileSets { get; init; }
+
     /// <summary>The configurations of services as this node has them, by resource.</summary>
     public ImmutableArray<ServiceConfiguration> ServiceConfigurations
     {

@@ -7,7 +7,7 @@ namespace Ha.Core.Text;
 /// What people write, as one line that reads the same everywhere: in terminals, logs, hooks and browsers. Line breaks
 /// would forge entries, escapes would color or erase them, and direction marks would reverse adjacent text.
 /// </summary>
-internal static class OneLine
+public static class OneLine
 {
     /// <summary>The command with its free words cleaned.</summary>
     public static OperatorCommand Of(OperatorCommand command) =>

@@ -10,8 +10,8 @@ namespace Ha.Core.Transitions;
 /// <param name="Resource">What a constraint has to name: the resource, or the clone that it is a copy of.</param>
 /// <param name="Node">The node.</param>
 /// <param name="WaitsFor">The missing precondition, from the node's report.</param>
-/// <param name="RunsThere">Whether it runs there all the same.</param>
-public sealed record ConditionBan(string Group, string Resource, string Node, string WaitsFor, bool RunsThere)
+/// <param name="IsLiftable">Whether it may run there all the same if no other node is left.</param>
+public sealed record ConditionBan(string Group, string Resource, string Node, string WaitsFor, bool IsLiftable)
 {
     /// <summary>The ban as the policy engine knows it.</summary>
     public LocationConstraint ToConstraint() => new()
@@ -35,6 +35,15 @@ internal static class ConditionBans
         foreach (var node in state.Nodes)
         {
             if (node.Presence != NodePresence.Member) continue;
+            foreach (var outdated in node.OutdatedGroups ?? [])
+            {
+                if (configuration.GroupNamed(outdated)?.Resources is not { } resources || resources.Any(one =>
+                        configuration.ReportOf(one.Id, node.Resources)?.State
+                            is ResourceState.Started or ResourceState.Starting)) continue;
+                bans.Add(new ConditionBan(
+                    outdated, resources[0].Id, node.Name, RolloutMessages.FilesAwaited().Text, IsLiftable: true));
+            }
+
             foreach (var report in node.Resources)
             {
                 if (report.WaitsFor.Length == 0 || configuration.Find(report.Id) is not { } resource) continue;

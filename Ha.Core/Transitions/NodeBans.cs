@@ -184,7 +184,7 @@ internal sealed class NodeBans
     private bool LiftConditions(Dictionary<string, ResourceGroup> nowhere)
     {
         var before = conditions.Length;
-        conditions = conditions.RemoveAll(ban => ban.RunsThere && nowhere.ContainsKey(ban.Group));
+        conditions = conditions.RemoveAll(ban => ban.IsLiftable && nowhere.ContainsKey(ban.Group));
         waiting = [.. conditions.Select(static ban => (ban.Group, ban.Node))];
         return conditions.Length < before;
     }

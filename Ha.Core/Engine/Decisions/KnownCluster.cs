@@ -31,6 +31,9 @@ internal sealed class KnownCluster(EngineOptions options, EngineStep step, Depar
             options.Deadtime, reach.HasPingNodes, fencer.Isolates)
             .WithLeaseOverlap(LeaseRule.Overlap(running.Active.Groups, options.Deadtime)).ToString();
 
+    /// <summary>Whether the members have quorum.</summary>
+    public bool HasQuorum => quorum.Current.HaveQuorum;
+
     /// <summary>
     /// Settings of self-fencing are compared between nodes that run the same: while a change is on its way they differ.
     /// </summary>
@@ -71,7 +74,7 @@ internal sealed class KnownCluster(EngineOptions options, EngineStep step, Depar
     {
         Nodes = [.. options.Nodes.Select((name, index) =>
             reach.Describe(DescribeNode(name, index, at.Monotonic), index, at.Monotonic))],
-        HaveQuorum = quorum.Current.HaveQuorum,
+        HaveQuorum = HasQuorum,
         Intents = WithoutRefusing(intents.Current),
         HeldByHeartbeat = sharing.HeldByPeer(),
         Drifting = [.. files.KnownDrift.Keys],
@@ -191,6 +194,7 @@ internal sealed class KnownCluster(EngineOptions options, EngineStep step, Depar
                 Leaving = departure.IsLeaving, IsCoordinator = views.IsCoordinator,
                 Resources = [.. local.All.Select(resource => resource.Report(at))],
                 Checks = checks.Report(),
+                OutdatedGroups = files.OutdatedGroups(index),
             };
         }
 
@@ -211,6 +215,7 @@ internal sealed class KnownCluster(EngineOptions options, EngineStep step, Depar
             IsCoordinator = views.Current?.Coordinator == index,
             Resources = ResourcesOf(peer),
             Checks = peer.Report?.Checks ?? [],
+            OutdatedGroups = files.OutdatedGroups(index),
             ReportAgeMs = (long)(at - peer.ReportedAt).TotalMilliseconds,
         };
     }

@@ -14,7 +14,7 @@ namespace Ha.Core.Engine.Execution;
 /// raises a warning and blocks an unforced switchover; it never delays a failover.
 /// </summary>
 /// <remarks>
-/// The engine hands over what this node has found (<see cref="Note"/>), and calls <see cref="JudgeDrift()"/> when it
+/// The engine hands over what this node has found, and calls <see cref="JudgeDrift()"/> when it
 /// decides. Before an operator's move <see cref="WhatDiffers"/> says what speaks against it.
 /// </remarks>
 internal sealed class ServiceFiles(EngineOptions options, EngineStep step, PeerTable peers, EventLog events,
@@ -32,6 +32,37 @@ internal sealed class ServiceFiles(EngineOptions options, EngineStep step, PeerT
 
     /// <summary>What this node has found, by service.</summary>
     public ImmutableArray<ServiceConfiguration> Own { get; private set; } = [];
+
+    /// <summary>The versions of managed files on this node.</summary>
+    public ImmutableArray<InstalledFileSet> Installed { get; private set; } = [];
+
+    /// <summary>Records this node's versions. They are part of its report, which precedes every decision.</summary>
+    public void Note(FileSetsInstalled installed)
+    {
+        Installed = installed.Sets;
+        step.Report();
+        step.Decide();
+        step.Show();
+    }
+
+    /// <summary>The groups that a node would serve with outdated managed files; null if none.</summary>
+    public ImmutableArray<string>? OutdatedGroups(int node)
+    {
+        HashSet<string>? outdated = null;
+        for (var other = 0; other < options.Nodes.Length; other++)
+        {
+            foreach (var set in InstalledOn(other))
+            {
+                if (set.Supersedes(InstalledOn(node).FirstOrDefault(own => own.Set == set.Set)))
+                    (outdated ??= []).Add(set.Resource);
+            }
+        }
+
+        if (outdated is null || !views.Current!.Contains(node)) return null;
+        return [.. outdated.Select(running.Active.GroupOf).OfType<ResourceGroup>().SelectMany(TiedGroups)
+            .Where(static group => !group.IsClone).Select(static group => group.Id).Distinct()
+            .Order(StringComparer.Ordinal)];
+    }
 
     /// <summary>This node has looked at the files of a service.</summary>
     public void Note(ServiceConfigurationSeen seen)
@@ -122,6 +153,9 @@ internal sealed class ServiceFiles(EngineOptions options, EngineStep step, PeerT
         return null;
     }
 
+    private ImmutableArray<InstalledFileSet> InstalledOn(int node) => views.Current?.Contains(node) != true ? []
+        : node == peers.LocalIndex ? Installed : peers.Find(node)?.Report?.FileSets ?? [];
+
     private void ForgetUnconfigured()
     {
         foreach (var one in Own.Where(one => running.Active.Find(one.Resource) is null).ToList())
@@ -184,11 +218,13 @@ internal sealed class ServiceFiles(EngineOptions options, EngineStep step, PeerT
     }
 
     // Its own, and that of what it must be together with: an address moves to where another HAProxy answers.
-    private IEnumerable<ResourceDefinition> ServicesBehind(ResourceGroup group) => running.Active.Groups
+    private IEnumerable<ResourceDefinition> ServicesBehind(ResourceGroup group) =>
+        TiedGroups(group).SelectMany(one => one.Resources).Where(one => one.IsHaproxy);
+
+    private IEnumerable<ResourceGroup> TiedGroups(ResourceGroup group) => running.Active.Groups
         .Where(other => other.Id == group.Id || running.Active.Model.Colocations.Any(one => one.Score > 0
             && ((IsPartOf(one.Dependent, group) && IsPartOf(one.Primary, other))
-                || (IsPartOf(one.Dependent, other) && IsPartOf(one.Primary, group)))))
-        .SelectMany(one => one.Resources).Where(one => one.IsHaproxy);
+                || (IsPartOf(one.Dependent, other) && IsPartOf(one.Primary, group)))));
 
     private static bool IsPartOf(string id, ResourceGroup group) =>
         id == group.Id || group.Resources.Any(one => one.Id == id);

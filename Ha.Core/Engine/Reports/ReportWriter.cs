@@ -104,6 +104,7 @@ internal sealed class ReportWriter(EngineOptions options, EngineStep step, Depar
             Origin = replication.Origin,
             Refused = replication.Refusal,
             ServiceConfigurations = files.Own,
+            FileSets = files.Installed.IsEmpty ? null : files.Installed,
             Mappings = claims.Mappings,
             Hardware = options.Hardware,
             Placements = views.IsCoordinator ? coordinator.Placements : null,

@@ -48,7 +48,12 @@ internal sealed class SnapshotReader(EngineOptions options, EngineStep step, Dep
         TakenAt = now.Wall,
         View = views.Current is null ? null
             : new ViewSnapshot(views.Current.Id.ToString(), peers.NameOf(views.Current.Coordinator),
-            [.. views.Current.Members.Select(member => peers.NameOf(member.Node))]),
+            [.. views.Current.Members.Select(member => peers.NameOf(member.Node))])
+            {
+                HasQuorum = cluster.HasQuorum,
+                WithoutManagedFiles = [.. peers.Where(static peer => peer.IsAlive && peer.Heard.LacksManagedFiles)
+                    .Select(static peer => peer.Name)],
+            },
         Promise = cluster.Promise,
         Nodes = [.. options.Nodes
             .Select((_, index) => index == peers.LocalIndex ? ReadLocalNode() : ReadPeer(peers.Find(index)!))],

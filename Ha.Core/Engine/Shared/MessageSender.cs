@@ -84,7 +84,11 @@ internal sealed class MessageSender
             && (peer.Heard.CannotDecrypt || peer.Echo.Exists);
         if (cannotDecrypt != peer.Heard.CannotDecrypt) step.Show();
         peer.Heard.CannotDecrypt = cannotDecrypt;
+        peer.Heard.LacksManagedFiles = protocol < ClusterProtocol.ManagedFiles;
     }
+
+    /// <summary>Whether a message to a peer, or to all, would be encrypted.</summary>
+    public bool Encrypts(Peer? to) => encryption.IsPossible && !NeedsClearText(to);
 
     /// <summary>Notes whether a peer of this product reads pieces.</summary>
     public void Hear(Peer peer, long protocol)
@@ -112,8 +116,7 @@ internal sealed class MessageSender
     /// <summary>Ends a message to all, or to one node, gives it a number and sends it over all media.</summary>
     public void Send(Peer? to = null)
     {
-        var isEncrypted = ClusterMessageTypes.MayCarrySecret(type.AsSpan(0, typeLength))
-            && encryption.IsPossible && !NeedsClearText(to);
+        var isEncrypted = ClusterMessageTypes.MayCarrySecret(type.AsSpan(0, typeLength)) && Encrypts(to);
         if (isEncrypted) Encrypt(to);
         var own = Encoder.Written.Length;
         AddControlFields(to, LastSequence + 1);

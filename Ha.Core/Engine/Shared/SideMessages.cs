@@ -24,6 +24,12 @@ public sealed class TellPeer(string? peer, string topic, string text) : ClusterI
 
     /// <summary>What is said.</summary>
     public string Text { get; } = text;
+
+    /// <summary>
+    /// Whether it is dropped unless it is encrypted and addressed to one peer that supports managed files. An older
+    /// peer would pass an unknown topic to the subscribers of its control socket.
+    /// </summary>
+    public bool IsConfidential { get; init; }
 }
 
 /// <summary>A <see cref="TellPeer"/> of another node has come in.</summary>

@@ -16,6 +16,7 @@ internal sealed class SideTalk(EngineStep step, PeerTable peers, MessageSender s
         var isHeard = told.Peer is null ? peers.AnyListens()
             : to is { IsAlive: true, Product: NodeProduct.HaAppliance };
         if (!isHeard) return;
+        if (told.IsConfidential && (to is not { Heard.LacksManagedFiles: false } || !sender.Encrypts(to))) return;
         sender.Begin(ClusterMessageTypes.Side);
         MessageBody.Add(sender.Encoder, JsonSerializer.SerializeToUtf8Bytes(
             new SideMessage(told.Topic, told.Text), EngineJson.Default.SideMessage));

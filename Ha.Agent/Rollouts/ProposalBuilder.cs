@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+using Ha.Agent.Files;
+using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Rollouts;
+
+/// <summary>The revision that a change leads to. Without a revision and without errors, nothing changes.</summary>
+/// <param name="Revision">The stored revision.</param>
+/// <param name="Change">The blob of the change.</param>
+/// <param name="Errors">Why the change is impossible.</param>
+internal sealed record Proposal(Revision? Revision, string Change, ImmutableArray<FileError> Errors);
+
+/// <summary>Applies a change to the committed version, and generates files. It runs as a scheduled task.</summary>
+internal sealed class ProposalBuilder(
+    RolloutContext context, Revision? head, FileSetContent? committed, DateTimeOffset now)
+{
+    private const int MaxChangedPaths = 50;
+    private const int MaxChangedCharacters = 4000;
+
+    /// <summary>Builds the proposal. Without a configuration, the generated files stay as they are.</summary>
+    public Proposal Build(string rolloutId, FileChange change, ConfigurationDocument? configuration)
+    {
+        var isConfiguration = RolloutBook.ConfigurationOf(rolloutId) is not null;
+        var haproxy = context.Local.ImplicitSets().FirstOrDefault(set => set.Name == change.Set);
+        if ((haproxy?.Definition ?? change.Definition ?? committed?.Definition) is not { } definition)
+            return isConfiguration ? Without() : Without(context.Error($"file set {change.Set} does not exist"));
+        var before = new FileSetContent(change.Set, definition, committed?.Files ?? []);
+        if (FileEdits.FindOutdated(before, change.Edits) is { } outdated)
+            return Without(context.Error(FileEdits.Outdated, outdated));
+        var after = FileEdits.Apply(before, change.Edits);
+        if (haproxy is not null && configuration is not null)
+        {
+            var generation = context.Effects.Generate(configuration, after);
+            if (!generation.Errors.IsDefaultOrEmpty) return Without(generation.Errors);
+            after = WithGenerated(after, generation.Files);
+        }
+
+        if (FileEdits.CheckLimits(after) is { } excess) return Without(context.Error(excess));
+        var isForced = change.OverwritesAll || !change.Overwrite.IsEmpty
+            || (change.EndsConflict && head?.Conflict is not null);
+        if (!isForced && after.Files.SequenceEqual(before.Files)
+            && (change.Definition is null || context.Store.Add(after) == head?.Manifest)) return Without();
+
+        var revision = (head ?? new Revision([], [], 0, now)) with
+        {
+            Configuration = configuration?.Version ?? head?.Configuration,
+            Conflict = change.EndsConflict ? null : head?.Conflict,
+        };
+        ImmutableArray<FileEdit> originals =
+            [.. change.Originals.Select(static file => new FileEdit(file.Path, file, FileEdit.Absent))];
+        if (!originals.IsEmpty && FileEdits.FindOutdated(before, originals) is null)
+        {
+            var found = FileEdits.Apply(before, originals);
+            revision = Append(revision, "", change with { Reason = "as found on disk" }, before, found);
+            before = found;
+        }
+
+        return new Proposal(context.Store.Add(Append(revision, rolloutId, change, before, after)),
+            context.Store.Add(change with { Edits = [] }, RolloutJson.Default.FileChange), []);
+    }
+
+    private static Proposal Without(params ImmutableArray<FileError> errors) => new(null, "", errors);
+
+    private FileSetContent WithGenerated(FileSetContent content, ImmutableArray<GeneratedFile> generated) =>
+        FileEdits.Apply(
+            content with { Files = content.Files.RemoveAll(static file => file.Origin == FileOrigin.Services) },
+            generated.Select(file => new FileEdit(file.Path, new ManagedFile
+            {
+                Path = file.Path, Hash = context.Store.Disk.AddBlob(file.Content), Size = file.Content.Length,
+                Origin = FileOrigin.Services, IsSecret = file.IsSecret,
+            })));
+
+    private Revision Append(
+        Revision revision, string rolloutId, FileChange change, FileSetContent before, FileSetContent after)
+    {
+        var written = after.Files.Except(before.Files).ToList();
+        var changed = written.Concat(before.Files.Except(after.Files)).ToList();
+        var kind = change is { Edits.IsEmpty: true, Definition: null } ? VersionKind.Derived
+            : changed.Exists(static file => file.Origin == FileOrigin.User) ? VersionKind.User : VersionKind.Submitted;
+        var length = 0;
+        var summary = new FileSetVersion
+        {
+            Version = revision.Version + 1, At = now, Author = change.Author, Reason = change.Reason,
+            Changed = [.. changed.Select(static file => file.Path).Union(change.Overwrite).Order(StringComparer.Ordinal)
+                .Take(MaxChangedPaths).TakeWhile(path => (length += path.Length) <= MaxChangedCharacters)],
+        };
+        return revision.Append(new HistoryEntry(
+            summary, kind, rolloutId, context.Writer, context.Store.Add(after), written.Sum(static file => file.Size)));
+    }
+}

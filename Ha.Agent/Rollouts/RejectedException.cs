@@ -1,0 +1,21 @@
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Rollouts;
+
+/// <summary>Ends a request about managed files with a rejection.</summary>
+internal sealed class RejectedException(ChangeRejection rejection) : Exception(rejection.Detail)
+{
+    public RejectedException(ChangeRejectionKind kind, string detail)
+        : this(new ChangeRejection { Kind = kind, Detail = detail })
+    {
+    }
+
+    /// <summary>The cause.</summary>
+    public ChangeRejection Rejection => rejection;
+
+    /// <summary>Throws if a check has returned a rejection.</summary>
+    public static void ThrowIf(ChangeRejection? found)
+    {
+        if (found is not null) throw new RejectedException(found);
+    }
+}

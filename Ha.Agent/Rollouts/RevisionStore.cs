@@ -1,0 +1,102 @@
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using Ha.Agent.Files;
+using Ha.Agent.State;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Rollouts;
+
+/// <summary>
+/// Revisions, manifests and changes as blobs, and for each set two records: its committed revision (the head), and
+/// what this node has installed. Thread-safe.
+/// </summary>
+internal sealed class RevisionStore(IStoreDisk disk)
+{
+    /// <summary>The folder of the heads.</summary>
+    public const string Heads = "sets";
+
+    private const string Installations = "local/installed";
+
+    /// <summary>The disk.</summary>
+    public IStoreDisk Disk => disk;
+
+    /// <summary>Whether an exception means that the store is unwritable, unreadable or damaged.</summary>
+    public static bool IsFailure(Exception error) =>
+        error is IOException or UnauthorizedAccessException or StateException or JsonException;
+
+    /// <summary>The record that makes a revision the head.</summary>
+    public static byte[] HeadRecord(Revision revision) =>
+        JsonSerializer.SerializeToUtf8Bytes(revision.Hash, RolloutJson.Default.String);
+
+    /// <summary>The sets that have a record.</summary>
+    public IEnumerable<string> Names() => disk.ListRecords(Heads).Union(disk.ListRecords(Installations));
+
+    /// <summary>The committed revision; null if there is none.</summary>
+    public Revision? ReadHead(string set) =>
+        disk.ReadRecord(Heads, set) is { } record ? ReadRevision(Parse(record, RolloutJson.Default.String)) : null;
+
+    /// <summary>Commits a stored revision.</summary>
+    public void WriteHead(string set, Revision revision) => disk.WriteRecord(Heads, set, HeadRecord(revision));
+
+    /// <summary>What this node has installed.</summary>
+    public Installation ReadInstallation(string set) =>
+        disk.ReadRecord(Installations, set) is { } record ? Parse(record, RolloutJson.Default.Installation) : new();
+
+    /// <summary>Records what this node has installed.</summary>
+    public void WriteInstallation(string set, Installation installation) => disk.WriteRecord(
+        Installations, set, JsonSerializer.SerializeToUtf8Bytes(installation, RolloutJson.Default.Installation));
+
+    /// <summary>Stores a revision, and returns it with its hash.</summary>
+    public Revision Add(Revision revision) => revision with { Hash = Add(revision, RolloutJson.Default.Revision) };
+
+    /// <summary>Stores a manifest.</summary>
+    public string Add(FileSetContent content) => Add(content, RolloutJson.Default.FileSetContent);
+
+    /// <summary>Stores a value as a blob.</summary>
+    public string Add<T>(T value, JsonTypeInfo<T> type) =>
+        JsonSerializer.SerializeToUtf8Bytes(value, type) is { Length: <= FileSet.MaxFileBytes } json
+            ? disk.AddBlob(json)
+            : throw new IOException($"the list of files exceeds {FileSet.MaxFileBytes >> 20} MiB; use shorter paths");
+
+    /// <summary>Reads a revision.</summary>
+    public Revision ReadRevision(string hash) => Read(hash, RolloutJson.Default.Revision) with { Hash = hash };
+
+    /// <summary>Reads a manifest.</summary>
+    public FileSetContent ReadContent(string hash) => Read(hash, RolloutJson.Default.FileSetContent);
+
+    /// <summary>Reads a manifest; null if it is not stored.</summary>
+    public FileSetContent? FindContent(string? hash) =>
+        hash is not null && disk.HasBlob(hash) ? ReadContent(hash) : null;
+
+    /// <summary>Reads a value from a blob.</summary>
+    public T Read<T>(string hash, JsonTypeInfo<T> type) => Parse(disk.ReadBlob(hash), type);
+
+    /// <summary>The blobs of a version, in stages: each stage must be stored before the next can be listed.</summary>
+    public IEnumerable<IEnumerable<string>> BlobsOf(string manifest)
+    {
+        yield return [manifest];
+        yield return (FindContent(manifest)?.Files ?? []).Select(static file => file.Hash);
+    }
+
+    /// <summary>Deletes the blobs that no record refers to. Nothing is deleted if a record is unreadable.</summary>
+    public void Prune()
+    {
+        var keep = new HashSet<string>();
+        foreach (var set in Names())
+        {
+            var (head, installed) = (ReadHead(set), ReadInstallation(set));
+            if (head is not null) keep.Add(head.Hash);
+            string?[] manifests =
+            [
+                installed.Manifest, installed.Attempt?.Before, installed.Attempt?.After,
+                .. (head?.History ?? []).Select(static entry => entry.Manifest),
+            ];
+            foreach (var stage in manifests.OfType<string>().Distinct().SelectMany(BlobsOf)) keep.UnionWith(stage);
+        }
+
+        disk.PruneBlobs(keep);
+    }
+
+    private static T Parse<T>(byte[] json, JsonTypeInfo<T> type) =>
+        JsonSerializer.Deserialize(json, type) ?? throw new JsonException("a record of the file store is empty");
+}

@@ -1,0 +1,15 @@
+using System.Text.Json.Serialization;
+using Ha.Agent.Files;
+
+namespace Ha.Agent.Rollouts;
+
+/// <summary>The stored and transferred forms of managed files.</summary>
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, GenerationMode = JsonSourceGenerationMode.Metadata)]
+[JsonSerializable(typeof(Packet))]
+[JsonSerializable(typeof(Revision))]
+[JsonSerializable(typeof(Installation))]
+[JsonSerializable(typeof(FileSetContent))]
+[JsonSerializable(typeof(FileChange))]
+[JsonSerializable(typeof(ImportResult))]
+internal sealed partial class RolloutJson : JsonSerializerContext;

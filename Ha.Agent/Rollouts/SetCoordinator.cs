@@ -1,0 +1,146 @@
+using Ha.Core.Catalog;
+using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Contracts;
+using Ha.Core.Time;
+
+namespace Ha.Agent.Rollouts;
+
+/// <summary>
+/// Chooses the next rollout of one set: that of a changed configuration first, then the submitted changes in order.
+/// Each membership has a new instance, which repeats the changes that the members still have queued.
+/// </summary>
+internal sealed class SetCoordinator(
+    SetReplica replica, RolloutContext context, NoticeBoard board, BlobTransfer transfer, RolloutBook book)
+{
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(30);
+
+    private RolloutRun? _run;
+
+    // The last configuration that was rolled out, and the last that succeeded.
+    private ConfigurationVersion? _attempted, _live;
+    private MonotonicTime _retryAt = MonotonicTime.Never;
+
+    /// <summary>The order for the members.</summary>
+    public RolloutOrder? Order => _run?.Order;
+
+    /// <summary>Whether no rollout is in progress.</summary>
+    public bool IsIdle => _run is null;
+
+    /// <summary>Whether the generated files are not those of the last configuration, whose rollout failed.</summary>
+    public bool HasFailedConfiguration => _attempted != _live;
+
+    // A coordinator that has just returned must not generate files from its outdated configuration.
+    private ConfigurationDocument? Configuration => context.Cluster.Configuration is { } own
+        && context.Cluster.ImplicitSets.Contains(replica.Name)
+        && !context.Peers.Any(peer => board.StatusOf(peer)?.Configuration > own.Version) ? own : null;
+
+    /// <summary>Advances the current rollout, or begins the next.</summary>
+    public void Step()
+    {
+        if (_run is { IsOvertaken: true }) _run = null;
+        if (_run is null && replica.IsCurrent) _run = NextOfConfiguration() ?? NextSubmitted();
+        if (_run is null)
+        {
+            if (replica.Problem is { } problem) Waiting().ForEach(waiting => Interrupt(waiting, problem.Message));
+            return;
+        }
+
+        _run.Step();
+        var rollout = _run.Rollout;
+        board.Publish(new Notice(Rollout: rollout));
+        if (rollout.State == RolloutState.Running) return;
+        _run = null;
+        context.StepBy(context.Now);
+        if (RolloutBook.ConfigurationOf(rollout.Id) is { } version) EndConfiguration(rollout, version);
+        else if (rollout.State != RolloutState.Succeeded) ReportFailure(rollout);
+    }
+
+    private RolloutRun? NextOfConfiguration()
+    {
+        if (context.Cluster.Obstacle is not null || Configuration is not { } document
+            || (document.Version == _attempted && !context.IsDue(_retryAt))) return null;
+        var id = RolloutBook.IdOf(replica.Name, document.Version);
+        var change = new FileChange(
+            replica.Name, Revision.ClusterAuthor, $"generated from configuration {document.Version}", []);
+        return Begin(RolloutBook.Queued(id, replica.Name), () => Propose(id, change, document));
+    }
+
+    private RolloutRun? NextSubmitted()
+    {
+        foreach (var rollout in Waiting())
+        {
+            var (node, submission) = board.Submissions.FirstOrDefault(queued => queued.Submission.Id == rollout.Id);
+            if (replica.Head?.Committed(rollout.Id) is not null) return Begin(rollout, static () => null);
+            if (context.Cluster.Obstacle is { } obstacle) Interrupt(rollout, obstacle);
+            else if (submission is not null) return Begin(rollout, () => Prepare(node, submission));
+            // A change that was submitted here during this step is not on the board yet.
+            else if (!book.Queue.Any(own => own.Id == rollout.Id))
+                Interrupt(rollout, "the node on which it was submitted has left or restarted");
+        }
+
+        return null;
+    }
+
+    private List<Rollout> Waiting() => book.Where(rollout => rollout.State == RolloutState.Running
+        && rollout.Set == replica.Name && RolloutBook.ConfigurationOf(rollout.Id) is null);
+
+    private void Interrupt(Rollout rollout, string cause) =>
+        board.Publish(new Notice(Rollout: RolloutBook.Interrupted(rollout, context.Node, cause)));
+
+    private RolloutRun Begin(Rollout rollout, Func<Task<Proposal>?> prepare) =>
+        new(rollout, context.NewId(), prepare, replica, context, board);
+
+    private Task<Proposal>? Prepare(string node, Submission submission)
+    {
+        if (!transfer.Fetch(node, submission.Id, BlobsOf(submission))) return null;
+        // A configuration that fails must not block other changes. It is tried again after each, which may repair it.
+        var document = Configuration is { } active && active.Version == _live ? active : null;
+        if (document is null) _retryAt = context.Now;
+        return Propose(submission.Id, context.Store.Read(submission.Change, RolloutJson.Default.FileChange), document);
+    }
+
+    private IEnumerable<IEnumerable<string>> BlobsOf(Submission submission)
+    {
+        yield return [submission.Change];
+        var change = context.Store.Read(submission.Change, RolloutJson.Default.FileChange);
+        yield return change.Edits.Select(static edit => edit.File).OfType<ManagedFile>().Concat(change.Originals)
+            .Select(static file => file.Hash);
+    }
+
+    private Task<Proposal> Propose(string id, FileChange change, ConfigurationDocument? document)
+    {
+        var builder = new ProposalBuilder(context, replica.Head, replica.Content, context.Time.Wall);
+        return context.Run(() => builder.Build(id, change, document));
+    }
+
+    private void EndConfiguration(Rollout rollout, ConfigurationVersion version)
+    {
+        var isRetry = version == _attempted;
+        // Only validation is repeated unasked, because it disturbs no service.
+        _retryAt = rollout.State == RolloutState.Rejected ? context.Now + RetryInterval : MonotonicTime.Never;
+        _attempted = version;
+        if (rollout.State == RolloutState.Succeeded)
+        {
+            _live = version;
+            return;
+        }
+
+        if (!isRetry) ReportFailure(rollout);
+        // Otherwise the cause may be that this node lacks files which an absent node has, such as a certificate.
+        var isAtFault = _live is not null || context.Cluster.Members.Length == context.Cluster.Nodes.Length;
+        if (!isAtFault || version != Configuration?.Version) return;
+        context.Effects.ConfigurationFailed(
+            new(replica.Name, version, _live ?? replica.Head?.Configuration, rollout.Errors));
+    }
+
+    private void ReportFailure(Rollout rollout)
+    {
+        var error = rollout.Errors[0];
+        var location = error.Path is null ? $"rollout {rollout.Id}"
+            : error.Line is null ? error.Path : $"{error.Path}:{error.Line}";
+        context.Report(EventKind.CommandFailed, EventSeverity.Warning, replica.Name,
+            rollout.State == RolloutState.Rejected
+                ? RolloutMessages.RolloutRejected(replica.Name, error.Node, location)
+                : RolloutMessages.RolloutRolledBack(replica.Name, error.Node, location));
+    }
+}

@@ -1,0 +1,90 @@
+using System.Collections.Immutable;
+using Ha.Agent.Files;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Rollouts;
+
+/// <summary>One set after a step of the protocol, for other threads.</summary>
+/// <param name="Head">The committed revision; null before the first.</param>
+/// <param name="Content">Its files.</param>
+/// <param name="Statuses">The states of the members that have reported one.</param>
+/// <param name="HasFailedConfiguration">Whether this node has failed to roll out the configuration.</param>
+internal sealed record SetOverview(Revision? Head, FileSetContent? Content,
+    ImmutableDictionary<string, SetStatus> Statuses, bool HasFailedConfiguration)
+{
+    /// <summary>A set that has never been changed.</summary>
+    public static SetOverview Unused { get; } = new(null, null, ImmutableDictionary<string, SetStatus>.Empty, false);
+
+    /// <summary>The state of a node, as users see it.</summary>
+    public FileSetNode Describe(string node, ClusterConditions cluster)
+    {
+        var status = Statuses.GetValueOrDefault(node);
+        return new FileSetNode
+        {
+            Node = node, Version = status?.Installed, Drifted = status?.Drifted ?? [],
+            Problem = status?.Problem switch
+            {
+                null => null,
+                { Path: null } error => error.Message,
+                { Line: null } error => $"{error.Path}: {error.Message}",
+                var error => $"{error.Path}:{error.Line}: {error.Message}",
+            },
+            State = status switch
+            {
+                _ when cluster.Unsupported.Contains(node) => FileSetState.Unsupported,
+                _ when !cluster.Members.Contains(node) => FileSetState.Offline,
+                { Problem: not null } => FileSetState.Failed,
+                { IsSettled: false } or { Progress: not null } => FileSetState.Updating,
+                _ when status?.Head != Head?.Hash => FileSetState.Updating,
+                { Drifted.IsEmpty: false } => FileSetState.Drifted,
+                _ => FileSetState.Current,
+            },
+        };
+    }
+
+    /// <summary>The problems that a node reports. The coordinator adds those of the whole set.</summary>
+    public IEnumerable<ServiceFinding> Findings(string node, bool isCoordinator)
+    {
+        if (!Statuses.TryGetValue(node, out var own)) yield break;
+        if (own.Drifted is [var path, ..])
+        {
+            yield return Finding(ServiceFinding.FileDrift,
+                RolloutMessages.FileDriftProblem(node, path, own.Drifted.Length - 1),
+                RolloutMessages.FileDriftRemedy(own.Name, node));
+        }
+
+        if (own.Problem is not null)
+        {
+            yield return Finding(ServiceFinding.FilesOutdated, RolloutMessages.FilesOutdatedProblem(own.Name, node),
+                RolloutMessages.FilesFailureRemedy());
+        }
+
+        if (HasFailedConfiguration)
+        {
+            yield return Finding(ServiceFinding.ServicesNotApplied, RolloutMessages.FilesNotGeneratedProblem(own.Name),
+                RolloutMessages.FilesFailureRemedy());
+        }
+
+        if (isCoordinator && Head?.Conflict is { } version)
+        {
+            yield return Finding(ServiceFinding.FileConflict, RolloutMessages.FileConflictProblem(own.Name, version),
+                RolloutMessages.FileConflictRemedy(own.Name, version));
+        }
+
+        ServiceFinding Finding(string kind, Message problem, Message remedy) =>
+            new(node, Content?.Definition.Resource ?? own.Name, kind, problem.Text, remedy.Text);
+    }
+}
+
+/// <summary>All sets after a step of the protocol, for other threads.</summary>
+/// <param name="Cluster">The cluster in that step.</param>
+/// <param name="Sets">The sets by name.</param>
+/// <param name="IsLeader">Whether this node leads rollouts, has the newest versions, and may change them.</param>
+/// <param name="IsCatchingUp">Whether this node has yet to fetch what was committed while it was away.</param>
+internal sealed record StoreOverview(
+    ClusterConditions Cluster, ImmutableDictionary<string, SetOverview> Sets, bool IsLeader, bool IsCatchingUp)
+{
+    /// <summary>A set by its name.</summary>
+    public SetOverview this[string set] => Sets.TryGetValue(set, out var overview) ? overview : SetOverview.Unused;
+}

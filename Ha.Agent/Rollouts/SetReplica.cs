@@ -1,0 +1,114 @@
+using Ha.Agent.Files;
+using Ha.Core.Contracts;
+using Ha.Core.Time;
+
+namespace Ha.Agent.Rollouts;
+
+/// <summary>
+/// This node's committed revision of one set. It only ever advances to a successor: one that a peer has committed, or
+/// on the coordinator the result of a rollout or of a merge.
+/// </summary>
+internal sealed class SetReplica(string name, RolloutContext context, NoticeBoard board, BlobTransfer transfer)
+{
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
+
+    private readonly Dictionary<string, Revision> _peerHeads = [];
+
+    // For each peer, the manifests of the history that it has been asked for.
+    private readonly HashSet<(string Peer, string Manifest)> _backfilled = [];
+    private MonotonicTime _retryAt = MonotonicTime.LongAgo;
+
+    /// <summary>The name of the set.</summary>
+    public string Name => name;
+
+    /// <summary>The committed revision; null before the first.</summary>
+    public Revision? Head { get; private set; }
+
+    /// <summary>The files of that revision.</summary>
+    public FileSetContent? Content { get; private set; }
+
+    /// <summary>Whether it is known that no member has a version that <see cref="Head"/> lacks.</summary>
+    public bool IsCurrent { get; private set; }
+
+    /// <summary>Why a peer's revision cannot be stored.</summary>
+    public FileError? Problem { get; private set; }
+
+    /// <summary>The peers that have committed the same revision.</summary>
+    public IEnumerable<string> EqualPeers =>
+        context.Peers.Where(peer => board.StatusOf(peer, name)?.Head == Head?.Hash);
+
+    /// <summary>Reads the stored revision.</summary>
+    public void Load()
+    {
+        if (context.Store.ReadHead(name) is not { } head) return;
+        (Content, Head) = (context.Store.ReadContent(head.Manifest), head);
+    }
+
+    /// <summary>Commits a successor whose blobs are stored.</summary>
+    public void Commit(Revision revision)
+    {
+        var content = revision.Manifest == Head?.Manifest ? Content : context.Store.ReadContent(revision.Manifest);
+        context.Store.WriteHead(name, revision);
+        (Head, Content) = (revision, content);
+        _backfilled.RemoveWhere(done => !revision.History.Any(entry => entry.Manifest == done.Manifest));
+        _backfilled.UnionWith(context.Peers.Select(peer => (peer, revision.Manifest)));
+    }
+
+    /// <summary>Fetches and commits what the peers have in addition.</summary>
+    public void Step()
+    {
+        var mayFetch = context.IsDue(_retryAt);
+        try
+        {
+            if (mayFetch && context.Peers.All(Follow))
+            {
+                Problem = null;
+                Backfill();
+            }
+        }
+        catch (Exception error) when (RevisionStore.IsFailure(error))
+        {
+            Problem = context.Error(error);
+            context.StepBy(_retryAt = context.Now + RetryInterval);
+        }
+
+        IsCurrent = board.IsComplete && context.Peers.All(Includes);
+    }
+
+    private bool Includes(string peer) => board.StatusOf(peer, name)?.Head is not { } hash || hash == Head?.Hash
+        || (_peerHeads.TryGetValue(peer, out var theirs) && theirs.Hash == hash && Head?.DescendsFrom(theirs) == true);
+
+    // False while a download is in progress.
+    private bool Follow(string peer)
+    {
+        if (Includes(peer)) return true;
+        var hash = board.StatusOf(peer, name)!.Head!;
+        if (!_peerHeads.TryGetValue(peer, out var theirs) || theirs.Hash != hash || !context.Store.Disk.HasBlob(hash))
+        {
+            if (!transfer.Fetch(peer, hash, [[hash]])) return false;
+            _peerHeads[peer] = theirs = context.Store.ReadRevision(hash);
+        }
+
+        var isSuccessor = Head is null || theirs.DescendsFrom(Head);
+        if (Includes(peer) || !(isSuccessor || (context.IsCoordinator && board.IsComplete))) return true;
+        if (!transfer.Fetch(peer, theirs.Manifest, context.Store.BlobsOf(theirs.Manifest))) return false;
+        Commit(isSuccessor ? theirs
+            : context.Store.Add(Revision.Merge(Head!, theirs, context.Writer, context.Time.Wall)));
+        return true;
+    }
+
+    // Earlier versions are fetched last, so that a node that was away or replaced can roll back too.
+    private void Backfill()
+    {
+        if (Head is null) return;
+        foreach (var peer in EqualPeers)
+        {
+            var manifests = Head.History.Select(static entry => entry.Manifest)
+                .Where(manifest => !_backfilled.Contains((peer, manifest))).ToList();
+            if (manifests.Count == 0) continue;
+            var blobs = manifests.SelectMany(context.Store.BlobsOf);
+            if (!transfer.Fetch(peer, $"history {Head.Hash}", blobs, isOptional: true)) return;
+            _backfilled.UnionWith(manifests.Select(manifest => (peer, manifest)));
+        }
+    }
+}
