@@ -1,0 +1,64 @@
+using Ha.Agent.Haproxy;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Certificates;
+
+/// <summary>Derives the problems of managed certificates: at most one finding of each kind.</summary>
+internal sealed class CertificateFindings(CertificateSources sources, Renewals renewals)
+{
+    /// <summary>An ACME order or its rollout fails.</summary>
+    public const string Order = "certificateOrder";
+
+    /// <summary>A certificate expires soon, or has expired.</summary>
+    public const string Expiry = "managedCertificateExpiry";
+
+    /// <summary>This node could not renew a certificate as the leader.</summary>
+    public const string ClientMissing = "acmeClientMissing";
+
+    /// <summary>This node cannot read or write the files.</summary>
+    public const string Storage = "certificateStorage";
+
+    /// <summary>The problems of this node and, on the leader, those that all nodes share.</summary>
+    public IEnumerable<ServiceFinding> Of(CertificateInventory inventory)
+    {
+        var (set, now) = (inventory.Content.Name, sources.Clock.GetUtcNow());
+        if (inventory.All.Any(static stored => stored.Acme is not null) && sources.FindLego() is null)
+        {
+            yield return Finding(set, ClientMissing, CertificateMessages.CertificateClientMissing(sources.Node),
+                CertificateMessages.CertificateClientRemedy());
+        }
+
+        if (!sources.IsLeader()) yield break;
+        if (ByExpiry(stored => renewals.ProblemOf(stored) is not null) is [var failing, .. var alsoFailing])
+        {
+            var served = failing.Facts.IsPlaceholder ? CertificateMessages.CertificatePlaceholderServed()
+                : CertificateMessages.CertificateCurrentServed(Validity(failing));
+            var problem = CertificateMessages.CertificateOrderFailing(
+                failing.Name, served, renewals.ProblemOf(failing)!, alsoFailing.Length);
+            yield return Finding(set, Order, problem, CertificateMessages.CertificateOrderRemedy(failing.Name));
+        }
+
+        if (ByExpiry(stored => !stored.Facts.IsPlaceholder && RenewalSchedule.IsExpiring(stored.Facts, now))
+            is [var first, .. var others])
+        {
+            yield return Finding(set, Expiry,
+                CertificateMessages.CertificateExpiring(first.Name, Validity(first), others.Length),
+                CertificateMessages.CertificateExpiryRemedy(first.Name, first.Source == CertificateSource.Upload));
+        }
+
+        StoredCertificate[] ByExpiry(Func<StoredCertificate, bool> filter) =>
+            [.. inventory.All.Where(filter).OrderBy(static stored => stored.Facts.NotAfter)];
+
+        Message Validity(StoredCertificate stored) =>
+            CertificateEnds.Validity(new(stored.File.Path, stored.Name, stored.Facts.NotAfter), now);
+    }
+
+    /// <summary>The finding for a file that could not be read or written.</summary>
+    public ServiceFinding OfStorage(string cause) => Finding(sources.Committed()?.Name ?? "", Storage,
+        CertificateMessages.CertificateStorageFailed(sources.Node, cause.TrimEnd('.')),
+        CertificateMessages.CertificateStorageRemedy(sources.Node));
+
+    private ServiceFinding Finding(string set, string kind, Message problem, Message remedy) =>
+        new(sources.Node, set, kind, problem.Text, remedy.Text);
+}

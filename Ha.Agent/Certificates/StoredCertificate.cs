@@ -1,0 +1,22 @@
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Certificates;
+
+/// <summary>A certificate of the committed set.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="File">Its PEM file.</param>
+/// <param name="Facts">The facts of that file.</param>
+/// <param name="Acme">Its ACME record, if it has one.</param>
+/// <param name="AcmeHash">The hash of that record's file.</param>
+internal sealed record StoredCertificate(
+    string Name, ManagedFile File, CertificateFacts Facts, AcmeRecord? Acme, string? AcmeHash)
+{
+    public CertificateSource Source => Acme is not null ? CertificateSource.Acme
+        : Facts.IsSelfSigned ? CertificateSource.SelfSigned : CertificateSource.Upload;
+
+    public CertificateState State(DateTimeOffset now, bool isFailing) =>
+        Facts.NotAfter <= now ? CertificateState.Expired
+        : isFailing ? CertificateState.Failing
+        : Facts.IsPlaceholder ? CertificateState.Pending
+        : RenewalSchedule.IsExpiring(Facts, now) ? CertificateState.Expiring : CertificateState.Valid;
+}

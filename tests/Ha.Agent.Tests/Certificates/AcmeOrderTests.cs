@@ -1,0 +1,100 @@
+using System.Net;
+using System.Net.Sockets;
+using Ha.Agent.Certificates;
+using Ha.Agent.Tests.Hosts;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using static Ha.Agent.Tests.Certificates.CertificateCluster;
+
+namespace Ha.Agent.Tests.Certificates;
+
+/// <summary>Orders by the real lego from pebble.</summary>
+public sealed class AcmeOrderTests : IDisposable
+{
+    private readonly CertificateCluster cluster = new();
+    private readonly ManagedCertificates s1, s2;
+
+    public AcmeOrderTests()
+    {
+        (s1, s2) = (Start("s1"), Start("s2"));
+        cluster.Changed += s1.Wake;
+        cluster.Changed += s2.Wake;
+
+        ManagedCertificates Start(string node) =>
+            new(cluster.Sources(node) with { Clock = TimeProvider.System, LegoPaths = ["/usr/bin/lego"] });
+    }
+
+    public void Dispose()
+    {
+        s1.Dispose();
+        s2.Dispose();
+        cluster.Dispose();
+    }
+
+    [Fact]
+    public void Http01_FailsWithTheRuleThatHaproxyLacks_AndSucceedsWithItOnTheNextLeader()
+    {
+        using var pebble = new Pebble();
+        var failed = Order(CertificateAction.Add, Acme(pebble.Http));
+        var rule = cluster.S1.Store.Read()!.Account!.ChallengeRule();
+        Assert.EndsWith(rule, failed.Problem);
+        Wait.Until(() => s1.Findings is [{ Kind: CertificateFindings.Order }], "the failure is a finding");
+
+        pebble.StartHaproxy(rule, cluster.Text(failed.Path)!);
+        cluster.Leader = "s2";
+        var issued = Order(CertificateAction.Renew);
+
+        AssertIssued(issued);
+        Assert.Empty(Directory.GetFileSystemEntries(cluster.Folder.File("s2")));
+    }
+
+    [Fact]
+    public void Dns01_NamesAnUnknownProvider_AndIssuesAWildcardWithAKnownOne()
+    {
+        using var pebble = new Pebble();
+        var failed = Order(CertificateAction.Add, Acme(pebble.Dns with { DnsProvider = "unknown" }));
+        Assert.Equal(CertificateMessages.CertificateProviderMissing("s1", "unknown").Text, failed.Problem);
+
+        var issued = Order(CertificateAction.Put, Acme(pebble.Dns, "*.example.test"));
+
+        AssertIssued(issued);
+        Assert.Equal("*.example.test", Assert.Single(cluster.S1.Store.Read()!.Find("shop")!.Facts.Names));
+        pebble.StartHaproxy("", cluster.Text(issued.Path)!);
+    }
+
+    [Fact]
+    public void RemovedCertificate_EndsItsOrderAndLeavesOnlyTheAccount()
+    {
+        using var silent = new TcpListener(IPAddress.Loopback, 0);
+        silent.Start();
+        Send(CertificateAction.Add, Acme(Http with { Directory = $"https://{silent.LocalEndpoint}/dir" }));
+        Wait.Until(silent.Pending, "lego connects");
+
+        Send(CertificateAction.Remove);
+
+        Wait.Until(() => !Directory.Exists(cluster.Folder.File("s1/acme")), "lego has ended");
+        Assert.Equal(cluster.S1.Store.Read()!.AccountPath, Assert.Single(cluster.Content.Files).Path);
+    }
+
+    private void AssertIssued(ManagedCertificate issued)
+    {
+        Assert.True(issued.State == CertificateState.Valid, issued.Problem);
+        Assert.StartsWith("Pebble", issued.Issuer);
+        Assert.Equal(["CERTIFICATE", "CERTIFICATE", "PRIVATE KEY"],
+            PemBlock.Parse(cluster.Text(issued.Path)!).Select(static block => block.Label));
+        Assert.Empty(cluster.Warnings);
+    }
+
+    private ControlReply Send(CertificateAction action, CertificateSettings? settings = null) =>
+        s2.Respond(Request(new() { Action = action, Name = "shop", Settings = settings }), "alice");
+
+    private ManagedCertificate Order(CertificateAction action, CertificateSettings? settings = null)
+    {
+        Assert.Null(Send(action, settings).Rejection);
+        Wait.Until(() => !Listed().IsOrdering || !cluster.Warnings.IsEmpty, "the order has ended");
+        Assert.Empty(cluster.Warnings);
+        return Listed();
+
+        ManagedCertificate Listed() => Send(CertificateAction.List).Certificates!.Value[0];
+    }
+}

@@ -1,0 +1,154 @@
+using Ha.Agent.Certificates;
+using Ha.Core.Contracts;
+using static Ha.Agent.Tests.Certificates.CertificateCluster;
+
+namespace Ha.Agent.Tests.Certificates;
+
+public sealed class CertificateRequestTests : IDisposable
+{
+    private static readonly CertificateSettings SelfSigned =
+        new() { Source = CertificateSource.SelfSigned, Names = ["*.Example.test", "bücher.test", "192.0.2.1"] };
+
+    private static readonly AcmeSettings Dns =
+        Http with { Challenge = AcmeChallenge.Dns, DnsProvider = "pdns", DnsCredentials = ["PDNS_API_KEY=s3cr/et"] };
+
+    private readonly CertificateCluster cluster = new();
+
+    private CertificateNode Node => cluster.S1;
+
+    public void Dispose() => cluster.Dispose();
+
+    [Fact]
+    public void SelfSigned_WarnsBeforeItsExpiryAndIsRenewedWithItsNames()
+    {
+        Node.Send(CertificateAction.Add, SelfSigned);
+        cluster.Now = Node.Only.NotAfter.AddDays(-14);
+        Assert.Equal(CertificateState.Expiring, Node.Only.State);
+        Assert.Equal(CertificateFindings.Expiry, Assert.Single(Node.Findings));
+
+        Node.Send(CertificateAction.Renew);
+
+        Assert.Equal((CertificateSource.SelfSigned, CertificateState.Valid), (Node.Only.Source, Node.Only.State));
+        Assert.Equal("*.example.test xn--bcher-kva.test 192.0.2.1", string.Join(' ', Node.Only.Names));
+    }
+
+    [Fact]
+    public void InvalidValue_IsRejectedWithItsFieldAndChangesNothing()
+    {
+        string[] hosts = ["", "a b.test", "a.test,b.test", "-a.test", "a.*.test", "10.1", "a.test/x", "192.0.2.1"];
+        (string Pointer, CertificateSettings? Settings)[] cases =
+        [
+            .. hosts.Select(static host => ("/names", (CertificateSettings?)Acme(name: host))),
+            ("/pem", null), ("/names", SelfSigned with { Names = [] }), ("/acme", Acme() with { Acme = null }),
+            ("/acme/email", Acme(Http with { Email = "../a@b.test" })),
+            ("/acme/acceptTerms", Acme(Http with { AcceptTerms = false })),
+            ("/acme/directory", Acme(Http with { Directory = "http://ca.test/" })),
+            ("/acme/directoryCa", Acme(Http with { DirectoryCa = "text" })),
+            ("/acme/challenge", Acme(name: "*.example.test")),
+            ("/acme/dnsProvider", Acme(Dns with { DnsProvider = null })),
+            ("/acme/dnsResolvers", Acme(Dns with { DnsResolvers = ["a,b"] })),
+            ("/acme/dnsCredentials", Acme(Dns with { DnsCredentials = ["token"] })),
+            ("/acme/dnsCredentials", Acme(Dns with { DnsCredentials = ["LD_PRELOAD=x"] })),
+        ];
+
+        Assert.All(cases, invalid => Assert.Equal(
+            invalid.Pointer, Node.Send(CertificateAction.Add, invalid.Settings).Rejection?.Errors[0].Pointer));
+        Assert.All(new[] { null, "", "..", "a/b", "a\n" }, name =>
+            Assert.Equal("/name", Node.Send(CertificateAction.Add, SelfSigned, name).Rejection?.Errors[0].Pointer));
+        Assert.Equal(0, cluster.Rollouts);
+    }
+
+    [Fact]
+    public void Credentials_AreWriteOnlyAndKeptForTheSameProvider()
+    {
+        Node.Send(CertificateAction.Add, Acme(Dns with { DirectoryCa = cluster.Issue(1) }));
+        var shown = Node.Only.Acme!;
+        Assert.Empty(shown.DnsCredentials);
+        Assert.DoesNotContain("PRIVATE", shown.DirectoryCa);
+        Assert.All(cluster.Content.Files, static file => Assert.True(file.IsSecret));
+
+        Node.Send(CertificateAction.Put, Acme(shown, "new.example.test"));
+        cluster.Advance();
+        var call = new LegoCall(Node.Orders[^1], "/order");
+        Assert.Contains(Dns.DnsCredentials[0], call.Variables());
+        Assert.DoesNotContain("s3cr", string.Concat(call.Arguments()));
+
+        Node.Send(CertificateAction.Put, Acme(shown with { DnsProvider = "ovh" }));
+        cluster.Advance();
+        Assert.Empty(Node.Orders[^1].Record.Settings.DnsCredentials);
+    }
+
+    [Fact]
+    public void LogOfLego_IsReducedToItsLastEntryWithoutSecrets()
+    {
+        const string log = "2030/01/01 00:00:00 [INFO] s3cr\n2030/01/01 00:00:01 s3cr/et s3cr%2Fet\n"
+            + "\thttps://u:s3cr@dns.test/x?token=s3cr :: urn:ietf:params:acme:error:rateLimited";
+
+        var result = LegoFailure.Explain(log, new("shop", new(Guid.Empty, [], Dns), AcmeAccount.Create()), "s1");
+
+        Assert.True(result.IsRateLimited);
+        Assert.DoesNotContain("s3cr", result.Problem!.Text);
+        Assert.Contains("dns.test/x", result.Problem.Text);
+    }
+
+    [Fact]
+    public void CertificateInUse_CanNeitherBeRemovedNorAddedAgain()
+    {
+        Node.Send(CertificateAction.Add, SelfSigned);
+        Assert.Equal(ChangeRejectionKind.Conflict, Node.Send(CertificateAction.Add, SelfSigned).Rejection?.Kind);
+        cluster.Services.Add(new() { Id = "site", Certificates = ["shop"] });
+        Assert.Equal("site", Assert.Single(Node.Only.Services));
+        Assert.Equal(ChangeRejectionKind.Conflict, Node.Send(CertificateAction.Remove).Rejection?.Kind);
+        cluster.Services.Clear();
+        Node.Send(CertificateAction.UseForDashboard);
+        Assert.Equal(ChangeRejectionKind.Conflict, Node.Send(CertificateAction.Remove).Rejection?.Kind);
+
+        Node.Send(CertificateAction.UseForDashboard, name: null);
+        Node.Send(CertificateAction.Remove);
+
+        Assert.Empty(cluster.Content.Files);
+        Assert.Equal(ChangeRejectionKind.NotFound, Node.Send(CertificateAction.Remove).Rejection?.Kind);
+    }
+
+    [Fact]
+    public void Batch_IsOneRolloutOfAllOrNone_AndListsReadOnlyChangedFiles()
+    {
+        const int count = CertificateRequestMessage.MaxBatch;
+        var request = new CertificateRequestMessage
+        {
+            Action = CertificateAction.Add,
+            Batch = [.. Enumerable.Range(0, count).Select(static i => new NamedCertificate($"c{i}", SelfSigned))],
+        };
+        Assert.NotNull(Node.Send(request with { Batch = [request.Batch[0], request.Batch[0]] }).Rejection);
+        Node.Send(request);
+        Assert.Equal((1, count), (cluster.Rollouts, Node.All.Length));
+
+        Directory.Delete(cluster.Folder.File("blobs"), recursive: true);
+        Node.Send(CertificateAction.Add, SelfSigned);
+
+        Assert.Equal(count + 1, Node.All.Length);
+        Assert.Equal(ChangeRejectionKind.Unavailable, cluster.S2.Send(CertificateAction.List).Rejection?.Kind);
+    }
+
+    [Fact]
+    public void DashboardCopy_IsPrivateAndFollowsTheSelectionExceptForAPlaceholder()
+    {
+        var export = new DashboardExport(cluster.Folder.File("run"), cluster.Blobs);
+        var copy = cluster.Folder.File("run-tls/ha-web.pem");
+        Node.Send(CertificateAction.Add, Acme());
+        Node.Send(CertificateAction.UseForDashboard);
+        export.Update(Node.Store.Read()!.Dashboard);
+        Assert.False(File.Exists(copy));
+
+        for (var version = 0; version < 2; version++)
+        {
+            Node.Send(CertificateAction.Put, SelfSigned);
+            export.Update(Node.Store.Read()!.Dashboard);
+            Assert.Equal(cluster.Text(Node.Only.Path), File.ReadAllText(copy));
+            Assert.Equal(UnixFileMode.UserRead, File.GetUnixFileMode(copy));
+        }
+
+        export.Update(null);
+        Assert.Empty(Directory.GetFiles(cluster.Folder.File("run-tls")));
+    }
+}

@@ -1,0 +1,189 @@
+using Ha.Agent.Certificates;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using static Ha.Agent.Tests.Certificates.CertificateCluster;
+
+namespace Ha.Agent.Tests.Certificates;
+
+public sealed class RenewalTests : IDisposable
+{
+    private static readonly OrderResult Failure = new(null, CertificateMessages.CertificateClientFailed("s1", "no"));
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+
+    private readonly CertificateCluster cluster = new();
+
+    public RenewalTests()
+    {
+        S2.Send(CertificateAction.Add, Acme());
+        cluster.Advance();
+    }
+
+    private CertificateNode S1 => cluster.S1;
+    private CertificateNode S2 => cluster.S2;
+    private TimeSpan UntilDue => S2.Only.NextOrder!.Value - cluster.Now;
+
+    public void Dispose() => cluster.Dispose();
+
+    [Fact]
+    public void NewCertificate_IsAPlaceholderWithoutWarningsUntilTheLeaderHasOrderedIt()
+    {
+        Assert.Equal((1, 0), (S1.Orders.Count, S2.Orders.Count));
+        Assert.Equal((CertificateState.Pending, true), (S2.Only.State, S2.Only.IsOrdering));
+        Assert.Empty(S1.Findings);
+
+        End(new(cluster.Issue(90)));
+
+        Assert.Equal((CertificateState.Valid, false), (S2.Only.State, S2.Only.IsOrdering));
+    }
+
+    [Theory]
+    [InlineData(90, 0, 60)]
+    [InlineData(6, 0, 3)]
+    [InlineData(90, 70, 1)]
+    public void Renewal_IsDueRelativeToTheLifetimeButNeverAtOnce(int days, int age, int dueAfter)
+    {
+        End(new(cluster.Issue(days, age)));
+
+        cluster.Advance(TimeSpan.FromDays(dueAfter) - Second);
+        Assert.Single(S1.Orders);
+        cluster.Advance(Second);
+
+        Assert.Equal(2, S1.Orders.Count);
+        Assert.Empty(S1.Findings);
+    }
+
+    [Fact]
+    public void FailingRenewal_AlertsAndBacksOffUntilItSucceeds()
+    {
+        End(new(cluster.Issue(90)));
+        var served = S2.Only.Fingerprint;
+        foreach (var minutes in new[] { 2, 8, 32, 128, 512, 1440, 1440 })
+        {
+            cluster.Advance(UntilDue);
+            End(Failure);
+            Assert.Equal(TimeSpan.FromMinutes(minutes), UntilDue);
+            Assert.Equal(CertificateFindings.Order, Assert.Single(S1.Findings));
+            Assert.Equal((CertificateState.Failing, served), (S2.Only.State, S2.Only.Fingerprint));
+        }
+
+        cluster.Advance(UntilDue);
+        End(new(cluster.Issue(90)));
+
+        Assert.Null(S2.Only.Problem);
+        Assert.Empty(S1.Findings);
+    }
+
+    [Fact]
+    public void RateLimit_AlsoDelaysTheNextLeader_ButNotAUser()
+    {
+        End(Failure with { IsRateLimited = true });
+        cluster.Leader = "s2";
+        cluster.Advance(TimeSpan.FromHours(3) - Second);
+        Assert.Empty(S2.Orders);
+        Assert.Equal(CertificateFindings.Order, Assert.Single(S2.Findings));
+
+        S1.Send(CertificateAction.Renew);
+        cluster.Advance();
+
+        Assert.Single(S2.Orders);
+    }
+
+    [Fact]
+    public void NextLeader_RepeatsTheCancelledOrderWithTheSameAccount()
+    {
+        cluster.Leader = "s2";
+        cluster.Advance();
+
+        Assert.NotNull(S1.Result);
+        Assert.Equal(S1.Orders[0].Account.KeyPem, Assert.Single(S2.Orders).Account.KeyPem);
+        Assert.Equal(0, S2.Store.Read()!.Find("shop")!.Acme!.Failures);
+    }
+
+    [Fact]
+    public void IssuedCertificate_SurvivesFailingRolloutsWithoutASecondOrder()
+    {
+        var issued = cluster.Issue(90);
+        cluster.RolloutsFail = true;
+        End(new(issued));
+        for (var i = 0; i < 3600; i++) cluster.Advance(Second);
+        Assert.InRange(cluster.Rollouts, 10, 20);
+        Assert.Equal(CertificateFindings.Order, Assert.Single(S1.Findings));
+
+        cluster.RolloutsFail = false;
+        cluster.Advance(TimeSpan.FromMinutes(6));
+
+        Assert.Equal(issued, cluster.Text(S2.Only.Path));
+        Assert.Single(S1.Orders);
+        Assert.Empty(S1.Findings);
+    }
+
+    [Fact]
+    public void UploadDuringAnOrder_IsNotOverwritten()
+    {
+        var uploaded = cluster.Issue(365);
+        S2.Send(CertificateAction.Put, new() { Source = CertificateSource.Upload, Pem = uploaded });
+
+        End(new(cluster.Issue(90)));
+
+        Assert.Equal((CertificateSource.Upload, uploaded), (S2.Only.Source, cluster.Text(S2.Only.Path)));
+        Assert.Null(cluster.Text(Layout.ThumbprintFile));
+    }
+
+    [Fact]
+    public void Put_OrdersOnlyForChangedSettings_AndKeepsTheCertificateMeanwhile()
+    {
+        End(new(cluster.Issue(90)));
+        var served = S2.Only.Fingerprint;
+
+        S2.Send(CertificateAction.Put, Acme());
+        Assert.False(S2.Only.IsOrdering);
+        S2.Send(CertificateAction.Put, Acme(name: "new.example.test"));
+
+        Assert.Equal((true, served), (S2.Only.IsOrdering, S2.Only.Fingerprint));
+    }
+
+    [Fact]
+    public void RenewalsThatAreDueTogether_AreSpaced()
+    {
+        S2.Send(CertificateAction.Add, Acme(), "blog");
+        End(new(cluster.Issue(90)));
+        End(new(cluster.Issue(90)));
+
+        cluster.Advance(TimeSpan.FromDays(60));
+        End(new(cluster.Issue(90)));
+        Assert.Equal(3, S1.Orders.Count);
+        cluster.Advance(Renewals.Spacing);
+
+        Assert.Equal(4, S1.Orders.Count);
+    }
+
+    [Fact]
+    public void ConcurrentAdds_HaveAllTheirNamesServedBeforeAnOrder()
+    {
+        End(new(cluster.Issue(90)));
+        var before = cluster.Content;
+        var late = new CertificateNode(cluster.Sources("s2") with { Committed = () => before });
+        S1.Send(CertificateAction.Add, Acme(name: "a.test"), "a");
+        late.Send(CertificateAction.Add, Acme(name: "b.test"), "b");
+
+        cluster.Advance();
+
+        Assert.Equal("a", S1.Orders[^1].Name);
+        Assert.Equal("a.test\nb.test\nshop.example.test\n", cluster.Text(S1.Store.Read()!.HttpNamesPath));
+    }
+
+    [Fact]
+    public void MissingLego_IsAFindingOnTheStandbyAndRejectsNewCertificates()
+    {
+        File.Delete(cluster.Folder.File("lego"));
+
+        Assert.Equal(CertificateFindings.ClientMissing, Assert.Single(S2.Findings));
+        Assert.Equal(ChangeRejectionKind.Conflict, S2.Send(CertificateAction.Add, Acme(), "blog").Rejection?.Kind);
+    }
+
+    private void End(OrderResult result)
+    {
+        S1.Result = result;
+        cluster.Advance();
+    }
+}

@@ -1,0 +1,128 @@
+using System.Diagnostics;
+using System.Security.Cryptography.X509Certificates;
+using Ha.Agent.Certificates;
+using Ha.Agent.Tests.Hosts;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Tests.Certificates;
+
+/// <summary>Uploads of what the openssl command writes.</summary>
+public sealed class UploadTests(UploadTests.OpenSsl files) : IClassFixture<UploadTests.OpenSsl>
+{
+    private static DateTimeOffset Now => DateTimeOffset.UtcNow;
+
+    [Theory]
+    [InlineData("rsa", "pkey", false)]
+    [InlineData("ec", "pkey", false)]
+    [InlineData("rsa", "pkey -traditional", false)]
+    [InlineData("ec", "pkey -traditional", false)]
+    [InlineData("rsa", "pkey -aes256", true)]
+    [InlineData("ec", "pkcs8 -topk8 -v1 PBE-SHA1-3DES", true)]
+    [InlineData("rsa", "pkey -traditional -des3", true)]
+    [InlineData("ec", "pkey -traditional -aes256", true)]
+    public void Pem_InAnyOrderAndKeyFormat_BecomesChainAndKey(string name, string command, bool isEncrypted)
+    {
+        files.Run($"{command} -in {name}.key -out converted -passout pass:sésame");
+        var text = ($"\uFEFF{files["root.crt"]}Bag Attributes\n{files["converted"].Trim()}{files["middle.crt"]}"
+            + $"{files["rsa.crt"]}{files["ec.crt"]}{files["middle.crt"]}Regards").ReplaceLineEndings("\r\n");
+
+        AssertBundle(name, CertificateBundle.FromPem(text, "sésame", Now));
+        if (!isEncrypted) return;
+        Assert.Equal("/password", Field(() => CertificateBundle.FromPem(text, "wrong", Now)));
+        Assert.Equal("/password", Field(() => CertificateBundle.FromPem(text, null, Now)));
+    }
+
+    [Theory]
+    [InlineData("ec", "", "sésame")]
+    [InlineData("ec", "", null)]
+    [InlineData("rsa", "-legacy", "sésame")]
+    public void Pkcs12_BecomesChainAndKey(string name, string options, string? password)
+    {
+        files.Run($"pkcs12 -export {options} -in {name}.crt -inkey {name}.key -chain -untrusted middle.crt "
+            + $"-CAfile root.crt -out converted -passout pass:{password}");
+        var file = files.Bytes("converted");
+
+        AssertBundle(name, CertificateBundle.FromPkcs12(file, password, Now));
+        Assert.Equal("/password", Field(() => CertificateBundle.FromPkcs12(file, "wrong", Now)));
+        Assert.Equal("/pkcs12", Field(() => CertificateBundle.FromPkcs12(file[..200], password, Now)));
+    }
+
+    [Fact]
+    public void UnusableUploads_EachHaveTheirOwnError()
+    {
+        var (certificate, key) = (files["ec.crt"], files["ec.key"]);
+        files.Create("weak", "rsa:1024");
+        files.Create("edwards", "ed25519");
+        (string Text, int Days)[] uploads =
+        [
+            (certificate, 0), (key, 0), (certificate + files["root.key"], 0), (certificate + key + files["rsa.key"], 0),
+            (certificate + key + files["middle.crt"][..100], 0), (certificate + key, 31), (certificate + key, -1),
+            (files["weak.crt"] + files["weak.key"], 0), (files["edwards.crt"] + files["edwards.key"], 0),
+            (new string(' ', CertificateBundle.MaxBytes + 1), 0),
+        ];
+
+        Assert.Distinct(uploads.Select(static upload =>
+            Rejection(() => CertificateBundle.FromPem(upload.Text, null, Now.AddDays(upload.Days))).Detail));
+    }
+
+    [Fact]
+    public void DamagedPem_NeverThrowsAnythingButARejection()
+    {
+        var random = new Random(1);
+        for (var round = 0; round < 300; round++)
+        {
+            var text = (files["ec.crt"] + files["ec.key"]).ToCharArray();
+            text[random.Next(text.Length)] = "AQgw/9-:\n"[random.Next(9)];
+            var error = Record.Exception(() => CertificateBundle.FromPem(new string(text), null, Now));
+            Assert.True(error is null or CertificateException, error?.ToString());
+        }
+    }
+
+    private static ChangeRejection Rejection(Func<object> upload) =>
+        Assert.Throws<CertificateException>(upload).Rejection;
+
+    private static string Field(Func<object> upload) => Assert.Single(Rejection(upload).Errors).Pointer;
+
+    private void AssertBundle(string name, string bundle)
+    {
+        Assert.StartsWith($"{files[name + ".crt"]}{files["middle.crt"]}{files["root.crt"]}-----BEGIN PRIVATE", bundle);
+        using var loaded = X509Certificate2.CreateFromPem(bundle, bundle);
+        Assert.True(loaded.HasPrivateKey);
+    }
+
+    /// <summary>A root, an intermediate, and an RSA and an EC certificate.</summary>
+    public sealed class OpenSsl : IDisposable
+    {
+        private const string Ec = "ec -pkeyopt ec_paramgen_curve:P-256";
+
+        private readonly TemporaryFolder folder = new();
+
+        public OpenSsl()
+        {
+            Create("root", Ec);
+            Create("middle", $"{Ec} -CA root.crt -CAkey root.key");
+            Create("ec", $"{Ec} -CA middle.crt -CAkey middle.key -addext subjectAltName=DNS:ec.test,IP:192.0.2.1");
+            Create("rsa", "rsa:2048 -CA middle.crt -CAkey middle.key");
+        }
+
+        public string this[string name] => File.ReadAllText(folder.File(name));
+
+        public byte[] Bytes(string name) => File.ReadAllBytes(folder.File(name));
+
+        public void Create(string name, string key) =>
+            Run($"req -x509 -days 30 -nodes -subj /CN={name} -keyout {name}.key -out {name}.crt -newkey {key}");
+
+        public void Run(string arguments)
+        {
+            using var process = Process.Start(new ProcessStartInfo("openssl", arguments)
+            {
+                WorkingDirectory = folder.Path, RedirectStandardError = true,
+            })!;
+            var errors = process.StandardError.ReadToEnd();
+            process.WaitForExit();
+            Assert.True(process.ExitCode == 0, errors);
+        }
+
+        public void Dispose() => folder.Dispose();
+    }
+}
