@@ -4,7 +4,8 @@ ARG BASE=debian:12-slim
 FROM ${BASE}
 # procps, lsb-base: Debian's init script of HAProxy asks ps whether it runs.
 RUN --mount=type=bind,source=artifacts/packages,target=/packages apt-get update \
-    && apt-get install -y --no-install-recommends /packages/ha-appliance_*.deb haproxy lsb-base nftables procps curl \
+    && apt-get install -y --no-install-recommends /packages/ha-appliance_*.deb \
+        haproxy lego lsb-base nftables procps curl \
     && rm -rf /var/lib/apt/lists/*
 COPY docker/haproxy.cfg /etc/haproxy/haproxy.cfg
 COPY --chmod=755 docker/node /usr/share/ha-appliance/node

@@ -22,6 +22,7 @@ Requires: libssl.so.3()(64bit)
 Requires: /usr/sbin/useradd
 Requires: ca-certificates
 Requires: systemd
+Recommends: /usr/bin/lego
 Recommends: nftables
 
 %description
