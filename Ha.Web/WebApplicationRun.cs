@@ -100,6 +100,8 @@ internal static class WebApplicationRun
         // What is built, not published, finds them where they are.
         builder.WebHost.UseStaticWebAssets();
         builder.WebHost.ConfigureKestrel(static kestrel => kestrel.Limits.MaxRequestBodySize = MaxBodyBytes);
+        builder.WebHost.ConfigureKestrel(
+            static kestrel => kestrel.ConfigureHttpsDefaults(ManagedTls.For(kestrel, "ha-web").Configure));
         EndedSessions.KeepIn(KeyFolder(options));
         builder.Services.AddScoped<CircuitHandler, SessionCircuit>();
         builder.Logging.AddFilter("Microsoft.AspNetCore.DataProtection", LogLevel.Error);

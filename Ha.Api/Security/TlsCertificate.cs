@@ -3,6 +3,7 @@ using System.Net.NetworkInformation;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Ha.Api.Storage;
+using Ha.Hosting;
 
 namespace Ha.Api.Security;
 
@@ -19,14 +20,19 @@ internal static class TlsCertificate
     /// </summary>
     public static void AddTo(WebApplicationBuilder builder, ApiOptions options)
     {
-        if (builder.Configuration.GetSection("Kestrel:Certificates:Default").Exists()) return;
+        var isConfigured = builder.Configuration.GetSection("Kestrel:Certificates:Default").Exists();
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
             var parts = kestrel.ApplicationServices;
             var log = parts.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(TlsCertificate).FullName!);
             var certificate = new Lazy<X509Certificate2>(
                 () => LoadOrMake(options, parts.GetRequiredService<TimeProvider>(), log));
-            kestrel.ConfigureHttpsDefaults(https => https.ServerCertificate = certificate.Value);
+            var managed = ManagedTls.For(kestrel, "ha-api", options.RuntimeDirectory);
+            kestrel.ConfigureHttpsDefaults(https =>
+            {
+                if (!isConfigured) https.ServerCertificate = certificate.Value;
+                managed.Configure(https);
+            });
         });
     }
 

@@ -33,6 +33,7 @@ internal sealed class ApiEndpoint : IDisposable
                 },
             },
         };
+        PinnedConnection.Configure(handler, address);
         WebSockets = new HttpMessageInvoker(handler, disposeHandler: false);
         Http = new HttpClient(handler, disposeHandler: false)
         {
