@@ -19,7 +19,7 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
     /// <summary>This node cannot read or write the files.</summary>
     public const string Storage = "certificateStorage";
 
-    /// <summary>The problems of this node and, on the leader, those that all nodes share.</summary>
+    /// <summary>The problems of this node and, on the coordinator, those that all nodes share.</summary>
     public IEnumerable<ServiceFinding> Of(CertificateInventory inventory)
     {
         var (set, now) = (inventory.Content.Name, sources.Clock.GetUtcNow());
@@ -29,7 +29,7 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
                 CertificateMessages.CertificateClientRemedy());
         }
 
-        if (!sources.IsLeader()) yield break;
+        if (!sources.IsCoordinator()) yield break;
         if (ByExpiry(stored => renewals.ProblemOf(stored) is not null) is [var failing, .. var alsoFailing])
         {
             var served = failing.Facts.IsPlaceholder ? CertificateMessages.CertificatePlaceholderServed()

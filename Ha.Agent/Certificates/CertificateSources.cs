@@ -32,6 +32,9 @@ internal sealed record CertificateSources
     /// <summary>Whether this node leads the rollouts, and therefore orders the certificates.</summary>
     public required Func<bool> IsLeader { get; init; }
 
+    /// <summary>Whether this node is the coordinator, even if it may not change files at the moment.</summary>
+    public required Func<bool> IsCoordinator { get; init; }
+
     /// <summary>The services of the cluster configuration.</summary>
     public required Func<IEnumerable<ServiceDefinition>> Services { get; init; }
 

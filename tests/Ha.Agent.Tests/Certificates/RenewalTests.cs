@@ -173,6 +173,19 @@ public sealed class RenewalTests : IDisposable
     }
 
     [Fact]
+    public void CoordinatorThatMayNotChangeFiles_OrdersNothingButWarnsOfTheExpiry()
+    {
+        End(new(cluster.Issue(90)));
+        var blocked = new CertificateNode(cluster.Sources("s1") with { IsLeader = static () => false });
+
+        cluster.Now += TimeSpan.FromDays(76);
+        blocked.Step();
+
+        Assert.Empty(blocked.Orders);
+        Assert.Equal(CertificateFindings.Expiry, Assert.Single(blocked.Findings));
+    }
+
+    [Fact]
     public void MissingLego_IsAFindingOnTheStandbyAndRejectsNewCertificates()
     {
         File.Delete(cluster.Folder.File("lego"));
