@@ -137,7 +137,7 @@ internal sealed record Revision(
             Lineage = [.. Lineage.Add(new(next.Writer, next.Summary.Version))
                 .OrderByDescending(static last => last.Version).DistinctBy(static last => last.Writer)
                 .Take(MaxWriters)],
-            Changes = Changes + (next.Kind is VersionKind.User or VersionKind.Submitted ? 1 : 0),
+            Changes = Changes + (next is { Kind: VersionKind.User or VersionKind.Submitted, RolloutId: not "" } ? 1 : 0),
         };
     }
 

@@ -144,7 +144,7 @@ internal sealed class RolloutNode
     private StoreOverview Summarize() => new(_context.Cluster,
         _sets.ToImmutableDictionary(static set => set.Key, set => Summarize(set.Value)),
         IsLeader: _context.IsCoordinator && _hasCaughtUp && _context.Cluster.Obstacle is null,
-        IsCatchingUp: _board.IsComplete && !_hasCaughtUp && !_transfer.IsIdle);
+        IsCatchingUp: !_hasCaughtUp && _sets.Values.Any(static set => set.Replica.IsBehind));
 
     private SetOverview Summarize(Roles set) => new(set.Replica.Head, set.Replica.Content,
         _context.Cluster.Members.Where(node => _board.StatusOf(node, set.Replica.Name) is not null)

@@ -34,6 +34,8 @@ internal sealed class SetInstaller(string name, RolloutContext context)
     /// <summary>Installs a proposed revision so that it can be undone.</summary>
     public ImmutableArray<FileError> Apply(RolloutOrder order, FileSetContent? committed)
     {
+        // A service that cannot load the previous files again must not block the change that repairs it.
+        if (_state.Attempt is not null) _ = Undo();
         var revision = Store.ReadRevision(order.Revision);
         var (installed, target) = (Store.FindContent(_state.Manifest), Store.ReadContent(revision.Manifest));
         var change = Store.Read(order.Change, RolloutJson.Default.FileChange);

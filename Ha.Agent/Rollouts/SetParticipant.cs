@@ -72,6 +72,7 @@ internal sealed class SetParticipant(
         {
             (_progress, _orderTask) = (_orderTask.Result, null);
             if (_progress.Action == RolloutAction.Apply) (_problem, _retryAt) = (null, MonotonicTime.LongAgo);
+            if (!_progress.Errors.IsEmpty) replica.Repair();
         }
 
         if (_settleTask is { IsCompleted: true })
@@ -142,6 +143,11 @@ internal sealed class SetParticipant(
             {
                 if (replica.Problem is { } problem) Reject(problem);
             }
+            else if (_installer.State.Attempt is { IsVerified: true })
+            {
+                // The files of the previous rollout could be neither kept nor undone.
+                Reject(_problem!);
+            }
             else if (_progress is not null)
             {
                 if (order.Appliers.Contains(context.Node)) _orderTask = context.Run(Apply);
@@ -156,7 +162,11 @@ internal sealed class SetParticipant(
             Reject(context.Error(error));
         }
 
-        void Reject(FileError error) => _progress = new(order.Id, RolloutAction.Validate, IsActive: false, [error]);
+        void Reject(FileError error)
+        {
+            _progress = new(order.Id, RolloutAction.Validate, IsActive: false, [error]);
+            replica.Repair();
+        }
 
         OrderProgress Apply() =>
             new(order.Id, RolloutAction.Apply, IsActive: false, Guarded(() => _installer.Apply(order, committed)));

@@ -30,6 +30,10 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
     /// <summary>Whether it is known that no member has a version that <see cref="Head"/> lacks.</summary>
     public bool IsCurrent { get; private set; }
 
+    /// <summary>Whether a member has installed a later version.</summary>
+    public bool IsBehind => !IsCurrent
+        && context.Peers.Any(peer => board.StatusOf(peer, name)?.Installed > (Head?.Version ?? 0));
+
     /// <summary>Why a peer's revision cannot be stored.</summary>
     public FileError? Problem { get; private set; }
 
@@ -53,6 +57,9 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
         _backfilled.RemoveWhere(done => !revision.History.Any(entry => entry.Manifest == done.Manifest));
         _backfilled.UnionWith(context.Peers.Select(peer => (peer, revision.Manifest)));
     }
+
+    /// <summary>Fetches the committed files again, if the store has discarded one as damaged.</summary>
+    public void Repair() => _backfilled.RemoveWhere(done => done.Manifest == Head?.Manifest);
 
     /// <summary>Fetches and commits what the peers have in addition.</summary>
     public void Step()

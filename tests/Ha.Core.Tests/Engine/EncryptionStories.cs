@@ -18,6 +18,34 @@ public sealed class EncryptionStories
     // The nodes that act like a release without encryption.
     private readonly HashSet<string> older = [];
 
+    [Fact]
+    public void ConfidentialMessage_IsSentOnlyToOnePeerThatSupportsManagedFiles()
+    {
+        older.Add("s3");
+        var cluster = Mixed("s1", "s2", "s3");
+        Start(cluster);
+
+        foreach (var peer in new[] { "s2", "s3", null }) cluster["s1"].SendConfidential(peer, "key");
+        cluster.Run(Second);
+
+        Assert.Single(cluster["s2"].Heard);
+        Assert.Empty(cluster["s3"].Heard);
+        Assert.Equal("s3", Assert.Single(cluster["s1"].Snapshot.View!.WithoutManagedFiles));
+        Assert.True(cluster["s1"].Snapshot.View!.HasQuorum);
+    }
+
+    [Fact]
+    public void ConfidentialMessage_IsNotSentWithACrcKey()
+    {
+        var cluster = WithKey(AuthenticationMethod.Crc, "", "s1", "s2");
+        Start(cluster);
+
+        cluster["s1"].SendConfidential("s2", "key");
+        cluster.Run(Second);
+
+        Assert.Empty(cluster["s2"].Heard);
+    }
+
     // With crc nothing is encrypted: that case shows that the eavesdropper finds each canary.
     [Theory]
     [InlineData(AuthenticationMethod.Sha256, false)]

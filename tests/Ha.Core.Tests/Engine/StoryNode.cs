@@ -212,6 +212,11 @@ internal sealed partial class StoryNode(StoryCluster cluster, string name, strin
     /// <summary>A program beside its engine says something.</summary>
     public void Tell(string? peer, string topic, string text) => Step(new TellPeer(peer, topic, text));
 
+    public void SendConfidential(string? peer, string text) =>
+        Step(new TellPeer(peer, "files", text) { IsConfidential = true });
+
+    public void Installs(params InstalledFileSet[] sets) => Step(new FileSetsInstalled([.. sets]));
+
     public void Ask(OperatorCommand command) => Step(new OperatorCommanded(command, ++lastTicket));
 
     /// <summary>Its media can carry nothing any more, or can again.</summary>

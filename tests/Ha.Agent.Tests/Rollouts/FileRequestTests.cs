@@ -1,0 +1,248 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Text;
+using Ha.Agent.Files;
+using Ha.Agent.Rollouts;
+using Ha.Agent.Tests.Hosts;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.Shared;
+using Ha.Core.Inputs;
+
+namespace Ha.Agent.Tests.Rollouts;
+
+/// <summary>The requests of users, on two nodes with real threads, stores and serialized messages.</summary>
+public sealed class FileRequestTests : IDisposable
+{
+    private const string Main = FakeService.Main, Other = FakeService.Other;
+
+    private readonly string _root = Directory.CreateTempSubdirectory("ha-rollouts-").FullName;
+    private readonly ConcurrentDictionary<string, FileSets> _nodes = new();
+    private readonly ConcurrentQueue<string> _warnings = new();
+    private int _epoch;
+
+    public FileRequestTests()
+    {
+        Start("s1");
+        Start("s2");
+        Join("s1", "s2");
+    }
+
+    public void Dispose()
+    {
+        foreach (var node in _nodes.Values) node.Dispose();
+        Directory.Delete(_root, recursive: true);
+        Assert.Empty(_warnings);
+    }
+
+    [Fact]
+    public void PutOverAnUnmanagedFile_CanBeComparedAndRolledBack_OnAnyNode()
+    {
+        Disk("s1")[Main] = Disk("s2")[Main] = "old\n";
+        Change("s2", Put("new\n") with { Reason = "why\nnot" });
+
+        Assert.Equal("new\n"u8.ToArray(), Read(FileAction.Get, Main).Content);
+        Assert.Equal("why not", Read(FileAction.History).History[0].Reason);
+        Assert.Equal(["old", "new"], Lines(Read(FileAction.Diff)));
+        Change("s1", new() { Action = FileAction.Rollback });
+
+        Assert.Equal("old\n", Disk("s2")[Main]);
+        Assert.Equal(3, Read(FileAction.List).Sets[0].Version);
+    }
+
+    [Fact]
+    public void DriftOnAPeer_IsComparedAdoptedAndOverwritten()
+    {
+        Disk("s2")[Main] = "one";
+        Change("s1", new() { Action = FileAction.Add, Path = Main, Node = "s2" });
+        Disk("s2")[Main] = "edited";
+
+        var drift = Ask("s1", new() { Action = FileAction.Diff, Path = Main, Node = "s2" }).Files!;
+        Assert.Equal(["one", "edited"], Lines(drift));
+        Change("s2", new() { Action = FileAction.Adopt });
+        Assert.Equal("edited", Disk("s1")[Main]);
+        Disk("s2").Clear();
+        Change("s1", new() { Action = FileAction.Overwrite, Path = Main });
+
+        Assert.Equal("edited", Disk("s2")[Main]);
+    }
+
+    [Fact]
+    public void SetOfAnotherService_IsDefinedByAdd_AndItsFilesStayOnDiskWhenRemoved()
+    {
+        const string path = "/etc/dns/hosts";
+        Disk("s2")[path] = "one";
+        Change("s2", new()
+        {
+            Action = FileAction.Add, Path = path, Set = "dns", Definition = new() { Directories = ["/etc/dns"] },
+        });
+        Change("s1", Put("two", path));
+        Change("s1", new() { Action = FileAction.Remove, Set = "dns" });
+
+        Assert.Equal("two", Disk("s2")[path]);
+        Assert.Empty(_nodes["s2"].Committed("dns")!.Files);
+    }
+
+    [Fact]
+    public void PrivateKey_IsNeitherReturnedNorCompared()
+    {
+        Change("s1", Put("-----BEGIN PRIVATE KEY-----\ncanary"));
+        Disk("s2")[Main] = "canary";
+
+        AssertRejected(ChangeRejectionKind.Forbidden, new() { Action = FileAction.Get, Path = Main });
+        Assert.Empty(Lines(Read(FileAction.Diff)));
+        Assert.Empty(Lines(Ask("s1", Put("x") with { Action = FileAction.Validate }).Files!));
+        Assert.Empty(Lines(Ask("s1", new() { Action = FileAction.Diff, Path = Main, Node = "s2" }).Files!));
+    }
+
+    [Fact]
+    public void BadRequests_AreRejected_AndChangeNothing()
+    {
+        Change("s1", Put("one"));
+
+        AssertRejected(ChangeRejectionKind.TooLarge, Put("") with { Content = new byte[FileSet.MaxFileBytes + 1] });
+        AssertRejected(ChangeRejectionKind.Outdated, Put("two") with { ExpectedHash = BlobStore.HashOf([]) });
+        AssertRejected(ChangeRejectionKind.Invalid, Put("two", "relative"));
+        AssertRejected(ChangeRejectionKind.Invalid, Put("two", "/elsewhere/file"));
+        AssertRejected(ChangeRejectionKind.Invalid, Put("") with { Content = null });
+        AssertRejected(ChangeRejectionKind.Invalid, new() { Action = FileAction.Add, Set = "..", Definition = new() });
+        AssertRejected(ChangeRejectionKind.NotFound, Put("two") with { Set = "none" });
+        AssertRejected(ChangeRejectionKind.NotFound, new() { Action = FileAction.Remove, Path = Other });
+        AssertRejected(ChangeRejectionKind.NotFound, new() { Action = FileAction.Rollback });
+        AssertRejected(ChangeRejectionKind.NotFound, new() { Action = FileAction.Rollback, Version = 7 });
+        AssertRejected(ChangeRejectionKind.NotFound, new() { Action = FileAction.Adopt, Node = "s9" });
+        AssertRejected(ChangeRejectionKind.NotFound, new() { Action = FileAction.Rollout, RolloutId = "none" });
+        AssertRejected(ChangeRejectionKind.Conflict, new()
+        {
+            Action = FileAction.Add, Path = Main, Set = "second", Definition = new() { Directories = ["/etc/lb"] },
+        });
+        Assert.Single(Ask("s1", Put("invalid") with { Action = FileAction.Validate }).Files!.Errors);
+        Assert.Single(Read(FileAction.History).History);
+    }
+
+    [Fact]
+    public void Changes_NeedQuorumEncryptionAndCurrentPeers_AndNoMaintenance()
+    {
+        var ready = Snapshot("s1", ["s1", "s2"]);
+        Assert.NotNull(ClusterConditions.FindObstacle(ready, canEncrypt: false));
+        Assert.Equal("s1", Assert.Single(ClusterConditions.Of(ready, null, canEncrypt: false).Members));
+        ClusterSnapshot[] blocked =
+        [
+            ready with { View = null }, ready with { Maintenance = true },
+            ready with { View = ready.View! with { HasQuorum = false } },
+            ready with { View = ready.View with { WithoutManagedFiles = ["s2"] } },
+        ];
+
+        foreach (var snapshot in blocked)
+        {
+            _nodes["s1"].Observe(snapshot);
+            AssertRejected(ChangeRejectionKind.Unavailable, Put("one"));
+        }
+    }
+
+    [Fact]
+    public void DivergedVersion_LosesToTheSideWithMoreChanges_AndRollbackRecoversIt()
+    {
+        Join("s1");
+        Join("s2");
+        Change("s2", Put("right"));
+        Change("s2", Put("right", Other));
+        Change("s1", Put("left"));
+
+        Join("s1", "s2");
+        Wait.Until(() => Disk("s1")[Main] == "right", "the winner is installed", 30);
+        Assert.Contains(_nodes["s1"].Findings, static found => found.Kind == ServiceFinding.FileConflict);
+        Change("s1", new() { Action = FileAction.Rollback, Version = Read(FileAction.List).Sets[0].Conflict!.Version });
+
+        Assert.Equal("left", Disk("s2")[Main]);
+        Assert.Null(Read(FileAction.List).Sets[0].Conflict);
+    }
+
+    [Fact]
+    public void RestoredStore_IsInstalledBeforeTheNodeJoins_WithItsHistory()
+    {
+        var first = Change("s1", Put("one"));
+        Change("s1", Put("two"));
+        foreach (var (path, content) in StoreBackup.Read(Path.Join(_root, "s1")))
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(Path.Join(_root, "s3", path))!);
+            File.WriteAllBytes(Path.Join(_root, "s3", path), content);
+        }
+
+        Start("s3");
+
+        Wait.Until(() => Disk("s3").GetValueOrDefault(Main) == "two", "the files are installed", 30);
+        var earlier = Ask("s3", new() { Action = FileAction.Get, Path = Main, Version = 1 });
+        Assert.Equal("one"u8.ToArray(), earlier.Files!.Content);
+        Assert.Equal(RolloutState.Succeeded, _nodes["s3"].Find(first)!.State);
+    }
+
+    [Fact]
+    public void DamagedStore_IsReported_AndFetchedFromAPeer()
+    {
+        Change("s1", Put("one"));
+        _nodes["s1"].Dispose();
+        File.WriteAllText(Path.Join(_root, "s1", StoreDisk.RecordPath(RevisionStore.Heads, FakeService.Set)), "{");
+
+        Start("s1");
+        Join("s1", "s2");
+
+        Wait.Until(() => Disk("s1").GetValueOrDefault(Main) == "one", "the files are installed", 30);
+        Assert.True(_warnings.TryDequeue(out _));
+    }
+
+    private static FileRequest Put(string text, string path = Main) =>
+        new() { Action = FileAction.Put, Path = path, Content = Encoding.UTF8.GetBytes(text) };
+
+    private static IEnumerable<string> Lines(FileReply reply) =>
+        Assert.Single(reply.Differences).Lines.Select(static line => line.Text);
+
+    private void Start(string node)
+    {
+        var blobs = new BlobStore(Path.Join(_root, node, StoreDisk.Blobs));
+        _nodes[node] = new FileSets(new(node, Path.Join(_root, node), CanEncrypt: true), blobs,
+            new FakeService(node, blobs.Read, content => blobs.Add(content)), static () => null, Post,
+            _warnings.Enqueue);
+        _nodes[node].Start();
+
+        bool Post(ClusterInput input)
+        {
+            if (input is TellPeer { IsConfidential: true } message)
+                _nodes[message.Peer!].Receive(new PeerTold(node, message.Topic, message.Text));
+            return true;
+        }
+    }
+
+    private ClusterSnapshot Snapshot(string node, ImmutableArray<string> members) => ExampleCluster.Pair() with
+    {
+        Node = node, View = new($"{_epoch}.0", members[0], members) { HasQuorum = true },
+    };
+
+    private void Join(params ImmutableArray<string> members)
+    {
+        _epoch++;
+        foreach (var node in members) _nodes[node].Observe(Snapshot(node, members));
+        Wait.Until(() => members.All(node => _nodes[node].Overview.Cluster.View == $"{_epoch}.0")
+            && _nodes[members[0]].IsLeader, "the nodes have joined", 30);
+    }
+
+    private ConcurrentDictionary<string, string> Disk(string node) => ((FakeService)_nodes[node].Local).Files;
+
+    private ControlReply Ask(string node, FileRequest request) =>
+        new FileRequests(_nodes[node]).Respond(new() { Id = 1, Method = ControlMethod.Files, Files = request }, "anna");
+
+    private FileReply Read(FileAction action, string? path = null) =>
+        Ask("s1", new() { Action = action, Path = path }).Files!;
+
+    private void AssertRejected(ChangeRejectionKind kind, FileRequest request) =>
+        Assert.Equal(kind, Ask("s1", request).Rejection?.Kind);
+
+    private string Change(string node, FileRequest request)
+    {
+        var reply = Ask(node, request);
+        Assert.Null(reply.Rejection);
+        var poll = new FileRequest { Action = FileAction.Rollout, RolloutId = reply.Rollout!.Id };
+        Wait.Until(() => Ask(node, poll).Rollout!.State != RolloutState.Running, () => string.Concat(_warnings), 30);
+        Assert.Empty(Ask(node, poll).Rollout!.Errors);
+        return poll.RolloutId;
+    }
+}
