@@ -24,7 +24,7 @@ internal enum VersionKind
 /// <summary>One version in the history of a set.</summary>
 /// <param name="Summary">What users see.</param>
 /// <param name="Kind">What created it.</param>
-/// <param name="RolloutId">The rollout that committed it; empty if there was none.</param>
+/// <param name="RolloutId">The rollout that committed it; empty if there was none, or if it is superseded.</param>
 /// <param name="Writer">The run of the agent that committed it.</param>
 /// <param name="Manifest">The blob that lists its files.</param>
 /// <param name="Bytes">The size of the files that it changed.</param>
@@ -98,6 +98,7 @@ internal sealed record Revision(
             merged = merged.Append(entry with
             {
                 Summary = entry.Summary with { Version = ++version }, Kind = VersionKind.Superseded, Writer = writer,
+                RolloutId = "",
             });
         }
 
@@ -114,7 +115,7 @@ internal sealed record Revision(
 
     /// <summary>The version that a rollout has committed; null if there is none in the history.</summary>
     public HistoryEntry? Committed(string rolloutId) => rolloutId.Length == 0 ? null
-        : History.FirstOrDefault(entry => entry.RolloutId == rolloutId && entry.Kind != VersionKind.Superseded);
+        : History.FirstOrDefault(entry => entry.RolloutId == rolloutId);
 
     /// <summary>A retained version.</summary>
     public HistoryEntry? Find(long? version) => History.FirstOrDefault(entry => entry.Summary.Version == version);
@@ -137,7 +138,8 @@ internal sealed record Revision(
             Lineage = [.. Lineage.Add(new(next.Writer, next.Summary.Version))
                 .OrderByDescending(static last => last.Version).DistinctBy(static last => last.Writer)
                 .Take(MaxWriters)],
-            Changes = Changes + (next is { Kind: VersionKind.User or VersionKind.Submitted, RolloutId: not "" } ? 1 : 0),
+            Changes = Changes
+                + (next is { Kind: VersionKind.User or VersionKind.Submitted, RolloutId: not "" } ? 1 : 0),
         };
     }
 

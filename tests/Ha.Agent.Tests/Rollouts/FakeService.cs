@@ -90,6 +90,10 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
 
     public bool IsActive(FileSetDefinition definition) => Serves;
 
+    public void Hold(string resource, string reason) => throw new NotSupportedException();
+
+    public void Release(string resource) => throw new NotSupportedException();
+
     private void Write(Dictionary<string, string?> changes)
     {
         foreach (var (path, text) in changes)

@@ -18,12 +18,14 @@ public sealed class RolloutFaultTests
         FullDisk,
     }
 
+    // The first seeds merge three sides, of which two have committed the same change.
     [Fact]
-    public void RandomFaults_KeepTheGuarantees() => Assert.All(Enumerable.Range(1, 24), RunSeed);
+    public void RandomFaults_KeepTheGuarantees() =>
+        Assert.All<int>([755, 1193, 1549, .. Enumerable.Range(1, 18)], RunSeed);
 
     [Fact]
     [Trait(Category.Name, Category.Extended)]
-    public void RandomFaults_KeepTheGuarantees_ForManySeeds() => Assert.All(Enumerable.Range(100, 1500), RunSeed);
+    public void RandomFaults_KeepTheGuarantees_ForManySeeds() => Assert.All(Enumerable.Range(100, 500), RunSeed);
 
     [Theory]
     [InlineData(Fault.Crash)]

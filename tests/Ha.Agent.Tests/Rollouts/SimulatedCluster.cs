@@ -139,8 +139,9 @@ internal sealed class SimulatedCluster
         return Configuration.Version;
     }
 
-    public static FileChange Writing(SimulatedMachine machine, string text, params string[] paths) => new(
-        FakeService.Set, "anna", text, [.. paths.Select(path => new FileEdit(path, machine.Service.Store(path, text)))]);
+    public static FileChange Writing(SimulatedMachine machine, string text, params string[] paths) =>
+        new(FakeService.Set, "anna", text,
+            [.. paths.Select(path => new FileEdit(path, machine.Service.Store(path, text)))]);
 
     public string Submit(SimulatedMachine machine, FileChange change)
     {
