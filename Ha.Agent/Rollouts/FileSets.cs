@@ -63,7 +63,7 @@ internal sealed class FileSets : IDisposable
     }
 
     /// <summary>Follows a commit, the end of a rollout or a change of leadership. Handlers must not block.</summary>
-    public event Action? Changed;
+    public Action? Changed { get; set; }
 
     /// <summary>Generates all files of the <c>services</c> section for a proposed version of an HAProxy set.</summary>
     public Func<ConfigurationDocument, FileSetContent, Generation> Generate { get; set; } =

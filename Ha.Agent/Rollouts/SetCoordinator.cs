@@ -87,10 +87,10 @@ internal sealed class SetCoordinator(
     private void Interrupt(Rollout rollout, string cause) =>
         board.Publish(new Notice(Rollout: RolloutBook.Interrupted(rollout, context.Node, cause)));
 
-    private RolloutRun Begin(Rollout rollout, Func<Task<Proposal>?> prepare) =>
+    private RolloutRun Begin(Rollout rollout, Func<Func<Proposal>?> prepare) =>
         new(rollout, context.NewId(), prepare, replica, context, board);
 
-    private Task<Proposal>? Prepare(string node, Submission submission)
+    private Func<Proposal>? Prepare(string node, Submission submission)
     {
         if (!transfer.Fetch(node, submission.Id, BlobsOf(submission))) return null;
         // A configuration that fails must not block other changes. It is tried again after each, which may repair it.
@@ -107,10 +107,10 @@ internal sealed class SetCoordinator(
             .Select(static file => file.Hash);
     }
 
-    private Task<Proposal> Propose(string id, FileChange change, ConfigurationDocument? document)
+    private Func<Proposal> Propose(string id, FileChange change, ConfigurationDocument? document)
     {
         var builder = new ProposalBuilder(context, replica.Head, replica.Content, context.Time.Wall);
-        return context.Run(() => builder.Build(id, change, document));
+        return () => builder.Build(id, change, document);
     }
 
     private void EndConfiguration(Rollout rollout, ConfigurationVersion version)
