@@ -8,10 +8,12 @@ using Ha.Agent.Connectivity;
 using Ha.Agent.Control;
 using Ha.Agent.Drills;
 using Ha.Agent.Fencing;
+using Ha.Agent.Files;
 using Ha.Agent.Hooks;
 using Ha.Agent.Incidents;
 using Ha.Agent.Interop;
 using Ha.Agent.Journal;
+using Ha.Agent.LocalInstall;
 using Ha.Agent.Logging;
 using Ha.Agent.Loop;
 using Ha.Agent.Media;
@@ -19,12 +21,14 @@ using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Agent.Respawn;
+using Ha.Agent.Rollouts;
 using Ha.Agent.State;
 using Ha.Agent.Vips;
 using Ha.Core.ClusterConfiguration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
 using Ha.Core.Engine;
+using Ha.Core.Heartbeat;
 using Ha.Core.HeartbeatFiles;
 using Ha.Core.Inputs;
 using Ha.Core.Jitter;
@@ -67,6 +71,7 @@ internal sealed class AgentLife : IDisposable
     private readonly JitterReader jitter;
     private readonly NodeDrills drills;
     private readonly IncidentWatch incidents;
+    private readonly FileSets fileSets;
     private readonly StopRequests stops;
     private readonly RespawnedPrograms respawned;
 
@@ -124,7 +129,7 @@ internal sealed class AgentLife : IDisposable
         hooks = new EventHooks(
             new HookPrograms(Path.Combine(paths.ConfigDirectory, "hooks.d"), environment.Variables), groups,
             new HookLimits(), inputs.TryPost, surroundings.Shortages);
-        services = new NodeServices(surroundings, options.Configuration, result => loop!.Completed(result));
+        services = new NodeServices(surroundings, options.Configuration, result => loop!.Completed(result), Execute);
         publication.FurtherWarnings = () =>
             services.Warnings.Concat(warnings.Findings.Select(static one => one.ToString()));
         var place = new ArbiterPlace(node, identity.Uuid.ToString(), settings.Nodes);
@@ -146,11 +151,18 @@ internal sealed class AgentLife : IDisposable
         publication.Published = roles.Observe;
         incidents = new IncidentWatch(new(node, settings.Deadping),
             new IncidentFile(paths.StateDirectory, paths.RuntimeDirectory), publication, inputs.TryPost, reports.Warn);
+        var blobs = new BlobStore(Path.Combine(paths.StateDirectory, StoreDisk.Blobs));
+        var canEncrypt = configuration.Keys.Active.Method != AuthenticationMethod.Crc;
+        fileSets = new FileSets(new(node, paths.StateDirectory, canEncrypt),
+            blobs, new LocalFiles(services.Host, blobs, Path.Combine(paths.StateDirectory, StoreDisk.Journal)),
+            () => store.Current.Current?.Document, inputs.TryPost, reports.Warn);
+        publication.Published += fileSets.Observe;
+        services.Watch.AddSource(() => fileSets.Findings);
         var engine = new ClusterEngine(options);
         loop = new ClusterLoop(LoopEngine.Of(engine), LoopClocks.System, media, inputs,
             new LoopOutlets(services, safety, surroundings.Authority, inputs, store, warnings, documents, questions,
                 journal, missed, hooks, messages, commands, reports, publication, drills,
-                new PeerArchiveServer(archives.Part, inputs.Tell), roles, incidents),
+                new PeerArchiveServer(archives.Part, inputs.Tell), roles, incidents, fileSets),
             publication, lateness, settings.Keepalive, settings.Deadtime);
         jitter = new JitterReader(options, engine.Gaps, loop.Pauses, LoopClocks.Monotonic);
         pings = new PingNodes(settings.PingNodes, settings.Keepalive, settings.Deadping, inputs.TryPost, reports.Warn);
@@ -193,6 +205,7 @@ internal sealed class AgentLife : IDisposable
     public void Dispose()
     {
         respawned.Dispose();
+        fileSets.Dispose();
         incidents.Dispose();
         drills.Dispose();
         safety.Dispose();
@@ -226,6 +239,7 @@ internal sealed class AgentLife : IDisposable
         }
 
         missed.Start();
+        fileSets.Start();
         using var load = new LoadSampler(inputs, reports.Warn);
         var server = ControlServer.Start(paths.RuntimeDirectory, access, new ControlSources
         {
@@ -234,7 +248,7 @@ internal sealed class AgentLife : IDisposable
             Publication = publication, Commands = commands, Lateness = lateness,
             ReportAlertSender = services.Observations.LocalSender.Report,
             Documents = reader, Messages = messages, Backup = archives.Backup, PrepareRestart = PrepareRestart,
-            Incidents = () => incidents.Recent,
+            Incidents = () => incidents.Recent, Files = new FileRequests(fileSets).Respond,
         });
         using var signals = new AgentSignals(stops.Take);
 
@@ -290,6 +304,9 @@ internal sealed class AgentLife : IDisposable
             ? services.Addresses.Managed.Where(static vip => vip.Phase == AddressPhase.Held)
                 .Select(static vip => (vip.Resource, vip.Settings.Address))
             : [];
+
+    private bool Execute(OperatorCommand command) =>
+        commands.AskAsync(command, null, CancellationToken.None).GetAwaiter().GetResult().Rejection is null;
 
     private void PrepareRestart() => RestartGrace.Begin(inputs, services.Addresses);
 

@@ -12,6 +12,7 @@ using Ha.Agent.Journal;
 using Ha.Agent.Logging;
 using Ha.Agent.Loop;
 using Ha.Agent.Resources;
+using Ha.Agent.Rollouts;
 using Ha.Agent.State;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
@@ -26,7 +27,7 @@ internal sealed class LoopOutlets(
     ConfigurationStore store, DocumentWarnings warnings, DocumentCheck documents, DocumentQuestions questions,
     EventJournal journal, MissedEvents missed, EventHooks hooks, PeerMessages messages, PendingCommands commands,
     AgentReports reports, Publication publication, NodeDrills drills, PeerArchiveServer archives, RoleLog roles,
-    IncidentWatch incidents) : ILoopOutlets
+    IncidentWatch incidents, FileSets fileSets) : ILoopOutlets
 {
     /// <inheritdoc/>
     public void Run(IReadOnlyList<RunOperation> operations) => services.Operations.Run(operations);
@@ -88,6 +89,9 @@ internal sealed class LoopOutlets(
                 break;
             case IncidentWatch.Topic:
                 incidents.Receive(told);
+                break;
+            case FileSets.Topic:
+                fileSets.Receive(told);
                 break;
             default:
                 if (services.Watch.Takes(told) || services.Observations.Takes(told)) break;

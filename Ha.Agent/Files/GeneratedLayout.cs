@@ -22,6 +22,15 @@ internal sealed record GeneratedLayout(string Directory)
     /// <summary>Contains only the thumbprint of the ACME account key, which is not secret.</summary>
     public string ThumbprintFile => Path.Join(AcmeDirectory, "thumbprint");
 
+    /// <summary>The layout for an HAProxy's main file. Several instances may share a directory.</summary>
+    public static GeneratedLayout Beside(string mainFile)
+    {
+        var parent = Path.GetDirectoryName(mainFile);
+        // /etc/ha-appliance has the cluster's own settings.
+        return new(Path.Join(parent, Path.GetFileName(mainFile) == "haproxy.cfg" && parent != "/etc"
+            ? DirectoryName : $"{DirectoryName}-{Path.GetFileNameWithoutExtension(mainFile)}"));
+    }
+
     /// <summary>The chain and key of a managed certificate.</summary>
     public string Certificate(string name) => Path.Join(CertificateDirectory, name + ".pem");
 

@@ -9,8 +9,8 @@ namespace Ha.Agent.Files;
 /// </summary>
 internal interface ILocalFiles
 {
-    /// <summary>Checks a version without touching the live files. Its blobs must be stored.</summary>
-    ImmutableArray<FileError> Validate(FileSetContent proposed);
+    /// <summary>Checks what <see cref="Apply"/> would leave on disk, without touching the live files.</summary>
+    ImmutableArray<FileError> Validate(FileSetContent? previous, FileSetContent proposed);
 
     /// <summary>
     /// Installs a version, reloads the service if it runs here and needs it, and verifies the service. Idempotent.
@@ -60,14 +60,6 @@ internal interface ILocalFiles
 
     /// <summary>Whether this node serves the service's clients, and is therefore changed last.</summary>
     bool IsActive(FileSetDefinition definition);
-
-    /// <summary>Keeps a resource and its virtual IPs from starting here. Stops nothing, and does not block.</summary>
-    /// <param name="resource">The resource's id.</param>
-    /// <param name="reason">Completes "s1 waits for ...".</param>
-    void Hold(string resource, string reason);
-
-    /// <summary>Ends <see cref="Hold"/>. Does not block.</summary>
-    void Release(string resource);
 }
 
 /// <summary>The files that were read from disk, sorted by path, or why none were.</summary>

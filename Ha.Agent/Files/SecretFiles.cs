@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Formats.Asn1;
 
 namespace Ha.Agent.Files;
@@ -7,6 +8,8 @@ internal static class SecretFiles
 {
     private static readonly string[] Extensions =
         [".key", ".keys", ".p8", ".p12", ".pfx", ".jks", ".keytab", ".private", ".secret", ".htpasswd"];
+
+    private static readonly SearchValues<byte> Hexadecimal = SearchValues.Create("0123456789abcdefABCDEF \r"u8);
 
     /// <summary>Whether the name or the content indicates a key.</summary>
     public static bool IsSecret(string path, ReadOnlySpan<byte> content) =>
@@ -28,7 +31,7 @@ internal static class SecretFiles
         {
             if (!System.Buffers.Text.Base64.IsValid(content[line], out var bytes) || bytes is not (0 or 48 or 80))
                 return false;
-            if (content[line].ContainsAnyExcept("0123456789abcdefABCDEF \r"u8)) keys++;
+            if (content[line].ContainsAnyExcept(Hexadecimal)) keys++;
         }
 
         return keys >= 3;

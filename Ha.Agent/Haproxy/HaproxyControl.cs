@@ -44,6 +44,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
             }
         }
 
+        PrepareGeneratedFiles();
         if (check is not { StillGood: true }) check = Check(call);
         if (check.Problem is { } problem) return new(problem, 0, 0);
         if (unit?.Start(call) is { } started)
@@ -118,6 +119,8 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
             return before with { Result = NotReloaded(unbound) };
         if (before.IsUnreachable && FormerWorkers.ForbidReload(settings, environment))
             return before with { Result = NotReloaded(FormerWorkers.Problem.Text) };
+        // The reload would fail if the command line names a directory that has been deleted.
+        if (!Directory.Exists(settings.Generated.Directory)) PrepareGeneratedFiles();
         var answer = RuntimeSocket.AskMaster(settings.Socket, call.Left, "reload");
         // From 2.7 on it answers when it is done, with what went wrong; before it just closes.
         if (answer.Text.Contains("Success=0", StringComparison.Ordinal))
@@ -206,6 +209,19 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
     }
 
     private static int WorkerOf(string info) => (int)HaproxyLoad.Number(info, "Pid");
+
+    private void PrepareGeneratedFiles()
+    {
+        try
+        {
+            if (unit is null && Path.Exists(settings.MainPath)) Directory.CreateDirectory(settings.Generated.Directory);
+            ServerStates.Clear(settings.Generated);
+        }
+        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
+        {
+            // HAProxy must also start on a read-only disk.
+        }
+    }
 
     private string? PrepareSocket()
     {

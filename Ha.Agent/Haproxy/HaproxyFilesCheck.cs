@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Ha.Agent.Programs;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
@@ -12,12 +13,16 @@ namespace Ha.Agent.Haproxy;
 /// <param name="At">When the check began, UTC.</param>
 internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, OperationResult? Problem, DateTimeOffset At)
 {
+    private const string Alert = "[ALERT]";
     private const int KeptOutput = 16 * 1024;
     private const int MaxProblemLength = 500;
     private const int MaxConditionOutput = 120;
 
     /// <summary>Whether it was carried out; false when this machine had no process or memory for it.</summary>
     public bool WasRun { get; private init; } = true;
+
+    /// <summary>All errors that HAProxy printed.</summary>
+    public ImmutableArray<string> Alerts { get; private init; } = [];
 
     /// <summary>Whether the configuration on the disk is still the one that was found good.</summary>
     public bool StillGood => Problem is null && !Files.HaveChanged;
@@ -35,7 +40,11 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
         var files = HaproxyFiles.Find(settings.Config, environment);
         var hash = files.Hash();
         var problem = Check(settings, programs, environment, call, out var wasRun);
-        return new HaproxyFilesCheck(files, hash, problem, at) { WasRun = wasRun };
+        var alerts = problem is null ? [] : (call.Program?.Output ?? "").Split(Alert).Skip(1);
+        return new HaproxyFilesCheck(files, hash, problem, at)
+        {
+            WasRun = wasRun, Alerts = [.. alerts.Select(static text => FirstError(Alert + text))],
+        };
     }
 
     /// <summary>What HAProxy said first against it: its first line of severity ALERT, without the ceremony.</summary>
@@ -43,7 +52,7 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
     {
         var lines = output.Split('\n');
         var at = Math.Max(
-            0, Array.FindIndex(lines, static line => line.StartsWith("[ALERT]", StringComparison.Ordinal)));
+            0, Array.FindIndex(lines, static line => line.StartsWith(Alert, StringComparison.Ordinal)));
         var line = lines[at].TrimEnd();
         // From 3.0 on what is wrong with a certificate stands on the next line.
         if (line.EndsWith(" :", StringComparison.Ordinal) && at + 1 < lines.Length) line += " " + lines[at + 1].Trim();

@@ -54,6 +54,8 @@ internal sealed partial class HaproxyInstance
         string? refusal;
         try
         {
+            // A rollout is about to restart it.
+            if (NeedsRestart()) return;
             refusal = ReloadNow(known) is { IsHealthy: false } failed ? failed.Result.Output : null;
         }
         finally
@@ -84,7 +86,9 @@ internal sealed partial class HaproxyInstance
         if (known is null || ReferenceEquals(known, certificatesOf)) return;
         certificatesOf = known;
         var now = DateTimeOffset.UtcNow;
-        var ending = CertificateEnds.Find(known.Files, now);
+        // Managed certificates have their own warning, which knows about renewals.
+        var unmanaged = known.Files.Certificates.RemoveAll(Settings.Generated.Contains);
+        var ending = CertificateEnds.Find(known.Files with { Certificates = unmanaged }, now);
         ImmutableArray<HaproxyCertificate> before;
         lock (gate) (before, endingCertificates) = (endingCertificates, ending);
         var node = surroundings.Node;

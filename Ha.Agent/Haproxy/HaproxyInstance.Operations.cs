@@ -45,12 +45,7 @@ internal sealed partial class HaproxyInstance
                 case OperationKind.Start:
                     return Start(call, asked, control);
                 case OperationKind.Stop:
-                    // From now on its end is no news.
-                    Enter(asked, default);
-                    var stopped = control.Stop(call.Left);
-                    if (stopped.Outcome == OperationOutcome.Succeeded) stopped = UnitOf(asked)?.Stop(call) ?? stopped;
-                    Wake();
-                    return stopped;
+                    return Stop(call, asked);
                 case OperationKind.Announce or OperationKind.Cancel or OperationKind.Fence:
                     break;
             }
@@ -112,7 +107,17 @@ internal sealed partial class HaproxyInstance
 
     private static TimeSpan Least(TimeSpan left, TimeSpan right) => left < right ? left : right;
 
-    private OperationResult Start(AgentCall call, HaproxySettings asked, HaproxyControl control)
+    private OperationResult Stop(ProgramCall call, HaproxySettings of)
+    {
+        // First, so that the exit is not reported as a failure.
+        Enter(of, default);
+        var stopped = Control(of).Stop(call.Left);
+        if (stopped.Outcome == OperationOutcome.Succeeded) stopped = UnitOf(of)?.Stop(call) ?? stopped;
+        Wake();
+        return stopped;
+    }
+
+    private OperationResult Start(ProgramCall call, HaproxySettings asked, HaproxyControl control)
     {
         HaproxyFilesCheck? known;
         lock (gate) known = settings == asked ? configuration : null;
@@ -206,6 +211,8 @@ internal sealed partial class HaproxyInstance
         if (configuration is not { } check) return;
         // Before the first operation it may run already, started by an earlier life of the agent.
         var loaded = life.IsRunning ? loadedHash : life == Life.None ? LoadedContent.Kept(settings)?.Hash : null;
+        // An empty hash is compared with no other.
+        if (LoopClocks.Monotonic < rolloutDeadline) loaded = "";
         var found = (Hash: loaded ?? check.Hash ?? "", Problem: check.Problem?.Output ?? "");
         if (reportedConfiguration == found) return;
         reportedConfiguration = found;

@@ -217,7 +217,7 @@ internal sealed partial class HaproxyInstance
         lock (gate) (known, runs) = (configuration, life.IsRunning);
         if (known is { Files.HaveChanged: true })
         {
-            var files = HaproxyFiles.Find(of.Config, of.EnvironmentWith(surroundings.Environment));
+            var files = FindFiles(of);
             var atRest = files.IsSameAs(changedFiles);
             changedFiles = files;
             if (!atRest) return;
@@ -225,6 +225,8 @@ internal sealed partial class HaproxyInstance
         else if (known is not null && DateTimeOffset.UtcNow - known.At is var age && age >= TimeSpan.Zero
             && age < (known.Problem is null ? BetweenChecks : runs ? BetweenChecksWhileItRuns : BetweenChecksWhileBad))
         {
+            changedFiles = null;
+            lock (gate) ReportConfiguration();
             return;
         }
 

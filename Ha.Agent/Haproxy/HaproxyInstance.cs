@@ -21,6 +21,9 @@ internal sealed record HaproxySurroundings(string Node, string SocketDirectory, 
     /// <summary>Whether clients come through a resource here.</summary>
     public Func<string, HaproxyTurn> Turn { get; init; } = static _ => HaproxyTurn.Unknown;
 
+    /// <summary>Restarts a resource while another node serves its clients, if one can. Blocks.</summary>
+    public Action<string> Evacuate { get; init; } = static _ => { };
+
     /// <summary>Controls the units of this host; null if the host does not run systemd.</summary>
     public SystemdUnit? Systemd { get; init; }
 }
@@ -73,15 +76,6 @@ internal sealed partial class HaproxyInstance : IDisposable
         get
         {
             lock (gate) return life.IsRunning;
-        }
-    }
-
-    /// <summary>Its files and directories, separated by spaces.</summary>
-    public string Config
-    {
-        get
-        {
-            lock (gate) return settings.Config;
         }
     }
 

@@ -81,9 +81,18 @@ internal sealed class HaproxyInstances(HaproxySurroundings surroundings) : IAgen
     }
 
     /// <summary>The files and directories of an HAProxy, separated by spaces; null if there is none.</summary>
-    public string? ConfigOf(string resource)
+    public string? ConfigOf(string resource) => SettingsOf(resource)?.Config;
+
+    /// <summary>The current settings of an HAProxy; null if there is none.</summary>
+    public HaproxySettings? SettingsOf(string resource) => Find(resource)?.Settings;
+
+    /// <summary>Sends a command to the worker of an HAProxy; null if it does not run.</summary>
+    public SocketAnswer? Ask(string resource, string command) => Find(resource)?.Ask(command);
+
+    /// <summary>An HAProxy by its id; null if there is none.</summary>
+    public HaproxyInstance? Find(string resource)
     {
-        lock (gate) return byId.GetValueOrDefault(resource)?.Config;
+        lock (gate) return byId.GetValueOrDefault(resource);
     }
 
     /// <summary>Why an HAProxy of this node may not answer requests in time; null when all should.</summary>

@@ -99,7 +99,7 @@ internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int s
     // In another network it is another node's, or a container's.
     private static bool Serves(int id, string[] arguments, HaproxySettings settings)
     {
-        var at = Array.IndexOf(arguments, settings.ConfigPaths[0]);
+        var at = Array.IndexOf(arguments, settings.MainPath);
         if (at < 1 || arguments[at - 1] is not ("-f" or "--")) return false;
         return Path.GetFileName(arguments[0]).Contains("haproxy", StringComparison.Ordinal)
             && !arguments.Contains("-c")

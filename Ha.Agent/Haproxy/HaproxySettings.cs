@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ha.Agent.Files;
 using Ha.Core.Resources;
 
 namespace Ha.Agent.Haproxy;
@@ -6,6 +7,8 @@ namespace Ha.Agent.Haproxy;
 /// <summary>An HAProxy as configured: <c>builtin:haproxy</c>.</summary>
 internal sealed record HaproxySettings
 {
+    private readonly string configured = "";
+
     /// <summary>The systemd service that runs it; null if the agent starts the program itself.</summary>
     public string? Unit { get; init; }
 
@@ -16,17 +19,36 @@ internal sealed record HaproxySettings
     public HaproxySettings AsConfigured() => this with { Command = null };
 
     /// <summary>Configuration files and directories, separated by spaces.</summary>
-    public required string Config { get => Command is null ? field : string.Join(' ', Command.ConfigPaths); init; }
+    public required string Config { get => string.Join(' ', ConfigPaths); init => configured = value; }
 
-    /// <summary>The paths in <see cref="Config"/>; the first is the main one.</summary>
-    public string[] ConfigPaths => HaproxyParameters.ConfigPaths(Config);
+    /// <summary>The main file or directory.</summary>
+    public string MainPath => GivenPaths.First();
 
-    /// <summary>The arguments that make HAProxy read them.</summary>
-    public IEnumerable<string> ConfigArguments => ConfigPaths.SelectMany(static path => new[] { "-f", path });
+    /// <summary>Where the cluster puts its generated files.</summary>
+    public GeneratedLayout Generated => GeneratedLayout.Beside(MainPath);
+
+    /// <summary>Whether generated services are on disk.</summary>
+    public bool HasServices => File.Exists(Generated.ServicesFile);
+
+    /// <summary>The files and directories of the user.</summary>
+    public IEnumerable<string> UserPaths => GivenPaths.Where(path => path != Generated.Directory);
+
+    /// <summary>The directories in which its files can be managed.</summary>
+    public IEnumerable<string> Directories => UserPaths.Append(Generated.Directory)
+        .Select(static path => Path.GetDirectoryName(path) is { } parent && Confinement.IsServiceDirectory(parent)
+            ? parent : path).Distinct();
+
+    /// <summary>The paths in <see cref="Config"/>; the generated ones are last.</summary>
+    public string[] ConfigPaths => HasServices ? [.. UserPaths, Generated.Directory] : [.. UserPaths];
+
+    /// <summary>The arguments that make HAProxy read them, and by a reload also services that come later.</summary>
+    public IEnumerable<string> ConfigArguments =>
+        (Directory.Exists(Generated.Directory) ? UserPaths.Append(Generated.Directory) : UserPaths)
+        .SelectMany(static path => new[] { "-f", path });
 
     /// <summary>The arguments that check the configuration. Options such as <c>-L</c> affect the result.</summary>
-    public IReadOnlyList<string> CheckArguments =>
-        ["-c", .. Command?.Arguments.Where(static word => word != "-q") ?? ConfigArguments];
+    public IReadOnlyList<string> CheckArguments => Command is null ? ["-c", .. ConfigArguments]
+        : ["-c", .. Command.Arguments.Where(static word => word != "-q"), .. Command.MissingArguments()];
 
     /// <summary>The program.</summary>
     public required string Binary { get => Command?.Program ?? field; init; }
@@ -46,6 +68,8 @@ internal sealed record HaproxySettings
 
     /// <summary>How long sessions may go on at a stop.</summary>
     public TimeSpan StopGrace { get; init; } = TimeSpan.FromSeconds(HaproxyParameters.StopGrace.Preset);
+
+    private IEnumerable<string> GivenPaths => Command?.ConfigPaths ?? HaproxyParameters.ConfigPaths(configured);
 
     /// <summary>Its NAME=value entries: those of the unit override those that every program gets.</summary>
     public IReadOnlyList<string> EnvironmentWith(IReadOnlyList<string> common) => Command is null ? common
@@ -84,7 +108,7 @@ internal sealed record HaproxySettings
             CheckTimeout = TimeSpan.FromMilliseconds(Number(HaproxyParameters.CheckTimeout, ref problem)),
             StopGrace = TimeSpan.FromSeconds(Number(HaproxyParameters.StopGrace, ref problem)),
         };
-        if (settings.ConfigPaths.Append(settings.Binary).Append(socket).FirstOrDefault(static path =>
+        if (settings.GivenPaths.Append(settings.Binary).Append(socket).FirstOrDefault(static path =>
             !HaproxyParameters.IsPath(path)) is { } bad) problem = $"'{bad}' is not an absolute path";
         if (settings.Unit is { } unit && !HaproxyParameters.IsUnit(unit))
             problem = $"'{unit}' is not the name of a systemd service";

@@ -43,15 +43,16 @@ internal sealed class HaproxyUnit(string name, SystemdUnit systemd)
         return null;
     }
 
-    /// <summary>Starts the unit, with a master socket. An active unit is restarted.</summary>
+    /// <summary>Starts the unit, with a master socket and the services. An active unit is restarted.</summary>
     public OperationResult Start(ProgramCall call)
     {
         if (ReadDefinition(call, out var state, out var problem) is not { } command) return problem;
-        if (command.Socket is null)
+        var (socket, services) = (command.Socket is null ? SocketArguments : [], command.MissingArguments());
+        if (socket.Length + services.Length > 0)
         {
-            var line = string.Join(' ', [command.Program, .. SocketArguments, .. state.StartArguments]);
+            var line = string.Join(' ', [command.Program, .. socket, .. state.StartArguments, .. services]);
             Directory.CreateDirectory(Path.GetDirectoryName(SocketDropIn)!);
-            File.WriteAllText(SocketDropIn, "# Written by ha-agent: the cluster needs HAProxy's master socket.\n"
+            File.WriteAllText(SocketDropIn, "# Written by ha-agent: adds the master socket and generated services.\n"
                 + $"[Service]\nExecStart=\nExecStart={line.Replace("%", "%%", StringComparison.Ordinal)}\n");
             if (systemd.ReloadDefinitions(call) is { } failure) return failure;
         }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.RegularExpressions;
+using Ha.Agent.Files;
 
 namespace Ha.Agent.Haproxy;
 
@@ -37,6 +38,14 @@ internal sealed partial record UnitCommand(
             ? Split(ValueOf(whole)) : [Braced().Replace(word, ValueOf)];
         return new(program, [.. words.SelectMany(ExpandWord)],
             [.. variables.Select(static pair => $"{pair.Key}={pair.Value}")]);
+    }
+
+    /// <summary>The arguments to append so that HAProxy loads the generated services, if there are any.</summary>
+    public string[] MissingArguments()
+    {
+        var generated = GeneratedLayout.Beside(ConfigPaths.First());
+        if (ConfigPaths.Contains(generated.Directory) || !File.Exists(generated.ServicesFile)) return [];
+        return Arguments.Contains("--") ? [generated.Directory] : ["-f", generated.Directory];
     }
 
     /// <summary>The same with the arguments of a running master, except those that its reloads have added.</summary>

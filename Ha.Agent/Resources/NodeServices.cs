@@ -3,6 +3,7 @@ using Ha.Agent.Configuration;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Health;
 using Ha.Agent.Interop;
+using Ha.Agent.LocalInstall;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
@@ -39,8 +40,9 @@ internal sealed class NodeServices : IDisposable
     /// <param name="agent">The agent around it.</param>
     /// <param name="configured">What holds at the start.</param>
     /// <param name="completed">Takes the end of each operation.</param>
-    public NodeServices(
-        AgentSurroundings agent, ActiveConfiguration configured, Action<OperationCompleted> completed)
+    /// <param name="execute">Submits a command to the cluster; returns whether it was accepted.</param>
+    public NodeServices(AgentSurroundings agent, ActiveConfiguration configured, Action<OperationCompleted> completed,
+        Func<OperatorCommand, bool> execute)
     {
         (this.agent, this.configured) = (agent, configured);
         var (environment, reports) = (agent.Environment, agent.Reports);
@@ -70,7 +72,10 @@ internal sealed class NodeServices : IDisposable
         {
             Turn = resource => HaproxyTurns.Of(resource, this.configured, agent.Publication.Current?.Snapshot),
             Systemd = systemd.IsInit ? systemd : null,
+            Evacuate = resource => new Evacuation(Host!, execute).Run(resource),
         });
+        Host = new ServiceHost(agent.Node, Haproxies, programs, environment.Variables, () => this.configured,
+            () => agent.Publication.Current?.Snapshot);
         started = StartedScripts.Of(agent.Paths.RuntimeDirectory);
         void Warn(string resource, Message message) => reports.OfResource(resource, message);
         Operations = new LocalResources(new VirtualIps(new VirtualIpResource(agent.Routes, announcer), Addresses),
@@ -107,6 +112,9 @@ internal sealed class NodeServices : IDisposable
 
     /// <summary>The instances of HAProxy.</summary>
     public HaproxyInstances Haproxies { get; }
+
+    /// <summary>The services that load managed files.</summary>
+    public ServiceHost Host { get; }
 
     /// <summary>Health checks.</summary>
     public HealthChecks Checks { get; }

@@ -118,7 +118,7 @@ internal sealed class FileRequests(FileSets sets)
             throw new RejectedException(ChangeRejectionKind.TooLarge, excess);
         return new()
         {
-            Errors = sets.Local.Validate(proposed),
+            Errors = sets.Local.Validate(committed, proposed),
             Differences = FileComparison.Of(sets.Blobs, [.. committed.Files, .. change.Originals], proposed.Files),
         };
     }

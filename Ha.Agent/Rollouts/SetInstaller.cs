@@ -27,8 +27,9 @@ internal sealed class SetInstaller(string name, RolloutContext context)
         var target = Store.ReadContent(Store.ReadRevision(order.Revision).Manifest);
         var change = Store.Read(order.Change, RolloutJson.Default.FileChange);
         isActive = context.Local.IsActive(target.Definition);
-        var edits = FindProtected(Store.FindContent(_state.Manifest), committed, target, change);
-        return edits.IsEmpty ? context.Local.Validate(target) : edits;
+        var installed = Store.FindContent(_state.Manifest);
+        return FindProtected(installed, committed, target, change) is { IsEmpty: false } edits ? edits : context.Local
+            .Validate(WithoutOverwritten(installed, target, change.OverwritesAll, change.Overwrite), target);
     }
 
     /// <summary>Installs a proposed revision so that it can be undone.</summary>
@@ -48,8 +49,8 @@ internal sealed class SetInstaller(string name, RolloutContext context)
     /// <summary>Installs the committed revision. Nobody can be asked, so differing files are preserved.</summary>
     public ImmutableArray<FileError> CatchUp(Revision head, FileSetContent target)
     {
-        if (context.Local.Validate(target) is { IsEmpty: false } invalid) return invalid;
         var previous = WithoutOverwritten(Store.FindContent(_state.Manifest), target, _state.OverwritesAll, []);
+        if (context.Local.Validate(previous, target) is { IsEmpty: false } invalid) return invalid;
         var replaced = FindEndangered(previous, target);
         foreach (var path in replaced) Store.Disk.Preserve(path);
         if (Install(previous, target, head.Manifest, rolloutId: null) is { IsEmpty: false } errors)

@@ -41,7 +41,8 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
 
     public string TextOf(ManagedFile file) => Encoding.UTF8.GetString(read(file.Hash));
 
-    public ImmutableArray<FileError> Validate(FileSetContent proposed) => Find(proposed, Invalid);
+    public ImmutableArray<FileError> Validate(FileSetContent? previous, FileSetContent proposed) =>
+        Find(proposed, Invalid);
 
     public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target)
     {
@@ -89,10 +90,6 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
     public GeneratedLayout? LayoutOf(string resource) => null;
 
     public bool IsActive(FileSetDefinition definition) => Serves;
-
-    public void Hold(string resource, string reason) => throw new NotSupportedException();
-
-    public void Release(string resource) => throw new NotSupportedException();
 
     private void Write(Dictionary<string, string?> changes)
     {

@@ -1,0 +1,133 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Ha.Agent.Files;
+using Ha.Agent.Haproxy;
+using Ha.Agent.State;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.LocalInstall;
+
+/// <summary>Validates, installs and restores versions of file sets on this node.</summary>
+/// <param name="host">The services that load them.</param>
+/// <param name="blobs">The contents.</param>
+/// <param name="journals">The directory of the <see cref="UndoJournal"/>s.</param>
+internal sealed class LocalFiles(ServiceHost host, BlobStore blobs, string journals) : ILocalFiles
+{
+    private readonly DiskFiles disk = new(blobs);
+
+    /// <summary>Whether an exception reports a fault of a disk or a file.</summary>
+    public static bool IsDiskError(Exception error) =>
+        error is IOException or UnauthorizedAccessException or StateException or JsonException;
+
+    /// <inheritdoc/>
+    public ImmutableArray<FileError> Validate(FileSetContent? previous, FileSetContent proposed) => Guarded(() =>
+    {
+        var (service, writes) = (ServiceOf(proposed.Definition), WritesOf(previous, proposed));
+        if (writes.Count == 0) return service.Validate();
+        // Without the privilege, only the validation between installation and reload remains.
+        ImmutableArray<FileError> errors = [];
+        return StagedView.TryRun(writes, disk, () => errors = service.Validate()) ? errors : [];
+    });
+
+    /// <inheritdoc/>
+    public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target) => Load(target, () =>
+    {
+        var writes = WritesOf(previous, target);
+        UndoJournal.Of(journals, target.Name).Install(target, writes, disk);
+        // An adopted edit is on disk already, but the service may not have loaded it.
+        return writes.Count > 0 || (previous is { Files.IsEmpty: false } && target.Files.Except(previous.Files).Any());
+    });
+
+    /// <inheritdoc/>
+    public ImmutableArray<FileError> Restore(FileSetContent failed, FileSetContent? previous) =>
+        Load(previous ?? failed, () => UndoJournal.Of(journals, failed.Name).Undo(failed));
+
+    /// <inheritdoc/>
+    public void Complete(FileSetContent installed)
+    {
+        HaproxyOf(installed.Definition)?.EndRollout();
+        UndoJournal.Of(journals, installed.Name).Discard();
+    }
+
+    /// <inheritdoc/>
+    public ImmutableArray<FileError> Recover() => Guarded(() =>
+    {
+        foreach (var directory in Directory.Exists(journals) ? Directory.GetDirectories(journals) : [])
+            new UndoJournal(directory).Recover();
+        return [];
+    });
+
+    /// <inheritdoc/>
+    public ImmutableArray<string> FindDrift(FileSetContent installed) =>
+        [.. installed.Files.Where(file => !disk.Has(file)).Select(static file => file.Path)];
+
+    /// <inheritdoc/>
+    public ChangeRejection? CheckDefinition(FileSetDefinition definition) =>
+        FileAdmission.CheckDefinition(definition, host.Configuration());
+
+    /// <inheritdoc/>
+    public ChangeRejection? CheckPath(FileSetDefinition definition, string path) => AdmissionOf(definition).Check(path);
+
+    /// <inheritdoc/>
+    public ImportResult Import(FileSetDefinition definition, string path, bool withLoaded = true) =>
+        AdmissionOf(definition).Import(path, withLoaded, disk);
+
+    /// <inheritdoc/>
+    public ImmutableArray<FileSetContent> ImplicitSets() =>
+    [
+        .. from resource in host.Configuration().Groups.SelectMany(static g => g.Resources).Where(HaproxySettings.Knows)
+           let settings = host.Haproxies.SettingsOf(resource.Id)
+           where settings is not null
+           select new FileSetContent(
+               resource.Id, new() { Resource = resource.Id, Directories = [.. settings.Directories] }, []),
+    ];
+
+    /// <inheritdoc/>
+    public ImmutableArray<string> Unmanaged(FileSetContent content) =>
+        [.. AdmissionOf(content.Definition).Addable.Except(content.Files.Select(static file => file.Path))];
+
+    /// <inheritdoc/>
+    public GeneratedLayout? LayoutOf(string resource) =>
+        host.Haproxies.SettingsOf(resource) is ({ Unit: null } or { Command: not null }) and var settings
+            ? settings.Generated : null;
+
+    /// <inheritdoc/>
+    public bool IsActive(FileSetDefinition definition) => host.Serves(definition.Resource);
+
+    private HaproxyInstance? HaproxyOf(FileSetDefinition definition) =>
+        definition.Resource is { } resource ? host.Haproxies.Find(resource) : null;
+
+    private IFileService ServiceOf(FileSetDefinition definition) =>
+        (IFileService?)HaproxyOf(definition) ?? new CommandService(definition, host);
+
+    private FileAdmission AdmissionOf(FileSetDefinition definition) => new(definition, HaproxyOf(definition));
+
+    private ImmutableArray<FileError> Load(FileSetContent set, Func<bool> write) =>
+        Guarded(() => ServiceOf(set.Definition).Load(write));
+
+    private List<FileWrite> WritesOf(FileSetContent? previous, FileSetContent target)
+    {
+        var confinement = new Confinement(target.Definition.Directories);
+        var before = previous?.Files ?? [];
+        var removed = before.Where(static file => file.Origin != FileOrigin.User).Select(static file => file.Path)
+            .Except(target.Files.Select(static file => file.Path));
+        return
+        [
+            .. target.Files.Except(before).Where(file => !disk.Has(file))
+                .Select(file => new FileWrite(confinement.Locate(file.Path), file)),
+            .. removed.Select(path => new FileWrite(confinement.Locate(path), File: null)),
+        ];
+    }
+
+    private ImmutableArray<FileError> Guarded(Func<ImmutableArray<FileError>> operation)
+    {
+        try
+        {
+            return operation();
+        }
+        catch (Exception error) when (IsDiskError(error))
+        {
+            return [new() { Node = host.Node, Message = error.Message }];
+        }
+    }
+}

@@ -1,0 +1,27 @@
+using Ha.Agent.Haproxy;
+using Ha.Agent.Programs;
+using Ha.Core.ClusterConfiguration;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.LocalInstall;
+
+/// <summary>The services of this node, as far as their files are concerned.</summary>
+/// <param name="Node">The name of this node.</param>
+/// <param name="Haproxies">Its HAProxy resources.</param>
+/// <param name="Programs">Runs the commands of other services.</param>
+/// <param name="Environment">The NAME=value entries that they get.</param>
+/// <param name="Configuration">The active configuration.</param>
+/// <param name="Cluster">The latest snapshot; null before the first.</param>
+internal sealed record ServiceHost(string Node, HaproxyInstances Haproxies, ProgramRun Programs,
+    IReadOnlyList<string> Environment, Func<ActiveConfiguration> Configuration, Func<ClusterSnapshot?> Cluster)
+{
+    /// <summary>Whether a resource runs here. One that is starting may have read its files already.</summary>
+    public bool Runs(string resource) => (Cluster()?.Groups ?? []).SelectMany(static group => group.Resources)
+        .Where(other => other.Id == resource).SelectMany(static found => found.Nodes)
+        .Any(state => state.Node == Node && state.State is ResourceState.Started or ResourceState.Starting);
+
+    /// <summary>Whether a resource serves clients here; for null, whether any virtual IP is here.</summary>
+    public bool Serves(string? resource) => resource is null
+        ? Configuration().Groups.SelectMany(static group => group.Resources).Any(vip => vip.IsVip && Runs(vip.Id))
+        : Runs(resource) && HaproxyTurns.Of(resource, Configuration(), Cluster()) != HaproxyTurn.Waits;
+}

@@ -1,0 +1,228 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using Ha.Agent.Files;
+using Ha.Agent.LocalInstall;
+using Ha.Agent.Programs;
+using Ha.Agent.Tests.Haproxy;
+using Ha.Agent.Tests.Hosts;
+using Ha.Agent.Tests.Service;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Tests.LocalInstall;
+
+/// <summary>Versions of file sets on one node, with real services.</summary>
+public sealed class LocalFilesTests : IDisposable
+{
+    private const string Defaults =
+        "defaults\n  mode http\n  timeout connect 1s\n  timeout client 9s\n  timeout server 9s\n";
+
+    private readonly HaproxyBench bench = new();
+    private readonly TemporaryFolder outside = new();
+    private readonly BlobStore blobs;
+    private readonly LocalFiles local;
+    private FileSetDefinition definition;
+
+    public LocalFilesTests()
+    {
+        blobs = new BlobStore(outside.File("blobs"));
+        definition = new() { Resource = HaproxyBench.Id, Directories = [.. bench.Settings.Directories] };
+        local = new LocalFiles(new ServiceHost("s1", bench.Instances, new ProgramRun(null, null), ["LANG=C"],
+            static () => ProbedCluster.Configured(), static () => null), blobs, outside.File("journals"));
+    }
+
+    public void Dispose()
+    {
+        bench.Dispose();
+        outside.Dispose();
+    }
+
+    [Fact]
+    public void Validation_SeesNewFilesAtTheirPaths_AndLeavesTheDiskAlone()
+    {
+        var before = File.ReadAllText(bench.Config);
+
+        Assert.Empty(Validate(WithPage()));
+
+        Assert.Equal(before, File.ReadAllText(bench.Config));
+        Assert.False(Directory.Exists(bench.File("pages")));
+    }
+
+    [Fact]
+    public void InvalidConfiguration_IsReportedAtEachLine()
+    {
+        var errors = Validate(Set(("haproxy.cfg", Defaults + "  wrong\n\n  worse\n")));
+
+        Assert.Equal([6, 8], errors.Select(static error => error.Line));
+        Assert.All(errors, error => Assert.Equal(("s1", bench.Config), (error.Node, error.Path)));
+    }
+
+    [Fact]
+    public void PortOfAnotherProcess_FailsTheValidation()
+    {
+        Start();
+        using var other = bench.Host.Run(static () => new TcpListener(IPAddress.Loopback, 8081));
+        bench.Host.Run(() => other.Start());
+
+        Assert.Single(Validate(Set(("haproxy.cfg", Defaults + "frontend f\n  bind 127.0.0.1:8081\n"))));
+    }
+
+    [Fact]
+    public void Restore_ServesTheUnmanagedOriginalAgain_AndDeletesNewFiles()
+    {
+        Start();
+        Assert.Empty(Apply(null, WithPage()));
+        Assert.Equal(("page", ""), (bench.Request(), bench.ToldHash));
+
+        Assert.Empty(bench.Host.Run(() => local.Restore(WithPage(), null)));
+        local.Complete(Set());
+
+        Assert.Equal("hello", bench.Request());
+        Assert.False(File.Exists(bench.File("pages/index.txt")));
+        Assert.NotEmpty(bench.ToldHash);
+    }
+
+    [Fact]
+    public void VersionThatFailsTheCheckUrl_FailsTheVerification()
+    {
+        bench.Parameters["check_url"] = "http://127.0.0.1:8080/";
+        Start();
+
+        Assert.Single(Apply(null, Set(("haproxy.cfg", Defaults + "frontend f\n  bind 127.0.0.1:8080\n"))));
+    }
+
+    [Fact]
+    public void AddingTheLoadedFiles_ReloadsNothing()
+    {
+        File.WriteAllText(outside.File("blocked.lst"), "192.0.2.1\n");
+        bench.WriteConfiguration(more: $"http-request deny if {{ src -f {outside.File("blocked.lst")} }}");
+        Start();
+        var worker = bench.FindWorker();
+
+        var files = local.Import(definition, bench.Config).Files;
+
+        Assert.Equivalent(new[] { bench.Config, outside.File("blocked.lst") }, files.Select(static f => f.Path), true);
+        Assert.Empty(Apply(null, Set() with { Files = files }));
+        Assert.Equal(worker, bench.FindWorker());
+    }
+
+    [Fact]
+    public void ServerThatIsDown_StaysDownAcrossAReload_UnlessItsDefinitionChanges()
+    {
+        Start();
+        FileSetContent Services(string comment, int port) => Set(("ha-appliance/services.cfg", $"""
+            {Defaults}# {comment}
+            backend generated
+              load-server-state-from-file local
+              server-state-file-name {bench.Settings.Generated.ServerStateFile}
+              server one 127.0.0.1:{port}
+            """ + "\n"));
+        bool IsUp() => bench.Status().Backends.Single(static backend => backend.Name == "generated").IsUp;
+        Assert.Empty(Apply(null, Services("first", 9001)));
+        bench.Instances.Ask(HaproxyBench.Id, "set server generated/one health down");
+
+        Assert.Empty(Apply(null, Services("second", 9001)));
+        Assert.False(IsUp());
+
+        Assert.Empty(Apply(null, Services("second", 9002)));
+        Assert.True(IsUp());
+    }
+
+    [Fact]
+    public void InterruptedInstallation_IsUndoneAtTheNextStart()
+    {
+        var before = File.ReadAllText(bench.Config);
+        var set = Set(("haproxy.cfg", "new"), ("second", "new"));
+        // The second rename fails.
+        Directory.CreateDirectory(bench.File("second"));
+        Assert.ThrowsAny<IOException>(() => UndoJournal.Of(outside.File("journals"), set.Name)
+            .Install(set, [.. set.Files.Select(static file => new FileWrite(file.Path, file))], new DiskFiles(blobs)));
+        Assert.Equal("new", File.ReadAllText(bench.Config));
+
+        Assert.Empty(local.Recover());
+
+        Assert.Equal(before, File.ReadAllText(bench.Config));
+    }
+
+    [Fact]
+    public void EditOnDisk_IsDrift_AndSurvivesAChangeOfAnotherFile()
+    {
+        var (first, second) = (Set(("a.map", "1"), ("b.map", "1")), Set(("a.map", "1"), ("b.map", "2")));
+        Assert.Empty(Apply(null, first));
+        Assert.Empty(local.FindDrift(first));
+        File.WriteAllText(bench.File("a.map"), "x");
+
+        Assert.Empty(Apply(first, second));
+
+        Assert.Equal(bench.File("a.map"), Assert.Single(local.FindDrift(second)));
+    }
+
+    [Theory]
+    [InlineData("../escape")]
+    [InlineData("link/file")]
+    [InlineData("dangling")]
+    [InlineData("loop")]
+    [InlineData("ha-appliance/services.cfg")]
+    public void PathOutsideTheServicesOwnFiles_IsRejected(string name)
+    {
+        File.CreateSymbolicLink(bench.File("link"), outside.File(""));
+        File.CreateSymbolicLink(bench.File("dangling"), outside.File("absent"));
+        File.CreateSymbolicLink(bench.File("loop"), "loop");
+
+        Assert.Equal(ChangeRejectionKind.Invalid, local.CheckPath(definition, bench.File(name))?.Kind);
+        Assert.Empty(local.Import(definition, bench.File(name)).Files);
+    }
+
+    [Fact]
+    public void LinkThatExistsOnlyOnThisNode_IsNotWrittenThrough()
+    {
+        File.CreateSymbolicLink(bench.File("a.map"), outside.File("victim"));
+
+        Assert.Single(Apply(null, Set(("a.map", "1"))));
+
+        Assert.False(File.Exists(outside.File("victim")));
+    }
+
+    [Theory]
+    [InlineData("nginx -t -e stderr -c", "events {}\nwrong on;\n")]
+    [InlineData("dnsmasq --test -C", "port=0\nwrong=on\n")]
+    public void OtherService_ReportsFileAndLine(string validate, string content)
+    {
+        var path = bench.File("other.conf");
+        definition = definition with { Resource = null, Validate = [.. validate.Split(' '), path], Reload = ["true"] };
+        Assert.Null(local.CheckDefinition(definition));
+
+        var error = Assert.Single(Validate(Set(("other.conf", content))));
+
+        Assert.Equal((path, 2), (error.Path, error.Line));
+    }
+
+    [Theory]
+    [InlineData("/etc")]
+    [InlineData("/etc/ha.d")]
+    [InlineData("/var/lib")]
+    [InlineData("etc/nginx")]
+    public void DirectoryThatIsNotOneServices_IsRejected(string directory) => Assert.NotNull(
+        local.CheckDefinition(new() { Directories = [directory], Validate = ["true"], Reload = ["true"] }));
+
+    private void Start() => Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Start).Outcome);
+
+    private ImmutableArray<FileError> Validate(FileSetContent set) => bench.Host.Run(() => local.Validate(null, set));
+
+    private ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target) =>
+        bench.Host.Run(() => local.Apply(previous, target));
+
+    private FileSetContent WithPage() => Set(
+        ("haproxy.cfg", $"{Defaults}frontend web\n  bind 127.0.0.1:8080\n"
+            + $"  http-request return content-type text/plain file {bench.File("pages/index.txt")}\n"),
+        ("pages/index.txt", "page"));
+
+    private FileSetContent Set(params (string Name, string Text)[] files) => new(HaproxyBench.Id, definition,
+    [
+        .. files.Select(file => new ManagedFile
+        {
+            Path = bench.File(file.Name), Hash = blobs.Add(Encoding.ASCII.GetBytes(file.Text)), Size = file.Text.Length,
+        }),
+    ]);
+}
