@@ -1,4 +1,5 @@
 using Ha.Agent.Commands;
+using Ha.Agent.Rollouts;
 
 namespace Ha.Agent.Backups;
 
@@ -15,6 +16,7 @@ internal sealed record BackupLayout(AgentPaths Paths, string Root = "/")
 
     public const string Config = Files + AgentPaths.DefaultConfigDirectory;
     public const string State = Files + AgentPaths.DefaultStateDirectory;
+    public const string FileStore = State + "/" + StoreDisk.Folder;
     public const string Settings = Files + "/etc/ha-appliance";
     public const string Api = Files + "/var/lib/ha-api";
     public const string Web = Files + "/var/lib/ha-web";
@@ -38,6 +40,12 @@ internal sealed record BackupLayout(AgentPaths Paths, string Root = "/")
 
     /// <summary>The files that each node contributes to a backup.</summary>
     public static readonly string[] NodeFiles = [HaCf, .. ServiceDefaults, .. AuditLogs];
+
+    /// <summary>
+    /// The names of the directories that the agent fills from the file store. A backup omits them and a restore empties
+    /// them, because HAProxy would load a file that the restored version lacks.
+    /// </summary>
+    public IReadOnlyList<string> Generated { get; init; } = [];
 
     /// <summary>Whether a name is a directory's own, or lies below it.</summary>
     public static bool IsIn(string name, string directory) =>

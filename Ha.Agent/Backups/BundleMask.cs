@@ -63,6 +63,20 @@ internal sealed partial class BundleMask
         return System.Text.Encoding.UTF8.GetString(buffer.ToArray()) + "\n";
     }
 
+    /// <summary>Masks a list of file sets or certificates, which also has commands and their output.</summary>
+    public string Managed(JsonNode? tree)
+    {
+        foreach (var value in ConfiguredValue.Strings(tree).ToList())
+        {
+            var isFreeText = value.Parent is JsonArray words
+                ? words.GetPropertyName() is "validate" or "reload" && value.GetElementIndex() > 0
+                : value.GetPropertyName() is "message" or "problem" or "email" or "directoryCa";
+            if (isFreeText) ConfiguredValue.Replace(value, SafeValues.Mask);
+        }
+
+        return Json(tree);
+    }
+
     /// <summary>Masks ha.cf.</summary>
     public static string HaCf(string text) => Lines(text, static line => Words(line) switch
     {

@@ -1,6 +1,7 @@
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Incidents;
 using Ha.Agent.Interop;
+using Ha.Agent.Rollouts;
 
 namespace Ha.Agent.Backups;
 
@@ -24,9 +25,11 @@ internal sealed class FileCollector(BackupLayout layout, Staging staging)
     {
         Add(BackupLayout.Config);
         foreach (var name in BackupLayout.OwnDirectories.Concat(BackupLayout.ServiceDefaults)) Add(name);
+        // After the configuration, so that the store has the certificates that its services name.
+        AddFileStore();
         foreach (var name in serviceFiles.Concat(FilesInEnvironment()).Select(BackupLayout.NameOf))
         {
-            if (name == BackupLayout.Files || staging.Entries.ContainsKey(name)
+            if (name == BackupLayout.Files || staging.Entries.ContainsKey(name) || IsGenerated(name)
                 || FileStatus.Of(layout.HostPath(name)) is null) continue;
             AddParents(name);
             Add(name);
@@ -64,6 +67,29 @@ internal sealed class FileCollector(BackupLayout layout, Staging staging)
         .Where(value => value.StartsWith('/')
             && FileStatus.Of(layout.HostPath(BackupLayout.NameOf(value))) is { IsFile: true });
 
+    private bool IsGenerated(string name) => staging.Entries.ContainsKey(BackupLayout.FileStore)
+        && layout.Generated.Any(directory => BackupLayout.IsIn(name, directory));
+
+    private void AddFileStore()
+    {
+        var directory = StagedEntry.Private with { IsDirectory = true, Mode = Staging.OwnerOnlyDirectory };
+        try
+        {
+            foreach (var (path, content) in StoreBackup.Read(layout.HostPath(BackupLayout.State)))
+            {
+                var name = $"{BackupLayout.State}/{path}";
+                for (var parent = Path.GetDirectoryName(name)!; parent != BackupLayout.State;
+                    parent = Path.GetDirectoryName(parent)!) staging.Add(parent, directory);
+                staging.Add(name, StagedEntry.Private, new MemoryStream(content));
+            }
+        }
+        catch (Exception e) when (RevisionStore.IsFailure(e))
+        {
+            throw new BackupException("no backup was written, because the managed files cannot be copied "
+                + $"({e.Message}); remove the cause, or back up on another node");
+        }
+    }
+
     private void AddParents(string name)
     {
         for (var parent = Path.GetDirectoryName(name)!; parent != BackupLayout.Files;
@@ -75,6 +101,7 @@ internal sealed class FileCollector(BackupLayout layout, Staging staging)
 
     private void Add(string name, int depth = 0)
     {
+        if (name == BackupLayout.FileStore || IsGenerated(name)) return;
         var path = layout.HostPath(name);
         var isState = name.StartsWith(BackupLayout.Files + "/var/lib/ha-", StringComparison.Ordinal);
         if (isState && (SkippedEndings.Any(ending => name.EndsWith(ending, StringComparison.Ordinal))

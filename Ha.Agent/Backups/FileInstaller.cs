@@ -63,6 +63,7 @@ internal sealed class FileInstaller(BackupLayout layout, Staging staging, string
     {
         // A leftover write-ahead log or journal file would be mixed with the restored state.
         foreach (var directory in BackupLayout.OwnDirectories.Where(staging.Entries.ContainsKey)) Clear(directory);
+        foreach (var directory in layout.Generated) Clear(directory);
         Keep(RestorePlan.NodeInfo, remove: true);
         foreach (var (name, entry) in Entries)
         {

@@ -5,8 +5,11 @@ namespace Ha.Agent.Backups;
 /// <summary>The first entry of every archive (docs/backup.md).</summary>
 internal sealed record Manifest
 {
-    /// <summary>The format that this version writes, and the newest that it reads.</summary>
-    public const int CurrentFormat = 1;
+    /// <summary>The format of a backup with managed files, and the newest that this version reads.</summary>
+    public const int CurrentFormat = 2;
+
+    /// <summary>The format of all other archives, which every version reads.</summary>
+    public const int FirstFormat = 1;
 
     /// <summary>The kind of an archive that <c>restore</c> accepts.</summary>
     public const string Backup = "backup";
@@ -44,7 +47,7 @@ internal sealed record Manifest
     /// <summary>The manifest of an archive that this node writes now.</summary>
     public static Manifest Create(string kind, string node) => new()
     {
-        Format = CurrentFormat, Kind = kind, Version = typeof(Manifest).Assembly.GetName().Version!.ToString(3),
+        Format = FirstFormat, Kind = kind, Version = typeof(Manifest).Assembly.GetName().Version!.ToString(3),
         CreatedAt = DateTimeOffset.UtcNow, Node = node, HostName = ThisHostName,
         SourceAddresses = new Dictionary<string, string>(), MissingNodes = new Dictionary<string, string>(),
     };

@@ -78,6 +78,8 @@ internal sealed class NodeDiagnostics
         yield return ("snapshot.json", () => Query(ControlMethod.Snapshot));
         yield return ("results.json", () => Query(ControlMethod.Results));
         yield return ("incidents.json", () => Query(ControlMethod.Incidents));
+        yield return ("files.json", () => Query(ControlMethod.Files));
+        yield return ("certificates.json", () => Query(ControlMethod.Certificates));
         yield return ("events.jsonl", Events);
         yield return ("config/ha.cf", () => BundleMask.HaCf(Config("ha.cf")));
         yield return ("config/haresources", () => BundleMask.HaResources(Config("haresources")));
@@ -116,8 +118,14 @@ internal sealed class NodeDiagnostics
     private string Query(ControlMethod method)
     {
         using var agent = ControlClient.Connect(layout.Paths.RuntimeDirectory);
-        var reply = agent.Ask(new ControlRequest { Id = 0, Method = method });
-        return Json(JsonSerializer.SerializeToUtf8Bytes(reply, HaJson.Default.ControlReply));
+        var reply = agent.Ask(new ControlRequest
+        {
+            Id = 0, Method = method,
+            Files = method == ControlMethod.Files ? new() { Action = FileAction.List } : null,
+            Certificates = method == ControlMethod.Certificates ? new() { Action = CertificateAction.List } : null,
+        });
+        var tree = JsonNode.Parse(JsonSerializer.SerializeToUtf8Bytes(reply, HaJson.Default.ControlReply));
+        return method is ControlMethod.Files or ControlMethod.Certificates ? mask.Managed(tree) : mask.Json(tree);
     }
 
     // From the files, because the agent may be down. The last two, because the newest may have just begun.

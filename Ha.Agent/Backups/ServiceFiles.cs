@@ -27,7 +27,17 @@ internal static class ServiceFiles
 
     /// <summary>Their configuration files, without certificates, maps and other data.</summary>
     public static IEnumerable<string> HaproxyConfigurations(ActiveConfiguration configuration) =>
-        Configs(configuration).SelectMany(static haproxy => HaproxyFiles.Parsed(haproxy.Config)).Distinct();
+        Configs(configuration).SelectMany(static haproxy => HaproxyFiles.Parsed(haproxy.Config))
+            .Union(Configs(configuration).Select(static haproxy => haproxy.Generated.ServicesFile).Where(File.Exists));
+
+    /// <summary>The value of <see cref="BackupLayout.Generated"/>.</summary>
+    public static string[] Generated(ActiveConfiguration configuration) =>
+    [
+        .. Haproxies(configuration).Where(static resource => resource.IsHaproxy)
+            .Select(static resource => HaproxySetup.Of(isSystemdResource: false, resource.Parameters))
+            .Select(static haproxy => BackupLayout.NameOf(haproxy.Generated.Directory))
+            .Except(BackupLayout.OwnDirectories),
+    ];
 
     private static IEnumerable<HaproxySetup> Configs(ActiveConfiguration configuration) => Haproxies(configuration)
         .Select(static resource => HaproxySetup.Of(resource.Class == "systemd", resource.Parameters));

@@ -27,8 +27,8 @@ internal static partial class CommandLine
         };
         var check = new Option<bool>("--check") { Description = "Only verify the archive; change nothing" };
 
-        var backup = Verb("backup", "Write the cluster's configuration, keys, HAProxy files, users and history to "
-            + "one archive", (paths, line) => BackupCommand.Run(() => BackupCommand.Backup(
+        var backup = Verb("backup", "Write the cluster's configuration, keys, service files, certificates, users "
+            + "and history to one archive", (paths, line) => BackupCommand.Run(() => BackupCommand.Backup(
                 paths, line.GetRequiredValue(output), line.GetValue(encrypt), line.GetValue(passphraseFile))),
             encrypt, passphraseFile);
         backup.Arguments.Add(output);

@@ -193,7 +193,8 @@ internal static class ConfigurationCommands
             Document = text, Reason = reason, Force = force, ExpectedVersion = expected,
         }, wait);
 
-    private static ConfigurationView Ask(ControlClient agent, string? version) =>
+    /// <summary>One version with its text; null selects the active one.</summary>
+    public static ConfigurationView Ask(ControlClient agent, string? version) =>
         agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Configuration, Version = version })
             .Configuration ?? throw new RequestFailedException("the agent's response has no configuration");
 

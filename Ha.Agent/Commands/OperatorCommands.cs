@@ -14,6 +14,8 @@ internal static class OperatorCommands
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         var (newest, asked) = (wait is null ? 0 : ReportCommands.Newest(agent), DateTimeOffset.UtcNow);
+        var before = wait is not null && command.Kind is CommandKind.Configure or CommandKind.RollBack
+            ? ReportCommands.Snapshot(agent) : null;
         var reply = agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Command, Command = command });
         switch (reply.Answer)
         {
@@ -24,7 +26,11 @@ internal static class OperatorCommands
                         $"error: {(error.Pointer.Length > 0 ? error.Pointer : "configuration")}: {error.Detail}");
                 return rejection.Code == RejectionCode.InvalidConfiguration ? ExitCode.Configuration : ExitCode.Refused;
             case { OperationId: { } id } when wait is { } limit:
-                return new FollowedOperation(id, newest, asked).Run(agent, limit);
+                var code = new FollowedOperation(id, newest, asked).Run(agent, limit);
+                if (code != ExitCode.Done || before?.ConfigurationVersion is not { } version) return code;
+                return ServicesRollout.Follow(
+                    new(paths.RuntimeDirectory, Console.Out, Console.Error) { Wait = true, Timeout = limit },
+                    version, before.Maintenance);
             case { OperationId: { } id }:
                 Console.Out.WriteLine($"accepted as operation {id}; 'ha-agent status' shows its progress");
                 return ExitCode.Done;

@@ -1,5 +1,7 @@
 using Ha.Agent.Commands;
+using Ha.Agent.Rollouts;
 using Ha.Agent.Tests.Hosts;
+using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
 using static Ha.Agent.Tests.ScriptedAgent;
 
@@ -116,6 +118,29 @@ public sealed class ServiceCommandTests
         var error = Assert.Throws<CommandException>(() => ServiceFileJson.Read(folder.File("shop.json"), "shop"));
 
         Assert.Contains(place, error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task ConfigurationWithOtherServices_FailsWithItsRollout_EvenIfItIsRevertedAlready()
+    {
+        await using var agent = new ScriptedAgent(new() { Id = 0, History = [View(3), View(2, Shop), View(1)] },
+            new() { Id = 0, Configuration = View(1) }, new() { Id = 0, Configuration = View(2, Shop) },
+            Reply(RolloutState.RolledBack));
+
+        Assert.Equal(ExitCode.Failed, ServicesRollout.Follow(agent.Client, "1.0", inMaintenance: false));
+
+        Assert.Equal(["1.0", "2.0"], agent.Requests.Select(sent => sent.Version).OfType<string>());
+        Assert.Equal(RolloutBook.IdOf("lb", new(2, 0)), agent.Requests.Last().Files!.RolloutId);
+
+        static ConfigurationView View(int epoch, params ServiceDefinition[] services) => new()
+        {
+            Version = $"{epoch}.0", Hash = "", Actor = "", At = default, Reason = "",
+            Document = ConfigurationText.Write(new ConfigurationDocument
+            {
+                Version = new(epoch, 0), Services = [.. services],
+                Resources = [new() { Id = "lb", Type = "builtin:haproxy" }],
+            }),
+        };
     }
 
     private static void AssertSent(ScriptedAgent agent, string? tag, ServiceDefinition expected)

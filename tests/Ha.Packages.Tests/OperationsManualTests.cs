@@ -56,6 +56,7 @@ public sealed class OperationsManualTests : PackageStory
         // Each check gets a function that runs the recipe's commands and returns their output.
         (string Title, string[] NewOwners, Action<Func<string>> Check)[] recipes =
         [
+            ("Publish a site", [], PublishSite),
             ("Change HAProxy's files", [], ChangeHaproxyFiles),
             ("Update HAProxy", [], UpdateHaproxy),
             ("Apply ha.cf", [], ApplyHaCf),
@@ -105,14 +106,22 @@ public sealed class OperationsManualTests : PackageStory
         RemoveOldAddress();
     }
 
+    private void PublishSite(Func<string> run)
+    {
+        run();
+        Assert.Equal("200", Curl("%{http_code}", "https://192.168.1.100/"));
+    }
+
+    private void AssertHasTheSite(Server server)
+    {
+        const string State = "cd /etc/haproxy/ha-appliance && sha256sum services.cfg certs/shop.pem "
+            + "&& ha-agent files history --json";
+        Eventually(() => server.Try("sh", "-c", State).Output == S1.Shell(State), () => Status(server));
+    }
+
     private void ChangeHaproxyFiles(Func<string> run)
     {
-        foreach (var server in Pair)
-        {
-            server.Host.Write(HaproxyFile,
-                server.Host.Read(HaproxyFile) + "    http-response set-header X-Edition second\n");
-        }
-
+        S1.Shell($"(cat {HaproxyFile}; echo '    http-response set-header X-Edition second') >/root/new.cfg");
         run();
         foreach (var server in Pair)
             Eventually(() => Header(server.Host.Address, "x-edition") == "second", () => Status(server));
@@ -187,7 +196,8 @@ public sealed class OperationsManualTests : PackageStory
         var names = S1.Shell("tar -tzf /root/support.tar.gz");
         Assert.All(Pair, server => Assert.Contains($"{server.Host.Name}/", names, StringComparison.Ordinal));
         var content = S1.Shell("tar -xzOf /root/support.tar.gz");
-        Assert.All([token, Key(S1)], secret => Assert.DoesNotContain(secret, content, StringComparison.Ordinal));
+        Assert.All([token, Key(S1), "PRIVATE KEY"],
+            secret => Assert.DoesNotContain(secret, content, StringComparison.Ordinal));
     }
 
     private byte[] BackUp(Func<string> run)
@@ -203,6 +213,7 @@ public sealed class OperationsManualTests : PackageStory
         S2.Run("mv", "/var/tmp/backup.tar.gz", "/root");
         run();
         WaitUntilReady(Pair);
+        AssertHasTheSite(S2);
     }
 
     private void ReplaceNode(Func<string> run)
@@ -210,6 +221,7 @@ public sealed class OperationsManualTests : PackageStory
         InstallBlank(S2);
         run();
         WaitUntilReady(Pair);
+        AssertHasTheSite(S2);
     }
 
     private void AddNode(Func<string> run)
@@ -217,6 +229,7 @@ public sealed class OperationsManualTests : PackageStory
         InstallBlank(s3);
         run();
         WaitUntilReady([S1, S2, s3]);
+        AssertHasTheSite(s3);
         Assert.Equal("stop", (string?)Configuration(s3)["options"]!["noQuorumPolicy"]);
         Assert.All([S1, S2, s3], server =>
             Assert.Contains(s3.Host.Address, DashboardApis(server), StringComparison.Ordinal));
@@ -278,6 +291,7 @@ public sealed class OperationsManualTests : PackageStory
     // The second half of "Change an address", which the manual gives in words. It ends the probe's address.
     private void RemoveOldAddress()
     {
+        S1.Run("ha-agent", "service", "set", "shop", "--listen", $"{NewAddress}:443", "--wait");
         using var clients = new ConnectedClients(Lab, count: 5, TimeSpan.FromMilliseconds(100), NewAddress);
         var configuration = Configuration(S1);
         var resources = configuration["resources"]!.AsArray();

@@ -36,9 +36,12 @@ internal static class BackupCommand
             "no backup was written, because this configuration could not be restored");
         var passphrase = encrypt || passphraseFile is not null ? Passphrase.ReadNew(passphraseFile) : null;
         using var staging = new Staging();
-        new FileCollector(new BackupLayout(paths), staging).AddCluster(ServiceFiles.Of(active));
+        var layout = new BackupLayout(paths) { Generated = ServiceFiles.Generated(active) };
+        new FileCollector(layout, staging).AddCluster(ServiceFiles.Of(active));
+        var hasManagedFiles = staging.Entries.ContainsKey(BackupLayout.FileStore);
         var manifest = Manifest.Create(Manifest.Backup, reading.LocalNode) with
         {
+            Format = hasManagedFiles ? Manifest.CurrentFormat : Manifest.FirstFormat,
             SourceAddresses = SourceAddresses(File.ReadAllText(staging.PathOf(BackupLayout.HaCf))),
             MissingNodes = PeerArchives.Fetch(paths, Peers(reading), Manifest.NodeFiles, staging),
         };
@@ -52,7 +55,11 @@ internal static class BackupCommand
         var unsaved = active.Groups.SelectMany(static group => group.Resources).Except(ServiceFiles.Haproxies(active))
             .Where(static resource => !resource.IsVip).Select(static resource => resource.Id).ToList();
         if (unsaved.Count > 0)
-            Console.Out.WriteLine($"The files and data of {string.Join(", ", unsaved)} are not in the backup.");
+        {
+            Console.Out.WriteLine($"The {(hasManagedFiles ? "unmanaged " : "")}files and data of "
+                + $"{string.Join(", ", unsaved)} are not in the backup.");
+        }
+
         Console.Out.WriteLine($"Wrote the backup {file}: {Size(file, staging)}, "
             + (passphrase is null ? "not encrypted. It contains the cluster's keys and passwords." : "encrypted."));
     }

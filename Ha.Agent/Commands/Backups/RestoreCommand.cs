@@ -43,7 +43,8 @@ internal static class RestoreCommand
         var active = Validate(staging, paths, node);
         var previous = string.Create(CultureInfo.InvariantCulture,
             $"{Path.GetFullPath(paths.StateDirectory).TrimEnd('/')}.before-restore-{DateTime.UtcNow:yyyyMMddTHHmmss}");
-        var installer = new FileInstaller(new BackupLayout(paths), staging, previous);
+        var layout = new BackupLayout(paths) { Generated = ServiceFiles.Generated(active) };
+        var installer = new FileInstaller(layout, staging, previous);
         foreach (var warning in installer.Check()) Warn(warning);
         if (!plan.HasFilesOf(node))
             Warn($"the backup has no files of {node}: its ha.cf is derived from {manifest.Node}'s, and its audit log "

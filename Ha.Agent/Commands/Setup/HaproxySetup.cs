@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
+using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Resources;
@@ -32,6 +33,10 @@ internal sealed record HaproxySetup(string Config, ImmutableArray<string> Enviro
             ? new(string.Join(' ', command.ConfigPaths), command.Environment)
             : new(parameters.GetValueOrDefault(HaproxyParameters.Config, HaproxyParameters.DefaultConfig), []);
     }
+
+    /// <summary>Where the agent installs the files of services and certificates.</summary>
+    public GeneratedLayout Generated => new(
+        Path.Join(Path.GetDirectoryName(HaproxyParameters.ConfigPaths(Config)[0]), GeneratedLayout.DirectoryName));
 
     /// <summary>Whether it has a section that accepts clients.</summary>
     public bool HasFrontend => Lines().Any(static words => words[0] is "frontend" or "listen");

@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Configuration;
+using Ha.Agent.Files;
+using Ha.Agent.Rollouts;
 using Ha.Agent.State;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Health;
@@ -78,16 +80,34 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
                 Files = ServiceFile.Collect(resources.Where(HaproxySetup.Knows).Select(HaproxySetup.Of)),
                 ComparedFiles = [.. resources.Where(static resource => !HaproxySetup.Knows(resource))
                     .Select(DirectoryOf).OfType<string>().Distinct().SelectMany(ServiceFile.Survey)],
+                ManagedPaths = ManagedPaths(),
             };
         }
 
         // An older node imports haresources as version 1.0, and fetches only a later version that it can read.
         var canFetch = current.Version > imported.Version && !resources.Any(static resource =>
             resource.Type == HaproxyParameters.Type && resource.Parameters.ContainsKey(HaproxyParameters.Unit))
+            && current.Document.Services.IsEmpty
             && !current.Document.Checks.Any(static check => check.Type == CheckKind.Service);
         return isImported || canFetch ? access : throw new SetupException(
             $"{ask.Node} has an older ha-appliance, which cannot run this cluster's configuration; install the package "
             + $"that {files.Node} has, and run the same line again");
+    }
+
+    private ImmutableArray<string> ManagedPaths()
+    {
+        try
+        {
+            var blobs = new BlobStore(Path.Join(paths.StateDirectory, StoreDisk.Blobs));
+            var store = new RevisionStore(new StoreDisk(paths.StateDirectory, blobs));
+            return [.. store.Names().Select(store.ReadHead).OfType<Revision>()
+                .SelectMany(head => store.ReadContent(head.Manifest).Files).Select(static file => file.Path)];
+        }
+        catch (Exception e) when (RevisionStore.IsFailure(e))
+        {
+            // The list only shortens the joining node's report, and the agent reports a damaged store.
+            return [];
+        }
     }
 
     // By convention: /etc/nginx for nginx.service, /etc/postgresql for postgresql@15-main.

@@ -46,6 +46,9 @@ internal sealed record ClusterAccess
 
     /// <summary>The files of other services, which are compared and never copied.</summary>
     public ImmutableArray<ServiceFile> ComparedFiles { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The paths of the managed files, which the agent fetches from its peers.</summary>
+    public ImmutableArray<string> ManagedPaths { get; init => field = value.IsDefault ? [] : value; } = [];
 }
 
 /// <summary>What API and dashboard of all nodes have in common: one token, one certificate, one signing-in.</summary>

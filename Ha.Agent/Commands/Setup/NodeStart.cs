@@ -1,6 +1,7 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.State;
+using Ha.Core.ClusterConfiguration;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Resources;
@@ -58,12 +59,16 @@ internal static class NodeStart
     /// <summary>Prints what the operator must do next if an HAProxy has no frontend.</summary>
     public static void NameNextStep(ConfigurationDocument document)
     {
-        foreach (var haproxy in document.Resources.Where(HaproxySetup.Knows).Select(HaproxySetup.Of)
-            .Where(static haproxy => !haproxy.HasFrontend))
+        if (!document.Services.IsEmpty) return;
+        foreach (var resource in document.Resources.Where(HaproxySetup.Knows))
         {
-            var file = HaproxyParameters.ConfigPaths(haproxy.Config)[0];
-            Console.Out.WriteLine($"HAProxy has no frontend, so clients are refused. Next, add one to {file} "
-                + "on every node, and run `systemctl reload haproxy` (/usr/share/doc/ha-appliance/install.md).");
+            if (HaproxySetup.Of(resource) is not { HasFrontend: false } haproxy) continue;
+            Console.Out.WriteLine("HAProxy has no frontend, so clients are refused. "
+                + (resource.Type == HaproxyParameters.Type
+                    ? "When all nodes have joined, add a service on the dashboard's Services page, or run:\n"
+                        + $"    ha-agent service add web --listen {FirstAddress(document)}:80 --server HOST:PORT --wait"
+                    : $"Next, add one to {HaproxyParameters.ConfigPaths(haproxy.Config)[0]} on every node, and run "
+                        + "`systemctl reload haproxy`."));
         }
     }
 
@@ -100,6 +105,11 @@ internal static class NodeStart
         Console.Out.WriteLine();
         TerminalText.Write(StatusSummary.Of(snapshot, [], DateTimeOffset.UtcNow));
     }
+
+    private static string FirstAddress(ConfigurationDocument document) => document.Resources
+        .Where(static resource => resource.Type == VipParameters.Type)
+        .Select(static resource => HostNetwork.InUrl(ClusterLayout.AddressOf(resource).ToString()))
+        .FirstOrDefault("VIRTUAL-IP");
 
     // An HAProxy that the agent starts itself with the default files takes the place of the distribution's unit.
     private static string? UnitOf(ResourceDefinition resource) => BootUnits.UnitOf(resource)

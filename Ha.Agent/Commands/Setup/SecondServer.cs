@@ -53,9 +53,17 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
             Console.Out.WriteLine($"The replaced files are in {files.BackupDirectory}");
         var compared = new ServiceFileCopy(files.BackupDirectory, keepFiles: true);
         compared.Apply(access.ComparedFiles);
-        if (copy.Differing.Count + compared.Differing.Count == 0) return;
+        if (!access.ManagedPaths.IsEmpty)
+        {
+            Console.Out.WriteLine($"{files.Node} installs the cluster's managed files before it serves, and replaces "
+                + "differing copies (`ha-agent files list`)");
+        }
+
+        var differing = copy.Differing.Concat(compared.Differing)
+            .ExceptBy(access.ManagedPaths, static file => file.Path).ToList();
+        if (differing.Count == 0) return;
         Console.Out.WriteLine($"These service files differ from {host}. Check them before {files.Node} serves:");
-        foreach (var (path, reason) in copy.Differing.Concat(compared.Differing))
+        foreach (var (path, reason) in differing)
             Console.Out.WriteLine($"  {string.Concat(path.Where(static c => !char.IsControl(c)))}: {reason}");
     }
 

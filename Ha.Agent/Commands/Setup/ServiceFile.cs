@@ -47,7 +47,9 @@ internal sealed record ServiceFile(string Path, int Mode, string Owner, string G
             var parsed = HaproxyFiles.Parsed(haproxy.Config).ToHashSet(StringComparer.Ordinal);
             var stems = found.Certificates.Select(static path => System.IO.Path.ChangeExtension(path, null))
                 .Concat(found.Certificates).ToHashSet(StringComparer.Ordinal);
-            foreach (var path in found.Paths)
+            // The joining node's agent installs the generated files. It would never delete an outdated copy.
+            var generated = haproxy.Generated;
+            foreach (var path in found.Paths.Where(path => !generated.Contains(path + "/")))
             {
                 if (Describe(System.IO.Path.TrimEndingDirectorySeparator(System.IO.Path.GetFullPath(path)))
                     is not { } file || collected.GetValueOrDefault(file.Path) is { IsDirectory: false }) continue;

@@ -38,6 +38,21 @@ public sealed class BundleMaskTests
     }
 
     [Fact]
+    public void ServicesFileSetsAndCertificates_KeepTheirState_WithoutTheSecrets()
+    {
+        Check(mask.Json(JsonNode.Parse("""
+            {"services":[{"id":"shop","requestHeaders":[{"name":"X-Key","value":"canary"}],"backendLines":["canary"]}]}
+            """)), "X-Key");
+        Check(mask.Managed(JsonNode.Parse("""
+            {"definition":{"reload":["redis-cli","-a","canary"]},"nodes":[{"problem":"canary"}],
+             "files":[{"hash":"canary"}],"rollout":{"errors":[{"line":3,"message":"canary"}]}}
+            """)), "redis-cli");
+        Check(mask.Managed(JsonNode.Parse("""
+            {"state":"failing","problem":"canary","acme":{"email":"canary@a.test","directory":"https://a.test/canary"}}
+            """)), "failing");
+    }
+
+    [Fact]
     public void WithoutAReadableConfiguration_EveryQuotationIsMasked() =>
         Check(new BundleMask([], [], []).Text("db failed: canary-one"), "db failed");
 

@@ -1,6 +1,8 @@
 using Ha.Agent.Backups;
 using Ha.Agent.Commands;
+using Ha.Agent.Files;
 using Ha.Agent.Interop;
+using Ha.Agent.Rollouts;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Backups;
@@ -12,7 +14,7 @@ public sealed class RestoreFilesTests : IDisposable
     private const string HaCf = "/etc/ha.d/ha.cf", Uuid = "/var/lib/ha-appliance/uuid";
     private const string Generation = "/var/lib/ha-appliance/generation", Audit = "/var/lib/ha-api/api/audit.db";
     private const string Users = "/var/lib/ha-api/api/users.json", Certificate = "/etc/ssl/private/www.pem";
-    private const string WebSettings = "/etc/ha-appliance/ha-web.env";
+    private const string WebSettings = "/etc/ha-appliance/ha-web.env", Generated = "/etc/haproxy/ha-appliance";
 
     private static readonly Manifest OfS1 = Manifest.Create(Manifest.Backup, "s1") with
     {
@@ -106,6 +108,33 @@ public sealed class RestoreFilesTests : IDisposable
     }
 
     [Fact]
+    public void OtherNode_GetsTheManagedFilesWithTheirHistory_ButNoInstalledState()
+    {
+        var hashes = CommitVersions();
+        Write(source, Generated + "/services.cfg", "of a rollout in progress");
+        Write(target, Generated + "/certs/later.pem", "of the host");
+        new FileCollector(Layout(source), staging).AddCluster(["/etc/haproxy", Generated + "/services.cfg"]);
+
+        Restore("s2");
+
+        var store = Store(target);
+        Assert.Equal([2L, 1L], store.ReadHead("lb")!.History.Select(static entry => entry.Summary.Version));
+        Assert.Equal([1, 2], hashes.Select(hash => (int)store.Disk.ReadBlob(hash).Single()));
+        Assert.Null(store.ReadInstallation("lb").Manifest);
+        Assert.Empty(Directory.GetFiles(target.Path + Generated, "*", SearchOption.AllDirectories));
+        Assert.Equal("of the host", Read($"/previous{Generated}/certs/later.pem"));
+        Assert.Equal(Staging.OwnerOnlyDirectory, File.GetUnixFileMode(Layout(target).HostPath(BackupLayout.FileStore)));
+    }
+
+    [Fact]
+    public void DamagedManagedFile_FailsTheBackup()
+    {
+        Write(source, $"/var/lib/ha-appliance/{StoreDisk.Blobs}/{CommitVersions()[^1]}", "damaged");
+
+        Assert.Throws<BackupException>(() => new FileCollector(Layout(source), staging).AddCluster([]));
+    }
+
+    [Fact]
     public void DirectoryInThePlaceOfAFile_IsFoundBeforeAnythingIsWritten()
     {
         Directory.CreateDirectory(target.Path + Certificate);
@@ -133,7 +162,32 @@ public sealed class RestoreFilesTests : IDisposable
     }
 
     private static BackupLayout Layout(TemporaryFolder host) => new(
-        new AgentPaths(host.File("etc/ha.d"), host.File("var/lib/ha-appliance"), host.File("run"), null), host.Path);
+        new AgentPaths(host.File("etc/ha.d"), host.File("var/lib/ha-appliance"), host.File("run"), null), host.Path)
+    {
+        Generated = [BackupLayout.NameOf(Generated)],
+    };
+
+    private static RevisionStore Store(TemporaryFolder host)
+    {
+        var state = Layout(host).Paths.StateDirectory;
+        return new(new StoreDisk(state, new BlobStore(Path.Join(state, StoreDisk.Blobs))));
+    }
+
+    private string[] CommitVersions()
+    {
+        var (store, head) = (Store(source), new Revision([], [], 0, default));
+        string[] hashes = [store.Disk.AddBlob([1]), store.Disk.AddBlob([2])];
+        foreach (var hash in hashes)
+        {
+            var manifest = store.Add(new FileSetContent("lb", new(), [new() { Path = "/a", Hash = hash, Size = 1 }]));
+            head = head.Append(new(new() { Version = head.Version + 1, At = default, Author = "anna", Reason = "" },
+                VersionKind.User, hash, "s1", manifest, 1));
+        }
+
+        store.WriteHead("lb", store.Add(head));
+        store.WriteInstallation("lb", new(head.Manifest, head.Version, head.Changes));
+        return hashes;
+    }
 
     private static void Write(TemporaryFolder host, string path, string text)
     {
