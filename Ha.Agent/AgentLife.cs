@@ -8,12 +8,10 @@ using Ha.Agent.Connectivity;
 using Ha.Agent.Control;
 using Ha.Agent.Drills;
 using Ha.Agent.Fencing;
-using Ha.Agent.Files;
 using Ha.Agent.Hooks;
 using Ha.Agent.Incidents;
 using Ha.Agent.Interop;
 using Ha.Agent.Journal;
-using Ha.Agent.LocalInstall;
 using Ha.Agent.Logging;
 using Ha.Agent.Loop;
 using Ha.Agent.Media;
@@ -71,7 +69,7 @@ internal sealed class AgentLife : IDisposable
     private readonly JitterReader jitter;
     private readonly NodeDrills drills;
     private readonly IncidentWatch incidents;
-    private readonly FileSets fileSets;
+    private readonly ManagedServices managed;
     private readonly StopRequests stops;
     private readonly RespawnedPrograms respawned;
 
@@ -151,18 +149,16 @@ internal sealed class AgentLife : IDisposable
         publication.Published = roles.Observe;
         incidents = new IncidentWatch(new(node, settings.Deadping),
             new IncidentFile(paths.StateDirectory, paths.RuntimeDirectory), publication, inputs.TryPost, reports.Warn);
-        var blobs = new BlobStore(Path.Combine(paths.StateDirectory, StoreDisk.Blobs));
-        var canEncrypt = configuration.Keys.Active.Method != AuthenticationMethod.Crc;
-        fileSets = new FileSets(new(node, paths.StateDirectory, canEncrypt),
-            blobs, new LocalFiles(services.Host, blobs, Path.Combine(paths.StateDirectory, StoreDisk.Journal)),
-            () => store.Current.Current?.Document, inputs.TryPost, reports.Warn);
-        publication.Published += fileSets.Observe;
-        services.Watch.AddSource(() => fileSets.Findings);
+        managed = new ManagedServices(surroundings, services.Host, store, commands, facts,
+            canEncrypt: configuration.Keys.Active.Method != AuthenticationMethod.Crc);
+        documents.Services = managed.Generator.Check;
+        publication.Published += managed.Files.Observe;
+        services.Watch.AddSource(managed.FindProblems);
         var engine = new ClusterEngine(options);
         loop = new ClusterLoop(LoopEngine.Of(engine), LoopClocks.System, media, inputs,
             new LoopOutlets(services, safety, surroundings.Authority, inputs, store, warnings, documents, questions,
                 journal, missed, hooks, messages, commands, reports, publication, drills,
-                new PeerArchiveServer(archives.Part, inputs.Tell), roles, incidents, fileSets),
+                new PeerArchiveServer(archives.Part, inputs.Tell), roles, incidents, managed),
             publication, lateness, settings.Keepalive, settings.Deadtime);
         jitter = new JitterReader(options, engine.Gaps, loop.Pauses, LoopClocks.Monotonic);
         pings = new PingNodes(settings.PingNodes, settings.Keepalive, settings.Deadping, inputs.TryPost, reports.Warn);
@@ -205,7 +201,7 @@ internal sealed class AgentLife : IDisposable
     public void Dispose()
     {
         respawned.Dispose();
-        fileSets.Dispose();
+        managed.Dispose();
         incidents.Dispose();
         drills.Dispose();
         safety.Dispose();
@@ -239,7 +235,7 @@ internal sealed class AgentLife : IDisposable
         }
 
         missed.Start();
-        fileSets.Start();
+        managed.Files.Start();
         using var load = new LoadSampler(inputs, reports.Warn);
         var server = ControlServer.Start(paths.RuntimeDirectory, access, new ControlSources
         {
@@ -248,7 +244,8 @@ internal sealed class AgentLife : IDisposable
             Publication = publication, Commands = commands, Lateness = lateness,
             ReportAlertSender = services.Observations.LocalSender.Report,
             Documents = reader, Messages = messages, Backup = archives.Backup, PrepareRestart = PrepareRestart,
-            Incidents = () => incidents.Recent, Files = new FileRequests(fileSets).Respond,
+            Incidents = () => incidents.Recent, Files = new FileRequests(managed.Files).Respond,
+            Services = managed.Requests.RespondAsync, Certificates = managed.Certificates.Respond,
         });
         using var signals = new AgentSignals(stops.Take);
 

@@ -9,6 +9,7 @@ using Ha.Agent.Fencing;
 using Ha.Agent.Hooks;
 using Ha.Agent.Incidents;
 using Ha.Agent.Journal;
+using Ha.Agent.LoadBalancer;
 using Ha.Agent.Logging;
 using Ha.Agent.Loop;
 using Ha.Agent.Resources;
@@ -27,7 +28,7 @@ internal sealed class LoopOutlets(
     ConfigurationStore store, DocumentWarnings warnings, DocumentCheck documents, DocumentQuestions questions,
     EventJournal journal, MissedEvents missed, EventHooks hooks, PeerMessages messages, PendingCommands commands,
     AgentReports reports, Publication publication, NodeDrills drills, PeerArchiveServer archives, RoleLog roles,
-    IncidentWatch incidents, FileSets fileSets) : ILoopOutlets
+    IncidentWatch incidents, ManagedServices managed) : ILoopOutlets
 {
     /// <inheritdoc/>
     public void Run(IReadOnlyList<RunOperation> operations) => services.Operations.Run(operations);
@@ -91,7 +92,10 @@ internal sealed class LoopOutlets(
                 incidents.Receive(told);
                 break;
             case FileSets.Topic:
-                fileSets.Receive(told);
+                managed.Files.Receive(told);
+                break;
+            case PeerDirectory.Topic:
+                managed.Peers.Receive(told);
                 break;
             default:
                 if (services.Watch.Takes(told) || services.Observations.Takes(told)) break;

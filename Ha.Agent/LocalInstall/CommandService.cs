@@ -6,7 +6,7 @@ using Ha.Core.Contracts;
 namespace Ha.Agent.LocalInstall;
 
 /// <summary>A service whose files are validated and loaded by the commands of its set.</summary>
-internal sealed class CommandService(FileSetDefinition definition, ServiceHost host) : IFileService
+internal sealed class CommandService(FileSetDefinition definition, LocalServices host) : IFileService
 {
     private const int KeptOutput = 16 * 1024;
     private static readonly TimeSpan CommandTimeout = TimeSpan.FromSeconds(50);

@@ -5,7 +5,7 @@ namespace Ha.Agent.LocalInstall;
 /// <summary>Restarts a warm HAProxy without cutting connections, by a short standby of this node.</summary>
 /// <param name="host">This node.</param>
 /// <param name="execute">Submits a command; returns whether it was accepted.</param>
-internal sealed class Evacuation(ServiceHost host, Func<OperatorCommand, bool> execute)
+internal sealed class Evacuation(LocalServices host, Func<OperatorCommand, bool> execute)
 {
     private static readonly TimeSpan DrainTimeout = TimeSpan.FromMinutes(1), StartTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);

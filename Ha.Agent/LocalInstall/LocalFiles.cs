@@ -11,7 +11,7 @@ namespace Ha.Agent.LocalInstall;
 /// <param name="host">The services that load them.</param>
 /// <param name="blobs">The contents.</param>
 /// <param name="journals">The directory of the <see cref="UndoJournal"/>s.</param>
-internal sealed class LocalFiles(ServiceHost host, BlobStore blobs, string journals) : ILocalFiles
+internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string journals) : ILocalFiles
 {
     private readonly DiskFiles disk = new(blobs);
 

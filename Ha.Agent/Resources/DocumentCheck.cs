@@ -33,6 +33,9 @@ internal sealed class DocumentCheck(
     /// <summary>Looks at the arbiter; null: nobody does.</summary>
     public ArbiterCheck? Arbiter { get; init; }
 
+    /// <summary>Checks the services of a configuration that follows another against this node.</summary>
+    public Func<ConfigurationDocument, ConfigurationDocument?, IEnumerable<DocumentFinding>>? Services { get; set; }
+
     /// <summary>Finds what is wrong with a document that was read, within a few seconds.</summary>
     public Task<ImmutableArray<DocumentFinding>> FindAsync(ConfigurationDocument document)
     {
@@ -105,6 +108,7 @@ internal sealed class DocumentCheck(
         }
 
         findings.AddRange(devices.Check(document, known));
+        if (Services is not null) findings.AddRange(Services(document, known));
         if (Arbiter is not null) findings.AddRange(Arbiter.Check(active.Safety, before?.Safety));
         return findings.ToImmutable();
     }

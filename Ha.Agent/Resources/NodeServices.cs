@@ -74,7 +74,7 @@ internal sealed class NodeServices : IDisposable
             Systemd = systemd.IsInit ? systemd : null,
             Evacuate = resource => new Evacuation(Host!, execute).Run(resource),
         });
-        Host = new ServiceHost(agent.Node, Haproxies, programs, environment.Variables, () => this.configured,
+        Host = new LocalServices(agent.Node, Haproxies, programs, environment.Variables, () => this.configured,
             () => agent.Publication.Current?.Snapshot);
         started = StartedScripts.Of(agent.Paths.RuntimeDirectory);
         void Warn(string resource, Message message) => reports.OfResource(resource, message);
@@ -114,7 +114,7 @@ internal sealed class NodeServices : IDisposable
     public HaproxyInstances Haproxies { get; }
 
     /// <summary>The services that load managed files.</summary>
-    public ServiceHost Host { get; }
+    public LocalServices Host { get; }
 
     /// <summary>Health checks.</summary>
     public HealthChecks Checks { get; }

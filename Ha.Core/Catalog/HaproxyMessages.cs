@@ -82,7 +82,8 @@ public static class HaproxyMessages
 
     /// <summary>The remedy for a missing frontend.</summary>
     public static Message HaproxyNoFrontendRemedy(string resource, string node, string path) =>
-        Message.Of($"add a frontend to {path}, then {HaproxyReloadAdvice(resource, node)}");
+        Message.Of($"add a service in the dashboard or with `ha-agent service add`, or add a frontend to {path} and "
+            + $"{HaproxyReloadAdvice(resource, node)}");
 
     /// <summary>A health problem: the executable has been replaced since the last start or reload.</summary>
     public static Message HaproxyOutdatedBinary(string node) =>

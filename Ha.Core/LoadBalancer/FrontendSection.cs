@@ -12,7 +12,7 @@ internal sealed class FrontendSection(
     private const int MaxInline = 8;
 
     private const string ChallengePath = "/.well-known/acme-challenge/";
-    private const string RequestHost = "req.hdr(host),field(1,:/),lower";
+    private const string RequestHost = "req.hdr(host),field(1,:/),rtrim(.),lower";
 
     private readonly string name = ProxyNames.Frontend(address);
     private readonly ServiceMode mode = listeners.FirstOrDefault()?.Mode ?? ServiceMode.Http;

@@ -33,9 +33,6 @@ public static class RestrictedChanges
 
         var sendsSecrets = hasRawLines
             || submitted.RequestHeaders.Any(static header => header.Value == SecretParameters.Hidden);
-        var knownNames = all.SelectMany(static service => service.Servers)
-            .Select(static server => HostPort.Parse(server.Address)).Where(static address => address.IsName)
-            .ToHashSet();
         var movesCheck = submitted.Check?.Port is { } port && port != current.Check?.Port;
         foreach (var (index, server) in submitted.Servers.Index())
         {
@@ -45,7 +42,7 @@ public static class RestrictedChanges
             if (isKnown && !movesCheck) continue;
             if (address.IsHostLocal)
                 yield return Denied(at, "connecting to a loopback or link-local address");
-            else if (address.IsName && !knownNames.Contains(address))
+            else if (address.IsName)
                 yield return Denied(at, "a new DNS name, which could resolve to a loopback address,");
             else if (isKnown ? hasRawLines : sendsSecrets)
                 yield return Denied(at, "sending masked headers or the output of raw lines to a new destination");

@@ -15,13 +15,21 @@ internal static class ReleaseSupport
     public static CommandRejection? Reject(
         IEnumerable<Peer> peers, ActiveConfiguration present, Func<ActiveConfiguration> wanted)
     {
-        // The check type came with the same release as encryption.
-        var older = peers.FirstOrDefault(static peer =>
-            peer is { IsAlive: true, Product: NodeProduct.HaAppliance, Heard.CannotDecrypt: true });
-        if (older is null || HasServiceCheck(present) || !HasServiceCheck(wanted())) return null;
-        return new(RejectionCode.InvalidConfiguration, $"the release on {older.Name} cannot read health checks of type "
-            + $"service; nothing was changed; upgrade {older.Name}, then submit the configuration again");
+        foreach (var peer in peers.Where(static peer => peer is { IsAlive: true, Product: NodeProduct.HaAppliance }))
+        {
+            // The check type came with the same release as encryption.
+            if (peer.Heard.CannotDecrypt && !HasServiceCheck(present) && HasServiceCheck(wanted()))
+                return Unreadable(peer, "health checks of type service");
+            if (peer.Heard.LacksManagedFiles && !present.HasServices && wanted().HasServices)
+                return Unreadable(peer, "the services section");
+        }
+
+        return null;
     }
+
+    private static CommandRejection Unreadable(Peer older, string feature) => new(RejectionCode.InvalidConfiguration,
+        $"the release on {older.Name} cannot read {feature}; nothing was changed; upgrade {older.Name}, "
+        + "then submit the configuration again");
 
     private static bool HasServiceCheck(ActiveConfiguration configuration) =>
         configuration.Checks.Any(static check => check.Kind == CheckKind.Service);

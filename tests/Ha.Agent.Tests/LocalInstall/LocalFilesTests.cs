@@ -28,7 +28,7 @@ public sealed class LocalFilesTests : IDisposable
     {
         blobs = new BlobStore(outside.File("blobs"));
         definition = new() { Resource = HaproxyBench.Id, Directories = [.. bench.Settings.Directories] };
-        local = new LocalFiles(new ServiceHost("s1", bench.Instances, new ProgramRun(null, null), ["LANG=C"],
+        local = new LocalFiles(new LocalServices("s1", bench.Instances, new ProgramRun(null, null), ["LANG=C"],
             static () => ProbedCluster.Configured(), static () => null), blobs, outside.File("journals"));
     }
 

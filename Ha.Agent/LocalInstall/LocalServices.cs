@@ -12,13 +12,19 @@ namespace Ha.Agent.LocalInstall;
 /// <param name="Environment">The NAME=value entries that they get.</param>
 /// <param name="Configuration">The active configuration.</param>
 /// <param name="Cluster">The latest snapshot; null before the first.</param>
-internal sealed record ServiceHost(string Node, HaproxyInstances Haproxies, ProgramRun Programs,
+internal sealed record LocalServices(string Node, HaproxyInstances Haproxies, ProgramRun Programs,
     IReadOnlyList<string> Environment, Func<ActiveConfiguration> Configuration, Func<ClusterSnapshot?> Cluster)
 {
-    /// <summary>Whether a resource runs here. One that is starting may have read its files already.</summary>
-    public bool Runs(string resource) => (Cluster()?.Groups ?? []).SelectMany(static group => group.Resources)
-        .Where(other => other.Id == resource).SelectMany(static found => found.Nodes)
-        .Any(state => state.Node == Node && state.State is ResourceState.Started or ResourceState.Starting);
+    /// <summary>The nodes on which a resource runs. One that is starting may have read its files already.</summary>
+    public IEnumerable<string> NodesRunning(string resource) =>
+        from found in (Cluster()?.Groups ?? []).SelectMany(static candidate => candidate.Resources)
+        where found.Id == resource
+        from state in found.Nodes
+        where state.State is ResourceState.Started or ResourceState.Starting
+        select state.Node;
+
+    /// <summary>Whether a resource runs here.</summary>
+    public bool Runs(string resource) => NodesRunning(resource).Contains(Node);
 
     /// <summary>Whether a resource serves clients here; for null, whether any virtual IP is here.</summary>
     public bool Serves(string? resource) => resource is null

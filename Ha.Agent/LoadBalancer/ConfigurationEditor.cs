@@ -1,0 +1,124 @@
+using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.LoadBalancer;
+
+/// <summary>The configuration that a change leads to, or why it is rejected. Exactly one is set.</summary>
+internal sealed record EditPlan(ProposedConfiguration? Proposed, ChangeRejection? Rejection = null);
+
+/// <summary>The version that contains a change, unless it was rejected.</summary>
+internal sealed record EditResult(ConfigurationDocument? Document, ChangeRejection? Rejection = null);
+
+/// <summary>Submits partial changes of the configuration, and plans them again if another change came first.</summary>
+/// <param name="history">The versions that this node has adopted.</param>
+/// <param name="submit">Passes a command to the engine.</param>
+/// <param name="findFailure">Why an operation has failed, by its id; null if it has not.</param>
+internal sealed class ConfigurationEditor(Func<ConfigurationHistory> history,
+    Func<OperatorCommand, ProposedConfiguration, CancellationToken, Task<CommandAnswer>> submit,
+    Func<string, string?> findFailure) : IDisposable
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+
+    private readonly SemaphoreSlim turn = new(1, 1);
+
+    /// <summary>The limit of a change, which is less than the time that clients of the control socket wait.</summary>
+    public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(9);
+
+    /// <summary>The versions that this node has adopted.</summary>
+    public ConfigurationHistory History => history();
+
+    /// <summary>The active configuration.</summary>
+    public ConfigurationDocument Current => history().Current?.Document ?? new();
+
+    /// <summary>Applies a change, and returns when this node has adopted it.</summary>
+    /// <param name="plan">Derives the next configuration from the current one, and keeps its version.</param>
+    /// <param name="actor">The author.</param>
+    /// <param name="reason">The reason for the history.</param>
+    public async Task<EditResult> ApplyAsync(Func<ConfigurationDocument, EditPlan> plan, string actor, string reason)
+    {
+        using var deadline = new CancellationTokenSource(Timeout);
+        var (obstacle, hasTurn) = ("other changes are in progress", false);
+        try
+        {
+            await turn.WaitAsync(deadline.Token);
+            hasTurn = true;
+            while (true)
+            {
+                var basis = Current;
+                var (proposed, rejection) = plan(basis);
+                if (proposed is null) return new(null, rejection);
+                if (proposed.Hash == History.Find(basis.Version)?.Hash) return new(basis);
+                while (Current.Version == basis.Version)
+                {
+                    var answer = await submit(Command(proposed, basis.Version, actor, reason), proposed, deadline.Token);
+                    if (Permanent(answer.Rejection) is { } permanent) return new(null, permanent);
+                    obstacle = "the coordinator has not confirmed it";
+                    var failure = answer.Rejection?.Detail
+                        ?? await AwaitOutcomeAsync(answer.OperationId!, basis.Version, deadline.Token);
+                    if (failure is null) break;
+                    obstacle = failure;
+                    await Task.Delay(RetryDelay, deadline.Token);
+                }
+
+                if (FindAdopted(basis, proposed.Reading.Document!) is { } adopted) return new(adopted);
+                deadline.Token.ThrowIfCancellationRequested();
+            }
+        }
+        catch (Exception e) when (e is OperationCanceledException or TimeoutException)
+        {
+            return new(null, new()
+            {
+                Kind = ChangeRejectionKind.Unavailable,
+                Detail = $"the change timed out ({obstacle}); check whether it took effect, and retry if not",
+            });
+        }
+        finally
+        {
+            if (hasTurn) turn.Release();
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => turn.Dispose();
+
+    private static OperatorCommand Command(
+        ProposedConfiguration proposed, ConfigurationVersion basis, string actor, string reason) => new()
+    {
+        Id = Guid.NewGuid().ToString("N"), Kind = CommandKind.Configure, Document = proposed.Text,
+        ExpectedVersion = basis.ToString(), Actor = actor, Reason = reason,
+    };
+
+    private static ChangeRejection? Permanent(CommandRejection? rejection) =>
+        rejection is null or { Code: RejectionCode.Busy or RejectionCode.VersionConflict } ? null : new()
+        {
+            Kind = rejection.Code is RejectionCode.Malformed or RejectionCode.InvalidConfiguration
+                ? ChangeRejectionKind.Invalid : ChangeRejectionKind.Unavailable,
+            Detail = rejection.Detail,
+        };
+
+    // Returns null once any newer version is active.
+    private async Task<string?> AwaitOutcomeAsync(
+        string operation, ConfigurationVersion basis, CancellationToken cancellation)
+    {
+        while (Current.Version == basis)
+        {
+            if (findFailure(operation) is { } failure) return failure;
+            await Task.Delay(PollInterval, cancellation);
+        }
+
+        return null;
+    }
+
+    // This node may skip the version with the change, and adopt a later one that builds on it.
+    private ConfigurationDocument? FindAdopted(ConfigurationDocument basis, ConfigurationDocument wanted)
+    {
+        var changed = basis.Services.Concat(wanted.Services).Select(static service => service.Id)
+            .Except(ServiceEquality.Unchanged(basis, wanted).Keys).ToHashSet(StringComparer.Ordinal);
+        bool IsUnrelated(ServiceDefinition service) => !changed.Contains(service.Id);
+        return History.Records.FirstOrDefault(record => record.Version > basis.Version && ServiceEquality.AreEqual(
+            record.Document.Services.RemoveAll(IsUnrelated), wanted.Services.RemoveAll(IsUnrelated)))?.Document;
+    }
+}

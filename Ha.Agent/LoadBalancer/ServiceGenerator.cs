@@ -1,0 +1,144 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Text;
+using Ha.Agent.Files;
+using Ha.Agent.Rollouts;
+using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Contracts;
+using Ha.Core.Findings;
+using Ha.Core.LoadBalancer;
+
+namespace Ha.Agent.LoadBalancer;
+
+/// <summary>Checks services against this node and the file set, and generates their files. Thread-safe.</summary>
+/// <param name="host">This node.</param>
+/// <param name="collectPeers">Updates the stored peers of an HAProxy resource; may block briefly.</param>
+internal sealed class ServiceGenerator(
+    ServiceHost host, Func<string, ImmutableArray<TablePeer>, ImmutableArray<TablePeer>> collectPeers)
+{
+    private const int MaxErrors = 20;
+
+    /// <summary>The generated files of a set, or why a service conflicts with its other files.</summary>
+    public Generation Generate(ConfigurationDocument document, FileSetContent proposed)
+    {
+        if (document.Services.IsEmpty && proposed.Files.All(static file => file.Origin == FileOrigin.User))
+            return new([], []);
+        if (host.Haproxy(proposed.Name) is not { } haproxy)
+            return new([], [new() { Node = host.Node, Message = UnknownFiles(proposed.Name) }]);
+        var topology = new ServiceTopology(document);
+        var services = topology.ServicesOf(proposed.Name);
+        ImmutableArray<FileError> errors = [.. FindConflicts(services, haproxy, proposed).Take(MaxErrors)
+            .Select(conflict => new FileError
+            {
+                Node = host.Node, Path = conflict.Bind?.Path, Line = conflict.Bind?.Line,
+                Message = $"service {conflict.Service.Id}: {conflict.Problem}; {conflict.Advice}",
+            })];
+        if (!errors.IsEmpty) return new([], errors);
+        var context = ContextOf(topology, haproxy, proposed);
+        return new(FilesOf(ServiceRenderer.Render(services, context), context, haproxy.Layout, proposed), []);
+    }
+
+    /// <summary>The errors of the services that differ from an earlier configuration.</summary>
+    public IEnumerable<DocumentFinding> Check(ConfigurationDocument document, ConfigurationDocument? earlier)
+    {
+        var (topology, unchanged) = (new ServiceTopology(document), ServiceEquality.Unchanged(earlier, document));
+        foreach (var services in document.Services.Where(service => !unchanged.ContainsKey(service.Id))
+            .GroupBy(service => topology.HaproxyOf(service)!))
+        {
+            if (host.Haproxy(services.Key) is not { } haproxy || host.Committed(services.Key) is not { } content)
+                continue;
+            var sockets = ForeignSockets(haproxy);
+            var taken = services.SelectMany(ServiceListener.Of).Where(listener => sockets(listener.Address))
+                .Select(listener => new Conflict(listener.Service, listener.Field,
+                    $"another process, such as the dashboard or the API, uses port {listener.Address.Port} on all "
+                        + $"addresses of {host.Node}", "choose another port, or bind that process to one address"));
+            foreach (var conflict in FindConflicts(services, haproxy, content).Concat(taken).Take(MaxErrors))
+            {
+                yield return new(FindingSeverity.Error,
+                    $"/services/{document.Services.IndexOf(conflict.Service)}{conflict.Field}",
+                    conflict.Problem, conflict.Advice);
+            }
+        }
+    }
+
+    /// <summary>The message for an HAProxy whose files this node does not know.</summary>
+    public string UnknownFiles(string resource) =>
+        $"{host.Node} has not found the files of {resource} yet; check that HAProxy is installed there, and retry";
+
+    /// <summary>What the renderer needs besides the services.</summary>
+    public RenderContext ContextOf(ServiceTopology topology, LocalHaproxy haproxy, FileSetContent content)
+    {
+        var (layout, user) = (haproxy.Layout, UserConfiguration.Read(haproxy, content.Files, host.Blobs));
+        return new(layout.Directory, layout.Certificate, layout.ServerStateFile)
+        {
+            HasLog = user.HasLog,
+            LimitsOldWorkers = user.LimitsOldWorkers,
+            Peers = topology.ServicesOf(content.Name).Any(ServiceRenderer.HasTable)
+                ? collectPeers(content.Name, PeerFiles.Read(content, layout, host.Blobs)) : [],
+            Acme = AcmeOf(topology, haproxy, content, user),
+        };
+    }
+
+    /// <summary>The files of a rendering.</summary>
+    public ImmutableArray<GeneratedFile> FilesOf(
+        RenderedServices rendered, RenderContext context, GeneratedLayout layout, FileSetContent content) =>
+        rendered.Sections.IsEmpty ? [] :
+        [
+            .. rendered.Files.Add(layout.ServicesFile, rendered.ToText())
+                .Select(static file => new GeneratedFile(file.Key, Encoding.UTF8.GetBytes(file.Value), IsSecret: false)),
+            .. PeerFiles.Write(context, content, host.Blobs),
+        ];
+
+    private AcmeResponse? AcmeOf(
+        ServiceTopology topology, LocalHaproxy haproxy, FileSetContent content, UserConfiguration user)
+    {
+        if (content.Files.FirstOrDefault(file => file.Path == haproxy.Layout.ThumbprintFile) is not { } thumbprint)
+            return null;
+        IEnumerable<HostPort> Ports(string resource) =>
+            topology.ServicesOf(resource).SelectMany(ServiceListener.Of).Select(static listener => listener.Address);
+        var isTaken = ForeignSockets(haproxy);
+        var addresses = topology.AddressesOf(content.Name).Concat(Ports(content.Name).Select(static port => port.Host))
+            .Where(static address => !IPAddress.Parse(address).IsIPv6LinkLocal)
+            .Select(static address => new HostPort(address, ServiceListener.HttpPort))
+            .Except(topology.Haproxies.Remove(content.Name).SelectMany(Ports))
+            .Where(address => user.FindBind(address) is null && !isTaken(address));
+        var names = Path.Join(haproxy.Layout.AcmeDirectory, "http-names");
+        return new(Encoding.ASCII.GetString(host.Blobs.Read(thumbprint.Hash)).Trim(), [.. addresses],
+            content.Files.Any(file => file.Path == names) ? names : null);
+    }
+
+    // Generated frontends bind no wildcard, so one that the files on disk do not explain is another process's.
+    private Func<HostPort, bool> ForeignSockets(LocalHaproxy haproxy)
+    {
+        var (sockets, installed) = (host.Listeners().ToList(), UserConfiguration.Read(haproxy, [], host.Blobs));
+        return address => installed.FindBind(address) is null && sockets.Exists(socket => socket.Port == address.Port
+            && UserConfiguration.IsWildcardFor(socket.Address, IPAddress.Parse(address.Host), isV6Only: false));
+    }
+
+    private IEnumerable<Conflict> FindConflicts(
+        IEnumerable<ServiceDefinition> services, LocalHaproxy haproxy, FileSetContent content)
+    {
+        var user = UserConfiguration.Read(haproxy, content.Files, host.Blobs);
+        var paths = content.Files.Select(static file => file.Path).ToHashSet(StringComparer.Ordinal);
+        foreach (var service in services)
+        {
+            foreach (var (index, name) in service.Certificates.Index())
+            {
+                if (paths.Contains(haproxy.Layout.Certificate(name))) continue;
+                yield return new(service, $"/certificates/{index}", $"the certificate {name} does not exist",
+                    "add it first, or choose one from `ha-agent certificate list`");
+            }
+
+            foreach (var listener in ServiceListener.Of(service))
+            {
+                if (user.FindBind(listener.Address) is not { } bind) continue;
+                yield return new(service, listener.Field, $"{bind.Path}:{bind.Line} also binds {listener.Address}",
+                    "choose another port, or change that line", bind);
+            }
+        }
+    }
+
+    private sealed record Conflict(
+        ServiceDefinition Service, string Field, string Problem, string Advice, UserBind? Bind = null);
+}

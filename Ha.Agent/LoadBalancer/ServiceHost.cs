@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+using System.Net;
+using Ha.Agent.Files;
+using Ha.Agent.Haproxy;
+using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.LoadBalancer;
+
+/// <summary>An HAProxy as it is installed on this node.</summary>
+internal sealed record LocalHaproxy(
+    HaproxySettings Settings, GeneratedLayout Layout, IReadOnlyList<string> Environment);
+
+/// <summary>The boundary between the services and the rest of this node. All members are thread-safe.</summary>
+internal sealed record ServiceHost
+{
+    /// <summary>This node's name.</summary>
+    public required string Node { get; init; }
+
+    /// <summary>The contents of managed files.</summary>
+    public required BlobStore Blobs { get; init; }
+
+    /// <summary>An HAProxy by its resource id; null while its files are unknown.</summary>
+    public required Func<string, LocalHaproxy?> Haproxy { get; init; }
+
+    /// <summary>The committed version of a file set.</summary>
+    public required Func<string, FileSetContent?> Committed { get; init; }
+
+    /// <summary>Validates a version without installing it. Blocks.</summary>
+    public required Func<FileSetContent, ImmutableArray<FileError>> Validate { get; init; }
+
+    /// <summary>Why the cluster cannot roll out changes; null if it can.</summary>
+    public required Func<ChangeRejection?> Unavailable { get; init; }
+
+    /// <summary>The rollout of the files that a configuration generates for a set.</summary>
+    public required Func<string, ConfigurationVersion, Rollout> RolloutOf { get; init; }
+
+    /// <summary>The TCP listeners of all processes.</summary>
+    public required Func<IEnumerable<IPEndPoint>> Listeners { get; init; }
+
+    /// <summary>Why an address cannot become a virtual IP, with the remedy; null if it can.</summary>
+    public required Func<IPAddress, string?> CheckNewAddress { get; init; }
+}

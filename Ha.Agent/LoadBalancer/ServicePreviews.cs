@@ -1,0 +1,61 @@
+using System.Collections.Immutable;
+using Ha.Agent.Files;
+using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Contracts;
+using Ha.Core.LoadBalancer;
+using Ha.Core.Resources;
+
+namespace Ha.Agent.LoadBalancer;
+
+/// <summary>Shows the effect of a planned change, and validates it with this node's HAProxy.</summary>
+internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
+{
+    /// <summary>The preview; null while the files of the service's HAProxy are unknown. Blocks.</summary>
+    /// <param name="service">The service after the change, or the one that it removes.</param>
+    /// <param name="before">The current configuration.</param>
+    /// <param name="after">The planned one.</param>
+    /// <param name="isRestricted">Whether values are masked.</param>
+    public ServicePreview? Create(
+        ServiceDefinition service, ConfigurationDocument before, ConfigurationDocument after, bool isRestricted)
+    {
+        var (old, next) = (new ServiceTopology(before), new ServiceTopology(after));
+        var resource = next.HaproxyOf(service)!;
+        if (host.Haproxy(resource) is not { } haproxy || host.Committed(resource) is not { } content) return null;
+        var (oldContext, context) = (files.ContextOf(old, haproxy, content), files.ContextOf(next, haproxy, content));
+        var rendered = ServiceRenderer.Render(next.ServicesOf(resource), context);
+        var shown = isRestricted ? ServiceRenderer.Render(Visible(next), context) : rendered;
+        var errors = Validate(content, files.FilesOf(rendered, context, haproxy.Layout, content));
+        var warnings = ServiceAddresses.InUse(before).Except(ServiceAddresses.InUse(after))
+            .Select(static address => $"The virtual IP {address} stays, although no service uses it any more.")
+            .Concat(ServiceListener.Of(service).Select(static listener => listener.Address.Host)
+                .Except(next.AddressesOf(resource))
+                .Select(address => $"No group or colocation keeps {address} on a node where {resource} runs."));
+        if (oldContext.Peers.IsEmpty && !context.Peers.IsEmpty)
+            warnings = warnings.Append($"Allow TCP port {next.PeerPortOf(resource)} between the nodes for shared tables.");
+        return new()
+        {
+            Path = haproxy.Layout.ServicesFile,
+            Generated = shown.TextOf(service),
+            Lines = shown.ChangesSince(ServiceRenderer.Render(Visible(old), oldContext)),
+            NewVirtualIps = [.. next.VirtualIps.Keys.Except(old.VirtualIps.Keys)],
+            Warnings = [.. warnings],
+            Errors = isRestricted
+                ? [.. errors.Select(static error => error with { Message = SecretParameters.Hidden })] : errors,
+        };
+
+        ImmutableArray<ServiceDefinition> Visible(ServiceTopology topology) =>
+            isRestricted ? [.. topology.ServicesOf(resource).Select(ServiceMasks.Hide)] : topology.ServicesOf(resource);
+    }
+
+    private ImmutableArray<FileError> Validate(FileSetContent content, ImmutableArray<GeneratedFile> generated) =>
+        host.Validate(content with
+        {
+            Files = [.. content.Files.Where(static file => file.Origin != FileOrigin.Services)
+                .Concat(generated.Select(file => new ManagedFile
+                {
+                    Path = file.Path, Hash = host.Blobs.Add(file.Content), Size = file.Content.Length,
+                    Origin = FileOrigin.Services, IsSecret = file.IsSecret,
+                }))
+                .OrderBy(static file => file.Path, StringComparer.Ordinal)],
+        });
+}

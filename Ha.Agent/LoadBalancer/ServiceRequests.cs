@@ -1,0 +1,95 @@
+using System.Collections.Immutable;
+using Ha.Agent.Netlink;
+using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Contracts;
+using Ha.Core.LoadBalancer;
+
+namespace Ha.Agent.LoadBalancer;
+
+/// <summary>The control method <c>services</c>.</summary>
+internal sealed class ServiceRequests(
+    ServiceHost host, ServiceGenerator files, ServicePlanner planner, ConfigurationEditor editor) : IDisposable
+{
+    private static readonly TimeSpan PreviewQueueTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly ServicePreviews previews = new(host, files);
+
+    // A preview occupies a thread of the fixed pool while HAProxy validates.
+    private readonly SemaphoreSlim previewTurn = new(1, 1);
+
+    /// <summary>Responds with the list, a preview, the rollout of a change, or a rejection.</summary>
+    public async Task<ControlReply> RespondAsync(ControlRequest control, string actor)
+    {
+        var reply = new ControlReply { Id = control.Id };
+        if (control.Services is not { } request) return reply with { Error = "method services needs the field services" };
+        if (request.Action == ServiceAction.List) return reply with { Services = List(request.Restricted) };
+        try
+        {
+            return request.Preview ? await PreviewAsync(request, reply) : await ChangeAsync(request, actor, reply);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or NetlinkException)
+        {
+            return Unavailable(reply, $"{host.Node} cannot check the change ({e.Message}); retry, or use another node");
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => previewTurn.Dispose();
+
+    private ImmutableArray<ServiceStatus> List(bool isRestricted)
+    {
+        var document = editor.Current;
+        var topology = new ServiceTopology(document);
+        return [.. document.Services.Select(service => new ServiceStatus
+        {
+            Service = isRestricted ? ServiceMasks.Hide(service) : service,
+            Tag = ServicePlanner.TagOf(service, document.Version),
+            Resource = topology.HaproxyOf(service)!,
+            Backend = ProxyNames.Backend(service),
+            Frontends = ProxyNames.Frontends(service),
+            ServerNames = [.. service.Servers.Select(ProxyNames.Server)],
+        })];
+    }
+
+    private async Task<ControlReply> ChangeAsync(ServiceRequest request, string actor, ControlReply reply)
+    {
+        var verb = request.Action == ServiceAction.Put ? "Change" : request.Action.ToString();
+        var reason = request.Reason is { Length: > 0 } given ? given : $"{verb} service {ServicePlanner.IdOf(request)}";
+        var before = editor.Current;
+        var (after, rejection) = await editor.ApplyAsync(Plan, actor, reason);
+        if (after is null) return reply with { Rejection = rejection };
+        var resource = new ServiceTopology(before).HaproxyOf(Subject(request, before, after))!;
+        return reply with { Rollout = host.RolloutOf(resource, after.Version) };
+
+        EditPlan Plan(ConfigurationDocument current)
+        {
+            before = current;
+            return host.Unavailable() is { } unavailable ? new(null, unavailable) : planner.Plan(request, current);
+        }
+    }
+
+    private async Task<ControlReply> PreviewAsync(ServiceRequest request, ControlReply reply)
+    {
+        if (!await previewTurn.WaitAsync(PreviewQueueTimeout))
+            return Unavailable(reply, "other previews are in progress; retry");
+        try
+        {
+            var before = editor.Current;
+            var plan = planner.Plan(request, before);
+            if (plan.Proposed?.Reading.Document is not { } after) return reply with { Rejection = plan.Rejection };
+            return previews.Create(Subject(request, before, after), before, after, request.Restricted) is { } preview
+                ? reply with { Preview = preview } : Unavailable(reply, files.UnknownFiles("HAProxy"));
+        }
+        finally
+        {
+            previewTurn.Release();
+        }
+    }
+
+    private static ServiceDefinition Subject(
+        ServiceRequest request, ConfigurationDocument before, ConfigurationDocument after) =>
+        after.Services.Concat(before.Services).First(service => service.Id == ServicePlanner.IdOf(request));
+
+    private static ControlReply Unavailable(ControlReply reply, string detail) =>
+        reply with { Rejection = new() { Kind = ChangeRejectionKind.Unavailable, Detail = detail } };
+}

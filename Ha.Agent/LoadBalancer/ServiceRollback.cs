@@ -1,0 +1,48 @@
+using System.Collections.Immutable;
+using Ha.Agent.Rollouts;
+using Ha.Core.Catalog;
+using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Contracts;
+using Ha.Core.LoadBalancer;
+
+namespace Ha.Agent.LoadBalancer;
+
+/// <summary>Undoes a change of services whose rollout has failed, so that the configuration describes what runs.
+/// </summary>
+internal sealed class ServiceRollback(ConfigurationEditor editor, ServicePlanner planner, Action<Message> warn)
+{
+    /// <summary>The author of the changes that the cluster makes by itself.</summary>
+    public const string Actor = "ha-agent";
+
+    private const int MaxCauseLength = 500;
+    private const int MaxAttempts = 5;
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
+
+    /// <summary>Submits the live services as a new version, unless the services have changed again.</summary>
+    public async Task RestoreAsync(ConfigurationFailure failure)
+    {
+        ImmutableArray<ServiceDefinition> Of(ConfigurationDocument document) =>
+            new ServiceTopology(document).ServicesOf(failure.Set);
+        var (history, version) = (editor.History, failure.Failed.ToString());
+        if (history.Find(failure.Failed)?.Document is not { } failed) return;
+        var cause = failure.Errors is [var first, ..] ? $"{first.Node}: {first.Message}" : "none";
+        if (cause.Length > MaxCauseLength) cause = cause[..MaxCauseLength];
+        var live = (failure.Live is { } known ? history.Find(known)
+            : history.Records.LastOrDefault(record => record.Version < failure.Failed && Of(record.Document).IsEmpty))
+            ?.Document;
+        if (live is not null && ServiceEquality.AreEqual(Of(live), Of(failed))) return;
+
+        var reason = LoadBalancerMessages.ServicesRestored(version, cause).Text;
+        for (var attempt = 1; live is not null && attempt <= MaxAttempts; attempt++)
+        {
+            var result = await editor.ApplyAsync(current => planner.Validate(
+                ServiceEquality.AreEqual(Of(current), Of(failed))
+                    ? ServiceAddresses.Revert(current, failure.Set, live) : current, current), Actor, reason);
+            if (result.Rejection is null) return;
+            if (result.Rejection.Kind != ChangeRejectionKind.Unavailable) break;
+            await Task.Delay(RetryDelay);
+        }
+
+        warn(LoadBalancerMessages.ServicesNotRestored(version, cause));
+    }
+}
