@@ -35,8 +35,7 @@ internal static class ServiceFiles
     [
         .. Haproxies(configuration).Where(static resource => resource.IsHaproxy)
             .Select(static resource => HaproxySetup.Of(isSystemdResource: false, resource.Parameters))
-            .Select(static haproxy => BackupLayout.NameOf(haproxy.Generated.Directory))
-            .Except(BackupLayout.OwnDirectories),
+            .Select(static haproxy => BackupLayout.NameOf(haproxy.Generated.Directory)),
     ];
 
     private static IEnumerable<HaproxySetup> Configs(ActiveConfiguration configuration) => Haproxies(configuration)

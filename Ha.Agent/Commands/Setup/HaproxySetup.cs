@@ -35,8 +35,7 @@ internal sealed record HaproxySetup(string Config, ImmutableArray<string> Enviro
     }
 
     /// <summary>Where the agent installs the files of services and certificates.</summary>
-    public GeneratedLayout Generated => new(
-        Path.Join(Path.GetDirectoryName(HaproxyParameters.ConfigPaths(Config)[0]), GeneratedLayout.DirectoryName));
+    public GeneratedLayout Generated => GeneratedLayout.Beside(HaproxyParameters.ConfigPaths(Config)[0]);
 
     /// <summary>Whether it has a section that accepts clients.</summary>
     public bool HasFrontend => Lines().Any(static words => words[0] is "frontend" or "listen");

@@ -1,7 +1,6 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.State;
-using Ha.Core.ClusterConfiguration;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Resources;
@@ -107,7 +106,7 @@ internal static class NodeStart
     }
 
     private static string FirstAddress(ConfigurationDocument document) => document.Resources
-        .Where(static resource => resource.Type == VipParameters.Type)
+        .Where(static resource => resource.Type == "builtin:vip")
         .Select(static resource => HostNetwork.InUrl(ClusterLayout.AddressOf(resource).ToString()))
         .FirstOrDefault("VIRTUAL-IP");
 
