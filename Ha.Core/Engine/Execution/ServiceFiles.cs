@@ -182,7 +182,7 @@ internal sealed class ServiceFiles(EngineOptions options, EngineStep step, PeerT
             return;
         }
 
-        if (reported is null) return;
+        if (reported is null || IsRollingOut(resource)) return;
         step.Show();
         ForgetDrift(resource);
         // The drift is not resolved if the other node has merely left.
@@ -190,6 +190,10 @@ internal sealed class ServiceFiles(EngineOptions options, EngineStep step, PeerT
         events.Emit(EventKind.ConfigurationDriftEnded, EventSeverity.Info, resource,
             ServiceMessages.ServiceDriftEnded(resource, [.. known.Select(one => one.Node)]));
     }
+
+    // A node withholds its hash during a rollout, whose outcome decides whether the drift has ended.
+    private bool IsRollingOut(string resource) => options.Nodes
+        .Where((_, node) => views.Current!.Contains(node) && Of(node, resource) is { Hash: "", Problem: "" }).Any();
 
     private void ForgetDrift(string resource)
     {
