@@ -79,7 +79,8 @@ internal sealed class Pebble : IDisposable
     {
         var process = Process.Start(new ProcessStartInfo(program, arguments)
         {
-            WorkingDirectory = folder.Path, RedirectStandardOutput = true, RedirectStandardError = true,
+            WorkingDirectory = folder.Path, UseShellExecute = false,
+            RedirectStandardOutput = true, RedirectStandardError = true,
             Environment =
             {
                 ["PEBBLE_VA_NOSLEEP"] = "1", ["PEBBLE_AUTHZREUSE"] = "0", ["PEBBLE_WFE_NONCEREJECT"] = "0",

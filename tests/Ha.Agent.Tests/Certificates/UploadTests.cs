@@ -116,7 +116,7 @@ public sealed class UploadTests(UploadTests.OpenSsl files) : IClassFixture<Uploa
         {
             using var process = Process.Start(new ProcessStartInfo("openssl", arguments)
             {
-                WorkingDirectory = folder.Path, RedirectStandardError = true,
+                WorkingDirectory = folder.Path, UseShellExecute = false, RedirectStandardError = true,
             })!;
             var errors = process.StandardError.ReadToEnd();
             process.WaitForExit();
