@@ -10,7 +10,9 @@ internal sealed class ApiEndpoint : IDisposable
 {
     public static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(4);
     public static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
-    private const int MaxAnswerBytes = 4 * 1024 * 1024;
+
+    // The statistics of 5,000 backend servers take about 4 MiB.
+    private const int MaxAnswerBytes = 16 * 1024 * 1024;
 
     private readonly SocketsHttpHandler handler;
 

@@ -19,6 +19,12 @@ public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, st
     /// <summary>The HTTP status of the response; null if there was none.</summary>
     public HttpStatusCode? Status { get; init; }
 
+    /// <summary>The invalid fields of the request.</summary>
+    public ImmutableArray<ProblemError> Errors { get; init; } = [];
+
+    /// <summary>Whether the object changed after it was read.</summary>
+    public bool IsOutdated => Status == HttpStatusCode.PreconditionFailed;
+
     public static ApiFault OfStatus(HttpStatusCode status, string api) => status switch
     {
         HttpStatusCode.Unauthorized =>

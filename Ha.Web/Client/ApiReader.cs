@@ -59,12 +59,18 @@ public sealed class ApiReader
     /// <param name="path">What to ask for.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <param name="body">A question that does not fit an address; it must change nothing. Null: none.</param>
-    public async Task<ApiAnswer<T>> OfAnyAsync<T>(
-        string path, CancellationToken cancellationToken, object? body = null)
+    public Task<ApiAnswer<T>> OfAnyAsync<T>(string path, CancellationToken cancellationToken, object? body = null)
+        where T : class => WithFailoverAsync(api => session.ReadAsync<T>(api, path, cancellationToken, body));
+
+    /// <summary>Sends a change or its preview, with the same failover as a read.</summary>
+    public Task<ApiAnswer<T>> SendAsync<T>(ChangeRequest request, CancellationToken cancellationToken)
+        where T : class => WithFailoverAsync(api => session.ChangeAsync<T>(api, request, cancellationToken));
+
+    private async Task<ApiAnswer<T>> WithFailoverAsync<T>(Func<ApiEndpoint, Task<ApiAnswer<T>>> send)
         where T : class
     {
         var first = current();
-        var answer = await session.ReadAsync<T>(first, path, cancellationToken, body);
+        var answer = await send(first);
         foreach (var api in apis.Where(api => api != first))
         {
             if (answer.Fault is not { Kind: ApiFaultKind.Unreachable or ApiFaultKind.NotReady })
@@ -72,7 +78,7 @@ public sealed class ApiReader
                 break;
             }
 
-            answer = await session.ReadAsync<T>(api, path, cancellationToken, body);
+            answer = await send(api);
         }
 
         return answer;

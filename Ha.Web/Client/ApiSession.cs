@@ -87,23 +87,33 @@ internal sealed partial record ApiSession(string Token)
         {
             var method = body is null ? HttpMethod.Get : HttpMethod.Post;
             using var answer = await SendAsync(api, method, path, body, null, cancellationToken);
-            if (!answer.IsSuccessStatusCode)
-            {
-                return new ApiAnswer<T>(api.Name, null, await FaultOfAsync(api, answer, cancellationToken));
-            }
-
-            var content = await answer.Content.ReadAsStreamAsync(cancellationToken);
-            return new ApiAnswer<T>(
-                api.Name, await JsonSerializer.DeserializeAsync<T>(content, Json, cancellationToken), null)
-            {
-                Node = answer.Headers.TryGetValues(ServedBy, out var names) ? names.First() : null,
-                Version = answer.Headers.ETag?.Tag.Trim('"'),
-            };
+            return await ParseAsync<T>(api, answer, cancellationToken);
         }
         catch (Exception error) when (IsConnectionTrouble(error, cancellationToken))
         {
             return new ApiAnswer<T>(api.Name, null, ApiFault.OfException(error, api));
         }
+    }
+
+    /// <summary>Reads a response as JSON, or verbatim if a byte array is requested.</summary>
+    private static async Task<ApiAnswer<T>> ParseAsync<T>(
+        ApiEndpoint api, HttpResponseMessage response, CancellationToken cancellationToken)
+        where T : class
+    {
+        if (!response.IsSuccessStatusCode)
+        {
+            return new ApiAnswer<T>(api.Name, null, await FaultOfAsync(api, response, cancellationToken));
+        }
+
+        var value = typeof(T) == typeof(byte[])
+            ? await response.Content.ReadAsByteArrayAsync(cancellationToken) as T
+            : await JsonSerializer.DeserializeAsync<T>(
+                await response.Content.ReadAsStreamAsync(cancellationToken), Json, cancellationToken);
+        return new ApiAnswer<T>(api.Name, value, null)
+        {
+            Node = response.Headers.TryGetValues(ServedBy, out var names) ? names.First() : null,
+            Version = response.Headers.ETag?.Tag.Trim('"'),
+        };
     }
 
     private static bool IsConnectionTrouble(Exception error, CancellationToken cancellationToken) =>
@@ -159,7 +169,10 @@ internal sealed partial record ApiSession(string Token)
             var problem = await JsonSerializer.DeserializeAsync<Problem>(body, Json, cancellationToken);
             return problem is null
                 ? general
-                : general with { Title = problem.Title, Detail = problem.Detail, TraceId = problem.TraceId };
+                : general with
+                {
+                    Title = problem.Title, Detail = problem.Detail, TraceId = problem.TraceId, Errors = problem.Errors,
+                };
         }
         catch (JsonException)
         {

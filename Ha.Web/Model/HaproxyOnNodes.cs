@@ -25,6 +25,10 @@ public sealed record HaproxyOnNodes(
     public IEnumerable<string> Backends =>
         Told.SelectMany(one => one.Backends).Where(one => !one.Servers.IsEmpty).Select(one => one.Name).Distinct();
 
+    /// <summary>The HAProxy resources of a cluster.</summary>
+    public static List<ResourceSnapshot> Resources(ClusterSnapshot cluster) =>
+        [.. cluster.Groups.SelectMany(group => group.Resources).Where(resource => resource.Type == Type)];
+
     /// <summary>The status on one node; null if the node did not respond.</summary>
     public HaproxyStatus? On(string node) => Told.FirstOrDefault(one => one.Node == node);
 

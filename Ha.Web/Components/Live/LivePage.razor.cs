@@ -25,6 +25,7 @@ public sealed partial class LivePage
 
     private Permissions permissions = Permissions.Unknown;
     private CommandPlan? plan;
+    private (ChangePlan Plan, TaskCompletionSource<ChangeOutcome> Closed)? change;
     private string? secret;
     private int done;
     private int reconfigurations;
@@ -58,6 +59,8 @@ public sealed partial class LivePage
     private Task<AuthenticationState> SignedIn { get; set; } = default!;
 
     private Moment Now => new(Time.GetUtcNow() + view.ClockOffset, zone);
+
+    private string? BrowserAddress => Session.From(person);
 
     private string? Blocked =>
         view.State == FeedState.Live && Freshness.Of(view, Time).CanAct ? null
@@ -163,6 +166,22 @@ public sealed partial class LivePage
         nextFocus = null;
     }
 
+    private async Task<ChangeOutcome> ChangeAsync(ChangePlan requested)
+    {
+        if (change is not null)
+        {
+            return ChangeOutcome.None;
+        }
+
+        var closed = new TaskCompletionSource<ChangeOutcome>();
+        change = (requested, closed);
+        StateHasChanged();
+        var result = await closed.Task;
+        change = null;
+        StateHasChanged();
+        return result;
+    }
+
     private void CloseDialog() => (plan, secret) = (null, null);
 
     private async Task ConfirmAsync(ConfirmDialog.Confirmation given)
@@ -177,7 +196,7 @@ public sealed partial class LivePage
         var current = lease.Feed.Current;
         var command = plan.Request(given.Reason, given.For is { } span ? Now.ClusterNow + span : null) with
         {
-            For = Session.From(person),
+            For = BrowserAddress,
         };
         var answered = await lease.Session.CommandAsync(
             ((ApiEndpoint[])[current, .. Feeds.Apis.Where(api => api != current)])

@@ -25,6 +25,10 @@ public sealed record LivePicture(
     /// <summary>The number of changes made from this page. Each one reloads the affected lists.</summary>
     public int Done { get; init; }
 
+    /// <summary>Confirms a change and shows its rollout. Completes when the user closes the dialog.</summary>
+    public Func<ChangePlan, Task<ChangeOutcome>> ChangeAsync { get; init; } =
+        static _ => Task.FromResult(ChangeOutcome.None);
+
     /// <summary>The cluster health of the snapshot.</summary>
     public ClusterVerdict Health { get; init; } = VerdictAppearance.Judge(Cluster, Fresh, Now);
 

@@ -9,7 +9,22 @@
   const answerLimitMs = 500;
   const lateAfterS = 3;
 
+  // Leaving or reloading a form with unsaved input needs a confirmation.
+  let isUnsaved = false;
+  addEventListener("input", ({ target }) => { isUnsaved ||= Boolean(target.closest(".form")); });
+  addEventListener("beforeunload", event => { if (isUnsaved) { event.preventDefault(); } });
+
   window.haWeb = {
+    markSaved: () => { isUnsaved = false; },
+    // See BrowserText.
+    paddedValue: field => new TextEncoder().encode(field.value + " "),
+    showErrors: () => {
+      const fields = [...document.querySelectorAll("[aria-invalid=true]")].filter(field => !field.closest("[hidden]"));
+      fields.forEach(field => field.closest("details")?.setAttribute("open", ""));
+      const first = fields[0] ?? document.getElementById("form-errors");
+      first?.focus({ preventScroll: true });
+      first?.scrollIntoView({ block: "center" });
+    },
     // In pieces: a document may be longer than a message to the server.
     // Blazor rejects an empty stream.
     textOf: element => new TextEncoder().encode(element.value || " "),

@@ -1,0 +1,11 @@
+using Microsoft.AspNetCore.WebUtilities;
+
+namespace Ha.Web.Client;
+
+/// <summary>Builds relative URLs.</summary>
+public static class Url
+{
+    /// <summary>Appends escaped query parameters, except those that are null.</summary>
+    public static string Of(string path, params (string Name, object? Value)[] query) => QueryHelpers.AddQueryString(
+        path, query.Select(static parameter => KeyValuePair.Create(parameter.Name, parameter.Value?.ToString())));
+}

@@ -1,0 +1,43 @@
+using Ha.Web.Client;
+
+namespace Ha.Web.Model;
+
+/// <summary>A change that the user reviews before it is rolled out.</summary>
+/// <param name="Title">The dialog's heading.</param>
+/// <param name="Confirm">The label of the button that applies it.</param>
+/// <param name="Done">The heading after a successful rollout.</param>
+/// <param name="Request">The request, without the reason.</param>
+public sealed record ChangePlan(string Title, string Confirm, string Done, ChangeRequest Request)
+{
+    public ImmutableArray<string> Effects { get; init; } = [];
+
+    public ImmutableArray<string> Warnings { get; init; } = [];
+
+    /// <summary>Validation errors, which prevent the change.</summary>
+    public ImmutableArray<FileError> Errors { get; init; } = [];
+
+    /// <summary>The differences, if they are known already.</summary>
+    public ImmutableArray<FileDifference>? Differences { get; init; }
+
+    /// <summary>The URL from which to load the differences otherwise.</summary>
+    public string? DifferencesUrl { get; init; }
+
+    /// <summary>The generated HAProxy configuration.</summary>
+    public string? Generated { get; init; }
+
+    public bool IsDestructive { get; init; }
+
+    /// <summary>Whether a form shows invalid fields and edit conflicts, so that they close the dialog.</summary>
+    public bool HasForm { get; init; }
+}
+
+/// <summary>How a <see cref="ChangePlan"/> ended.</summary>
+/// <param name="Rollout">The last known state of its rollout; null if none began.</param>
+/// <param name="Fault">Why the request failed, or why the rollout could not be followed.</param>
+public sealed record ChangeOutcome(Rollout? Rollout, ApiFault? Fault)
+{
+    /// <summary>Nothing was sent.</summary>
+    public static readonly ChangeOutcome None = new(null, null);
+
+    public bool Succeeded => Rollout?.State == RolloutState.Succeeded;
+}

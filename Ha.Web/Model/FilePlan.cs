@@ -1,0 +1,65 @@
+using Ha.Web.Client;
+
+namespace Ha.Web.Model;
+
+/// <summary>The changes of managed files.</summary>
+public static class FilePlan
+{
+    public static string ContentUrl(string set, string path) =>
+        Url.Of("api/v1/files/content", ("set", set), ("path", path));
+
+    public static string DiffUrl(string set, long from, long to) =>
+        Url.Of("api/v1/files/diff", ("set", set), ("from", from), ("to", to));
+
+    public static string DriftUrl(string set, string node, string path) =>
+        Url.Of("api/v1/files/diff", ("set", set), ("node", node), ("path", path));
+
+    public static ChangeRequest Check(string set, string path, byte[] content) =>
+        new(HttpMethod.Post, Url.Of("api/v1/files/check", ("set", set), ("path", path)), content);
+
+    public static ChangePlan Save(string set, string path, byte[] content, string? hash) => new(
+        $"Save {Path.GetFileName(path)}?", "Save and roll out", $"{Path.GetFileName(path)} was saved",
+        new(HttpMethod.Put, ContentUrl(set, path), content) { IfMatch = hash }) { HasForm = true };
+
+    public static ChangePlan Add(string set, string path, string node, FileSetDefinition? definition = null) => new(
+        $"Manage {path}?", "Manage", $"The cluster manages {path}",
+        Post("files", new() { Set = set, Path = path, Node = node, Definition = definition }))
+    {
+        Effects = [$"Read it on {node}, and replace the copies on the other nodes.", "Later changes are versioned."],
+    };
+
+    public static ChangePlan Remove(string set, string path) => new(
+        $"Stop managing {path}?", "Stop managing", $"{path} is no longer managed",
+        new(HttpMethod.Delete, Url.Of("api/v1/files", ("set", set), ("path", path))))
+    {
+        Effects = ["The file stays on each node's disk, but the cluster no longer keeps the copies identical."],
+    };
+
+    public static ChangePlan RollBack(FileSet set, long version) => new(
+        $"Roll back {set.Name} to version {version}?", "Roll back", $"The files of version {version} are live",
+        Post("files/rollback", new() { Set = set.Name, Version = version }))
+    {
+        Effects = ["Restore your own files as a new version. Generated files and certificates are not rolled back."],
+        DifferencesUrl = DiffUrl(set.Name, set.Version, version),
+    };
+
+    public static ChangePlan Adopt(string set, string node, string path) => new(
+        $"Adopt the edit from {node}?", "Adopt", $"The edit from {node} is live",
+        Post("files/adopt", new() { Set = set, Node = node, Path = path }))
+    {
+        Effects = [$"Create a version with the file as it is on {node}, and install it on all nodes."],
+        DifferencesUrl = DriftUrl(set, node, path),
+    };
+
+    public static ChangePlan Overwrite(string set, string node, string path) => new(
+        $"Overwrite {Path.GetFileName(path)}?", "Overwrite", $"{Path.GetFileName(path)} was restored",
+        Post("files/overwrite", new() { Set = set, Path = path }))
+    {
+        Effects = [$"Restore the managed content on all nodes. This discards the edit from {node}, shown below."],
+        DifferencesUrl = DriftUrl(set, node, path),
+        IsDestructive = true,
+    };
+
+    private static ChangeRequest Post(string route, FileChangeRequest body) =>
+        new(HttpMethod.Post, $"api/v1/{route}", body);
+}

@@ -1,0 +1,68 @@
+namespace Ha.Web.Model;
+
+/// <summary>A service with the state of its servers on the node that receives its traffic.</summary>
+/// <param name="Status">The service.</param>
+/// <param name="IsHeld">Whether a node holds one of its virtual IPs.</param>
+/// <param name="Backend">Its backend on that node; null if unknown.</param>
+public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBackend? Backend)
+{
+    public static readonly Appearance Unknown =
+        new(Tone.Unknown, Shape.Diamond, "Unknown", "HAProxy on the active node has not reported a state.");
+
+    public ServiceDefinition Service => Status.Service;
+
+    public int ServersUp => Backend?.Servers.Count(IsUp) ?? 0;
+
+    public Appearance Appearance => this switch
+    {
+        { IsHeld: false } => new(Tone.Bad, Shape.Square, "Offline", "No node holds its virtual IP."),
+        { Service.Maintenance: true } => new(Tone.Neutral, Shape.Cross, "Maintenance", "Its servers get no traffic."),
+        { Backend: null } => Unknown,
+        { ServersUp: 0 } => new(Tone.Bad, Shape.Square, "Down", "No server accepts new clients."),
+        _ when ServersUp < Backend.Servers.Length =>
+            new(Tone.Warning, Shape.Triangle, "Degraded", "Some servers accept no new clients."),
+        _ => new(Tone.Good, Shape.Disc, "Online", "All servers are up."),
+    };
+
+    public string Protocol => Service.Mode switch
+    {
+        ServiceMode.Passthrough => "TLS passthrough",
+        ServiceMode.Tcp => Service.Certificates.IsEmpty ? "TCP" : "TLS",
+        _ => Service.Certificates.IsEmpty ? "HTTP" : "HTTPS",
+    };
+
+    /// <summary>The servers, beginning with those that are not up.</summary>
+    public IEnumerable<(ServiceServer Server, HaproxyServer? State)> Servers => Service.Servers
+        .Zip(Status.ServerNames, (server, name) =>
+            (Server: server, State: Backend?.Servers.FirstOrDefault(state => state.Name == name)))
+        .OrderBy(static server => IsUp(server.State));
+
+    public static List<LiveService> Of(
+        IEnumerable<ServiceStatus> services, ClusterSnapshot cluster, IEnumerable<HaproxyStatus> statuses)
+    {
+        var holders = (
+            from resourceGroup in cluster.Groups
+            from resource in resourceGroup.Resources
+            from node in resourceGroup.ActiveOn
+            select (resource.Vip?.Address, Node: node)).ToLookup(held => held.Address, held => held.Node);
+        var backends = statuses
+            .SelectMany(status => status.Backends, (status, backend) => (status, backend))
+            .ToLookup(pair => (pair.status.Node, pair.status.Resource, pair.backend.Name), pair => pair.backend);
+        return
+        [
+            .. from status in services
+               let nodes = status.Service.Listen.SelectMany(listen => holders[ListenDraft.Of(listen).VirtualIp])
+               select new LiveService(status, nodes.Any(),
+                   nodes.SelectMany(node => backends[(node, status.Resource, status.Backend)]).FirstOrDefault()),
+        ];
+    }
+
+    public bool Matches(string? search) => string.IsNullOrEmpty(search) || FormText.Matches(search,
+    [
+        Service.Id, Protocol, Appearance.Text, .. Service.Listen, .. Service.Hosts, .. Service.Paths,
+        .. Service.Certificates, .. Service.Servers.Select(static server => server.Address),
+    ]);
+
+    private static bool IsUp(HaproxyServer? server) =>
+        server?.State is HaproxyServerState.Up or HaproxyServerState.Unchecked;
+}

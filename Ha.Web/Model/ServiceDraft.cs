@@ -1,0 +1,121 @@
+using static Ha.Web.Model.FormText;
+
+namespace Ha.Web.Model;
+
+/// <summary>The input of the service form. Fields that do not apply to the protocol are kept, but not sent.</summary>
+public sealed class ServiceDraft(ServiceDefinition service)
+{
+    private const string HttpPort = "80";
+    private const string HttpsPort = "443";
+
+    private string? suggestedPort;
+
+    public string? Id { get; set; } = service.Id;
+    public ServiceMode Mode { get; set; } = service.Mode ?? ServiceMode.Http;
+    public string? Haproxy { get; set; } = service.Haproxy;
+    public List<ListenDraft> Listen { get; } = [.. service.Listen.Select(ListenDraft.Of)];
+    public string? Hosts { get; set; } = Join(service.Hosts);
+    public string? Paths { get; set; } = Join(service.Paths);
+    public List<string> Certificates { get; } = [.. service.Certificates];
+    public bool RedirectToHttps { get; set; } = service.RedirectToHttps ?? false;
+    public List<ServerDraft> Servers { get; } = [.. service.Servers.Select(server => new ServerDraft(server))];
+    public BalanceMethod Balance { get; set; } = service.Balance ?? BalanceMethod.RoundRobin;
+    public SessionPersistence Persistence { get; set; } = service.Persistence ?? SessionPersistence.None;
+    public CheckDraft Check { get; private set; } = new(service.Check);
+    public string? ConnectTimeout { get; set; } = service.Timeouts?.Connect;
+    public string? ClientTimeout { get; set; } = service.Timeouts?.Client;
+    public string? ServerTimeout { get; set; } = service.Timeouts?.Server;
+    public string? TunnelTimeout { get; set; } = service.Timeouts?.Tunnel;
+    public List<HeaderDraft> RequestHeaders { get; } = [.. service.RequestHeaders.Select(HeaderDraft.Of)];
+    public List<HeaderDraft> ResponseHeaders { get; } = [.. service.ResponseHeaders.Select(HeaderDraft.Of)];
+    public bool AcceptProxy { get; set; } = service.AcceptProxy ?? false;
+    public ProxyProtocol? SendProxy { get; set; } = service.SendProxy;
+    public string? Allow { get; set; } = string.Join('\n', service.Allow);
+    public string? Deny { get; set; } = string.Join('\n', service.Deny);
+    public string? RateLimit { get; set; } = service.RateLimit?.Limit.ToString();
+    public string? RatePeriod { get; set; } = service.RateLimit?.Period;
+    public bool Maintenance { get; set; } = service.Maintenance ?? false;
+    public string? MaintenancePage { get; set; } = service.MaintenancePage;
+    public string? FrontendLines { get; set; } = string.Join('\n', service.FrontendLines);
+    public string? BackendLines { get; set; } = string.Join('\n', service.BackendLines);
+
+    public bool IsHttp => Mode == ServiceMode.Http;
+    public bool HasHosts => Mode != ServiceMode.Tcp || Certificates.Count > 0;
+    public bool CanTerminateTls => Mode != ServiceMode.Passthrough;
+    public bool CanRedirect => IsHttp && Certificates.Count > 0;
+
+    private ServiceTimeouts Timeouts => new()
+    {
+        Connect = Optional(ConnectTimeout), Client = Optional(ClientTimeout), Server = Optional(ServerTimeout),
+        Tunnel = IsHttp ? Optional(TunnelTimeout) : null,
+    };
+
+    public bool HasTimeouts => Timeouts != new ServiceTimeouts();
+
+    /// <summary>Takes a template's settings. Names, addresses and ports that the user typed are kept.</summary>
+    public void Apply(ServiceTemplate template)
+    {
+        var preset = new ServiceDraft(template.Service);
+        (Mode, Balance, Persistence, Check) = (preset.Mode, preset.Balance, preset.Persistence, preset.Check);
+        (ConnectTimeout, ClientTimeout) = (preset.ConnectTimeout, preset.ClientTimeout);
+        (ServerTimeout, TunnelTimeout) = (preset.ServerTimeout, preset.TunnelTimeout);
+        SuggestPort(suggestedPort, IsHttp && Certificates.Count > 0 ? HttpsPort : template.Port?.ToString());
+    }
+
+    /// <summary>Selects a certificate. A site on the standard port moves between HTTP and HTTPS with it.</summary>
+    public void UseCertificate(string name, bool isUsed)
+    {
+        Certificates.Remove(name);
+        if (isUsed) Certificates.Add(name);
+        if (!IsHttp || Certificates.Count != (isUsed ? 1 : 0)) return;
+
+        SuggestPort(isUsed ? HttpPort : HttpsPort, isUsed ? HttpsPort : HttpPort);
+        RedirectToHttps = isUsed && Listen.Exists(static listen => listen.Port == HttpsPort);
+    }
+
+    /// <summary>Builds the definition. Each row becomes one item, so that an error's index names its row.</summary>
+    public ServiceDefinition ToDefinition(List<ProblemError> errors) => new()
+    {
+        Id = Required(Id, "/id", errors),
+        Mode = IsHttp ? null : Mode,
+        Haproxy = Optional(Haproxy),
+        Listen = [.. Listen.Select((listen, index) => listen.ToEndpoint($"/listen/{index}", errors))],
+        Hosts = HasHosts ? Items(Hosts) : [],
+        Paths = IsHttp ? PathItems() : [],
+        Certificates = CanTerminateTls ? [.. Certificates] : [],
+        RedirectToHttps = CanRedirect && RedirectToHttps ? true : null,
+        Servers = [.. Servers.Select((server, index) => server.ToServer($"/servers/{index}", errors))],
+        Balance = Balance == BalanceMethod.RoundRobin ? null : Balance,
+        Persistence = Persistence == SessionPersistence.None ? null : Persistence,
+        Check = Check.ToCheck(errors),
+        Timeouts = HasTimeouts ? Timeouts : null,
+        RequestHeaders = Headers(RequestHeaders, "/requestHeaders", errors),
+        ResponseHeaders = Headers(ResponseHeaders, "/responseHeaders", errors),
+        AcceptProxy = AcceptProxy ? true : null,
+        SendProxy = SendProxy,
+        Allow = Items(Allow),
+        Deny = Items(Deny),
+        RateLimit = Number(RateLimit, "/rateLimit/limit", errors) is { } limit
+            ? new() { Limit = limit, Period = Optional(RatePeriod) } : null,
+        Maintenance = Maintenance ? true : null,
+        MaintenancePage = IsHttp && !string.IsNullOrWhiteSpace(MaintenancePage) ? MaintenancePage : null,
+        FrontendLines = Lines(FrontendLines),
+        BackendLines = Lines(BackendLines),
+    };
+
+    // A comma inside a path is part of it.
+    private ImmutableArray<string> PathItems() => Lines(Paths?.Replace(", ", "\n"));
+
+    private ImmutableArray<ServiceHeader> Headers(List<HeaderDraft> rows, string pointer, List<ProblemError> errors) =>
+        IsHttp ? [.. rows.Select((row, index) => row.ToHeader($"{pointer}/{index}", errors))] : [];
+
+    private void SuggestPort(string? previous, string? port)
+    {
+        foreach (var listen in Listen.Where(listen => Optional(listen.Port) is null || listen.Port == previous))
+        {
+            listen.Port = port;
+        }
+
+        suggestedPort = port;
+    }
+}

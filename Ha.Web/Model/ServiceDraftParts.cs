@@ -1,0 +1,99 @@
+using static Ha.Web.Model.FormText;
+
+namespace Ha.Web.Model;
+
+/// <summary>A listen address in the service form.</summary>
+public sealed class ListenDraft
+{
+    /// <summary>The value of <see cref="VirtualIp"/> that selects <see cref="NewAddress"/>.</summary>
+    public const string New = "new";
+
+    public string VirtualIp { get; set; } = New;
+    public string? NewAddress { get; set; }
+    public string? Port { get; set; }
+
+    public static ListenDraft Of(string endpoint) => endpoint.LastIndexOf(':') is >= 0 and var colon
+        ? new() { VirtualIp = endpoint[..colon].Trim('[', ']'), Port = endpoint[(colon + 1)..] }
+        : new() { VirtualIp = endpoint };
+
+    public string ToEndpoint(string pointer, List<ProblemError> errors)
+    {
+        var address = VirtualIp == New ? Required(NewAddress, $"{pointer}/address", errors).Trim('[', ']') : VirtualIp;
+        var port = Number(Required(Port, $"{pointer}/port", errors), $"{pointer}/port", errors);
+        return address.Contains(':') ? $"[{address}]:{port}" : $"{address}:{port}";
+    }
+}
+
+/// <summary>A backend server in the service form.</summary>
+public sealed class ServerDraft(ServiceServer? server = null)
+{
+    public string? Address { get; set; } = server?.Address;
+    public string? Name { get; set; } = server?.Name;
+    public string? Weight { get; set; } = server?.Weight?.ToString();
+    public bool Backup { get; set; } = server?.Backup ?? false;
+    public ServerTls Tls { get; set; } = server?.Tls ?? ServerTls.Off;
+    public string? TlsName { get; set; } = server?.TlsName;
+
+    public ServiceServer ToServer(string pointer, List<ProblemError> errors) => new()
+    {
+        Address = Required(Address, $"{pointer}/address", errors),
+        Name = Optional(Name),
+        Weight = Number(Weight, $"{pointer}/weight", errors),
+        Backup = Backup ? true : null,
+        Tls = Tls == ServerTls.Off ? null : Tls,
+        TlsName = Tls == ServerTls.Off ? null : Optional(TlsName),
+    };
+}
+
+/// <summary>An HTTP header in the service form.</summary>
+public sealed class HeaderDraft
+{
+    public string? Name { get; set; }
+    public string? Value { get; set; }
+    public bool IsRemoved { get; set; }
+
+    public static HeaderDraft Of(ServiceHeader header) =>
+        new() { Name = header.Name, Value = header.Value, IsRemoved = header.Value is null };
+
+    public ServiceHeader ToHeader(string pointer, List<ProblemError> errors) =>
+        new() { Name = Required(Name, $"{pointer}/name", errors), Value = IsRemoved ? null : Value ?? "" };
+}
+
+/// <summary>The health check in the service form.</summary>
+public sealed class CheckDraft(ServerCheck? check)
+{
+    public ServerCheckType Type { get; set; } = check?.Type ?? ServerCheckType.Tcp;
+    public string? Path { get; set; } = check?.Path;
+    public string? Host { get; set; } = check?.Host;
+    public string? Status { get; set; } = check?.Status;
+    public string? User { get; set; } = check?.User;
+    public bool Tls { get; set; } = check?.Tls ?? false;
+    public string? Port { get; set; } = check?.Port?.ToString();
+    public string? Interval { get; set; } = check?.Interval;
+    public string? Rise { get; set; } = check?.Rise?.ToString();
+    public string? Fall { get; set; } = check?.Fall?.ToString();
+
+    public bool IsHttp => Type == ServerCheckType.Http;
+    public bool HasUser => Type is ServerCheckType.Mysql or ServerCheckType.Postgresql;
+
+    /// <summary>Builds the check; null for the default one.</summary>
+    public ServerCheck? ToCheck(List<ProblemError> errors)
+    {
+        if (Type == ServerCheckType.None) return new() { Type = Type };
+
+        var result = new ServerCheck
+        {
+            Type = Type,
+            Path = IsHttp ? Optional(Path) : null,
+            Host = IsHttp ? Optional(Host) : null,
+            Status = IsHttp ? Optional(Status) : null,
+            User = HasUser ? Optional(User) : null,
+            Tls = Tls ? true : null,
+            Port = Number(Port, "/check/port", errors),
+            Interval = Optional(Interval),
+            Rise = Number(Rise, "/check/rise", errors),
+            Fall = Number(Fall, "/check/fall", errors),
+        };
+        return result == new ServerCheck { Type = ServerCheckType.Tcp } ? null : result;
+    }
+}

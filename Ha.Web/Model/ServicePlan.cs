@@ -1,0 +1,34 @@
+using Ha.Web.Client;
+
+namespace Ha.Web.Model;
+
+/// <summary>The changes of load-balanced services.</summary>
+public static class ServicePlan
+{
+    public static string UrlOf(string id) => $"api/v1/services/{Uri.EscapeDataString(id)}";
+
+    public static ChangePlan Add(ServiceDefinition service) => new(
+        $"Add the service {service.Id}?", "Add service", $"The service {service.Id} is live",
+        new(HttpMethod.Post, "api/v1/services", service)) { HasForm = true };
+
+    public static ChangePlan Save(ServiceDefinition service, string tag) => new(
+        $"Change the service {service.Id}?", "Apply changes", $"The changes to {service.Id} are live",
+        new(HttpMethod.Put, UrlOf(service.Id), service) { IfMatch = tag }) { HasForm = true };
+
+    public static ChangePlan Remove(string id) => new(
+        $"Remove the service {id}?", "Remove service", $"The service {id} was removed",
+        new(HttpMethod.Delete, UrlOf(id)))
+    {
+        Effects = ["Clients can no longer reach it. Its virtual IPs and certificates are kept."],
+        IsDestructive = true,
+    };
+
+    public static ChangePlan WithPreview(ChangePlan plan, ServicePreview preview) => plan with
+    {
+        Effects = [.. plan.Effects, .. preview.NewVirtualIps.Select(static ip => $"Create the virtual IP {ip}.")],
+        Warnings = preview.Warnings,
+        Errors = preview.Errors,
+        Differences = preview.Lines.IsEmpty ? [] : [new FileDifference { Path = preview.Path, Lines = preview.Lines }],
+        Generated = preview.Generated,
+    };
+}
