@@ -45,6 +45,11 @@ public sealed class GettingStartedTests(ITestOutputHelper output) : PackageStory
             await page.GotoAsync(Dashboard);
             await Expect(page.GetByText("on s2", new() { Exact = true }).First).ToBeVisibleAsync();
             await SaveScreenshotAsync(page, "failover");
+
+            // Beyond the page: the sandboxed units can read a managed certificate.
+            S2.Run("ha-agent", "certificate", "dashboard", "shop", "--wait");
+            foreach (var url in (string[])[$"https://{Name}:8080/sign-in", $"https://{Name}:8443/health/ready"])
+                SiteResponse.WaitFor(Lab, url, static _ => true, "--cacert", authority.RootFile);
         }
         catch
         {
