@@ -151,7 +151,7 @@ internal sealed class AgentLife : IDisposable
             new IncidentFile(paths.StateDirectory, paths.RuntimeDirectory), publication, inputs.TryPost, reports.Warn);
         managed = new ManagedServices(surroundings, services.Host, store, commands, facts,
             canEncrypt: configuration.Keys.Active.Method != AuthenticationMethod.Crc);
-        documents.Services = managed.Generator.Check;
+        documents.Services = managed.Generator.CheckIfReadable;
         publication.Published += managed.Files.Observe;
         services.Watch.AddSource(managed.FindProblems);
         var engine = new ClusterEngine(options);

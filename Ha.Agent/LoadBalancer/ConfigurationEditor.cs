@@ -53,7 +53,8 @@ internal sealed class ConfigurationEditor(Func<ConfigurationHistory> history,
                 if (proposed.Hash == History.Find(basis.Version)?.Hash) return new(basis);
                 while (Current.Version == basis.Version)
                 {
-                    var answer = await submit(Command(proposed, basis.Version, actor, reason), proposed, deadline.Token);
+                    var answer =
+                        await submit(Command(proposed, basis.Version, actor, reason), proposed, deadline.Token);
                     if (Permanent(answer.Rejection) is { } permanent) return new(null, permanent);
                     obstacle = "the coordinator has not confirmed it";
                     var failure = answer.Rejection?.Detail

@@ -62,6 +62,20 @@ internal sealed class ServiceGenerator(
         }
     }
 
+    /// <summary>Like <see cref="Check"/>, but a failing disk does not block a change of the configuration.</summary>
+    public IEnumerable<DocumentFinding> CheckIfReadable(ConfigurationDocument document, ConfigurationDocument? earlier)
+    {
+        try
+        {
+            return [.. Check(document, earlier)];
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return [new(FindingSeverity.Warning, "/services",
+                $"the ports and certificates were not checked: {e.Message}", "check the result of the rollout")];
+        }
+    }
+
     /// <summary>The message for an HAProxy whose files this node does not know.</summary>
     public string UnknownFiles(string resource) =>
         $"{host.Node} has not found the files of {resource} yet; check that HAProxy is installed there, and retry";
@@ -86,7 +100,8 @@ internal sealed class ServiceGenerator(
         rendered.Sections.IsEmpty ? [] :
         [
             .. rendered.Files.Add(layout.ServicesFile, rendered.ToText())
-                .Select(static file => new GeneratedFile(file.Key, Encoding.UTF8.GetBytes(file.Value), IsSecret: false)),
+                .Select(static file =>
+                    new GeneratedFile(file.Key, Encoding.UTF8.GetBytes(file.Value), IsSecret: false)),
             .. PeerFiles.Write(context, content, host.Blobs),
         ];
 

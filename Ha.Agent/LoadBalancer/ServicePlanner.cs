@@ -65,8 +65,9 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
         var topology = new ServiceTopology(document);
         var created = ServiceListener.Of(submitted).DistinctBy(static listener => listener.Address.Host)
             .Where(listener => !topology.VirtualIps.ContainsKey(listener.Address.Host)).ToList();
-        if (isRestricted && RestrictedChanges.Find(submitted, document.Services).Concat(created.Select(static listener =>
-            RestrictedChanges.Denied(listener.Field, "creating a virtual IP"))).ToImmutableArray() is [_, ..] denied)
+        var privileged = RestrictedChanges.Find(submitted, document.Services).Concat(
+            created.Select(static listener => RestrictedChanges.Denied(listener.Field, "creating a virtual IP")));
+        if (isRestricted && privileged.ToImmutableArray() is [_, ..] denied)
             return Reject(ChangeRejectionKind.Forbidden, denied);
 
         var service = ServiceMasks.Restore(submitted, current);

@@ -31,7 +31,9 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
                 .Except(next.AddressesOf(resource))
                 .Select(address => $"No group or colocation keeps {address} on a node where {resource} runs."));
         if (oldContext.Peers.IsEmpty && !context.Peers.IsEmpty)
-            warnings = warnings.Append($"Allow TCP port {next.PeerPortOf(resource)} between the nodes for shared tables.");
+            warnings = warnings.Append($"Shared tables need TCP port {next.PeerPortOf(resource)} between the nodes.");
+        if (haproxy.Settings.Command is { } command && !command.ConfigPaths.Contains(haproxy.Layout.Directory))
+            warnings = warnings.Append("HAProxy restarts once on each node, so that it loads the generated files.");
         return new()
         {
             Path = haproxy.Layout.ServicesFile,

@@ -21,7 +21,8 @@ internal sealed class ServiceRequests(
     public async Task<ControlReply> RespondAsync(ControlRequest control, string actor)
     {
         var reply = new ControlReply { Id = control.Id };
-        if (control.Services is not { } request) return reply with { Error = "method services needs the field services" };
+        if (control.Services is not { } request)
+            return reply with { Error = "method services needs the field services" };
         if (request.Action == ServiceAction.List) return reply with { Services = List(request.Restricted) };
         try
         {
@@ -64,7 +65,8 @@ internal sealed class ServiceRequests(
         EditPlan Plan(ConfigurationDocument current)
         {
             before = current;
-            return host.Unavailable() is { } unavailable ? new(null, unavailable) : planner.Plan(request, current);
+            var plan = planner.Plan(request, current);
+            return plan.Rejection is null && host.Unavailable() is { } unavailable ? new(null, unavailable) : plan;
         }
     }
 

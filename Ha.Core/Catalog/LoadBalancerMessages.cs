@@ -5,7 +5,7 @@ public static class LoadBalancerMessages
 {
     /// <summary>An HAProxy has no connection to the stick tables of other nodes.</summary>
     public static Message TablesNotShared(string node, IReadOnlyList<string> peers) => Message.Of(
-        $"HAProxy on {node} shares no tables with {peers:and}, so a failover resets source persistence and rate limits");
+        $"HAProxy on {node} shares no tables with {peers:and}; a failover resets source persistence and rate limits");
 
     /// <summary>The remedy for <see cref="TablesNotShared"/>.</summary>
     public static Message TablesNotSharedRemedy(int port) =>
@@ -17,5 +17,5 @@ public static class LoadBalancerMessages
 
     /// <summary>A failed change of services is still in the configuration.</summary>
     public static Message ServicesNotRestored(string version, string output) => Message.Of(
-        $"The services of version {version} are not live; fix them or roll the configuration back; output: {output:text}");
+        $"The services of version {version} are not live; fix them or run a rollback; output: {output:text}");
 }

@@ -49,7 +49,8 @@ public sealed record ServiceListener(ServiceDefinition Service, HostPort Address
 /// <param name="Backend">The backend's name.</param>
 internal sealed record ServiceRoute(string Host, string Path, string Backend)
 {
-    public HostMatch Match => Host switch { "" => HostMatch.Any, ['*', ..] => HostMatch.Wildcard, _ => HostMatch.Exact };
+    public HostMatch Match =>
+        Host switch { "" => HostMatch.Any, ['*', ..] => HostMatch.Wildcard, _ => HostMatch.Exact };
 
     /// <summary>The host without its wildcard label.</summary>
     public string Domain => Match == HostMatch.Wildcard ? Host[2..] : Host;

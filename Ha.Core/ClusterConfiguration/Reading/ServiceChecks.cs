@@ -5,7 +5,7 @@ using static Ha.Core.Findings.FileFindings;
 
 namespace Ha.Core.ClusterConfiguration.Reading;
 
-/// <summary>Checks the services against the resources and each other. A conflict is reported at the later one.</summary>
+/// <summary>Checks the services against the resources and each other. The later of two gets the conflict.</summary>
 internal sealed class ServiceChecks(ServiceTopology topology, DocumentFindings findings)
 {
     private const int MaxRoutes = 10_000;

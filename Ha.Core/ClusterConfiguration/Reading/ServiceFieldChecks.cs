@@ -47,12 +47,13 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
             ("/redirectToHttps", service.RedirectToHttps == true), ("/balance", service.Balance == BalanceMethod.Uri),
             ("/persistence", service.Persistence == SessionPersistence.Cookie),
             ("/timeouts/tunnel", service.Timeouts?.Tunnel is not null),
-            ("/requestHeaders", !service.RequestHeaders.IsEmpty), ("/responseHeaders", !service.ResponseHeaders.IsEmpty),
+            ("/requestHeaders", !service.RequestHeaders.IsEmpty),
+            ("/responseHeaders", !service.ResponseHeaders.IsEmpty),
             ("/maintenancePage", service.MaintenancePage is not null));
         if (service.Mode == ServiceMode.Passthrough)
             RejectSet("the mode `http` or `tcp`", ("/certificates", !service.Certificates.IsEmpty));
         else if (service.Certificates.IsEmpty && !service.Hosts.IsEmpty)
-            Error("/hosts", "plain TCP carries no host name", "remove the hosts, or use the mode `passthrough` for TLS");
+            Error("/hosts", "plain TCP carries no host name", "remove them, or use the mode `passthrough` for TLS");
     }
 
     private void CheckServers()

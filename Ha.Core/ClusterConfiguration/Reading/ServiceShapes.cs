@@ -57,7 +57,8 @@ internal static class ServiceShapes
         new("host", Name("a valid host name", "._:-", 260), "For `http`: the Host header", "the service's first host"),
         new("status", MadeOf("a list of HTTP statuses", "use the form `200,300-399`", ",-", 100),
             "For `http`: the healthy statuses, such as `200,300-399`", "`200-399`"),
-        new("user", Name("a valid user name", "._@-", 63), "User name: required for `postgresql`, optional for `mysql`"),
+        new("user", Name("a valid user name", "._@-", 63),
+            "User name: required for `postgresql`, optional for `mysql`"),
         new("tls", Flag, "Check with TLS. Without `port`, this is implied by a server's `tls`", "`false`"),
         new("port", new NumberShape(1, 65535), "Port to check", "the server's"),
         new("interval", Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromHours(1)),
@@ -82,8 +83,8 @@ internal static class ServiceShapes
 
     private static readonly ObjectShape RateLimit = new("serviceRateLimit", "A limit for each client address",
     [
-        new("limit", new NumberShape(1, 1_000_000_000), "Maximum number of HTTP requests or TCP connections in a period",
-            Required: true),
+        new("limit", new NumberShape(1, 1_000_000_000),
+            "Maximum number of HTTP requests or TCP connections in a period", Required: true),
         new("period", Between(TimeSpan.FromSeconds(1), TimeSpan.FromDays(1)), "Length of the sliding period", "`10s`"),
     ]);
 
