@@ -10,6 +10,23 @@ namespace Ha.Core.Tests.Engine;
 public sealed class ReleaseSupportTests
 {
     [Theory]
+    [InlineData(true, NodeState.Online, true)]
+    [InlineData(false, NodeState.Online, false)]
+    [InlineData(true, NodeState.Left, false)]
+    public void FirstService_IsRejectedWhileAnOlderReleaseRuns(bool isOlder, NodeState state, bool isRejected)
+    {
+        var options = new StoryCluster().Options("s1", 1);
+        var peers = new PeerTable(options);
+        var peer = peers.Single();
+        (peer.State, peer.Product, peer.Heard.LacksManagedFiles) = (state, NodeProduct.HaAppliance, isOlder);
+
+        var rejection = ReleaseSupport.Reject(
+            peers, options.Configuration, () => options.Configuration with { HasServices = true });
+
+        Assert.Equal(isRejected ? RejectionCode.InvalidConfiguration : null, rejection?.Code);
+    }
+
+    [Theory]
     [InlineData(true, NodeState.Online, CheckKind.Tcp, CheckKind.Service, true)]
     [InlineData(false, NodeState.Online, CheckKind.Tcp, CheckKind.Service, false)]
     [InlineData(true, NodeState.Left, CheckKind.Tcp, CheckKind.Service, false)]

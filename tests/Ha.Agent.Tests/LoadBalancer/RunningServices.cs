@@ -1,0 +1,122 @@
+using System.Diagnostics;
+using Ha.Agent.Haproxy;
+using Ha.Agent.Tests.Hosts;
+
+namespace Ha.Agent.Tests.LoadBalancer;
+
+/// <summary>A response as curl saw it; the status is 0 if there was none.</summary>
+internal sealed record Response(int Status, string Text)
+{
+    public string? Header(string name) => Text.Split("\r\n")
+        .FirstOrDefault(line => line.StartsWith($"{name}: ", StringComparison.Ordinal))?[(name.Length + 2)..];
+}
+
+/// <summary>
+/// Runs the generated files in a real HAProxy, in a network namespace. A second HAProxy is the backend servers: HTTP
+/// on ports 9001 to 9009, TLS on 9441 and 9442, and the PROXY protocol on 9500. They echo requests in headers.
+/// </summary>
+internal sealed class RunningServices : IDisposable
+{
+    private static readonly string Binary = Environment.GetEnvironmentVariable("HAPROXY") ?? "/usr/sbin/haproxy";
+
+    private readonly ServiceCluster cluster;
+    private readonly Dictionary<string, Process> processes = [];
+
+    public RunningServices(ServiceCluster cluster)
+    {
+        this.cluster = cluster;
+        cluster.AddCertificate("server.test");
+        // In the namespace, the managed certificates are the system's authorities.
+        Directory.CreateDirectory(cluster.Layout.CertificateDirectory);
+        Host.Execute("mount", "--bind", cluster.Layout.CertificateDirectory, "/etc/ssl/certs");
+        // Name lookups stay on the namespace's loopback interface, where nothing responds.
+        File.WriteAllText(cluster.Folder.File("resolv.conf"), "nameserver 127.0.0.1\n");
+        Host.Execute("mount", "--bind", cluster.Folder.File("resolv.conf"), "/etc/resolv.conf");
+        File.WriteAllText(cluster.Folder.File("servers.cfg"), $$"""
+            frontend servers
+                mode http
+                timeout client 5m
+                bind 127.0.0.1:9001-9009
+                bind 127.0.0.1:9441-9442 ssl crt {{cluster.Layout.Certificate("server.test")}}
+                bind 127.0.0.1:9500 accept-proxy
+                http-request return status 500 if { path /health } { dst_port 9001 }
+                http-request return status 200 content-type text/plain string ok {{Echo}}
+
+            """);
+    }
+
+    public TestHost Host { get; } = new();
+
+    private static string Echo => "hdr port %[dst_port] hdr client %[src] hdr for %[req.fhdr(x-forwarded-for,1)] "
+        + "hdr proto %[req.hdr(x-forwarded-proto)] hdr test %[req.fhdr(x-test)]";
+
+    public void Start(string node = "s1")
+    {
+        Install();
+        if (processes.Count == 0) Launch("servers", cluster.Folder.File("servers.cfg"));
+        Launch(node, cluster.Layout.Directory);
+    }
+
+    public void Reload()
+    {
+        Install();
+        string? Worker() => Ask("show info").Split('\n').FirstOrDefault(static line => line.StartsWith("Pid:"));
+        var old = Worker();
+        RuntimeSocket.AskMaster(cluster.Folder.File("s1"), TimeSpan.FromSeconds(30), "reload");
+        Wait.Until(() => Worker() is { } current && current != old, "a new worker", 60);
+    }
+
+    public void Kill(string node)
+    {
+        Assert.True(processes.Remove(node, out var process));
+        process.Kill(entireProcessTree: true);
+        // The worker has exited too when the pipe closes.
+        process.StandardError.ReadToEnd();
+        process.Dispose();
+    }
+
+    public string Ask(string command, string node = "s1") =>
+        RuntimeSocket.AskMaster(cluster.Folder.File(node), TimeSpan.FromSeconds(30), $"@1 {command}").Text;
+
+    /// <summary>Requests a URL from the virtual IP, whatever its host name is.</summary>
+    public Response Get(string url, params string[] options)
+    {
+        using var curl = Run("/usr/bin/curl",
+            ["-qsi", "--noproxy", "*", "-m", "60", "--connect-to", $"::{ServiceCluster.Vip}:", .. options, url]);
+        var text = curl.StandardOutput.ReadToEnd();
+        return new(text.Length == 0 ? 0 : int.Parse(text.Split(' ')[1]), text);
+    }
+
+    public void Dispose()
+    {
+        foreach (var node in processes.Keys.ToList()) Kill(node);
+        Host.Dispose();
+    }
+
+    private void Install()
+    {
+        Assert.Empty(cluster.Generate().Errors);
+        foreach (var file in cluster.Content.Files)
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(file.Path)!);
+            File.WriteAllBytes(file.Path, cluster.Host.Blobs.Read(file.Hash));
+        }
+
+        File.WriteAllText(cluster.Layout.ServerStateFile, "1\n");
+    }
+
+    // -dW turns HAProxy's warnings into errors.
+    private void Launch(string node, string config)
+    {
+        var process = processes[node] = Run(Binary,
+            ["-W", "-dW", "-L", node, "-S", cluster.Folder.File(node), "-f", cluster.MainFile, "-f", config]);
+        Wait.Until(() => process.HasExited || Ask("show info", node).Contains("Pid:"), "HAProxy's start", 60);
+        if (process.HasExited) Assert.Fail(process.StandardError.ReadToEnd());
+    }
+
+    private Process Run(string program, string[] arguments) => Host.Run(() =>
+        Process.Start(new ProcessStartInfo(program, arguments)
+        {
+            RedirectStandardOutput = true, RedirectStandardError = true,
+        })!);
+}

@@ -1,0 +1,135 @@
+using System.Net;
+using System.Text;
+using Ha.Agent.Certificates;
+using Ha.Agent.Files;
+using Ha.Agent.LoadBalancer;
+using Ha.Agent.Rollouts;
+using Ha.Agent.Tests.Hosts;
+using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Tests.LoadBalancer;
+
+/// <summary>The services of a warm cluster whose engine adopts each submission immediately.</summary>
+internal sealed class ServiceCluster : IDisposable
+{
+    public const string Vip = "127.0.0.100";
+    public const string Set = "haproxy";
+
+    private const string Warm = """
+        { "resources": [ { "id": "haproxy", "type": "builtin:haproxy" },
+            { "id": "vip", "type": "builtin:vip", "parameters": { "address": "127.0.0.100", "lease": "1" } } ],
+          "clones": [ { "id": "haproxies", "resource": "haproxy" } ],
+          "locations": [ { "id": "preferred", "resource": "vip", "node": "s1", "score": 100 } ],
+          "colocations": [ { "id": "together", "resource": "vip", "with": "haproxies" } ] }
+        """;
+
+    private readonly ServiceGenerator generator;
+    private readonly ServiceRequests requests;
+    private ConfigurationHistory history = ConfigurationHistory.Empty;
+
+    public ServiceCluster()
+    {
+        Layout = new(Folder.File(GeneratedLayout.DirectoryName));
+        File.WriteAllText(MainFile, "global\n nbthread 1\n maxconn 200\n log stdout local0 emerg\n");
+        Adopt(ConfigurationText.Read(Encoding.UTF8.GetBytes(Warm)));
+        Host = new()
+        {
+            Node = "s1", Blobs = new(Folder.File("blobs")), Committed = _ => Content, Listeners = () => Listeners,
+            Haproxy = _ => new(new() { Config = MainFile, Binary = "haproxy", Socket = "" }, Layout, []),
+            Validate = _ => [.. ValidationErrors], Unavailable = static () => null,
+            RolloutOf = static (set, version) => new() { Id = $"{version}", Set = set, State = RolloutState.Running },
+            CheckNewAddress = static address => address.GetAddressBytes()[0] == 10 ? "outside the subnets" : null,
+        };
+        generator = new(Host,
+            static (_, _) => [new("s1", "s1", "127.0.0.1:10694"), new("s2", "s2", "127.0.0.2:10694")]);
+        Planner = new(Host, generator, new(["s1", "s2"], TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(0.5)));
+        Editor = new(() => history, (command, proposed, _) => Task.FromResult(Submit(command, proposed)), _ => null)
+        {
+            Timeout = TimeSpan.FromMinutes(2),
+        };
+        requests = new(Host, generator, Planner, Editor);
+    }
+
+    public TemporaryFolder Folder { get; } = new();
+
+    public string MainFile => Folder.File("haproxy.cfg");
+
+    public GeneratedLayout Layout { get; }
+
+    public ServiceHost Host { get; }
+
+    public ServicePlanner Planner { get; }
+
+    public ConfigurationEditor Editor { get; }
+
+    public ConfigurationDocument Document => Editor.Current;
+
+    public FileSetContent Content { get; private set; } = new(Set, new(), []);
+
+    public List<IPEndPoint> Listeners { get; } = [];
+
+    public List<FileError> ValidationErrors { get; } = [];
+
+    /// <summary>Changes by other nodes; one overtakes each submission.</summary>
+    public Queue<ServiceDefinition> Rivals { get; } = [];
+
+    /// <summary>A service whose servers are ports of <see cref="RunningServices"/>.</summary>
+    public static ServiceDefinition Site(string id, int port = 80, params int[] servers) => new()
+    {
+        Id = id, Listen = [$"{Vip}:{port}"],
+        Servers = [.. servers.DefaultIfEmpty(9001)
+            .Select(static to => new ServiceServer { Address = $"127.0.0.1:{to}" })],
+    };
+
+    public void Adopt(ConfigurationDocument document) =>
+        history = history.Adopt(history.Next(document), "test", DateTimeOffset.UnixEpoch, "");
+
+    public ControlReply Send(ServiceRequest request) => Task.Run(() =>
+        requests.RespondAsync(new() { Id = 1, Method = ControlMethod.Services, Services = request }, "test")).Result;
+
+    public ChangeRejection? TryPut(ServiceDefinition service, bool restricted = false) =>
+        Send(new() { Action = ServiceAction.Put, Service = service, Restricted = restricted }).Rejection;
+
+    public void Put(params IEnumerable<ServiceDefinition> services) =>
+        Assert.All(services, service => Assert.Null(TryPut(service)));
+
+    public void AddFile(string path, string text, FileOrigin origin = FileOrigin.Certificates)
+    {
+        var bytes = Encoding.UTF8.GetBytes(text);
+        Content = Content with
+        {
+            Files = Content.Files.RemoveAll(file => file.Path == path)
+                .Add(new() { Path = path, Hash = Host.Blobs.Add(bytes), Size = bytes.Length, Origin = origin }),
+        };
+    }
+
+    public void AddCertificate(string name) => AddFile(Layout.Certificate(name),
+        SelfSignedCertificate.CreateFile([name], DateTimeOffset.UtcNow, isPlaceholder: false));
+
+    /// <summary>Generates the files, and commits them.</summary>
+    public Generation Generate()
+    {
+        var generation = generator.Generate(Document, Content);
+        foreach (var file in generation.Files)
+            AddFile(file.Path, Encoding.UTF8.GetString(file.Content), FileOrigin.Services);
+        return generation;
+    }
+
+    public void Dispose()
+    {
+        requests.Dispose();
+        Editor.Dispose();
+        Folder.Dispose();
+    }
+
+    private CommandAnswer Submit(OperatorCommand command, ProposedConfiguration proposed)
+    {
+        Assert.Equal(Document.Version.ToString(), command.ExpectedVersion);
+        Adopt(Rivals.TryDequeue(out var rival)
+            ? Document with { Services = Document.Services.Add(rival) } : proposed.Reading.Document!);
+        return new(command.Id, null);
+    }
+}

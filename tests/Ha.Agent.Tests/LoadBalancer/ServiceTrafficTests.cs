@@ -1,0 +1,232 @@
+using System.Net.Sockets;
+using Ha.Agent.LoadBalancer;
+using Ha.Agent.Tests.Hosts;
+using Ha.Core.Contracts;
+using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
+
+namespace Ha.Agent.Tests.LoadBalancer;
+
+/// <summary>What clients get from the generated configuration.</summary>
+public sealed class ServiceTrafficTests : IDisposable
+{
+    private readonly ServiceCluster cluster = new();
+    private readonly RunningServices haproxy;
+
+    public ServiceTrafficTests() => haproxy = new(cluster);
+
+    public void Dispose()
+    {
+        haproxy.Dispose();
+        cluster.Dispose();
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(20)]
+    public void Request_GoesToTheMostSpecificHostAndThenPath(int furtherHosts)
+    {
+        Start(Site("shop", 80, 9001) with { Hosts = ["Shop.a.test", .. Names(furtherHosts)] },
+            Site("api", 80, 9002) with { Hosts = ["shop.a.test"], Paths = ["/api"] },
+            Site("wild", 80, 9003) with { Hosts = ["*.a.test"] },
+            Site("files", 80, 9004) with { Paths = ["/files/"] });
+
+        Assert.Equal("9001", PortOf("http://SHOP.a.test./files"));
+        Assert.Equal("9001", PortOf("http://shop.a.test/apiary"));
+        Assert.Equal("9002", PortOf("http://shop.a.test/api?x"));
+        Assert.Equal("9002", PortOf("http://any/api/users", "-H", "Host: shop.a.test:80"));
+        Assert.Equal("9003", PortOf("http://other.a.test/api"));
+        Assert.Equal("9004", PortOf("http://b.test/files/1"));
+        Assert.Equal(404, haproxy.Get("http://a.test/").Status);
+        Assert.Equal(404, haproxy.Get("http://shop.a.test.b.test/").Status);
+    }
+
+    [Theory]
+    [InlineData(ServiceMode.Passthrough, 0)]
+    [InlineData(ServiceMode.Passthrough, 20)]
+    [InlineData(ServiceMode.Tcp, 0)]
+    [InlineData(ServiceMode.Tcp, 20)]
+    public void TlsConnection_IsRoutedBySni(ServiceMode mode, int furtherHosts)
+    {
+        var first = mode == ServiceMode.Tcp ? 9001 : 9441;
+        ServiceDefinition Tls(string id, int server) =>
+            Site(id, 443, server) with { Mode = mode, Certificates = mode == ServiceMode.Tcp ? ["server.test"] : [] };
+        Start(Tls("a", first) with { Hosts = ["a.test", .. Names(furtherHosts)] },
+            Tls("b", first + 1) with { Hosts = ["*.b.test"] });
+
+        Assert.Equal($"{first}", PortOf("https://a.test/", "-k"));
+        Assert.Equal($"{first + 1}", PortOf("https://www.b.test/", "-k"));
+        Assert.Null(PortOf("https://c.test/", "-k"));
+    }
+
+    [Fact]
+    public void HttpsSite_RedirectsAndServesTheCertificateOfTheName()
+    {
+        foreach (var name in Names(10)) cluster.AddCertificate(name);
+        Start(Site("shop", 8444) with { Certificates = [.. Names(10)], RedirectToHttps = true });
+
+        Assert.Equal("https://n7.test:8444/a?b", haproxy.Get("http://n7.test/a?b").Header("location"));
+        var response = haproxy.Get("https://n7.test:8444/", "--cacert", cluster.Layout.Certificate("n7.test"),
+            "--interface", "127.0.0.7");
+        Assert.Equal(("https", "127.0.0.7"), (response.Header("proto"), response.Header("for")));
+    }
+
+    [Theory]
+    [InlineData(false, 404)]
+    [InlineData(true, 403)]
+    public void AcmeChallenge_IsAnsweredFirstForTheOrderedNames(bool hasService, int otherwise)
+    {
+        cluster.AddFile(cluster.Layout.ThumbprintFile, "thumb\n");
+        cluster.AddFile(Path.Join(cluster.Layout.AcmeDirectory, "http-names"), "a.test\n");
+        Start(hasService ? [Site("closed") with { Deny = ["0.0.0.0/0"] }] : []);
+
+        Assert.EndsWith("\r\nto-ken.thumb", haproxy.Get("http://a.test/.well-known/acme-challenge/to-ken").Text);
+        Assert.Equal(otherwise, haproxy.Get("http://a.test/.well-known/acme-challenge/<b>").Status);
+        Assert.Equal(otherwise, haproxy.Get("http://b.test/.well-known/acme-challenge/token").Status);
+    }
+
+    [Theory]
+    [InlineData(ServiceMode.Http, "http", 9001, 403, 429)]
+    [InlineData(ServiceMode.Passthrough, "https", 9441, 0, 0)]
+    public void AccessRules_ApplyOnlyToTheirService(
+        ServiceMode mode, string scheme, int server, int denied, int limited)
+    {
+        var open = Site("open", 81, server) with { Mode = mode };
+        Start(open, open with
+        {
+            Id = "guarded", Hosts = ["guarded"], Allow = ["127.0.1.0/24", "fd00::/64"], Deny = ["127.0.1.9"],
+            RateLimit = new() { Limit = 2, Period = "60min" },
+        });
+        int From(string client, string host = "guarded") =>
+            haproxy.Get($"{scheme}://{host}:81/", "-k", "--interface", client).Status;
+
+        Assert.Equal((denied, denied, 200), (From("127.0.2.1"), From("127.0.1.9"), From("127.0.1.9", "open")));
+        Assert.Equal((200, 200, limited), (From("127.0.1.1"), From("127.0.1.1"), From("127.0.1.1")));
+        Assert.Equal((200, 200), (From("127.0.1.2"), From("127.0.1.1", "open")));
+    }
+
+    [Fact]
+    public void Maintenance_ShowsThePageToClientsButPassesProbes()
+    {
+        const string page = "<h1>Später %[src]</h1>";
+        Start(Site("shop") with { Maintenance = true, MaintenancePage = page.PadLeft(13_999) });
+
+        var response = haproxy.Get("http://a/");
+        Assert.Equal(503, response.Status);
+        Assert.EndsWith(page, response.Text);
+        Assert.Equal(200, haproxy.Get("http://a/", "-A", "ha-agent").Status);
+    }
+
+    [Fact]
+    public void ServerOptions_TakeEffect()
+    {
+        var tls = new ServiceServer { Address = "127.0.0.1:9441", Tls = ServerTls.Verified, TlsName = "server.test" };
+        Start(Site("verified", 81) with { Servers = [tls] },
+            Site("wrong", 82) with { Servers = [tls with { TlsName = "other.test" }] },
+            Site("proxied", 83, 9500) with { AcceptProxy = true, SendProxy = ProxyProtocol.V2 },
+            Site("spare", 84) with
+            {
+                Servers = [new() { Address = "127.0.0.1:9001" }, new() { Address = "127.0.0.1:9002", Backup = true },
+                    new() { Address = "127.0.0.1:9003", Weight = 0 }, new() { Address = "unresolved.test:80" }],
+                Check = new() { Type = ServerCheckType.Http, Path = "/health", Host = "a", Interval = "200ms" },
+            });
+
+        Assert.Equal("9441", PortOf("http://a:81/"));
+        Assert.Equal(503, haproxy.Get("http://a:82/").Status);
+        Assert.Equal("127.0.0.7",
+            haproxy.Get("http://a:83/", "--haproxy-protocol", "--interface", "127.0.0.7").Header("client"));
+        Wait.Until(() => PortOf("http://a:84/") == "9002", "the backup server", 60);
+    }
+
+    [Fact]
+    public void EveryTemplateMethodAndCheck_StartsWithoutWarningsOrTheVirtualIp()
+    {
+        var plain = Site("plain") with { Timeouts = new() { Connect = "1s", Client = "168h", Tunnel = "5min" } };
+        var variants = ServiceTemplates.All.Select(template => template.Service with { Servers = plain.Servers })
+            .Concat(Enum.GetValues<BalanceMethod>().Select(method => plain with { Balance = method }))
+            .Concat(Enum.GetValues<ServerCheckType>().Select(type => Site("tcp") with
+            {
+                Mode = ServiceMode.Tcp,
+                Check = new() { Type = type, Port = 9002, User = type == ServerCheckType.Postgresql ? "ha" : null },
+            }));
+        Start([plain, .. variants.Select(static (service, index) =>
+            service with { Id = $"v{index}", Listen = [$"192.0.2.1:{index + 1}", $"[fd00::1]:{index + 1}"] })]);
+
+        Assert.Equal("9001", PortOf("http://a/"));
+    }
+
+    [Fact]
+    public void Reload_KeepsCookiesAndIdleConnections()
+    {
+        Start(Site("shop", 80, 9001, 9002) with { Persistence = SessionPersistence.Cookie });
+        var first = haproxy.Get("http://a/");
+        using var idle = haproxy.Host.Run(() => new TcpClient(Vip, 80) { ReceiveTimeout = 60_000 });
+        using var reader = new StreamReader(idle.GetStream());
+        string? Exchange()
+        {
+            idle.GetStream().Write("HEAD / HTTP/1.1\r\nHost: a\r\n\r\n"u8);
+            var status = reader.ReadLine();
+            while (reader.ReadLine() is { Length: > 0 }) continue;
+            return status;
+        }
+
+        Assert.Equal("HTTP/1.1 200 OK", Exchange());
+        cluster.Put(Site("shop", 80, 9003, 9002, 9001) with { Persistence = SessionPersistence.Cookie });
+        haproxy.Reload();
+
+        Assert.Equal(first.Header("port"), PortOf("http://a/", "-b", first.Header("set-cookie")!.Split(';')[0]));
+        Assert.Equal("HTTP/1.1 200 OK", Exchange());
+    }
+
+    [Fact]
+    public void Failover_KeepsSourcePersistenceAndRateLimits()
+    {
+        Start(Site("shop", 80, 9001, 9002) with
+        {
+            Persistence = SessionPersistence.Source, RateLimit = new() { Limit = 2, Period = "1h" },
+        });
+        Assert.Equal("9001", PortOf("http://a/", "--interface", "127.0.0.6"));
+        Assert.Equal("9002", PortOf("http://a/", "--interface", "127.0.0.7"));
+        Assert.False(PeerWatch.IsConnected(haproxy.Ask("show peers"), new("s2", "s2", "")));
+
+        haproxy.Start("s2");
+        Wait.Until(() => haproxy.Ask("show table ha.shop", "s2").Contains(":9002")
+            && PeerWatch.IsConnected(haproxy.Ask("show peers"), new("s2", "s2", "")), "the shared table", 60);
+        haproxy.Kill("s1");
+
+        Assert.Equal("9002", PortOf("http://a/", "--interface", "127.0.0.7"));
+        Assert.Equal(429, haproxy.Get("http://a/", "--interface", "127.0.0.7").Status);
+    }
+
+    [Fact]
+    public void RandomHeaderValues_ArriveLiterally()
+    {
+        var random = new Random(39);
+        ServiceHeader[] headers = [.. Enumerable.Range(0, 96).Select(index => new ServiceHeader
+        {
+            Name = $"x-{index}",
+            Value = string.Concat(random.GetItems(ServiceInjectionTests.Syntax, 6)).Trim() + "'\\%x"[index % 4],
+        })];
+        Start([.. headers.Chunk(16).Select(static (chunk, index) => Site($"s{index}", 81 + index) with
+        {
+            RequestHeaders = [chunk[0] with { Name = "X-Test" }], ResponseHeaders = [.. chunk, new() { Name = "port" }],
+        })]);
+
+        foreach (var (index, chunk) in headers.Chunk(16).Index())
+        {
+            var response = haproxy.Get($"http://a:{81 + index}/");
+            Assert.All(chunk, header => Assert.Equal(header.Value, response.Header(header.Name)));
+            Assert.Equal(chunk[0].Value, response.Header("test"));
+            Assert.Null(response.Header("port"));
+        }
+    }
+
+    private static IEnumerable<string> Names(int count) => Enumerable.Range(0, count).Select(static n => $"n{n}.test");
+
+    private string? PortOf(string url, params string[] options) => haproxy.Get(url, options).Header("port");
+
+    private void Start(params ServiceDefinition[] services)
+    {
+        cluster.Put(services);
+        haproxy.Start();
+    }
+}
