@@ -10,6 +10,8 @@ namespace Ha.Agent.LoadBalancer;
 internal sealed class ServiceRequests(
     ServiceHost host, ServiceGenerator files, ServicePlanner planner, ConfigurationEditor editor) : IDisposable
 {
+    private const int MaxRollbackPolls = 40;
+    private static readonly TimeSpan RollbackPollInterval = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan PreviewQueueTimeout = TimeSpan.FromSeconds(5);
 
     private readonly ServicePreviews previews = new(host, files);
@@ -56,6 +58,7 @@ internal sealed class ServiceRequests(
     {
         var verb = request.Action == ServiceAction.Put ? "Change" : request.Action.ToString();
         var reason = request.Reason is { Length: > 0 } given ? given : $"{verb} service {ServicePlanner.IdOf(request)}";
+        await AwaitRollbackAsync();
         var before = editor.Current;
         var (after, rejection) = await editor.ApplyAsync(Plan, actor, reason);
         if (after is null) return reply with { Rejection = rejection };
@@ -68,6 +71,17 @@ internal sealed class ServiceRequests(
             var plan = planner.Plan(request, current);
             return plan.Rejection is null && host.Unavailable() is { } unavailable ? new(null, unavailable) : plan;
         }
+    }
+
+    // A failed change is about to be undone, and one that built on it would fail with it.
+    private async Task AwaitRollbackAsync()
+    {
+        var document = editor.Current;
+        if (!new ServiceTopology(document).Haproxies.Any(resource =>
+            host.RolloutOf(resource, document.Version).State is RolloutState.Rejected or RolloutState.RolledBack))
+            return;
+        for (var poll = 0; poll < MaxRollbackPolls && editor.Current.Version == document.Version; poll++)
+            await Task.Delay(RollbackPollInterval);
     }
 
     private async Task<ControlReply> PreviewAsync(ServiceRequest request, ControlReply reply)
