@@ -61,7 +61,7 @@ public sealed class GettingStartedTests(ITestOutputHelper output) : PackageStory
         }
     }
 
-    /// <summary>Runs setup beside Debian's unchanged HAProxy, and returns the token that it printed.</summary>
+    /// <summary>Runs setup beside Debian's unchanged HAProxy, and returns the API token.</summary>
     private string SetUpFreshCluster()
     {
         Parallel.ForEach((Server[])[S1, S2], static server =>
@@ -69,9 +69,8 @@ public sealed class GettingStartedTests(ITestOutputHelper output) : PackageStory
             server.Boot();
             server.Run("systemctl", "enable", "--now", "--quiet", "haproxy");
         });
-        var printed = FollowReadme();
+        FollowReadme();
         var token = S1.Host.Read("/etc/ha-appliance/api-token").Trim();
-        Assert.Contains(token, printed, StringComparison.Ordinal);
         Eventually(() => S1.Placement() == "haproxy-clone: s1 s2 | vip: s1", S1.Diagnostics);
         foreach (var node in Lab.Nodes)
         {

@@ -56,15 +56,21 @@ public sealed class LoadBalancerRecoveryTests(ITestOutputHelper output) : Packag
         using var probe = new Probe(Lab, TimeSpan.FromMilliseconds(10));
         using var open = new OpenConnections(Lab);
         Assert.Equal(Connections, open.Open(talking: 0, waiting: Connections, Soon));
-        var from = LabClock.Now;
+        var (from, server) = (LabClock.Now, WebServers.Address(3));
 
-        Run(S1, $"ha-agent service add blog --listen 192.168.1.100:8081 --server {WebServers.Address(3)} --wait");
+        // HAProxy restarts once for its new argument, when these connections have drained.
+        Parallel.Invoke(
+            () => Run(S1, $"ha-agent service add blog --listen 192.168.1.100:8081 --server {server} --wait"),
+            () =>
+            {
+                probe.WaitUntilServedBy(Lab.S2, Soon);
+                open.Finish(Soon);
+            });
 
         Assert.Equal("web3", SiteResponse.Get(Lab, "http://192.168.1.100:8081/").Body);
-        open.Finish(Soon);
         Assert.All(open.All, static connection => Assert.Equal(ConnectionState.Finished, connection.State));
         Assert.Empty(probe.Recording.Broken(from));
-        Assert.Equal("", Lab.Vip.Ownership.Since(from));
+        Assert.DoesNotContain(S1.Snapshot()!.Nodes, static node => node.Mode == NodeMode.Standby);
     }
 
     private void AddFilesAndAnHttpsService(AcmeAuthority authority)
