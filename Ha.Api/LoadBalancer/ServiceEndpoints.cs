@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Ha.Api.Configuration;
 using Ha.Api.Documentation;
 using Ha.Api.People;
@@ -103,7 +104,10 @@ internal static class ServiceEndpoints
         if (change.Preview)
         {
             var reply = await agent.DryRunAsync(request, context.RequestAborted);
-            return reply.Preview is { } preview ? TypedResults.Ok(preview) : AgentQueues.ProblemOf(reply);
+            if (reply.Preview is not { } preview) return AgentQueues.ProblemOf(reply);
+            // The agent renders a restricted preview from masked services. The general mask would hide most lines.
+            return TypedResults.Bytes(
+                JsonSerializer.SerializeToUtf8Bytes(preview, ApiJson.Readable.ServicePreview), "application/json");
         }
 
         var current = change.Action == ServiceAction.Add ? null

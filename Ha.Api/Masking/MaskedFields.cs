@@ -91,8 +91,6 @@ internal static class MaskedFields
     {
         _ when HiddenFields.Contains((type, field)) => static (_, _) => SafeValues.Mask,
         _ when ServiceTypes.Contains(type) => static (_, text) => text,
-        "generated" when type == typeof(ServicePreview) =>
-            static (_, text) => string.Join('\n', text.Split('\n').Select(HaproxyLines.Mask)),
         "names" or "services" or "fingerprint" when type == typeof(ManagedCertificate) => static (_, name) => name,
         "output" when type == typeof(ResourceResult) => static (_, text) => text.Length == 0 ? "" : SafeValues.Mask,
         // With the rest of the configuration, its hash would confirm a guess of a masked value.

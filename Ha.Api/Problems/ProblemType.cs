@@ -117,7 +117,7 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
 
     public static readonly ProblemType TooLarge = new("too-large", 413, "Request body too large",
         "The limit is 4 MiB for a cluster configuration or a managed file, 512 KiB for a service or a certificate, " +
-        "and otherwise 64 KiB. A file set holds up to 32 MiB in 4,096 files.");
+        "and otherwise 64 KiB. A file set holds up to 32 MiB in 4096 files.");
 
     public static readonly ProblemType UnsupportedMediaType =
         new("unsupported-media-type", 415, "Request body must be JSON",

@@ -65,6 +65,10 @@ internal static class SampleLoadBalancer
             {
                 Services = [new() { Service = Shop, Tag = "t1", Resource = "haproxy", Backend = "ha.shop" }],
             },
+            { Services: { Preview: true, Restricted: true } } => reply with
+            {
+                Preview = new() { Path = MainFile, Generated = "http-request set-header X-Site '***'" },
+            },
             { Services.Preview: true } => reply with
             {
                 Preview = new()
