@@ -166,11 +166,15 @@ public sealed class GettingStartedTests(ITestOutputHelper output) : PackageStory
         if (Environment.GetEnvironmentVariable("HA_SCREENSHOTS") is not { Length: > 0 } directory) return;
         await Expect(page.Locator("[aria-busy=true]")).ToHaveCountAsync(0);
         await page.EvaluateAsync("scrollTo(0, 0)");
+        // A tall window, because the form's buttons stick to its lower edge.
+        var window = page.ViewportSize!;
+        if (fullPage)
+            await page.SetViewportSizeAsync(window.Width, await page.EvaluateAsync<int>("document.body.scrollHeight"));
         await page.ScreenshotAsync(new()
         {
             Path = Path.Combine(directory, $"getting-started-{name}.png"),
-            FullPage = fullPage,
             Animations = ScreenshotAnimations.Disabled,
         });
+        await page.SetViewportSizeAsync(window.Width, window.Height);
     }
 }

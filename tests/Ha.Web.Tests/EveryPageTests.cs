@@ -10,10 +10,6 @@ namespace Ha.Web.Tests;
 /// </summary>
 public sealed class EveryPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
 {
-    private static readonly string? Pictures = Environment.GetEnvironmentVariable("HA_WEB_PICTURES");
-    private static readonly int[] Widths = [1440, 1024, 390];
-    private static readonly ColorScheme[] Schemes = [ColorScheme.Light, ColorScheme.Dark];
-
     private static readonly (string Name, string Path)[] Pages =
     [
         ("overview", "/"), ("haproxy", "/haproxy"), ("incidents", "/history"), ("events", "/history?view=events"),
@@ -75,26 +71,8 @@ public sealed class EveryPageTests(Browser browser, DashboardSite site) : Dashbo
 
             await page.AssertAccessibleAsync($"{name} {state}");
             Assert.False(await page.Locator("#blazor-error-ui").IsVisibleAsync(), $"{name} {state} has stopped");
-            if (Pictures is not null)
-            {
-                await TakeAsync(page, $"{name} {state}");
-            }
+            await page.TakePicturesAsync($"{name} {state}");
         }
-    }
-
-    private static async Task TakeAsync(IPage page, string title)
-    {
-        foreach (var (width, scheme) in Widths.SelectMany(width => Schemes.Select(scheme => (width, scheme))))
-        {
-            await page.EmulateMediaAsync(new() { ColorScheme = scheme });
-            await page.SetViewportSizeAsync(width, width == 390 ? 844 : 900);
-            await page.ScreenshotAsync(new()
-            {
-                Path = Path.Combine(Pictures!, $"{title.Replace(' ', '-')}-{width}-{scheme}.png"), FullPage = true,
-            });
-        }
-
-        await page.SetViewportSizeAsync(1280, 900);
     }
 
     private void Fill(DateTimeOffset now)

@@ -36,6 +36,7 @@ internal sealed partial class FakeApi
         app.MapPost("/api/v1/drills", (HttpRequest request) => CommandAsync("drill", request));
         MapConfiguration();
         MapIncidents();
+        MapLoadBalancer();
         app.MapGet("/api/v1/operations", () =>
             HttpResults.Json(new Page<CommandSnapshot>(snapshot.Operations, null), ApiSession.Json));
         app.MapPut("/api/v1/nodes/{node}/mode", (string node, HttpRequest request) =>

@@ -196,7 +196,8 @@ internal sealed partial class FakeApi : IAsyncDisposable
         return X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pkcs12), null);
     }
 
-    public static IResult Problem(int status, string title, string detail) => HttpResults.Json(
+    public static IResult Problem(
+        int status, string title, string detail, params ImmutableArray<ProblemError> errors) => HttpResults.Json(
         new Problem
         {
             Type = "/problems/test",
@@ -207,7 +208,7 @@ internal sealed partial class FakeApi : IAsyncDisposable
             Instance = "/",
             TraceId = "0af7651916cd43dd",
             Retryable = false,
-            Errors = [],
+            Errors = errors,
         },
         ApiSession.Json, "application/problem+json", status);
 

@@ -7,6 +7,10 @@ namespace Ha.Web.Tests;
 /// <summary>What must hold of every page in every state.</summary>
 internal static class PageChecks
 {
+    private static readonly string? Pictures = Environment.GetEnvironmentVariable("HA_WEB_PICTURES");
+    private static readonly int[] Widths = [1440, 1024, 390];
+    private static readonly ColorScheme[] Schemes = [ColorScheme.Light, ColorScheme.Dark];
+
     private static readonly AxeRunOptions Colours =
         new() { RunOnly = new RunOnlyOptions { Type = "rule", Values = ["color-contrast"] } };
 
@@ -25,6 +29,24 @@ internal static class PageChecks
         var violations = result.Violations.Select(violation =>
             $"{violation.Id}: {string.Join(", ", violation.Nodes.Select(node => node.Html))}");
         Assert.True(result.Violations.Length == 0, $"{state}, {scheme}: {string.Join('\n', violations)}");
+    }
+
+    /// <summary>Saves screenshots if <c>HA_WEB_PICTURES</c> names a directory.</summary>
+    public static async Task TakePicturesAsync(this IPage page, string title)
+    {
+        if (Pictures is null) return;
+
+        foreach (var (width, scheme) in Widths.SelectMany(width => Schemes.Select(scheme => (width, scheme))))
+        {
+            await page.EmulateMediaAsync(new() { ColorScheme = scheme });
+            await page.SetViewportSizeAsync(width, width == 390 ? 844 : 900);
+            await page.ScreenshotAsync(new()
+            {
+                Path = Path.Combine(Pictures, $"{title.Replace(' ', '-')}-{width}-{scheme}.png"), FullPage = true,
+            });
+        }
+
+        await page.SetViewportSizeAsync(1280, 900);
     }
 
     /// <summary>Nothing stands beside the screen, and buttons can be hit with a finger.</summary>

@@ -1,0 +1,35 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using static Ha.Web.Tests.FakeLoadBalancer;
+using HttpResults = Microsoft.AspNetCore.Http.Results;
+
+namespace Ha.Web.Tests;
+
+/// <summary>The routes of services, certificates and files.</summary>
+internal sealed partial class FakeApi
+{
+    public FakeLoadBalancer Balancer { get; set; } = new();
+
+    private static IResult PageOf<T>(ImmutableArray<T> items) => Json(new Page<T>(items, null));
+
+    private void MapLoadBalancer()
+    {
+        var api = app.MapGroup("/api/v1");
+        api.MapGet("services", () => PageOf(Balancer.Services));
+        api.MapGet("services/{id}", (string id) => Json(Balancer.Services.Single(status => status.Service.Id == id)));
+        api.MapGet("service-templates", () => PageOf(ServiceTemplates.All));
+        api.MapGet("certificates", () => PageOf(Balancer.Certificates));
+        api.MapGet("files", () => PageOf(Balancer.Sets));
+        api.MapGet("files/content", () => HttpResults.Bytes(Balancer.Content));
+        api.MapGet("files/history", () => PageOf(SampleLoadBalancer.History));
+        api.MapGet("files/diff", () => PageOf([SampleLoadBalancer.Difference]));
+        api.MapPost("files/check", () =>
+            Json(new FileValidation { Errors = Balancer.Errors, Differences = [SampleLoadBalancer.Difference] }));
+        api.MapGet("rollouts/{id}", () => Json(Balancer.Rollout));
+        foreach (var route in new[] { "services", "certificates", "dashboard-certificate", "files" })
+        {
+            api.MapMethods(route + "/{**rest}", ["POST", "PUT", "DELETE"],
+                (HttpRequest request) => Balancer.ChangeAsync(request));
+        }
+    }
+}

@@ -1,0 +1,66 @@
+using System.Text.Json;
+using Ha.Web.Client;
+using Ha.Web.Model;
+
+namespace Ha.Web.Tests;
+
+public sealed class ServiceDraftTests
+{
+    private static readonly ServiceDefinition Full = new()
+    {
+        Id = "shop", Listen = ["192.168.1.100:443", "[fd00::1]:443"], Hosts = ["a.test", "*.b.test"],
+        Paths = ["/a,b", "/c,/d"], Certificates = ["shop"], RedirectToHttps = true, Balance = BalanceMethod.Uri,
+        Servers =
+            [new() { Address = "a:1", Name = "a", Weight = 0, Backup = true, Tls = ServerTls.Verified, TlsName = "b" }],
+        Check = new()
+        {
+            Type = ServerCheckType.Http, Path = "/up", Host = "h", Status = "200", Tls = true, Port = 1,
+            Interval = "1s", Rise = 4, Fall = 5,
+        },
+        Persistence = SessionPersistence.Cookie, AcceptProxy = true, SendProxy = ProxyProtocol.V1,
+        Timeouts = new() { Connect = "1s", Client = "2s", Server = "3s", Tunnel = "4s" },
+        RequestHeaders = [new() { Name = "A", Value = "" }], ResponseHeaders = [new() { Name = "Server" }],
+        Allow = ["10.0.0.0/8"], Deny = ["10.0.0.1"], RateLimit = new() { Limit = 9, Period = "1min" },
+        Maintenance = true, MaintenancePage = " <p>\n", FrontendLines = ["***", "***"], BackendLines = ["retries 2"],
+        Haproxy = "haproxy",
+    };
+
+    [Fact]
+    public void UneditedService_KeepsEveryField() => Assert.Equal(
+        JsonSerializer.Serialize(Full, ApiSession.Json),
+        JsonSerializer.Serialize(new ServiceDraft(Full).ToDefinition([]), ApiSession.Json));
+
+    [Fact]
+    public void TcpService_OmitsHttpFieldsButKeepsTheHostsOfItsCertificate()
+    {
+        var service = new ServiceDraft(Full) { Mode = ServiceMode.Tcp }.ToDefinition([]);
+
+        Assert.True(service is { Paths: [], RequestHeaders: [], MaintenancePage: null, RedirectToHttps: null });
+        Assert.Equal(2, service.Hosts.Length);
+    }
+
+    [Fact]
+    public void MissingAndMalformedInput_IsReportedAtItsField()
+    {
+        var draft = new ServiceDraft(Full) { Id = " " };
+        draft.Listen[1].Port = "https";
+        draft.Servers.Add(new() { Weight = "1.5" });
+        List<ProblemError> errors = [];
+
+        draft.ToDefinition(errors);
+
+        Assert.Equal(
+            ["/id", "/listen/1/port", "/servers/1/address", "/servers/1/weight"], errors.Select(error => error.Pointer));
+    }
+
+    [Fact]
+    public void Template_ReplacesASuggestedPortButNotATypedOne()
+    {
+        var draft = new ServiceDraft(new() { Id = "" }) { Listen = { new(), new() { Port = "8081" } } };
+
+        draft.Apply(ServiceTemplates.All[0]);
+        draft.Apply(ServiceTemplates.All[1]);
+
+        Assert.Equal(["6443", "8081"], draft.Listen.Select(listen => listen.Port));
+    }
+}

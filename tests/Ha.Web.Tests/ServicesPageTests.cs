@@ -1,0 +1,121 @@
+using static Ha.Web.Tests.SampleLoadBalancer;
+
+namespace Ha.Web.Tests;
+
+public sealed class ServicesPageTests(Browser browser, DashboardSite site) : LoadBalancerScenario(browser, site)
+{
+    [Fact]
+    public async Task FirstService_IsReviewedAndRolledOut()
+    {
+        Balancer.Services = [];
+        await StartAsync("/services");
+        await AssertUsableAsync("services empty", "#add-service");
+        First.Haproxy = Second.Haproxy = [On("s1", []) with { Frontends = [] }];
+        await Page.GotoAsync("/");
+        await AssertUsableAsync("overview without frontend", "#first-service");
+        await Page.ClickAsync("#first-service");
+
+        await Page.FillAsync("#service-id", "shop");
+        await Page.SelectOptionAsync("#service-listen-0", "new");
+        await Page.FillAsync("#service-listen-0-address", "192.168.1.101");
+        await Page.CheckAsync("#service-certificate-shop");
+        await Page.FillAsync("#service-servers-0-address", "10.0.0.11:80");
+        await Page.ClickAsync("#add-server");
+        await Page.FillAsync("#service-servers-1-address", "10.0.0.12:80");
+        await AssertUsableAsync("service form", "#service-redirectToHttps");
+        await Page.ClickAsync("#service-review");
+        await AssertUsableAsync("service review", "#change-diff .added");
+        await Page.FillAsync("#change-reason", "launch");
+        var change = await ApplyAsync();
+
+        var service = change.As<ServiceDefinition>();
+        Assert.Equal("POST /api/v1/services?reason=launch", change.Request);
+        Assert.Equal("192.168.1.101:443", Assert.Single(service.Listen));
+        Assert.Equal(["10.0.0.11:80", "10.0.0.12:80"], service.Servers.Select(server => server.Address));
+        Assert.True(service.RedirectToHttps);
+        await Page.WaitForURLAsync("**/services");
+    }
+
+    [Fact]
+    public async Task Input_SurvivesInvalidFieldsAnEditConflictAndAFailedRollout()
+    {
+        var networks = Enumerable.Range(0, 4000).Select(index => $"10.{index / 256}.{index % 256}.0/24").ToList();
+        await StartAsync("/services/edit?id=shop");
+        await Page.Locator("#service-deny").EvaluateAsync("(field, text) => field.value = text", string.Join(' ', networks));
+
+        Balancer.Rejection = FakeApi.Problem(422, "Invalid", "", new("/deny/7", "too wide"), new("/other", "unknown"));
+        await Page.ClickAsync("#service-review");
+        await Expect("#service-deny").ToBeFocusedAsync();
+        await Expect("#service-deny-error").ToHaveTextAsync("too wide");
+        await Expect("#form-errors code").ToHaveTextAsync("/other");
+        await Page.EvaluateAsync("document.querySelectorAll('details').forEach(section => section.open = true)");
+        await Page.ClickAsync("#add-request-header");
+        await Page.FillAsync("#service-requestHeaders-0-name", "X-Site");
+        await AssertUsableAsync("service errors", "#form-errors");
+
+        Balancer.Rejection = FakeApi.Problem(412, "Outdated", "");
+        await Page.ClickAsync("#service-review");
+        await Expect("#form-compare").ToBeVisibleAsync();
+        (Balancer.Rejection, Balancer.Services) = (null, [Services[0] with { Tag = "t2" }]);
+        Balancer.Rollout = Rollout(RolloutState.RolledBack, StepState.Failed);
+        await Page.ClickAsync("#form-compare");
+        await ApplyAsync("rolledBack");
+
+        Balancer.Rollout = Rollout(RolloutState.Succeeded, StepState.Succeeded);
+        await Page.ClickAsync("#service-review");
+        var change = await ApplyAsync();
+        Assert.Equal(("PUT /api/v1/services/shop", "t2"), (change.Request, change.Precondition));
+        Assert.Equal(networks, change.As<ServiceDefinition>().Deny);
+    }
+
+    [Fact]
+    public async Task Removal_IsFollowedOnAnotherNodeWhenTheApiFails()
+    {
+        Balancer.Rollout = Rollout(RolloutState.Running, StepState.Running);
+        await StartAsync("/services");
+        await AssertUsableAsync("services", "[data-service=api] [data-server-state=down]");
+        await Page.ClickAsync("#edit-service-wiki");
+        await Page.ClickAsync("#service-remove");
+        await Page.ClickAsync("#change-apply");
+        await AssertUsableAsync("rollout", "#change-rollout [data-node=s2]");
+
+        await First.DisposeAsync();
+        Balancer.Rollout = Rollout(RolloutState.Succeeded, StepState.Succeeded);
+
+        await Expect("#change-rollout").ToHaveAttributeAsync("data-state", "succeeded");
+        Assert.Equal("DELETE /api/v1/services/wiki", Assert.Single(Balancer.Changes).Request);
+    }
+
+    [Fact]
+    public async Task FiveHundredServices_ArePagedAndSearchable()
+    {
+        Balancer.Services = [.. Enumerable.Range(1, 500).Select(number => Status(Service($"site{number}", 80, 10)))];
+        await StartAsync("/services");
+        await Page.ClickAsync(".list-pager button:enabled");
+        await Expect("[data-service=site26]").ToBeVisibleAsync();
+        await Expect("[data-service]").ToHaveCountAsync(25);
+
+        await Page.FillAsync("#service-search", "site499");
+
+        await Expect("[data-service]").ToHaveCountAsync(1);
+        await Expect("[data-service=site499] [data-server-state=down]").ToBeVisibleAsync();
+    }
+
+    [Fact]
+    public async Task Form_FollowsPermissionsAndStaleState()
+    {
+        First.Caller = Second.Caller = new Caller("carla", [Right.Read, Right.Operate]);
+        await StartAsync("/services/edit?id=shop");
+        await Page.FillAsync("#service-hosts", "typed.example.com");
+        await Expect("#service-listen-0 option[value=new]").ToHaveCountAsync(0);
+        await Expect("#service-backendLines").Not.ToBeEditableAsync();
+
+        First.AgentRuns = Second.AgentRuns = false;
+        await Expect("#service-review").ToBeDisabledAsync();
+        First.AgentRuns = Second.AgentRuns = true;
+        First.Caller = Second.Caller = new Caller("carla", [Right.Read]);
+
+        await Expect("#service-hosts").ToBeDisabledAsync();
+        await Expect("#service-hosts").ToHaveValueAsync("typed.example.com");
+    }
+}
