@@ -1,0 +1,45 @@
+using Ha.Lab;
+using Ha.Lab.Clusters;
+using Ha.Lab.Hosts;
+using Ha.Lab.LoadBalancing;
+using Xunit.Abstractions;
+
+namespace Ha.EndToEnd.Tests;
+
+/// <summary>Changes of services that compete, fail, or create a virtual IP.</summary>
+public sealed class ServiceChangeTests(ITestOutputHelper output) : ClusterStory(output)
+{
+    [Fact]
+    public void ConcurrentChanges_AllApply_AndAFailedOneIsUndone()
+    {
+        BuildAndServe(Calm, haproxy: ReferenceHaproxy.Failback);
+        new LoadBalancerClient(S1.Node).WaitUntilCurrent();
+        var from = LabClock.Now;
+        string[] ports = ["192.168.1.100:8081", "192.168.1.101:8081", "192.168.1.100:8082", "192.168.1.100:8083"];
+
+        Parallel.For(0, ports.Length, index =>
+        {
+            var added = (index % 2 == 0 ? S1 : S2).Cli("service", "add", $"site{index}", "--listen", ports[index],
+                "--server", "192.168.1.2:80", "--persistence", "source", "--wait");
+            Assert.True(added.ExitCode == 0, added.ToString());
+        });
+        AssertServed(ports);
+
+        S2.Node.Write("/run/broken.json", """
+            { "id": "broken", "listen": ["192.168.1.102:8081"], "backendLines": ["no-such-keyword"] }
+            """);
+        var broken = S2.Cli("service", "add", "broken", "--file", "/run/broken.json", "--wait");
+        Assert.True(broken.ExitCode == 6, broken.ToString());
+        var next = S2.Cli("service", "set", "site0", "--balance", "first", "--wait");
+        Assert.True(next.ExitCode == 0, next.ToString());
+        Assert.DoesNotContain("192.168.1.102", S2.Cli("config", "show").Output, StringComparison.Ordinal);
+        AssertServedAllTheTime(from);
+
+        S1.Node.Die();
+        Probe.WaitUntilServedBy(S2.Node, Soon);
+        AssertServed(ports);
+    }
+
+    private void AssertServed(string[] ports) =>
+        Assert.All(ports, port => Assert.Equal("hello", SiteResponse.Get(Cluster.Lab, $"http://{port}/").Body));
+}
