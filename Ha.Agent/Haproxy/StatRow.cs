@@ -3,32 +3,52 @@ using Ha.Core.Contracts;
 
 namespace Ha.Agent.Haproxy;
 
-/// <summary>One line of <c>show stat</c>, its fields found by the names in the first line.</summary>
+/// <summary>
+/// The current line of a table such as <c>show stat</c>, its fields found by the names in the first line. It creates
+/// strings only on request: thousands of servers have a million fields, and a collection pauses the heartbeats.
+/// </summary>
 internal sealed class StatRow
 {
-    private readonly ImmutableArray<string> fields;
-    private readonly Dictionary<string, int> columns;
+    private readonly Dictionary<string, int> columns = new(StringComparer.Ordinal);
+    private readonly List<ReadOnlyMemory<char>> fields = [];
+    private readonly char separator;
 
-    /// <summary>Takes a line apart already.</summary>
-    /// <param name="fields">Its fields.</param>
-    /// <param name="header">The first line; null when this is it.</param>
-    public StatRow(ImmutableArray<string> fields, StatRow? header)
+    /// <param name="header">The names of the columns.</param>
+    /// <param name="separator">What separates the fields, outside quotes.</param>
+    public StatRow(ReadOnlyMemory<char> header, char separator)
     {
-        this.fields = fields;
-        columns = header?.columns ?? [];
-        if (header is not null) return;
-        for (var i = 0; i < fields.Length; i++) columns.TryAdd(fields[i], i);
+        this.separator = separator;
+        MoveTo(header);
+        for (var i = 0; i < fields.Count; i++) columns.TryAdd(fields[i].ToString(), i);
+    }
+
+    /// <summary>Replaces the current line.</summary>
+    public StatRow MoveTo(ReadOnlyMemory<char> line)
+    {
+        fields.Clear();
+        var text = line.Span;
+        var (start, isQuoted) = (0, false);
+        for (var i = 0; i < text.Length; i++)
+        {
+            isQuoted ^= text[i] == '"';
+            if (text[i] != separator || isQuoted) continue;
+            fields.Add(line[start..i]);
+            start = i + 1;
+        }
+
+        fields.Add(line[start..]);
+        return this;
     }
 
     /// <summary>A text; empty when there is none.</summary>
-    public string Text(string column) => columns.TryGetValue(column, out var at) && at < fields.Length
-        ? StatusText.Shortened(fields[at]) : "";
+    public string Text(string column) =>
+        StatusText.Shortened(Field(column).ToString().Replace("\"\"", "\"", StringComparison.Ordinal));
 
     /// <summary>A number; zero when there is none.</summary>
-    public long Number(string column) => StatusText.Number(Text(column));
+    public long Number(string column) => StatusText.Number(Field(column));
 
     /// <summary>A number; null when there is none.</summary>
-    public long? NumberOrNone(string column) => Text(column).Length > 0 ? Number(column) : null;
+    public long? NumberOrNone(string column) => Field(column).IsEmpty ? null : Number(column);
 
     /// <summary>What it has counted.</summary>
     public HaproxyTraffic Traffic() => new()
@@ -54,6 +74,12 @@ internal sealed class StatRow
             Number("hrsp_other"),
         ],
     };
+
+    private ReadOnlySpan<char> Field(string column)
+    {
+        var text = columns.TryGetValue(column, out var at) && at < fields.Count ? fields[at].Span : [];
+        return text is ['"', .. var quoted, '"'] ? quoted : text;
+    }
 }
 
 /// <summary>Frontends, backends and servers as their lines come.</summary>
@@ -116,13 +142,10 @@ internal sealed class Proxies
     }
 
     /// <summary>Takes a line of <c>show servers state</c>.</summary>
-    public void TakeState(ImmutableArray<string> columns, string[] words)
+    public void TakeState(StatRow row)
     {
-        string? Word(string column) => columns.IndexOf(column) is >= 0 and var at && at < words.Length
-            ? words[at] : null;
-        if (Word("be_name") is not { } backend || Word("srv_name") is not { } server
-            || Word("srv_admin_state") is not { } text) return;
-        var bits = StatusText.Number(text);
+        if (row.NumberOrNone("srv_admin_state") is not { } bits) return;
+        var (backend, server) = (row.Text("be_name"), row.Text("srv_name"));
         if ((bits & ConfiguredMaintenance) != 0) Disabled.Add((backend, server));
         states[(backend, server)] = (bits & AnyMaintenance) != 0 ? HaproxyServerAdmin.Maintenance
             : (bits & AnyDrain) != 0 ? HaproxyServerAdmin.Drain : HaproxyServerAdmin.Ready;

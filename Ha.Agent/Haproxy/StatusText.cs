@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Haproxy;
@@ -42,25 +41,25 @@ internal static class StatusText
     {
         var info = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var proxies = new Proxies();
-        StatRow? header = null;
-        ImmutableArray<string> stateColumns = [];
+        StatRow? statistics = null, states = null;
         var rows = 0;
-        foreach (var line in answer.Split('\n').Select(static line => line.TrimEnd('\r')))
+        foreach (var range in answer.AsSpan().Split('\n'))
         {
-            if (line.StartsWith("# pxname,", StringComparison.Ordinal)) header = new StatRow(Fields(line[2..]), null);
-            else if (line.StartsWith("# be_id ", StringComparison.Ordinal)) stateColumns = [.. line[2..].Split(' ')];
+            var line = answer.AsMemory(range).TrimEnd('\r');
+            if (line.Span.StartsWith("# pxname,", StringComparison.Ordinal)) statistics = new(line[2..], ',');
+            else if (line.Span.StartsWith("# be_id ", StringComparison.Ordinal)) states = new(line[2..], ' ');
             else if (line.Length == 0 || rows++ > MostRows) continue;
-            else if (!stateColumns.IsEmpty) proxies.TakeState(stateColumns, line.Split(' '));
-            else if (header is not null) proxies.Take(new StatRow(Fields(line), header));
-            else if (line.IndexOf(": ", StringComparison.Ordinal) is > 0 and var colon && info.Count < MostRaw)
-                info[Shortened(line[..colon])] = Shortened(line[(colon + 2)..]);
+            else if (states is not null) proxies.TakeState(states.MoveTo(line));
+            else if (statistics is not null) proxies.Take(statistics.MoveTo(line));
+            else if (line.Span.IndexOf(": ", StringComparison.Ordinal) is > 0 and var colon && info.Count < MostRaw)
+                info[Shortened(line[..colon].ToString())] = Shortened(line[(colon + 2)..].ToString());
         }
 
         return (info, proxies);
     }
 
     /// <summary>A number; zero when it is none.</summary>
-    public static long Number(string? text) =>
+    public static long Number(ReadOnlySpan<char> text) =>
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
     /// <summary>A number that fits, or the nearest.</summary>
@@ -87,27 +86,5 @@ internal static class StatusText
             IdlePercent = Small(Number("Idle_pct")),
             Raw = info.ToImmutableSortedDictionary(StringComparer.Ordinal),
         };
-    }
-
-    // Texts may be quoted, with doubled quotes inside.
-    private static ImmutableArray<string> Fields(string line)
-    {
-        var fields = ImmutableArray.CreateBuilder<string>();
-        var field = new StringBuilder();
-        var quoted = false;
-        for (var i = 0; i < line.Length; i++)
-        {
-            if (line[i] == '"' && quoted && i + 1 < line.Length && line[i + 1] == '"') field.Append(line[i++]);
-            else if (line[i] == '"') quoted = !quoted;
-            else if (line[i] == ',' && !quoted)
-            {
-                fields.Add(field.ToString());
-                field.Clear();
-            }
-            else field.Append(line[i]);
-        }
-
-        fields.Add(field.ToString());
-        return fields.ToImmutable();
     }
 }
