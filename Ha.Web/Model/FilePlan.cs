@@ -25,7 +25,7 @@ public static class FilePlan
         $"Manage {path}?", "Manage", $"The cluster manages {path}",
         Post("files", new() { Set = set, Path = path, Node = node, Definition = definition }))
     {
-        Effects = [$"Read it on {node}, and replace the copies on the other nodes.", "Later changes are versioned."],
+        Effects = [$"Read it on {node}, and copy it to nodes that lack it.", "A differing copy stops the change."],
     };
 
     public static ChangePlan Remove(string set, string path) => new(
@@ -41,6 +41,19 @@ public static class FilePlan
     {
         Effects = ["Restore your own files as a new version. Generated files and certificates are not rolled back."],
         DifferencesUrl = DiffUrl(set.Name, set.Version, version),
+    };
+
+    public static ChangePlan KeepWinner(FileSet set, FileSetVersion lost) => new(
+        $"Keep version {set.Version} of {set.Name}?", "Keep", "The conflict is resolved",
+        Post("files/overwrite", new() { Set = set.Name }))
+    {
+        Effects = ["The replaced change stays in the history.", "Files that were edited on disk are overwritten."],
+        DifferencesUrl = DiffUrl(set.Name, lost.Version, set.Version),
+    };
+
+    public static ChangePlan SwitchTo(FileSet set, FileSetVersion lost) => RollBack(set, lost.Version) with
+    {
+        Effects = ["Restore its files as a new version, with the certificates that only it has."],
     };
 
     public static ChangePlan Adopt(string set, string node, string path) => new(

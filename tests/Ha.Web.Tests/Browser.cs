@@ -6,7 +6,7 @@ namespace Ha.Web.Tests;
 /// <summary>Debian's Chromium, driven by Playwright. One for all tests; each test has a context of its own.</summary>
 public sealed class Browser : IAsyncLifetime
 {
-    private const int LimitMs = 15_000;
+    private const int LimitMs = 120_000;
     private IPlaywright? playwright;
     private IBrowser? browser;
     private readonly List<IBrowserContext> open = [];

@@ -78,6 +78,8 @@ public sealed class FilesPageTests(Browser browser, DashboardSite site) : LoadBa
         {
             ("[data-action=adopt]", "files/adopt", file with { Node = "s2" }),
             ("[data-action=overwrite]", "files/overwrite", file),
+            ("#conflict-keep", "files/overwrite", file with { Path = null }),
+            ("#conflict-switch", "files/rollback", file with { Path = null, Version = History[1].Version }),
             ("[data-action=rollback]", "files/rollback", file with { Path = null, Version = 2 }),
             ("[data-unmanaged] button", "files", file with { Path = Set.Unmanaged[0], Node = "s1" }),
         })

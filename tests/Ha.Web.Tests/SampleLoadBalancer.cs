@@ -85,7 +85,8 @@ internal static class SampleLoadBalancer
     public static ServiceDefinition Service(string id, int port, int servers) => new()
     {
         Id = id, Listen = [$"192.168.1.100:{port}"],
-        Servers = [.. Enumerable.Range(11, servers).Select(host => new ServiceServer { Address = $"10.0.0.{host}:80" })],
+        Servers =
+            [.. Enumerable.Range(11, servers).Select(host => new ServiceServer { Address = $"10.0.0.{host}:80" })],
     };
 
     public static ServiceStatus Status(ServiceDefinition service) => new()

@@ -50,7 +50,8 @@ public sealed class ServiceDraftTests
         draft.ToDefinition(errors);
 
         Assert.Equal(
-            ["/id", "/listen/1/port", "/servers/1/address", "/servers/1/weight"], errors.Select(error => error.Pointer));
+            ["/id", "/listen/1/port", "/servers/1/address", "/servers/1/weight"],
+            errors.Select(error => error.Pointer));
     }
 
     [Fact]

@@ -41,7 +41,8 @@ public sealed class ServicesPageTests(Browser browser, DashboardSite site) : Loa
     {
         var networks = Enumerable.Range(0, 4000).Select(index => $"10.{index / 256}.{index % 256}.0/24").ToList();
         await StartAsync("/services/edit?id=shop");
-        await Page.Locator("#service-deny").EvaluateAsync("(field, text) => field.value = text", string.Join(' ', networks));
+        await Page.Locator("#service-deny")
+            .EvaluateAsync("(field, text) => field.value = text", string.Join(' ', networks));
 
         Balancer.Rejection = FakeApi.Problem(422, "Invalid", "", new("/deny/7", "too wide"), new("/other", "unknown"));
         await Page.ClickAsync("#service-review");
