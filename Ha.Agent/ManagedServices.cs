@@ -60,6 +60,8 @@ internal sealed class ManagedServices : IDisposable
             TimeProvider.System);
         Files.Generate = Generator.Generate;
         Files.ConfigurationFailed = failure => _ = Task.Run(() => rollback.RestoreAsync(failure));
+        Files.UndoingVersions = () => store.Current.Records
+            .Where(static record => record.Actor == ServiceRollback.Actor).Select(static record => record.Version);
         Files.Changed += Certificates.Wake;
     }
 

@@ -21,7 +21,7 @@ internal static class ServicesRollout
 
         return document.Resources.Where(static resource => resource.Type == HaproxyParameters.Type)
             .Select(haproxy =>
-                client.Follow(RolloutBook.Queued(RolloutBook.IdOf(haproxy.Id, document.Version), haproxy.Id)))
+                client.Follow(RecentRollouts.Queued(RecentRollouts.IdOf(haproxy.Id, document.Version), haproxy.Id)))
             .FirstOrDefault(static code => code != ExitCode.Done, ExitCode.Done);
     }
 

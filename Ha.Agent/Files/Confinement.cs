@@ -9,7 +9,10 @@ internal sealed class Confinement(IEnumerable<string> directories)
     private const int MaxLinks = 40;
 
     private static readonly string[] Reserved =
-        ["/proc", "/sys", "/dev", "/etc/ha.d", "/etc/ha-appliance", "/var/lib/ha-appliance", "/run/ha-appliance"];
+    [
+        "/proc", "/sys", "/dev", "/etc/ha.d", "/etc/ha-appliance", "/var/lib/ha-appliance", "/var/lib/ha-api",
+        "/var/lib/ha-web", "/run/ha-appliance", "/run/ha-appliance-tls",
+    ];
 
     private readonly string[] roots = [.. directories.Select(Resolve)];
 

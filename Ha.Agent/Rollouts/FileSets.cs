@@ -72,6 +72,9 @@ internal sealed class FileSets : IDisposable
     /// <summary>Is called on the coordinator when a configuration cannot be rolled out. It must not block.</summary>
     public Action<ConfigurationFailure> ConfigurationFailed { get; set; } = static _ => { };
 
+    /// <summary>The versions of the configuration by which the cluster has undone failed changes.</summary>
+    public Func<IEnumerable<ConfigurationVersion>> UndoingVersions { get; set; } = static () => [];
+
     /// <summary>The name of this node.</summary>
     public string Node => _options.Node;
 
@@ -158,10 +161,10 @@ internal sealed class FileSets : IDisposable
         {
             change = change with { Reason = OneLine.Of(RolloutContext.Shorten(change.Reason, MaxReasonLength)) };
             var submission = new Submission(NewId(), change.Set, Store.Add(change, RolloutJson.Default.FileChange));
-            if (!_node.Book.TrySubmit(submission, LoopClocks.Monotonic))
+            if (!_node.Recent.TrySubmit(submission, LoopClocks.Monotonic))
                 return Reject(ChangeRejectionKind.Unavailable, "too many changes are queued; retry in a moment");
             _threads.Wake();
-            return new(RolloutBook.Queued(submission.Id, change.Set), null);
+            return new(RecentRollouts.Queued(submission.Id, change.Set), null);
         }
         catch (Exception error) when (RevisionStore.IsFailure(error))
         {
@@ -173,13 +176,13 @@ internal sealed class FileSets : IDisposable
     public Rollout? Find(string id)
     {
         var sets = Overview.Sets;
-        if (RolloutBook.ConfigurationOf(id) is { } version)
+        if (RecentRollouts.ConfigurationOf(id) is { } version)
         {
-            return sets.Keys.FirstOrDefault(name => RolloutBook.IdOf(name, version) == id) is { } set
+            return sets.Keys.FirstOrDefault(name => RecentRollouts.IdOf(name, version) == id) is { } set
                 ? OfConfiguration(set, version) : null;
         }
 
-        var known = _node.Book.Find(id);
+        var known = _node.Recent.Find(id);
         if (known is { State: RolloutState.Running or RolloutState.Succeeded }) return known;
         // The history outlasts a restart, and reveals that an interrupted rollout was committed after all.
         foreach (var (name, set) in sets)
@@ -192,10 +195,13 @@ internal sealed class FileSets : IDisposable
     }
 
     /// <summary>The rollout of the files that a configuration generates, even before it has begun.</summary>
-    public Rollout OfConfiguration(string set, ConfigurationVersion version) => _node.Book.Find(set, version);
+    public Rollout OfConfiguration(string set, ConfigurationVersion version) =>
+        _node.Recent.Find(set, version, UndoingVersions()) ?? RecentRollouts.Interrupted(
+            RecentRollouts.Queued(RecentRollouts.IdOf(set, version), set), Node,
+            "the cluster restored earlier services");
 
     /// <summary>The latest rollout of a set that had anything to do.</summary>
-    public Rollout? Latest(string set) => _node.Book
+    public Rollout? Latest(string set) => _node.Recent
         .Where(rollout => rollout.Set == set && !(rollout.Steps.IsEmpty && rollout.Errors.IsEmpty)).LastOrDefault();
 
     /// <summary>Stores files from the disk of a member as blobs on this node. It blocks for some seconds.</summary>
@@ -224,9 +230,9 @@ internal sealed class FileSets : IDisposable
         var packets = TakePackets();
         var cluster = _snapshot is { } snapshot
             ? ClusterConditions.Of(snapshot, _configuration(), _options.CanEncrypt) : ClusterConditions.Unknown;
-        var (before, ended) = (Overview, _node.Book.Ended);
+        var (before, ended) = (Overview, _node.Recent.Ended);
         var next = _node.Step(LoopClocks.System.Now(), cluster, packets);
-        if (ended != _node.Book.Ended || before.IsLeader != IsLeader
+        if (ended != _node.Recent.Ended || before.IsLeader != IsLeader
             || Overview.Sets.Any(set => set.Value.Head?.Hash != before[set.Key].Head?.Hash)) Changed?.Invoke();
         return next;
     }

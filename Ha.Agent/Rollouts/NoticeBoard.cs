@@ -8,7 +8,7 @@ namespace Ha.Agent.Rollouts;
 /// Replicates each member's latest notices to the others. Nodes exchange states instead of commands, so that lost,
 /// duplicated and reordered packets need no handling elsewhere. It is silent once everything is acknowledged.
 /// </summary>
-internal sealed class NoticeBoard(RolloutContext context, RolloutBook book)
+internal sealed class NoticeBoard(RolloutContext context, RecentRollouts recent)
 {
     private const int BatchBytes = 8 * 1024;
     private const int MaxRollouts = 64;
@@ -109,9 +109,9 @@ internal sealed class NoticeBoard(RolloutContext context, RolloutBook book)
     private void Store(Member member, Notice notice)
     {
         member.Status = notice.Node ?? member.Status;
-        foreach (var submission in notice.Node?.Queue ?? []) book.Note(submission, context.Now);
+        foreach (var submission in notice.Node?.Queue ?? []) recent.Note(submission, context.Now);
         if (notice.Set is { } set) member.Sets[set.Name] = set;
-        if (notice.Rollout is { } rollout) book.Update(rollout, context.Now);
+        if (notice.Rollout is { } rollout) recent.Update(rollout, context.Now);
     }
 
     private sealed record Entry(long Number, Notice Notice, byte[] Json);

@@ -21,7 +21,7 @@ internal sealed class ProposalBuilder(
     /// <summary>Builds the proposal. Without a configuration, the generated files stay as they are.</summary>
     public Proposal Build(string rolloutId, FileChange change, ConfigurationDocument? configuration)
     {
-        var isConfiguration = RolloutBook.ConfigurationOf(rolloutId) is not null;
+        var isConfiguration = RecentRollouts.ConfigurationOf(rolloutId) is not null;
         var haproxy = context.Local.ImplicitSets().FirstOrDefault(set => set.Name == change.Set);
         if ((haproxy?.Definition ?? change.Definition ?? committed?.Definition) is not { } definition)
             return isConfiguration ? Without() : Without(context.Error($"file set {change.Set} does not exist"));

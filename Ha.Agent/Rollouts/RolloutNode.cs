@@ -28,14 +28,14 @@ internal sealed class RolloutNode
     public RolloutNode(RolloutContext context, Action<string> warn)
     {
         (_context, _warn) = (context, warn);
-        _board = new NoticeBoard(context, Book);
+        _board = new NoticeBoard(context, Recent);
         _transfer = new BlobTransfer(context);
         Queries = new DiskQueries(context, _transfer);
         _overview = Summarize();
     }
 
     /// <summary>The rollouts. Thread-safe.</summary>
-    public RolloutBook Book { get; } = new();
+    public RecentRollouts Recent { get; } = new();
 
     /// <summary>Reads the disks of peers.</summary>
     public DiskQueries Queries { get; }
@@ -72,9 +72,9 @@ internal sealed class RolloutNode
         _context.Begin(now, cluster);
         if (isNewView) EnterView();
         foreach (var (peer, packet) in packets) Receive(peer, packet);
-        Book.Expire(_context);
-        _board.Publish(new Notice(Node: new(cluster.Configuration?.Version, Book.Queue)));
-        var running = Book.Where(static rollout => rollout.State == RolloutState.Running);
+        Recent.Expire(_context);
+        _board.Publish(new Notice(Node: new(cluster.Configuration?.Version, Recent.Queue)));
+        var running = Recent.Where(static rollout => rollout.State == RolloutState.Running);
         foreach (var name in _board.SetsOfPeers.Concat(cluster.ImplicitSets)) Open(name);
         foreach (var rollout in running) Open(rollout.Set);
         foreach (var set in _sets.Values) Step(set);
@@ -91,7 +91,7 @@ internal sealed class RolloutNode
     private void EnterView()
     {
         if (_context.Cluster.View is { } view) _board.Enter(view);
-        Book.ForgetUnfinishedConfigurations();
+        Recent.ForgetUnfinishedConfigurations();
         _hasCaughtUp = false;
         foreach (var set in _sets.Values) set.Coordinator = null;
     }
@@ -117,7 +117,7 @@ internal sealed class RolloutNode
     private void Step(Roles set)
     {
         set.Replica.Step();
-        if (_context.IsCoordinator) (set.Coordinator ??= new(set.Replica, _context, _board, _transfer, Book)).Step();
+        if (_context.IsCoordinator) (set.Coordinator ??= new(set.Replica, _context, _board, _transfer, Recent)).Step();
         set.Participant.Step();
         // In one notice, so that no member sees the end of an order without the commit.
         _board.Publish(new Notice(Set: set.Participant.Status with { Order = set.Coordinator?.Order }));
@@ -128,7 +128,7 @@ internal sealed class RolloutNode
     {
         foreach (var (_, submission) in _board.Submissions)
         {
-            if (Book.Find(submission.Id) is { State: not RolloutState.Running } ended)
+            if (Recent.Find(submission.Id) is { State: not RolloutState.Running } ended)
                 _board.Publish(new Notice(Rollout: ended));
         }
     }

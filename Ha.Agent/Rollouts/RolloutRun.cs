@@ -75,7 +75,7 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
     private void Prepare()
     {
         // A previous coordinator may have committed the change without reporting it.
-        if (RolloutBook.ConfigurationOf(_outcome.Id) is null && replica.Head?.Committed(_outcome.Id) is not null)
+        if (RecentRollouts.ConfigurationOf(_outcome.Id) is null && replica.Head?.Committed(_outcome.Id) is not null)
         {
             Enter(Phase.Confirming);
             return;

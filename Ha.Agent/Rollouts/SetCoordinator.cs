@@ -10,7 +10,7 @@ namespace Ha.Agent.Rollouts;
 /// Each membership has a new instance, which repeats the changes that the members still have queued.
 /// </summary>
 internal sealed class SetCoordinator(
-    SetReplica replica, RolloutContext context, NoticeBoard board, BlobTransfer transfer, RolloutBook book)
+    SetReplica replica, RolloutContext context, NoticeBoard board, BlobTransfer transfer, RecentRollouts recent)
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(30);
 
@@ -51,7 +51,7 @@ internal sealed class SetCoordinator(
         if (rollout.State == RolloutState.Running) return;
         _run = null;
         context.StepBy(context.Now);
-        if (RolloutBook.ConfigurationOf(rollout.Id) is { } version) EndConfiguration(rollout, version);
+        if (RecentRollouts.ConfigurationOf(rollout.Id) is { } version) EndConfiguration(rollout, version);
         else if (rollout.State != RolloutState.Succeeded) ReportFailure(rollout);
     }
 
@@ -59,10 +59,10 @@ internal sealed class SetCoordinator(
     {
         if (context.Cluster.Obstacle is not null || Configuration is not { } document
             || (document.Version == _attempted && !context.IsDue(_retryAt))) return null;
-        var id = RolloutBook.IdOf(replica.Name, document.Version);
+        var id = RecentRollouts.IdOf(replica.Name, document.Version);
         var change = new FileChange(
             replica.Name, Revision.ClusterAuthor, $"generated from configuration {document.Version}", []);
-        return Begin(RolloutBook.Queued(id, replica.Name), () => Propose(id, change, document));
+        return Begin(RecentRollouts.Queued(id, replica.Name), () => Propose(id, change, document));
     }
 
     private RolloutRun? NextSubmitted()
@@ -74,18 +74,18 @@ internal sealed class SetCoordinator(
             if (context.Cluster.Obstacle is { } obstacle) Interrupt(rollout, obstacle);
             else if (submission is not null) return Begin(rollout, () => Prepare(node, submission));
             // A change that was submitted here during this step is not on the board yet.
-            else if (!book.Queue.Any(own => own.Id == rollout.Id))
+            else if (!recent.Queue.Any(own => own.Id == rollout.Id))
                 Interrupt(rollout, "the node on which it was submitted has left or restarted");
         }
 
         return null;
     }
 
-    private List<Rollout> Waiting() => book.Where(rollout => rollout.State == RolloutState.Running
-        && rollout.Set == replica.Name && RolloutBook.ConfigurationOf(rollout.Id) is null);
+    private List<Rollout> Waiting() => recent.Where(rollout => rollout.State == RolloutState.Running
+        && rollout.Set == replica.Name && RecentRollouts.ConfigurationOf(rollout.Id) is null);
 
     private void Interrupt(Rollout rollout, string cause) =>
-        board.Publish(new Notice(Rollout: RolloutBook.Interrupted(rollout, context.Node, cause)));
+        board.Publish(new Notice(Rollout: RecentRollouts.Interrupted(rollout, context.Node, cause)));
 
     private RolloutRun Begin(Rollout rollout, Func<Func<Proposal>?> prepare) =>
         new(rollout, context.NewId(), prepare, replica, context, board);

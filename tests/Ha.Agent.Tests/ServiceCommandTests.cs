@@ -130,7 +130,7 @@ public sealed class ServiceCommandTests
         Assert.Equal(ExitCode.Failed, ServicesRollout.Follow(agent.Client, "1.0", inMaintenance: false));
 
         Assert.Equal(["1.0", "2.0"], agent.Requests.Select(sent => sent.Version).OfType<string>());
-        Assert.Equal(RolloutBook.IdOf("lb", new(2, 0)), agent.Requests.Last().Files!.RolloutId);
+        Assert.Equal(RecentRollouts.IdOf("lb", new(2, 0)), agent.Requests.Last().Files!.RolloutId);
 
         static ConfigurationView View(int epoch, params ServiceDefinition[] services) => new()
         {

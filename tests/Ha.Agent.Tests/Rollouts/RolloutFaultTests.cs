@@ -51,7 +51,7 @@ public sealed class RolloutFaultTests
                 var cluster = trial.Cluster;
                 var id = trial.Change(cluster[size], fails);
                 for (var step = 0; step < steps; step++) cluster.RunEvent();
-                isOver = cluster[size].Agent!.Book.Find(id)!.State != RolloutState.Running;
+                isOver = cluster[size].Agent!.Recent.Find(id)!.State != RolloutState.Running;
                 trial.Inject(fault, cluster[victim]);
                 cluster.Run(2);
                 trial.HealAndVerify();
@@ -141,9 +141,9 @@ public sealed class RolloutFaultTests
         }
 
         private static string Describe(SimulatedMachine machine) =>
-            $"{machine.Name}: {machine.Agent!.Book.Queue.Length} queued, {machine.Set.Statuses[machine.Name]}";
+            $"{machine.Name}: {machine.Agent!.Recent.Queue.Length} queued, {machine.Set.Statuses[machine.Name]}";
 
-        private bool HasConverged(SimulatedMachine machine) => machine.Agent!.Book.Queue.IsEmpty
+        private bool HasConverged(SimulatedMachine machine) => machine.Agent!.Recent.Queue.IsEmpty
             && machine.Set.Head!.Hash == Cluster[1].Set.Head!.Hash
             && machine.Set.Statuses[machine.Name] is { IsSettled: true, Order: null, Problem: null }
             && machine.Service.Files[FakeService.Generated] == $"{Cluster.Configuration.Version.Epoch}";
@@ -152,7 +152,7 @@ public sealed class RolloutFaultTests
         {
             foreach (var (id, path) in _pathByRollout)
             {
-                if (machine.Agent!.Book.Find(id)?.State == RolloutState.Succeeded) _succeeded.Add(path);
+                if (machine.Agent!.Recent.Find(id)?.State == RolloutState.Succeeded) _succeeded.Add(path);
             }
 
             // Checking each state once saves most of the time.

@@ -193,8 +193,8 @@ public sealed class RolloutProtocolTests
         var bad = _cluster.Configure();
         _cluster.Run(1);
 
-        Assert.Equal(RolloutState.Succeeded, _cluster[2].Agent!.Book.Find(FakeService.Set, good).State);
-        Assert.Equal(RolloutState.Rejected, _cluster[2].Agent!.Book.Find(FakeService.Set, bad).State);
+        Assert.Equal(RolloutState.Succeeded, _cluster[2].Agent!.Recent.Find(FakeService.Set, good)?.State);
+        Assert.Equal(RolloutState.Rejected, _cluster[2].Agent!.Recent.Find(FakeService.Set, bad)?.State);
         var failure = Assert.Single(_cluster.Failures);
         Assert.Equal((bad, good), (failure.Failed, failure.Live));
         Assert.Equal(RolloutState.Succeeded, _cluster.Put(2, "one").State);

@@ -147,7 +147,7 @@ internal sealed class SimulatedCluster
     {
         var blob = new RevisionStore(machine).Add(change, RolloutJson.Default.FileChange);
         var submission = new Submission($"r{++_ids}", change.Set, blob);
-        Assert.True(machine.Agent!.Book.TrySubmit(submission, Now));
+        Assert.True(machine.Agent!.Recent.TrySubmit(submission, Now));
         Step(machine);
         return submission.Id;
     }
@@ -155,8 +155,8 @@ internal sealed class SimulatedCluster
     public Rollout Finish(SimulatedMachine machine, FileChange change)
     {
         var id = Submit(machine, change);
-        while (machine.Agent!.Book.Find(id)!.State == RolloutState.Running) RunEvent();
-        return machine.Agent.Book.Find(id)!;
+        while (machine.Agent!.Recent.Find(id)!.State == RolloutState.Running) RunEvent();
+        return machine.Agent.Recent.Find(id)!;
     }
 
     public Rollout Put(int node, string text, string path = FakeService.Main) =>

@@ -8,7 +8,7 @@ using Ha.Core.Time;
 namespace Ha.Agent.Rollouts;
 
 /// <summary>The recent rollouts of the cluster, and the queue of changes submitted here. Thread-safe.</summary>
-internal sealed class RolloutBook
+internal sealed class RecentRollouts
 {
     /// <summary>The limit of unfinished changes that were submitted on one node.</summary>
     public const int MaxQueued = 32;
@@ -101,12 +101,13 @@ internal sealed class RolloutBook
     }
 
     /// <summary>The rollout of a configuration, or that of the next one if the coordinator skipped it.</summary>
-    public Rollout Find(string set, ConfigurationVersion version)
+    /// <returns>Null if the outcome is lost: the success of a version that undid a change says nothing.</returns>
+    public Rollout? Find(string set, ConfigurationVersion version, params IEnumerable<ConfigurationVersion> undoing)
     {
         var id = IdOf(set, version);
-        return Where(rollout => rollout.Set == set && ConfigurationOf(rollout.Id) >= version)
-            .MinBy(static rollout => ConfigurationOf(rollout.Id)) is { } found
-            ? found with { Id = id } : Queued(id, set);
+        if (Where(rollout => rollout.Set == set && ConfigurationOf(rollout.Id) >= version)
+                .MinBy(static rollout => ConfigurationOf(rollout.Id)) is not { } found) return Queued(id, set);
+        return undoing.Any(undo => undo > version && undo <= ConfigurationOf(found.Id)) ? null : found with { Id = id };
     }
 
     /// <summary>The matching rollouts, oldest first.</summary>
