@@ -24,6 +24,8 @@ internal sealed class NodeAnswers(EngineOptions options, NodeServices services, 
     ConfigurationStore store, DocumentCheck documents, EventJournal journal, InputQueue inputs, AgentReports reports,
     Publication publication, JitterReader jitter, NodeDrills drills) : INodeAnswers
 {
+    private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(4);
+
     private readonly StoppingDocuments stopping = new(publication, () => store.Current);
 
     /// <inheritdoc/>
@@ -64,6 +66,11 @@ internal sealed class NodeAnswers(EngineOptions options, NodeServices services, 
     {
         GarbageCollections = GC.CollectionCount(0), GarbagePausesMs = GC.GetTotalPauseDuration().TotalMilliseconds,
     };
+
+    /// <inheritdoc/>
+    public async Task<NodeCounters> ReadCountersAsync(CancellationToken cancellation) => new(
+        await services.Haproxies.Counters.ReadAsync(StatusTimeout, cancellation),
+        jitter.ReadCounters(LoopClocks.System.Now().Monotonic));
 
     /// <inheritdoc/>
     public DrillReport? BeginDrill(DrillRequest request, string actor, out CommandRejection? refusal) =>

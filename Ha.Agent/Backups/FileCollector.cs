@@ -17,6 +17,8 @@ internal sealed class FileCollector(BackupLayout layout, Staging staging)
         "/" + NodeStart.HandedOver, "/" + ArchiveProcess.DirectoryName,
         // Its observations would be outdated at a restore. ha-api's archive has the incidents.
         "/" + IncidentFile.Name,
+        // Up to 500 MB, and no part of the configuration.
+        "/api/statistics.db",
     ];
 
     /// <summary>Adds all files of the cluster.</summary>

@@ -104,6 +104,9 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
                     : new ControlReply { Id = request.Id, Error = sources.Node.Tell(message) };
             case ControlMethod.Jitter:
                 return new ControlReply { Id = request.Id, Jitter = sources.Node.ReadJitter() };
+            case ControlMethod.Counters:
+                var counters = await sources.Node.ReadCountersAsync(cancellation);
+                return new ControlReply { Id = request.Id, Counters = counters };
             case ControlMethod.Drill:
                 return request.Drill is { } drill ? DrillReply(request, drill)
                     : Failed(request.Id, "method drill needs the field drill");

@@ -40,6 +40,9 @@ internal interface INodeAnswers
     /// <summary>How punctual heartbeats are.</summary>
     JitterReport ReadJitter();
 
+    /// <summary>The counters for statistics. Waits for the next periodic status of HAProxy.</summary>
+    Task<NodeCounters> ReadCountersAsync(CancellationToken cancellation);
+
     /// <summary>Begins a drill; null when it does not begin, and then why.</summary>
     DrillReport? BeginDrill(DrillRequest request, string actor, out CommandRejection? refusal);
 

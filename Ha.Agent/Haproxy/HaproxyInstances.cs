@@ -21,6 +21,9 @@ internal sealed class HaproxyInstances(HaproxySurroundings surroundings) : IAgen
 
     private bool closed;
 
+    /// <summary>Supplies the counters for statistics.</summary>
+    public CounterTap Counters { get; } = new();
+
     /// <inheritdoc/>
     public OperationResult Run(AgentCall call)
     {
@@ -77,7 +80,9 @@ internal sealed class HaproxyInstances(HaproxySurroundings surroundings) : IAgen
     {
         List<HaproxyInstance> all;
         lock (gate) all = [.. byId.Values];
-        return [.. all.Select(static one => one.Status())];
+        ImmutableArray<HaproxyStatus> statuses = [.. all.Select(static one => one.Status())];
+        Counters.Offer(statuses);
+        return statuses;
     }
 
     /// <summary>The files and directories of an HAProxy, separated by spaces; null if there is none.</summary>

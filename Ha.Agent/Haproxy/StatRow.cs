@@ -68,6 +68,7 @@ internal sealed class StatRow
         ResponseErrors = Number("eresp"),
         Retries = Number("wretr"),
         Redispatches = Number("wredis"),
+        ResponseTimeMs = NumberOrNone("rtime"),
         Responses =
         [
             Number("hrsp_1xx"), Number("hrsp_2xx"), Number("hrsp_3xx"), Number("hrsp_4xx"), Number("hrsp_5xx"),

@@ -119,6 +119,9 @@ public enum ControlMethod
 
     /// <summary><see cref="ControlRequest.Certificates"/> → certificates, a rollout or a rejection.</summary>
     Certificates = 21,
+
+    /// <summary>Traffic and heartbeat counters → <see cref="ControlReply.Counters"/>, within 4 seconds.</summary>
+    Counters = 22,
 }
 
 /// <summary>One request on the control socket.</summary>
@@ -224,6 +227,9 @@ public sealed record ControlReply
 
     /// <summary>Answer to jitter.</summary>
     public JitterReport? Jitter { get; init; }
+
+    /// <summary>The response to a counters request.</summary>
+    public NodeCounters? Counters { get; init; }
 
     /// <summary>Answer to drill: as it begins.</summary>
     public DrillReport? Drill { get; init; }

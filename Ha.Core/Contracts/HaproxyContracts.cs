@@ -159,6 +159,9 @@ public sealed record HaproxyTraffic
     /// <summary>Requests redispatched to another server after a failure.</summary>
     public required long Redispatches { get; init; }
 
+    /// <summary>The average response time of about the last 1,024 requests, in ms; null for a frontend.</summary>
+    public long? ResponseTimeMs { get; init; }
+
     /// <summary>HTTP responses by class, 1xx to 5xx, then others; all zero if the mode is not HTTP.</summary>
     public required ImmutableArray<long> Responses { get; init; }
 }

@@ -9,9 +9,14 @@ namespace Ha.Core.Jitter;
 /// <param name="nodes">How many nodes ha.cf has.</param>
 /// <param name="media">How many media.</param>
 /// <param name="outage">A longer silence is what a failover is for.</param>
-public sealed class HeartbeatGaps(int nodes, int media, TimeSpan outage)
+/// <param name="keepalive">The expected time between two heartbeats.</param>
+public sealed class HeartbeatGaps(int nodes, int media, TimeSpan outage, TimeSpan keepalive)
 {
     private readonly Source?[] sources = new Source?[nodes * (media + 1)];
+
+    /// <summary>The totals of each node, in the order of ha.cf.</summary>
+    public ImmutableArray<HeartbeatTally> Tallies { get; } =
+        [.. Enumerable.Range(0, nodes).Select(_ => new HeartbeatTally(keepalive, outage))];
 
     /// <summary>A heartbeat came in that is no older than those before it.</summary>
     /// <param name="peer">Whose, by its place in ha.cf.</param>
@@ -22,7 +27,9 @@ public sealed class HeartbeatGaps(int nodes, int media, TimeSpan outage)
     public void Hear(int peer, int medium, uint generation, ClusterTime now, bool isFirst)
     {
         Hear(ref sources[(peer * (media + 1)) + medium], generation, now);
-        if (isFirst) Hear(ref sources[(peer * (media + 1)) + media], generation, now);
+        if (!isFirst) return;
+        Hear(ref sources[(peer * (media + 1)) + media], generation, now);
+        Tallies[peer].Record(now.Monotonic);
     }
 
     /// <summary>The time until the next heartbeat of a peer says nothing about the deadtime: a longer one holds.

@@ -49,6 +49,10 @@ public sealed class JitterReader(EngineOptions options, HeartbeatGaps gaps, Dela
             ? report with { Warning = Warn(report) } : report;
     }
 
+    /// <summary>The heartbeat totals of each peer that has sent one.</summary>
+    public ImmutableArray<HeartbeatCounters> ReadCounters(MonotonicTime now) =>
+        [.. gaps.Tallies.Zip(options.Nodes, (tally, node) => tally.Read(node, now)).OfType<HeartbeatCounters>()];
+
     /// <summary>How often that is, in words: two digits are known at most.</summary>
     public static string Often(double perYear) => perYear < 0.1 ? "less than once in ten years"
         : perYear < 1 ? $"once in {1 / perYear:0} years"

@@ -176,6 +176,9 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeAnswers
 
     JitterReport INodeAnswers.ReadJitter() => Jitter!;
 
+    Task<NodeCounters> INodeAnswers.ReadCountersAsync(CancellationToken cancellation) =>
+        Task.FromResult(new NodeCounters([], []));
+
     DrillReport? INodeAnswers.BeginDrill(DrillRequest request, string actor, out CommandRejection? refusal)
     {
         refusal = Drill is null ? new(RejectionCode.NoOtherNode, "no other node could take over web") : null;

@@ -22,7 +22,7 @@ internal sealed class LinkWatch(EngineOptions options, EngineStep step, PeerTabl
 
     /// <summary>How punctual heartbeats come in.</summary>
     public HeartbeatGaps Gaps { get; } =
-        new(options.Nodes.Length, options.Media.Length, JitterReader.OutageFrom(options.Deadtime));
+        new(options.Nodes.Length, options.Media.Length, JitterReader.OutageFrom(options.Deadtime), options.Keepalive);
 
     /// <summary>A packet of a peer came in.</summary>
     public void Hear(Peer peer, PacketReceived packet)

@@ -19,7 +19,8 @@ public sealed class JitterReaderTests
         Keepalive = TimeSpan.FromMilliseconds(5), Deadtime = TimeSpan.FromMilliseconds(20),
     };
 
-    private readonly HeartbeatGaps gaps = new(nodes: 2, media: 1, JitterReader.OutageFrom(Options.Deadtime));
+    private readonly HeartbeatGaps gaps =
+        new(nodes: 2, media: 1, JitterReader.OutageFrom(Options.Deadtime), Options.Keepalive);
     private readonly DelayRecord pauses = new(JitterReader.OutageFrom(Options.Deadtime));
     private readonly SplitMix64 random = new(1);
     private MonotonicTime now = new(0);
@@ -75,7 +76,7 @@ public sealed class JitterReaderTests
     [Fact]
     public void SecondLinkBringsTheSameHeartbeatLater_ItsGapsAreItsOwn()
     {
-        var links = new HeartbeatGaps(nodes: 2, media: 2, TimeSpan.FromSeconds(1));
+        var links = new HeartbeatGaps(nodes: 2, media: 2, TimeSpan.FromSeconds(1), Options.Keepalive);
         for (var beat = 0; beat < 10; beat++)
         {
             links.Hear(Peer, 0, 1, Clock, isFirst: true);
