@@ -24,6 +24,7 @@ using Ha.Api.Requests;
 using Ha.Api.Resources;
 using Ha.Api.Security;
 using Ha.Api.Simulations;
+using Ha.Api.Statistics;
 using Ha.Api.Takeovers;
 using Ha.Api.Webhooks;
 
@@ -48,6 +49,7 @@ internal static class Program
         MetricsEndpoint.AddTo(parts);
         parts.AddRunning<IncidentFeed>();
         IncidentParts.AddTo(parts);
+        StatisticsEndpoints.AddTo(parts);
         OperationLog.AddTo(parts);
         AlertSettingsParts.AddTo(parts);
         LiveClients.AddTo(parts);
@@ -79,6 +81,7 @@ internal static class Program
         api.MapCluster();
         api.MapVerdict();
         api.MapIncidents();
+        api.MapStatistics();
         api.MapNodes();
         api.MapJitter();
         api.MapFencing();

@@ -11,6 +11,7 @@ internal sealed class TagDescriptions : IDocumentFilter
     [
         ("Cluster", "Cluster state, cluster health, virtual IPs, maintenance mode and metrics."),
         ("Incidents", "Failures and planned work, their effect on clients, and availability."),
+        ("Statistics", "Time series of traffic, heartbeats and the owners of virtual IPs."),
         ("Nodes", "Node state, heartbeat links and standby mode."),
         ("Groups", "Resource groups and their placement."),
         ("Takeovers", "Switchover: planned moves of groups between nodes."),

@@ -13,7 +13,6 @@ internal sealed class SqliteFile<TContext>(
     : IDisposable where TContext : DbContext
 {
     private const int BusyTimeoutSeconds = 2;
-    private const int KeptDamagedFiles = 3;
     private const int MostIdle = 8;
 
     private const string ForgetFrameworkLock =
@@ -35,6 +34,12 @@ internal sealed class SqliteFile<TContext>(
     private DbContextOptions<TContext>? options;
 
     public string Path => path;
+
+    /// <summary>The number of damaged databases that are retained for diagnosis.</summary>
+    public int KeptDamagedFiles { get; init; } = 3;
+
+    /// <summary>How often this instance has created an empty database.</summary>
+    public int Creations { get; private set; }
 
     /// <summary>Runs one unit of work. It may wait for another writer for two seconds, not longer.</summary>
     /// <exception cref="SqliteException">The database cannot be used; damage is repaired before the next
@@ -135,7 +140,9 @@ internal sealed class SqliteFile<TContext>(
         if (isNew || !AppliedMigrations.AreComplete(context)) context.Database.Migrate();
         context.Database.ExecuteSqlRaw("PRAGMA journal_mode = WAL");
         prepared = FileIdentity.Of(path);
-        if (isNew) log.DatabaseCreated(path);
+        if (!isNew) return;
+        Creations++;
+        log.DatabaseCreated(path);
     }
 
     private void MoveAside(Exception damage)

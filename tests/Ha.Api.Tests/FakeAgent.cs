@@ -272,6 +272,8 @@ internal sealed class FakeAgent : IAsyncDisposable
                     };
                 case ControlMethod.Jitter:
                     return new ControlReply { Id = request.Id, Jitter = Jitter };
+                case ControlMethod.Counters:
+                    return new ControlReply { Id = request.Id }; // disables sampling
                 case ControlMethod.Drill:
                     return OnDrill(request.Drill!) is { } begun
                         ? new ControlReply { Id = request.Id, Drill = begun with { Actor = request.Actor! } }

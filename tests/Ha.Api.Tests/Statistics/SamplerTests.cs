@@ -1,0 +1,70 @@
+using Ha.Api.Statistics;
+
+namespace Ha.Api.Tests.Statistics;
+
+public sealed class SamplerTests
+{
+    private readonly Sampler sampler = new();
+
+    [Theory]
+    [InlineData(10, 1, 110, 10_100)]
+    [InlineData(12, 1, 112, 10_120)] // a late reading
+    [InlineData(10, 2, 4, 45)] // a reload
+    [InlineData(10, 2, 0, 1)] // a reload just before the reading
+    [InlineData(10, 2, 4, 10_100)] // a reload that preserves the counters
+    [InlineData(10, 1, 110, 100)] // clear counters all
+    public void SteadyTraffic_KeepsItsRate(int second, int pid, int uptime, long requests)
+    {
+        Assert.Empty(sampler.Next(Counters(-10, 1, 90, 9_900), Sample.Cluster()));
+        sampler.Next(Counters(0, 1, 100, 10_000), Sample.Cluster());
+
+        var table = sampler.Next(Counters(second, pid, uptime, requests), Sample.Cluster());
+
+        Assert.All(["cluster", "frontend:lb/web", "service:shop", "server:shop/a"],
+            subject => Assert.Equal(100, table[subject][Amount.Requests]));
+        Assert.Equal((2000, 1), (table["cluster"][Amount.ResponseMs], table["cluster"][Amount.ServersUp]));
+    }
+
+    [Fact]
+    public void Standby_RecordsTraffic_ButNoServerStates()
+    {
+        var cluster = Sample.Cluster(active: "s2");
+        sampler.Next(Counters(0, 1, 100, 5), cluster);
+
+        Assert.Equal(["owner:192.168.1.100 s2"], sampler.Next(Counters(10, 1, 110, 5), cluster).Keys);
+        var draining = sampler.Next(Counters(20, 1, 120, 8), cluster)["cluster"];
+        Assert.Equal((3, 0), (draining[Amount.Requests], draining[Amount.Readings]));
+    }
+
+    [Theory]
+    [InlineData(3, 70L)]
+    [InlineData(5000, null)]
+    public void HaproxyWithoutAnEarlierReading_CountsOnlyIfItHasJustStarted(int uptime, long? expected)
+    {
+        sampler.Next(new([], []), Sample.Cluster());
+
+        var table = sampler.Next(Counters(10, 1, uptime, 70), Sample.Cluster());
+
+        Assert.Equal(expected, table.GetValueOrDefault("cluster")?[Amount.Requests]);
+    }
+
+    [Fact]
+    public void Heartbeats_GiveDelayAndLoss_ExceptAcrossAnAgentRestart()
+    {
+        using var node = new StatisticsNode("s1");
+        sampler.Next(new([], [new("s2", 100, 1, 500)]), Sample.Cluster());
+        node.Record(1, sampler.Next(new([], [new("s2", 190, 11, 180_500)]), Sample.Cluster()));
+        node.Record(1, sampler.Next(new([], [new("s2", 5, 20, 0)]), Sample.Cluster(generation: 6)));
+
+        var report = node.Reader.Report(StatisticsSubject.Node("s2"), StatisticsRange.Default);
+
+        Assert.Equal([2, null, 10, null], report.Series.SelectMany(static series => series.Values[^2..]));
+    }
+
+    private static NodeCounters Counters(int second, int pid, int uptime, long requests)
+    {
+        var proxy = new ProxyCounters("web", true, 0, 20, [requests, 0, 0, 0, 0, requests, 0, 0, 0]);
+        var backend = new BackendCounters(proxy with { Name = "ha.shop" }, true, [proxy with { Name = "a" }]);
+        return new([new("lb", Sample.Noon.AddSeconds(second), pid, uptime, [proxy], [backend])], []);
+    }
+}
