@@ -114,7 +114,7 @@ write_licences() {
     cp "$lib/dotnet/ThirdPartyNotices.txt" "$target/dotnet-notices.txt"
     {
         printf 'HaAppliance itself: HaAppliance.txt; .NET: dotnet-LICENSE.txt, dotnet-notices.txt\n'
-        printf 'The editor of the dashboard: CodeMirror.txt\n'
+        printf 'The editor of the dashboard: CodeMirror.txt; its charts: uPlot.txt\n'
         printf 'Bundled third-party packages:\n\n'
         find "$root/artifacts/programs/package" "$root"/artifacts/bin/Ha.Agent/release_* -name '*.deps.json' -exec \
             grep -hB 1 '"type": "package"' {} + | sed -n 's/^ *"\(.*\)\/\(.*\)": {/\1 \2/p' | sort -u |

@@ -12,7 +12,7 @@ public sealed class StatisticsTests(ITestOutputHelper output) : ClusterStory(out
         using var on = new AlertingCluster(Build(Quick, haproxy: ReferenceHaproxy.Warm));
         on.Start();
         AwaitSampleAfter(DateTimeOffset.MinValue);
-        Succeeds(S1, "haproxy", "reload");
+        Assert.Equal(0, S1.Cli("haproxy", "reload").ExitCode);
         AwaitSampleAfter(DateTimeOffset.UtcNow);
         var before = Served();
 

@@ -34,6 +34,7 @@ internal sealed partial class FakeApi
             (await JsonSerializer.DeserializeAsync<SimulationRequest>(request.Body, ApiSession.Json))!));
         app.MapGet("/api/v1/drills", () => HttpResults.Json(new Page<DrillReport>(Drills, null), ApiSession.Json));
         app.MapPost("/api/v1/drills", (HttpRequest request) => CommandAsync("drill", request));
+        MapStatistics();
         MapConfiguration();
         MapIncidents();
         MapLoadBalancer();

@@ -1,0 +1,24 @@
+using Ha.Web.Client;
+using Microsoft.AspNetCore.Builder;
+using HttpResults = Microsoft.AspNetCore.Http.Results;
+
+namespace Ha.Web.Tests;
+
+/// <summary>The routes of statistics.</summary>
+internal sealed partial class FakeApi
+{
+    /// <summary>The report for a subject and range; null makes the storage unavailable.</summary>
+    public Func<string, StatisticsRange, StatisticsReport?> Statistics { get; set; } = SampleStatistics.Report;
+
+    private void MapStatistics()
+    {
+        app.MapGet("/api/v1/statistics", (string subject, string range) =>
+            Statistics(subject, StatisticsRange.Parse(range)!) is { } report
+                ? HttpResults.Json(report, ApiSession.Json)
+                : Problem(503, "Storage unavailable", "The database is locked."));
+        app.MapGet("/api/v1/statistics/subjects", (string? parent) => HttpResults.Json(new Page<StatisticsSubject>(
+            parent is null
+                ? [StatisticsSubject.Cluster, StatisticsSubject.Node("s1"), StatisticsSubject.Service("shop")]
+                : [new StatisticsSubject(parent).Server("192.168.1.11:80")], null), ApiSession.Json));
+    }
+}
