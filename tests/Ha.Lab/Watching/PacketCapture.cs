@@ -131,6 +131,10 @@ public sealed class PacketCapture : IDisposable
         {
             throw Libc.Fail("packet socket");
         }
+        // The default buffer overflows in a burst, and a dropped frame would look like a missed heartbeat.
+        const int SocketLevel = 1, ForceReceiveBuffer = 33;
+        var bytes = 32 << 20;
+        _ = Libc.SetSockOpt(fd, SocketLevel, ForceReceiveBuffer, &bytes, sizeof(int));
         Span<byte> address = stackalloc byte[20];
         address.Clear();
         BinaryPrimitives.WriteInt16LittleEndian(address, Libc.AfPacket);
