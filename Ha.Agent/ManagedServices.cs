@@ -9,9 +9,9 @@ using Ha.Agent.Netlink;
 using Ha.Agent.Rollouts;
 using Ha.Agent.Service;
 using Ha.Agent.State;
+using Ha.Core.ClusterConfiguration.LoadBalancer;
 using Ha.Core.ClusterConfiguration.Reading;
 using Ha.Core.Contracts;
-using Ha.Core.LoadBalancer;
 
 namespace Ha.Agent;
 

@@ -2,9 +2,9 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Ha.Core.ClusterConfiguration.LoadBalancer;
 using Ha.Core.Contracts;
 using Ha.Core.Engine.Shared;
-using Ha.Core.LoadBalancer;
 
 namespace Ha.Agent.LoadBalancer;
 

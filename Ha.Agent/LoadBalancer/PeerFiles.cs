@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
 using Ha.Agent.Files;
-using Ha.Core.LoadBalancer;
+using Ha.Core.ClusterConfiguration.LoadBalancer;
 
 namespace Ha.Agent.LoadBalancer;
 

@@ -4,10 +4,10 @@ using System.Text;
 using Ha.Agent.Files;
 using Ha.Agent.Rollouts;
 using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.ClusterConfiguration.LoadBalancer;
 using Ha.Core.ClusterConfiguration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Findings;
-using Ha.Core.LoadBalancer;
 
 namespace Ha.Agent.LoadBalancer;
 

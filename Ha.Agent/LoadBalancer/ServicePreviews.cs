@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using Ha.Agent.Files;
 using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.ClusterConfiguration.LoadBalancer;
 using Ha.Core.Contracts;
-using Ha.Core.LoadBalancer;
 using Ha.Core.Resources;
 
 namespace Ha.Agent.LoadBalancer;
@@ -26,7 +26,7 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
         var shown = isRestricted ? ServiceRenderer.Render(Visible(next), context) : rendered;
         var errors = Validate(content, files.FilesOf(rendered, context, haproxy.Layout, content));
         var warnings = ServiceAddresses.InUse(before).Except(ServiceAddresses.InUse(after))
-            .Select(static address => $"The virtual IP {address} stays, although no service uses it any more.")
+            .Select(static address => $"The virtual IP {address} stays, although it is no longer used by a service.")
             .Concat(ServiceListener.Of(service).Select(static listener => listener.Address.Host)
                 .Except(next.AddressesOf(resource))
                 .Select(address => $"No group or colocation keeps {address} on a node where {resource} runs."));

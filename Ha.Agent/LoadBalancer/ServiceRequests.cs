@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using Ha.Agent.Netlink;
 using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.ClusterConfiguration.LoadBalancer;
 using Ha.Core.Contracts;
-using Ha.Core.LoadBalancer;
 
 namespace Ha.Agent.LoadBalancer;
 

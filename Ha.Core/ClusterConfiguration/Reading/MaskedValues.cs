@@ -1,6 +1,6 @@
 using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.ClusterConfiguration.LoadBalancer;
 using Ha.Core.Findings;
-using Ha.Core.LoadBalancer;
 using Ha.Core.Resources;
 
 namespace Ha.Core.ClusterConfiguration.Reading;

@@ -1,6 +1,6 @@
 using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.ClusterConfiguration.LoadBalancer;
 using Ha.Core.Contracts;
-using Ha.Core.LoadBalancer;
 using static Ha.Core.Findings.FileFindings;
 
 namespace Ha.Core.ClusterConfiguration.Reading;

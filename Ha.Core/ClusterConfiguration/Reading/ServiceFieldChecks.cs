@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
+using Ha.Core.ClusterConfiguration.LoadBalancer;
 using Ha.Core.Contracts;
-using Ha.Core.LoadBalancer;
 using Ha.Core.Text;
 using static Ha.Core.Findings.FileFindings;
 

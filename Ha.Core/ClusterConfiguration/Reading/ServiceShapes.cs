@@ -1,5 +1,5 @@
+using Ha.Core.ClusterConfiguration.LoadBalancer;
 using Ha.Core.Contracts;
-using Ha.Core.LoadBalancer;
 using static Ha.Core.ClusterConfiguration.Reading.CommonShapes;
 
 namespace Ha.Core.ClusterConfiguration.Reading;

@@ -117,6 +117,6 @@ internal sealed class RunningServices : IDisposable
     private Process Run(string program, string[] arguments) => Host.Run(() =>
         Process.Start(new ProcessStartInfo(program, arguments)
         {
-            RedirectStandardOutput = true, RedirectStandardError = true,
+            UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true,
         })!);
 }

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ha.Agent.Haproxy;
+using Ha.Core.ClusterConfiguration.LoadBalancer;
 using Ha.Core.ClusterConfiguration.Reading;
 using Ha.Core.Contracts;
-using Ha.Core.LoadBalancer;
 
 namespace Ha.Agent.Tests.LoadBalancer;
 

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using Ha.Agent.LoadBalancer;
 using Ha.Agent.Tests.Hosts;
+using Ha.Core.ClusterConfiguration.LoadBalancer;
 using Ha.Core.Contracts;
-using Ha.Core.LoadBalancer;
 using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
 
 namespace Ha.Agent.Tests.LoadBalancer;

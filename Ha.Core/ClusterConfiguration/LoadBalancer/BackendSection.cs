@@ -1,8 +1,8 @@
 using System.Text;
 using Ha.Core.Contracts;
-using static Ha.Core.LoadBalancer.HaproxyWriter;
+using static Ha.Core.ClusterConfiguration.LoadBalancer.HaproxyWriter;
 
-namespace Ha.Core.LoadBalancer;
+namespace Ha.Core.ClusterConfiguration.LoadBalancer;
 
 /// <summary>The backend of one service.</summary>
 internal sealed class BackendSection(ServiceDefinition service, RenderContext context, HaproxyWriter output)

@@ -2,7 +2,7 @@ using System.Text;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
 
-namespace Ha.Core.LoadBalancer;
+namespace Ha.Core.ClusterConfiguration.LoadBalancer;
 
 /// <summary>
 /// The names of the generated sections. All begin with <c>ha.</c>. A service's id has no dot or colon, so its backend

@@ -1,10 +1,9 @@
-using Ha.Core.ClusterConfiguration;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Health;
 using Ha.Core.Policy.Model;
 using Ha.Core.Resources;
 
-namespace Ha.Core.LoadBalancer;
+namespace Ha.Core.ClusterConfiguration.LoadBalancer;
 
 /// <summary>Adds and removes the virtual IPs that are created for services.</summary>
 public static class ServiceAddresses

@@ -1,7 +1,7 @@
 using Ha.Core.Contracts;
-using static Ha.Core.LoadBalancer.HaproxyWriter;
+using static Ha.Core.ClusterConfiguration.LoadBalancer.HaproxyWriter;
 
-namespace Ha.Core.LoadBalancer;
+namespace Ha.Core.ClusterConfiguration.LoadBalancer;
 
 /// <summary>The frontend of one address and port. Its listeners agree on the protocol; for ACME it may have none.
 /// </summary>

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net;
 using Ha.Core.Text;
 
-namespace Ha.Core.LoadBalancer;
+namespace Ha.Core.ClusterConfiguration.LoadBalancer;
 
 /// <summary>An IP address or DNS name with a TCP port, in canonical form.</summary>
 /// <param name="Host">The address or name, without brackets.</param>

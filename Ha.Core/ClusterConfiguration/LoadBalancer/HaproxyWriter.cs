@@ -1,7 +1,7 @@
 using System.Text;
 using Ha.Core.Text;
 
-namespace Ha.Core.LoadBalancer;
+namespace Ha.Core.ClusterConfiguration.LoadBalancer;
 
 /// <summary>Collects sections and files, and quotes values for HAProxy's parser.</summary>
 internal sealed class HaproxyWriter(string directory)

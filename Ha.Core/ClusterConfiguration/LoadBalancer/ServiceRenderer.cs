@@ -1,7 +1,7 @@
 using Ha.Core.Contracts;
-using static Ha.Core.LoadBalancer.HaproxyWriter;
+using static Ha.Core.ClusterConfiguration.LoadBalancer.HaproxyWriter;
 
-namespace Ha.Core.LoadBalancer;
+namespace Ha.Core.ClusterConfiguration.LoadBalancer;
 
 /// <summary>
 /// Renders validated services for HAProxy 2.6 and later. A frontend only routes; all rules of a service are in its

@@ -1,7 +1,7 @@
 using Ha.Core.Contracts;
 using static Ha.Core.Resources.SecretParameters;
 
-namespace Ha.Core.LoadBalancer;
+namespace Ha.Core.ClusterConfiguration.LoadBalancer;
 
 /// <summary>Masks header values and raw lines, which may contain credentials.</summary>
 public static class ServiceMasks

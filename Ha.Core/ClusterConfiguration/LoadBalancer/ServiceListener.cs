@@ -1,6 +1,6 @@
 using Ha.Core.Contracts;
 
-namespace Ha.Core.LoadBalancer;
+namespace Ha.Core.ClusterConfiguration.LoadBalancer;
 
 /// <summary>A service's use of one address and port.</summary>
 /// <param name="Service">The service.</param>

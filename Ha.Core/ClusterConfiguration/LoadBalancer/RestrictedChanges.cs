@@ -1,7 +1,7 @@
 using Ha.Core.Contracts;
 using Ha.Core.Resources;
 
-namespace Ha.Core.LoadBalancer;
+namespace Ha.Core.ClusterConfiguration.LoadBalancer;
 
 /// <summary>
 /// Finds the parts of a change that need the permission <c>configure</c>. No result depends on the content of a masked

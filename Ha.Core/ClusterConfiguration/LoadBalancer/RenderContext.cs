@@ -1,4 +1,4 @@
-namespace Ha.Core.LoadBalancer;
+namespace Ha.Core.ClusterConfiguration.LoadBalancer;
 
 /// <summary>What the generated files depend on besides the services.</summary>
 /// <param name="Directory">The absolute directory of the generated files.</param>

@@ -1,7 +1,7 @@
 using Ha.Core.Contracts;
 using Ha.Core.Text;
 
-namespace Ha.Core.LoadBalancer;
+namespace Ha.Core.ClusterConfiguration.LoadBalancer;
 
 /// <summary>One section of the generated configuration.</summary>
 /// <param name="Name">Its name; empty for <c>global</c>.</param>

@@ -1,10 +1,9 @@
-using Ha.Core.ClusterConfiguration;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Resources;
 using Ha.Core.Text;
 
-namespace Ha.Core.LoadBalancer;
+namespace Ha.Core.ClusterConfiguration.LoadBalancer;
 
 /// <summary>The HAProxies and virtual IPs of a configuration, and how they belong together.</summary>
 public sealed class ServiceTopology(ConfigurationDocument document)
