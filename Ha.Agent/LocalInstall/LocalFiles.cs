@@ -30,17 +30,26 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
     });
 
     /// <inheritdoc/>
-    public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target) => Load(target, () =>
+    public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target) => Guarded(() =>
     {
-        var writes = WritesOf(previous, target);
-        UndoJournal.Of(journals, target.Name).Install(target, writes, disk);
-        // An adopted edit is on disk already, but the service may not have loaded it.
-        return writes.Count > 0 || (previous is { Files.IsEmpty: false } && target.Files.Except(previous.Files).Any());
+        var hasEdits = target.Files.Except(previous?.Files ?? []).Any(static file => file.Origin == FileOrigin.User);
+        var haproxy = HaproxyOf(target.Definition);
+        var frontends = hasEdits && haproxy is { IsRunning: true }
+            ? new FrontendComparison(haproxy.Settings, host.Environment) : null;
+        var errors = ServiceOf(target.Definition).Load(() =>
+        {
+            var writes = WritesOf(previous, target);
+            UndoJournal.Of(journals, target.Name).Install(target, writes, disk);
+            // An adopted edit is on disk already, but the service may not have loaded it.
+            return writes.Count > 0 || (hasEdits && previous is { Files.IsEmpty: false });
+        });
+        return errors.IsEmpty && frontends?.FindRegression(haproxy!.Status) is { } regression
+            ? [new() { Node = host.Node, Message = regression }] : errors;
     });
 
     /// <inheritdoc/>
-    public ImmutableArray<FileError> Restore(FileSetContent failed, FileSetContent? previous) =>
-        Load(previous ?? failed, () => UndoJournal.Of(journals, failed.Name).Undo(failed));
+    public ImmutableArray<FileError> Restore(FileSetContent failed, FileSetContent? previous) => Guarded(() =>
+        ServiceOf((previous ?? failed).Definition).Load(() => UndoJournal.Of(journals, failed.Name).Undo(failed)));
 
     /// <inheritdoc/>
     public void Complete(FileSetContent installed)
@@ -101,9 +110,6 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
         (IFileService?)HaproxyOf(definition) ?? new CommandService(definition, host);
 
     private FileAdmission AdmissionOf(FileSetDefinition definition) => new(definition, HaproxyOf(definition));
-
-    private ImmutableArray<FileError> Load(FileSetContent set, Func<bool> write) =>
-        Guarded(() => ServiceOf(set.Definition).Load(write));
 
     private List<FileWrite> WritesOf(FileSetContent? previous, FileSetContent target)
     {

@@ -92,6 +92,19 @@ public sealed class LocalFilesTests : IDisposable
         Assert.Single(Apply(null, Set(("haproxy.cfg", Defaults + "frontend f\n  bind 127.0.0.1:8080\n"))));
     }
 
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData("default-server check", 1)]
+    [InlineData("http-request return status 503", 0)]
+    public void SiteThatLosesItsServers_FailsTheVerification_UnlessItRejectsClientsOnPurpose(string line, int errors)
+    {
+        Start();
+        Assert.Equal("hello", bench.Request());
+        var broken = $"{Defaults}listen web\n  bind 127.0.0.1:8080\n  retries 0\n  {line}\n  server typo 127.0.0.1:9\n";
+
+        Assert.Equal(errors, Apply(null, Set(("haproxy.cfg", broken))).Length);
+    }
+
     [Fact]
     public void AddingTheLoadedFiles_ReloadsNothing()
     {
