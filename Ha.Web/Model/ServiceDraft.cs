@@ -104,7 +104,7 @@ public sealed class ServiceDraft(ServiceDefinition service)
     };
 
     // A comma inside a path is part of it.
-    private ImmutableArray<string> PathItems() => Lines(Paths?.Replace(", ", "\n").Replace(",/", "\n/"));
+    private ImmutableArray<string> PathItems() => Lines(Paths?.Replace(", ", "\n"));
 
     private ImmutableArray<ServiceHeader> Headers(List<HeaderDraft> rows, string pointer, List<ProblemError> errors) =>
         IsHttp ? [.. rows.Select((row, index) => row.ToHeader($"{pointer}/{index}", errors))] : [];
