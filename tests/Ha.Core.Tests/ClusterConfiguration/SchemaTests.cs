@@ -9,6 +9,36 @@ namespace Ha.Core.Tests.ClusterConfiguration;
 /// <summary>The published schema, the reader and the records say the same.</summary>
 public class SchemaTests
 {
+    private const string Services = """
+        {
+          "resources": [
+            { "id": "vip", "type": "builtin:vip", "parameters": { "address": "192.168.1.100" } },
+            { "id": "proxy", "type": "builtin:haproxy" }
+          ],
+          "groups": [ { "id": "web", "members": [ "vip", "proxy" ] } ],
+          "services": [
+            {
+              "id": "shop", "mode": "http", "haproxy": "proxy", "listen": [ "192.168.1.100:443" ],
+              "hosts": [ "shop.test" ], "paths": [ "/shop" ], "certificates": [ "shop" ], "redirectToHttps": true,
+              "servers": [
+                { "address": "10.0.0.1:443", "weight": 2, "backup": false, "tls": "verified", "tlsName": "a.test" }
+              ],
+              "balance": "uri", "persistence": "cookie", "acceptProxy": false, "sendProxy": "v2",
+              "check": { "type": "http", "path": "/up", "host": "a.test", "status": "200", "port": 81 },
+              "timeouts": { "connect": "1s", "client": "2s", "server": "3s", "tunnel": "4s" },
+              "requestHeaders": [ { "name": "A", "value": "b" } ], "responseHeaders": [ { "name": "Server" } ],
+              "allow": [ "10.0.0.0/8" ], "deny": [ "10.0.0.9" ], "rateLimit": { "limit": 9, "period": "1min" },
+              "maintenance": false, "maintenancePage": "<p>Back soon</p>",
+              "frontendLines": [ "maxconn 99" ], "backendLines": [ "retries 2" ]
+            },
+            {
+              "id": "db", "mode": "tcp", "listen": [ "192.168.1.100:5432" ],
+              "servers": [ { "address": "10.0.0.2:5432" } ], "check": { "type": "postgresql", "user": "check" }
+            }
+          ]
+        }
+        """;
+
     private static readonly JsonElement Schema = JsonSerializer.Deserialize<JsonElement>(ConfigurationSchema.Write());
 
     [Fact]
@@ -16,21 +46,25 @@ public class SchemaTests
     {
         var compared = new HashSet<Type>();
         Compare(ConfigurationText.TypeInfo, Schema, compared);
-        Assert.Equal(24, compared.Count);
+        Assert.Equal(30, compared.Count);
     }
 
     [Fact]
     public void FullDocument_IsGoodForBoth_AndUsesEveryMember()
     {
-        using var full = JsonDocument.Parse(Documents.Full);
+        foreach (var document in (string[])[Documents.Full, Services])
+        {
+            using var json = JsonDocument.Parse(document);
+            Assert.NotNull(Documents.Good(document));
+            Assert.True(new SchemaCheck(Schema).IsValid(json.RootElement));
+        }
 
-        Assert.NotNull(Documents.Good(Documents.Full));
-        Assert.True(new SchemaCheck(Schema).IsValid(full.RootElement));
+        var both = Documents.Full + Services;
         var unused = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var definition in Schema.GetProperty("$defs").EnumerateObject())
         {
             foreach (var member in definition.Value.GetProperty("properties").EnumerateObject())
-                if (!Documents.Full.Contains($"\"{member.Name}\"", StringComparison.Ordinal)) unused.Add(member.Name);
+                if (!both.Contains($"\"{member.Name}\"", StringComparison.Ordinal)) unused.Add(member.Name);
         }
 
         Assert.Equal(["minutes", "monthDays", "months", "seconds", "weekYears", "weeks", "yearDays"], unused);
