@@ -125,6 +125,7 @@ internal sealed class ApiApplication : IAsyncDisposable
             "--runtime-dir", RuntimeDirectory, "--state-dir", StateDirectory,
             "--urls", "http://127.0.0.1:0", // the last one counts
             "--Api:RequestBurst=100000", "--Api:RequestsPerSecond=100000", // waiting for a condition asks often
+            "--Api:AnonymousIdleSeconds=3600", // closing an idle connection would race with its reuse
             .. settings,
         ];
         var line = CommandLine.Parse(arguments);
@@ -168,8 +169,6 @@ internal sealed class ApiApplication : IAsyncDisposable
         {
             SslOptions = { RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null },
             AllowAutoRedirect = false,
-            // The server ends one that was idle for ten seconds without a token: none is used that is about to end.
-            PooledConnectionIdleTimeout = TimeSpan.FromSeconds(5),
             Expect100ContinueTimeout = TimeSpan.FromSeconds(30),
         }) { BaseAddress = Address };
         if (token is not null)
