@@ -42,6 +42,6 @@ public sealed class StatisticsTests(ITestOutputHelper output) : ClusterStory(out
         ];
 
         void AwaitSampleAfter(DateTimeOffset time) =>
-            WaitUntil(() => Served().Exists(step => step.End > time && step.Rate > 0), "s2 shows no new traffic");
+            on.Await(() => Served().Exists(step => step.End > time && step.Rate > 0), "s2 shows no new traffic");
     }
 }
