@@ -6,7 +6,4 @@ namespace Ha.Web.Model;
 public sealed record StatisticsQuery(StatisticsSubject Subject, StatisticsRange Range)
 {
     public string Link => Url.Of("statistics", ("subject", Subject.Id), ("range", Range.Name));
-
-    /// <summary>The URL of a subject's charts.</summary>
-    public static string LinkTo(StatisticsSubject subject) => Url.Of("statistics", ("subject", subject.Id));
 }
