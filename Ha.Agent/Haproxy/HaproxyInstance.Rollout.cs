@@ -84,6 +84,7 @@ internal sealed partial class HaproxyInstance : IFileService
 
     private ImmutableArray<FileError> WriteAndReload(Func<bool> write)
     {
+        if (ProbeIfUnknown() is { } unknown) return ErrorsOf(unknown);
         var of = Settings;
         var definitions = ServerStates.ReadDefinitions(of.Generated);
         write();
@@ -110,6 +111,21 @@ internal sealed partial class HaproxyInstance : IFileService
         {
             ServerStates.Clear(of.Generated);
         }
+    }
+
+    // A restarted agent undoes its interrupted rollout before the cluster's probe, and must reload what still runs.
+    private string? ProbeIfUnknown()
+    {
+        lock (gate)
+        {
+            if (life != Life.None) return null;
+        }
+
+        var of = RefreshCommand(Settings) ?? Settings;
+        using var found = HaproxyProcesses.Find(of);
+        if (found.All.IsEmpty) return null;
+        var result = Looked(OwnCall(LongestCheck), of, Control(of).Look(of.CheckTimeout, through: false));
+        return IsRunning ? null : result.Output;
     }
 
     // A reload keeps the master's command line.

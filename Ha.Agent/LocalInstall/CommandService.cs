@@ -28,7 +28,10 @@ internal sealed class CommandService(FileSetDefinition definition, LocalServices
         if (!write()) return [];
         // Many reload commands only send a signal, and succeed whatever the files contain.
         if (Validate() is { IsEmpty: false } errors) return errors;
-        return definition.Resource is { } resource && !host.Runs(resource) ? [] : Run(definition.Reload);
+        if (definition.Resource is not { } resource || host.Runs(resource)) return Run(definition.Reload);
+        // Before its probe the service may run or not, so a failed reload says nothing.
+        if (!host.IsProbed(resource)) _ = Run(definition.Reload);
+        return [];
     }
 
     private ImmutableArray<FileError> Run(ImmutableArray<string> command)

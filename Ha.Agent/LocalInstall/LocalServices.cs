@@ -16,12 +16,12 @@ internal sealed record LocalServices(string Node, HaproxyInstances Haproxies, Pr
     IReadOnlyList<string> Environment, Func<ActiveConfiguration> Configuration, Func<ClusterSnapshot?> Cluster)
 {
     /// <summary>The nodes on which a resource runs. One that is starting may have read its files already.</summary>
-    public IEnumerable<string> NodesRunning(string resource) =>
-        from found in (Cluster()?.Groups ?? []).SelectMany(static candidate => candidate.Resources)
-        where found.Id == resource
-        from state in found.Nodes
-        where state.State is ResourceState.Started or ResourceState.Starting
-        select state.Node;
+    public IEnumerable<string> NodesRunning(string resource) => StatesOf(resource)
+        .Where(static on => on.State is ResourceState.Started or ResourceState.Starting).Select(static on => on.Node);
+
+    /// <summary>Whether this agent knows the state of a resource here.</summary>
+    public bool IsProbed(string resource) =>
+        StatesOf(resource).Any(on => on.Node == Node && on.State != ResourceState.Unknown);
 
     /// <summary>Whether a resource runs here.</summary>
     public bool Runs(string resource) => NodesRunning(resource).Contains(Node);
@@ -30,4 +30,8 @@ internal sealed record LocalServices(string Node, HaproxyInstances Haproxies, Pr
     public bool Serves(string? resource) => resource is null
         ? Configuration().Groups.SelectMany(static group => group.Resources).Any(vip => vip.IsVip && Runs(vip.Id))
         : Runs(resource) && HaproxyTurns.Of(resource, Configuration(), Cluster()) != HaproxyTurn.Waits;
+
+    private IEnumerable<ResourceOnNode> StatesOf(string resource) => (Cluster()?.Groups ?? [])
+        .SelectMany(static group => group.Resources).Where(other => other.Id == resource)
+        .SelectMany(static found => found.Nodes);
 }

@@ -28,8 +28,7 @@ public sealed class LocalFilesTests : IDisposable
     {
         blobs = new BlobStore(outside.File("blobs"));
         definition = new() { Resource = HaproxyBench.Id, Directories = [.. bench.Settings.Directories] };
-        local = new LocalFiles(new LocalServices("s1", bench.Instances, new ProgramRun(null, null), ["LANG=C"],
-            static () => ProbedCluster.Configured(), static () => null), blobs, outside.File("journals"));
+        local = Open();
     }
 
     public void Dispose()
@@ -73,14 +72,37 @@ public sealed class LocalFilesTests : IDisposable
     {
         Start();
         Assert.Empty(Apply(null, WithPage()));
-        Assert.Equal(("page", ""), (bench.Request(), bench.ToldHash));
+        Wait.Until(() => bench.Request() == "page", "the new version is served");
+        Assert.Empty(bench.ToldHash);
 
         Assert.Empty(bench.Host.Run(() => local.Restore(WithPage(), null)));
         local.Complete(Set());
 
-        Assert.Equal("hello", bench.Request());
+        Wait.Until(() => bench.Request() == "hello", "the previous version is served");
         Assert.False(File.Exists(bench.File("pages/index.txt")));
         Assert.NotEmpty(bench.ToldHash);
+    }
+
+    [Fact]
+    public void RestoreByARestartedAgent_ReloadsTheHaproxyThatIsNotProbedYet()
+    {
+        Start();
+        Assert.Empty(Apply(null, WithPage()));
+        bench.RestartAgent();
+
+        Assert.Empty(bench.Host.Run(() => Open().Restore(WithPage(), null)));
+
+        Wait.Until(() => bench.Request() == "hello", "the previous version is served");
+    }
+
+    [Fact]
+    public void OtherServiceThatIsNotProbedYet_IsReloaded()
+    {
+        definition = definition with { Resource = "dns", Validate = ["true"], Reload = ["touch", bench.File("mark")] };
+
+        Assert.Empty(Apply(null, Set(("other.conf", "new"))));
+
+        Assert.True(File.Exists(bench.File("mark")));
     }
 
     [Fact]
@@ -218,6 +240,9 @@ public sealed class LocalFilesTests : IDisposable
     [InlineData("etc/nginx")]
     public void DirectoryThatIsNotOneServices_IsRejected(string directory) => Assert.NotNull(
         local.CheckDefinition(new() { Directories = [directory], Validate = ["true"], Reload = ["true"] }));
+
+    private LocalFiles Open() => new(new LocalServices("s1", bench.Instances, new ProgramRun(null, null), ["LANG=C"],
+        static () => ProbedCluster.Configured(), static () => null), blobs, outside.File("journals"));
 
     private void Start() => Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Start).Outcome);
 
