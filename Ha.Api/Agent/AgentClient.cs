@@ -73,6 +73,8 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
     private async Task<T> AskAsync<T>(
         ControlRequest request, TimeSpan timeout, Func<ControlReply, T> use, CancellationToken cancel)
     {
+        // The first use builds the metadata of most contracts, and that time is not the agent's.
+        var replyType = HaJson.Default.ControlReply;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         limit.CancelAfter(timeout);
         var sent = false;
@@ -84,7 +86,7 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
                 await using var connection = await ControlConnection.OpenAsync(path, limit.Token);
                 sent = true;
                 await connection.SendAsync(request, limit.Token);
-                return use(Checked(await connection.ReceiveAsync(HaJson.Default.ControlReply, limit.Token), request));
+                return use(Checked(await connection.ReceiveAsync(replyType, limit.Token), request));
             }
             finally
             {
