@@ -56,7 +56,7 @@ public sealed class OperationsManualTests : PackageStory
         // Each check gets a function that runs the recipe's commands and returns their output.
         (string Title, string[] NewOwners, Action<Func<string>> Check)[] recipes =
         [
-            ("Publish a site", [], PublishSite),
+            ("Publish a site", ["s2", "s1"], PublishSite),
             ("Change HAProxy's files", [], ChangeHaproxyFiles),
             ("Update HAProxy", [], UpdateHaproxy),
             ("Apply ha.cf", [], ApplyHaCf),
