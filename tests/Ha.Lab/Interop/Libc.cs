@@ -22,6 +22,8 @@ internal static partial class Libc
     internal const int SockCloexec = 0x80000;
     internal const short PollIn = 1;
     internal const short PollOut = 4;
+    internal const int MsgPeek = 2;
+    internal const int MsgNoSignal = 0x4000;
     internal const int EInProgress = 115;
     internal const int EIntr = 4;
     internal const ulong MsBind = 4096;
@@ -103,6 +105,9 @@ internal static partial class Libc
 
     [LibraryImport("libc", EntryPoint = "bind", SetLastError = true)]
     internal static unsafe partial int Bind(int fd, byte* address, int length);
+
+    [LibraryImport("libc", EntryPoint = "accept4", SetLastError = true)]
+    internal static partial int Accept(int fd, nint address, nint length, int flags);
 
     [LibraryImport("libc", EntryPoint = "connect", SetLastError = true)]
     internal static unsafe partial int Connect(int fd, byte* address, int length);

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Ha.Lab.Interop;
 
 namespace Ha.Lab.Probing;
 
@@ -10,6 +11,10 @@ namespace Ha.Lab.Probing;
 /// <c>/download</c> is a line each tenth of a second, for half a minute. <c>/wait/KEY</c> sends its headers at once,
 /// and its body after a request for <c>/release/KEY</c>.
 /// </summary>
+/// <remarks>
+/// The probe never slows down, so a server that falls behind answers only requests that have timed out. One thread with
+/// the probe's priority therefore answers the plain requests, and leaves all others to the thread pool.
+/// </remarks>
 internal static class HelloServer
 {
     /// <summary>A request for <c>/wait/KEY</c> is closed after this time.</summary>
@@ -20,6 +25,7 @@ internal static class HelloServer
     /// <summary>On a busy machine HAProxy may come to send its request long after it has connected.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
 
+    private const int MaxWaiting = 1024;
     private const int DownloadedLines = 300;
     private static readonly TimeSpan DownloadPause = TimeSpan.FromMilliseconds(100);
 
@@ -30,17 +36,62 @@ internal static class HelloServer
     {
         using var listener = new TcpListener(IPAddress.Parse(address), 80);
         listener.Start(1024);
-        _ = AcceptAsync(listener);
+        listener.Server.Blocking = false;
+        _ = Libc.SetPriority(0, 0, ProbeLoop.Niceness);
         Console.WriteLine("ready");
-        while (Console.In.Read() >= 0)
-        {
-        }
+        Serve((int)listener.Server.Handle);
         return 0;
     }
 
-    private static async Task AcceptAsync(TcpListener listener)
+    /// <summary>Serves until the standard input is closed.</summary>
+    private static unsafe void Serve(int listener)
     {
-        while (true) _ = AnswerAsync(await listener.AcceptSocketAsync());
+        const int FirstClient = 2;
+        var fds = stackalloc Libc.PollFd[FirstClient + MaxWaiting];
+        var deadlines = new long[FirstClient + MaxWaiting];
+        fds[0] = new Libc.PollFd { Fd = 0, Events = Libc.PollIn };
+        fds[1] = new Libc.PollFd { Fd = listener };
+        for (var count = FirstClient; fds[0].Returned == 0;)
+        {
+            fds[1].Events = count < deadlines.Length ? Libc.PollIn : (short)0;
+            if (Libc.Poll(fds, (nuint)count, timeoutMs: 1000) < 0) continue;
+            for (var i = count - 1; i >= FirstClient; i--)
+            {
+                if (fds[i].Returned != 0) Answer(fds[i].Fd);
+                else if (LabClock.Now > deadlines[i]) _ = Libc.Close(fds[i].Fd);
+                else continue;
+                count--;
+                (fds[i], deadlines[i]) = (fds[count], deadlines[count]);
+            }
+
+            while (fds[1].Returned != 0 && count < deadlines.Length
+                && Libc.Accept(listener, 0, 0, Libc.SockCloexec) is >= 0 and var client)
+            {
+                fds[count] = new Libc.PollFd { Fd = client, Events = Libc.PollIn };
+                deadlines[count++] = LabClock.Now + (long)Limit.TotalNanoseconds;
+            }
+        }
+    }
+
+    /// <summary>Takes over a connection that is readable.</summary>
+    private static unsafe void Answer(int client)
+    {
+        const int BufferBytes = 4096;
+        var buffer = stackalloc byte[BufferBytes];
+        var request = new Span<byte>(buffer, (int)Math.Max(0, Libc.Receive(client, buffer, BufferBytes, Libc.MsgPeek)));
+        if (request.StartsWith("GET / "u8) && request.EndsWith("\r\n\r\n"u8))
+        {
+            // Unread data would turn the close into a reset.
+            _ = Libc.Receive(client, buffer, BufferBytes, 0);
+            fixed (byte* reply = Reply) _ = Libc.Send(client, reply, (nuint)Reply.Length, Libc.MsgNoSignal);
+        }
+        else if (!request.IsEmpty)
+        {
+            _ = Task.Run(() => AnswerAsync(new Socket(new SafeSocketHandle(client, ownsHandle: true))));
+            return;
+        }
+
+        _ = Libc.Close(client);
     }
 
     private static async Task AnswerAsync(Socket client)

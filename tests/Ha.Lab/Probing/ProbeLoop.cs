@@ -12,6 +12,9 @@ namespace Ha.Lab.Probing;
 /// </summary>
 internal sealed unsafe class ProbeLoop : IDisposable
 {
+    /// <summary>The client is a machine of its own, so the nodes' load must not delay it.</summary>
+    internal const int Niceness = -10;
+
     private const int MaxInFlight = 256;
     private const long LongestWait = 5_000_000;
     private readonly byte[] address;
@@ -48,7 +51,7 @@ internal sealed unsafe class ProbeLoop : IDisposable
     internal int Run()
     {
         const int StandardInput = 0;
-        _ = Libc.SetPriority(0, 0, -10);
+        _ = Libc.SetPriority(0, 0, Niceness);
         fds[0] = new Libc.PollFd { Fd = StandardInput, Events = Libc.PollIn };
         var next = LabClock.Now;
         // Seconds and nanoseconds: with whole milliseconds every request would leave up to one late.
@@ -116,7 +119,7 @@ internal sealed unsafe class ProbeLoop : IDisposable
             nint sent;
             fixed (byte* request = "GET / HTTP/1.0\r\nHost: vip\r\n\r\n"u8)
             {
-                sent = Libc.Send(fds[slot].Fd, request, 29, 0x4000); // MSG_NOSIGNAL
+                sent = Libc.Send(fds[slot].Fd, request, 29, Libc.MsgNoSignal);
             }
             if (sent == 29)
             {
