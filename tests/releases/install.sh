@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # install.sh [COMMIT] : builds a release, or all of them, from the repository's history into artifacts/releases/COMMIT,
-# with that release's own scripts. A release that is there already is left alone.
+# with that release's own scripts. A release never changes, so all clones share its build through the user's cache.
 set -euo pipefail
 repository=$(cd "$(dirname "$0")/../.." && pwd)
 releases=$repository/artifacts/releases
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/ha-appliance/releases
 
 # This release has no package: the result is the files that its packaging/README.md puts on a node.
 build_046c8d14() {
@@ -37,23 +38,29 @@ fi
 # However many digits were typed: the tests look for eight.
 commit=${1:0:8}
 target=$releases/$commit
-mkdir -p "$releases"
+mkdir -p "$releases" "$cache"
 # test.sh starts this build early; a test that needs the release waits here until it has ended.
 if [ -z "${HA_RELEASE_LOCKED:-}" ]; then
-    HA_RELEASE_LOCKED=1 exec flock --close "$target.lock" bash "$0" "$commit"
+    HA_RELEASE_LOCKED=1 exec flock --close "$cache/$commit.lock" bash "$0" "$commit"
 fi
 [ ! -e "$target" ] || exit 0
-if ! git -C "$repository" cat-file -e "$commit^{commit}" 2>/dev/null; then
-    echo "$0: this clone has no commit $commit; run 'git fetch --unshallow'" >&2
-    exit 1
-fi
 
-source=$releases/source-$commit
-rm -rf "$source" "$target.new"
-mkdir "$source"
-git -C "$repository" archive "$commit" | tar -x -C "$source"
-# A compiler server would run at the priority of the build that started it, and would outlive this one.
-export UseSharedCompilation=false DOTNET_TieredPGO=0 DOTNET_GCgen0size=0x8000000
-if [ "$commit" = 046c8d14 ]; then build_046c8d14 "$source" "$target.new"; else build_package "$source" "$target.new"; fi
+if [ ! -e "$cache/$commit" ]; then
+    if ! git -C "$repository" cat-file -e "$commit^{commit}" 2>/dev/null; then
+        echo "$0: this clone has no commit $commit; run 'git fetch --unshallow'" >&2
+        exit 1
+    fi
+    source=$releases/source-$commit
+    built=$cache/$commit.new
+    rm -rf "$source" "$built"
+    mkdir "$source"
+    git -C "$repository" archive "$commit" | tar -x -C "$source"
+    # A compiler server would run at the priority of the build that started it, and would outlive this one.
+    export UseSharedCompilation=false DOTNET_TieredPGO=0 DOTNET_GCgen0size=0x8000000
+    if [ "$commit" = 046c8d14 ]; then build_046c8d14 "$source" "$built"; else build_package "$source" "$built"; fi
+    mv "$built" "$cache/$commit"
+    rm -rf "$source"
+fi
+rm -rf "$target.new"
+cp -a "$cache/$commit" "$target.new"
 mv "$target.new" "$target"
-rm -rf "$source"
