@@ -111,8 +111,8 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
                 return request.Drill is { } drill ? DrillReply(request, drill)
                     : Failed(request.Id, "method drill needs the field drill");
             case ControlMethod.Backup:
-                return BackupRequest.CheckPassphrase(request.Backup?.Passphrase) is { } problem
-                    ? Failed(request.Id, $"method backup needs the field backup with a passphrase: {problem}")
+                return BackupRequest.CheckPassphrase(request.Backup?.Passphrase) is { } invalid
+                    ? Failed(request.Id, $"method backup needs the field backup with a passphrase: {invalid}")
                     : await ArchiveReplyAsync(request, () => sources.Backup(request.Backup!.Passphrase), cancellation);
             case ControlMethod.SupportBundle:
                 return await ArchiveReplyAsync(request, sources.SupportBundle, cancellation);
