@@ -244,6 +244,7 @@ internal sealed class AgentLife : IDisposable
             Publication = publication, Commands = commands, Lateness = lateness,
             ReportAlertSender = services.Observations.LocalSender.Report,
             Documents = reader, Messages = messages, Backup = archives.Backup, PrepareRestart = PrepareRestart,
+            SupportBundle = archives.SupportBundle,
             Incidents = () => incidents.Recent, Files = new FileRequests(managed.Files).Respond,
             Services = managed.Requests.RespondAsync, Certificates = managed.Certificates.Respond,
         });

@@ -18,28 +18,13 @@ internal sealed class ArchiveProcess(AgentPaths paths)
 
     private static readonly string Program = Environment.ProcessPath!;
     private static readonly TimeSpan LeftoverAge = TimeSpan.FromHours(1);
-    private int backupsRunning;
+    private int downloadsRunning;
 
     /// <summary>Writes an encrypted backup that group <c>ha</c> may read. The caller deletes the file.</summary>
-    public BackupResult Backup(string passphrase)
-    {
-        if (Interlocked.Exchange(ref backupsRunning, 1) == 1)
-            return new(null, "another backup is being written on this node; retry when it has finished");
-        try
-        {
-            var path = Run(["backup", "--passphrase-file=-"], passphrase);
-            ControlAccess.OfThisMachine().Protect(path, Staging.OwnerOnly | UnixFileMode.GroupRead, Staging.OwnerOnly);
-            return new(path, null);
-        }
-        catch (Exception e) when (e is BackupException or IOException or UnauthorizedAccessException)
-        {
-            return new(null, e.Message);
-        }
-        finally
-        {
-            Volatile.Write(ref backupsRunning, 0);
-        }
-    }
+    public BackupResult Backup(string passphrase) => ForDownload(["backup", "--passphrase-file=-"], passphrase);
+
+    /// <summary>Writes a support bundle that group <c>ha</c> may read. The caller deletes the file.</summary>
+    public BackupResult SupportBundle() => ForDownload(["support-bundle"], "");
 
     /// <summary>Writes this node's part of another node's backup or support bundle, into an unnamed file.</summary>
     public Stream Part(string kind)
@@ -56,6 +41,26 @@ internal sealed class ArchiveProcess(AgentPaths paths)
         $"--config-dir={paths.ConfigDirectory}", $"--state-dir={paths.StateDirectory}",
         $"--runtime-dir={paths.RuntimeDirectory}", .. paths.Node is { } node ? [$"--node={node}"] : (string[])[],
     ];
+
+    private BackupResult ForDownload(string[] command, string input)
+    {
+        if (Interlocked.Exchange(ref downloadsRunning, 1) == 1)
+            return new(null, "another archive is being written on this node; retry when it has finished");
+        try
+        {
+            var path = Run(command, input);
+            ControlAccess.OfThisMachine().Protect(path, Staging.OwnerOnly | UnixFileMode.GroupRead, Staging.OwnerOnly);
+            return new(path, null);
+        }
+        catch (Exception e) when (e is BackupException or IOException or UnauthorizedAccessException)
+        {
+            return new(null, e.Message);
+        }
+        finally
+        {
+            Volatile.Write(ref downloadsRunning, 0);
+        }
+    }
 
     private string Run(string[] command, string input)
     {

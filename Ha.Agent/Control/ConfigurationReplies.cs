@@ -30,7 +30,8 @@ internal static class ConfigurationReplies
                 or ControlMethod.Results or ControlMethod.Power or ControlMethod.Tell or ControlMethod.Jitter
                 or ControlMethod.Drill or ControlMethod.Backup or ControlMethod.PrepareRestart
                 or ControlMethod.Incidents or ControlMethod.AlertSender or ControlMethod.Files
-                or ControlMethod.Services or ControlMethod.Certificates or ControlMethod.Counters =>
+                or ControlMethod.Services or ControlMethod.Certificates or ControlMethod.Counters
+                or ControlMethod.SupportBundle =>
                 throw new System.Diagnostics.UnreachableException($"{request.Method} is not a configuration method"),
         };
     }

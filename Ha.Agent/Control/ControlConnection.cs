@@ -16,7 +16,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
     private readonly SemaphoreSlim writing = new(1, 1);
     private Task? subscription;
     private bool hasAsked;
-    private string? backupFile;
+    private string? archiveFile;
 
     /// <summary>Serves the client until it goes away, misbehaves, or the agent ends.</summary>
     public async Task RunAsync(CancellationToken cancellation)
@@ -51,7 +51,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
     {
         socket.Dispose();
         writing.Dispose();
-        DeleteBackup();
+        DeleteArchive();
     }
 
     private static bool IsConnectionEnd(Exception e) =>
@@ -111,7 +111,11 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
                 return request.Drill is { } drill ? DrillReply(request, drill)
                     : Failed(request.Id, "method drill needs the field drill");
             case ControlMethod.Backup:
-                return await BackupReplyAsync(request, cancellation);
+                return BackupRequest.CheckPassphrase(request.Backup?.Passphrase) is { } invalid
+                    ? Failed(request.Id, $"method backup needs the field backup with a passphrase: {invalid}")
+                    : await ArchiveReplyAsync(request, () => sources.Backup(request.Backup!.Passphrase), cancellation);
+            case ControlMethod.SupportBundle:
+                return await ArchiveReplyAsync(request, sources.SupportBundle, cancellation);
             case ControlMethod.PrepareRestart:
                 await Task.Run(sources.PrepareRestart, cancellation);
                 return new ControlReply { Id = request.Id };
@@ -148,28 +152,27 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
         sources.Node.BeginDrill(drill, Actor(request.Actor ?? ""), out var refusal) is { } begun
             ? new ControlReply { Id = request.Id, Drill = begun } : Refused(request, refusal!);
 
-    private async Task<ControlReply> BackupReplyAsync(ControlRequest request, CancellationToken cancellation)
+    private async Task<ControlReply> ArchiveReplyAsync(
+        ControlRequest request, Func<BackupResult> write, CancellationToken cancellation)
     {
-        if (BackupRequest.CheckPassphrase(request.Backup?.Passphrase) is { } problem)
-            return Failed(request.Id, $"method backup needs the field backup with a passphrase: {problem}");
-        DeleteBackup();
-        var result = await Task.Run(() => sources.Backup(request.Backup!.Passphrase), cancellation);
-        backupFile = result.Path;
+        DeleteArchive();
+        var result = await Task.Run(write, cancellation);
+        archiveFile = result.Path;
         return new ControlReply { Id = request.Id, Backup = result };
     }
 
-    private void DeleteBackup()
+    private void DeleteArchive()
     {
         try
         {
-            if (backupFile is not null) File.Delete(backupFile);
+            if (archiveFile is not null) File.Delete(archiveFile);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            sources.Node.Log($"the downloaded backup {backupFile} cannot be deleted: {e.Message}");
+            sources.Node.Log($"the downloaded archive {archiveFile} cannot be deleted: {e.Message}");
         }
 
-        backupFile = null;
+        archiveFile = null;
     }
 
     private ControlReply EventsReply(ControlRequest request)

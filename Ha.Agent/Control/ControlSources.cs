@@ -27,6 +27,9 @@ internal sealed class ControlSources
     /// <summary>Writes a backup that is encrypted with a passphrase; blocks until it is done.</summary>
     public required Func<string, BackupResult> Backup { get; init; }
 
+    /// <summary>Writes a support bundle; blocks until it is done.</summary>
+    public required Func<BackupResult> SupportBundle { get; init; }
+
     /// <summary>Blocks until the agent may be killed for a planned restart.</summary>
     public Action PrepareRestart { get; init; } = static () => { };
 

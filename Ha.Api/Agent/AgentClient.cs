@@ -56,6 +56,12 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
         AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.Backup, Backup = backup },
             BackupRequest.TimeLimit + CommandTimeout, static reply => Open(reply.Backup), cancel);
 
+    /// <summary>Has the agent write a support bundle, and opens it.</summary>
+    /// <exception cref="AgentUnavailableException">It could not be asked, or did not answer in time.</exception>
+    public Task<(Stream? Archive, string Failure)> OpenSupportBundleAsync(CancellationToken cancel) =>
+        AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.SupportBundle },
+            BackupRequest.TimeLimit + CommandTimeout, static reply => Open(reply.Backup), cancel);
+
     private static (Stream? Archive, string Failure) Open(BackupResult? backup)
     {
         if (backup?.Path is not { } file) return (null, backup?.Failure ?? "The agent returned no archive.");

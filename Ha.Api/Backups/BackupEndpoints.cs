@@ -4,12 +4,14 @@ using Ha.Api.Problems;
 
 namespace Ha.Api.Backups;
 
-/// <summary>The backup as a download. The agent writes and encrypts it; this process only passes it on.</summary>
+/// <summary>Backups and support bundles as downloads. The agent writes them; ha-api only passes them on.</summary>
 internal static class BackupEndpoints
 {
     private const string MediaType = "application/octet-stream";
+    private const string BundleMediaType = "application/gzip";
 
-    public static void MapBackups(this RouteGroupBuilder api) =>
+    public static void MapBackups(this RouteGroupBuilder api)
+    {
         api.MapPost("/backups", CreateAsync).WithTags("Backups").Need(Right.Administer).WithName("createBackup")
             .WithSummary("Download an encrypted backup")
             .WithDescription(
@@ -20,6 +22,24 @@ internal static class BackupEndpoints
             .WithProblems(ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType, ProblemType.TooLarge,
                 ProblemType.BackupFailed, ProblemType.AgentRefused, ProblemType.AgentNotRunning,
                 ProblemType.AgentNoAnswer);
+        // Logs can quote a secret in a form that the mask does not recognize.
+        api.MapPost("/support-bundles", CreateBundleAsync).WithTags("Backups").Need(Right.Configure)
+            .WithName("createSupportBundle")
+            .WithSummary("Download a support bundle")
+            .WithDescription(
+                "Returns the archive of 'ha-agent support-bundle': the status, configuration and logs of all " +
+                "reachable nodes, with secrets masked. Its manifest.json names the nodes that are missing.")
+            .Produces<Stream>(contentType: BundleMediaType)
+            .WithProblems(ProblemType.BackupFailed, ProblemType.AgentRefused, ProblemType.AgentNotRunning,
+                ProblemType.AgentNoAnswer);
+    }
+
+    private static async Task<IResult> CreateBundleAsync(AgentClient agent, TimeProvider clock, HttpContext context)
+    {
+        var (archive, failure) = await agent.OpenSupportBundleAsync(context.RequestAborted);
+        return archive is null ? new ProblemResult(ProblemType.BackupFailed, failure)
+            : Results.File(archive, BundleMediaType, $"ha-support-{Timestamp(clock)}.tar.gz");
+    }
 
     private static async Task<IResult> CreateAsync(
         BackupRequest request, AgentClient agent, TimeProvider clock, HttpContext context)
@@ -35,6 +55,8 @@ internal static class BackupEndpoints
             return ProblemResult.Malformed(new ProblemError("/passphrase", $"Not accepted: {problem}."));
         var (archive, failure) = await agent.OpenBackupAsync(request, context.RequestAborted);
         return archive is null ? new ProblemResult(ProblemType.BackupFailed, failure)
-            : Results.File(archive, MediaType, $"ha-backup-{clock.GetUtcNow():yyyyMMdd'T'HHmmss'Z'}.enc");
+            : Results.File(archive, MediaType, $"ha-backup-{Timestamp(clock)}.enc");
     }
+
+    private static string Timestamp(TimeProvider clock) => $"{clock.GetUtcNow():yyyyMMdd'T'HHmmss'Z'}";
 }

@@ -29,7 +29,7 @@ internal sealed class TagDescriptions : IDocumentFilter
         ("Webhooks", "Event notifications and their delivery status."),
         ("Alert settings", "The mail server, the dashboard URL for links, and the dead man's switch."),
         ("Users", "Users, permissions, dashboard sessions and the audit log."),
-        ("Backups", "Encrypted backups of the cluster."),
+        ("Backups", "Encrypted backups and support bundles of the cluster."),
         ("Probes", "Unauthenticated liveness, readiness and role probes for load balancers and monitoring."),
     ];
 

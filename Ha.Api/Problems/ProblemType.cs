@@ -141,9 +141,9 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
         new("not-reloaded", 409, "HAProxy was not reloaded",
             "HAProxy keeps running with its previous configuration. Fix the cause stated in 'detail' and retry.");
 
-    public static readonly ProblemType BackupFailed = new("backup-failed", 409, "No backup was created",
-        "'detail' states the cause, for example a full disk or another backup in progress. Fix it and retry, or use " +
-        "another node.");
+    public static readonly ProblemType BackupFailed = new("backup-failed", 409, "No archive was created",
+        "'detail' states the cause, for example a full disk or another archive in progress. Fix it and retry, or " +
+        "use another node.");
 
     public static readonly ProblemType InvalidChange = new("invalid-change", 422,
         "Invalid file, service or certificate",

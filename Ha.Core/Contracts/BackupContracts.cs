@@ -26,7 +26,7 @@ public sealed record BackupRequest
     public override string ToString() => nameof(BackupRequest);
 }
 
-/// <summary>The result of <see cref="ControlMethod.Backup"/>. Exactly one of the parts is set.</summary>
+/// <summary>The result of a request for a backup or support bundle. Exactly one of the parts is set.</summary>
 /// <param name="Path">The archive. The agent deletes it when the connection that requested it ends.</param>
 /// <param name="Failure">Why there is no archive.</param>
 public sealed record BackupResult(string? Path = null, string? Failure = null);

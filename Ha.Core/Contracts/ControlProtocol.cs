@@ -122,6 +122,9 @@ public enum ControlMethod
 
     /// <summary>Traffic and heartbeat counters → <see cref="ControlReply.Counters"/>, within 4 seconds.</summary>
     Counters = 22,
+
+    /// <summary>Write a support bundle → <see cref="ControlReply.Backup"/>, within the time of a backup.</summary>
+    SupportBundle = 23,
 }
 
 /// <summary>One request on the control socket.</summary>
@@ -255,7 +258,7 @@ public sealed record ControlReply
     /// <summary>Why a request for files, services or certificates was rejected.</summary>
     public ChangeRejection? Rejection { get; init; }
 
-    /// <summary>Answer to backup.</summary>
+    /// <summary>Answer to backup and supportBundle.</summary>
     public BackupResult? Backup { get; init; }
 }
 

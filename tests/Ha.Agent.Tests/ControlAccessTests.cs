@@ -48,6 +48,7 @@ public sealed class ControlAccessTests
         {
             Node = agent,
             Backup = agent.WriteBackup,
+            SupportBundle = () => agent.WriteBackup("bundle"),
             Publication = agent.Publication,
             Commands = new PendingCommands(new Loop.InputQueue()),
             Lateness = new Loop.Lateness(),

@@ -47,6 +47,7 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeAnswers
         {
             Node = this,
             Backup = WriteBackup,
+            SupportBundle = () => WriteBackup("bundle"),
             Incidents = () => Incidents!,
             Publication = Publication,
             Commands = commands,

@@ -189,6 +189,7 @@ public sealed class ControlSocketTests
         {
             Node = agent,
             Backup = agent.WriteBackup,
+            SupportBundle = () => agent.WriteBackup("bundle"),
             Publication = agent.Publication,
             Commands = new PendingCommands(new Loop.InputQueue()),
             Lateness = new Loop.Lateness(),

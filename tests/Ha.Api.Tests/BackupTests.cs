@@ -47,6 +47,26 @@ public sealed class BackupTests
             + string.Concat(api.Logged), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task SupportBundle_NeedsThePermissionToConfigure_AndReportsTheAgentsFailure()
+    {
+        const string Route = "/api/v1/support-bundles";
+        await using var api = await ApiApplication.StartAsync();
+        var user = await PeopleTests.AddAsync(api.Client, """{"name":"anna","rights":["operate","administer"]}""");
+        using var lesser = api.NewClient(user.Token);
+        var archive = api.StateFile("archive");
+        await File.WriteAllTextAsync(archive, "bundle");
+
+        await ApiApplication.ProblemAsync(await lesser.PostAsync(Route, null), HttpStatusCode.Forbidden, "forbidden");
+        await ApiApplication.ProblemAsync(
+            await api.Client.PostAsync(Route, null), HttpStatusCode.Conflict, "backup-failed");
+        api.Agent.SupportBundle = new(archive);
+        using var download = await api.Client.PostAsync(Route, null);
+
+        Assert.Equal("bundle", await download.Content.ReadAsStringAsync());
+        Assert.EndsWith(".tar.gz", download.Content.Headers.ContentDisposition?.FileNameStar, StringComparison.Ordinal);
+    }
+
     private static Task<HttpResponseMessage> PostAsync(HttpClient client, string passphrase = Passphrase) =>
         client.PostAsync("/api/v1/backups", CommandTests.Json($$"""{"passphrase":"{{passphrase}}"}"""));
 }

@@ -60,6 +60,9 @@ internal sealed class FakeAgent : IAsyncDisposable
     /// <summary>What a request for a backup is answered with.</summary>
     public Func<BackupRequest, BackupResult> OnBackup { get; set; } = static _ => new(Failure: "no backup is prepared");
 
+    /// <summary>The response to a request for a support bundle.</summary>
+    public BackupResult SupportBundle { get; set; } = new(Failure: "no bundle is prepared");
+
     /// <summary>Responds to requests about files, services and certificates; by default as an older agent.</summary>
     public Func<ControlRequest, Task<ControlReply>> OnLoadBalancer { get; set; } =
         static _ => Task.FromResult(new ControlReply { Id = 0, Error = "not a control request" });
@@ -284,6 +287,8 @@ internal sealed class FakeAgent : IAsyncDisposable
                         };
                 case ControlMethod.Backup:
                     return new ControlReply { Id = request.Id, Backup = OnBackup(request.Backup!) };
+                case ControlMethod.SupportBundle:
+                    return new ControlReply { Id = request.Id, Backup = SupportBundle };
                 case ControlMethod.Incidents:
                     return IncidentsRefusal is { } refusal ? new ControlReply { Id = request.Id, Error = refusal }
                         : new ControlReply { Id = request.Id, Incidents = incidents };
