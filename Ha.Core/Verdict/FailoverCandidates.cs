@@ -24,6 +24,9 @@ public sealed record FailoverCandidate(string Node, Message? Obstacle)
 
     /// <summary>Whether the obstacle is the result of an operator's action, and not of a failure.</summary>
     public bool IsPlanned { get; init; }
+
+    /// <summary>Whether a forced switchover overrides the obstacle: differing or invalid service files.</summary>
+    public bool CanBeForced { get; init; }
 }
 
 /// <summary>Determines which nodes are ready for the failover of a group, and why the others are not.</summary>
@@ -83,7 +86,7 @@ public static class FailoverCandidates
                 return new(node, CandidateConfigurationInvalid(node, Service(resource), error))
                 {
                     Remedy = RemedyFixServiceAndCleanUp(Service(resource), node, group.Id),
-                    Action = VerdictAction.TryAgain,
+                    Action = VerdictAction.TryAgain, CanBeForced = true,
                 };
             }
 
@@ -124,7 +127,7 @@ public static class FailoverCandidates
                 HashOn(owner) is { Length: > 0 } hash && hash != own) is not { } serving) continue;
             return new(node, CandidateConfigurationDiffers(node, Service(resource), serving))
             {
-                NeedsRepair = true,
+                NeedsRepair = true, CanBeForced = true,
                 Remedy = RemedySynchronizeFiles(node, serving),
             };
         }

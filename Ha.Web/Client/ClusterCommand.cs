@@ -6,21 +6,44 @@ public sealed record ClusterCommand(HttpMethod Method, string Path, object? Body
     /// <summary>The only API that can do it; null: each of them can.</summary>
     public string? Api { get; init; }
 
+    /// <summary>An API that cannot do it; null: none.</summary>
+    public string? ExceptApi { get; init; }
+
     /// <summary>The address of the browser that it comes from; null: not known.</summary>
     public string? For { get; init; }
 
     /// <summary>Whether resources may run on a node.</summary>
     public static ClusterCommand SetMode(
-        string node, NodeMode mode, string reason, DateTimeOffset? until = null) =>
+        string node, NodeMode mode, string reason, DateTimeOffset? until = null, bool force = false) =>
         new(HttpMethod.Put, $"api/v1/nodes/{Uri.EscapeDataString(node)}/mode",
-            new ModeChange { Mode = mode, Reason = reason, Until = until });
+            new ModeChange { Mode = mode, Reason = reason, Until = until, Force = force ? true : null });
+
+    /// <summary>Reboots a node or powers it off, by its fence devices.</summary>
+    public static ClusterCommand Fence(string node, FenceAction action, string reason) =>
+        new(HttpMethod.Post, $"api/v1/nodes/{Uri.EscapeDataString(node)}/fence", new FenceRequest(action, reason));
+
+    /// <summary>Confirms that an unreachable node is off.</summary>
+    public static ClusterCommand ConfirmOff(string node, uint generation, string reason) =>
+        new(HttpMethod.Post, $"api/v1/nodes/{Uri.EscapeDataString(node)}/confirm-off",
+            new OffConfirmation(generation, reason));
+
+    /// <summary>Lets a node start without the peers that it has not seen since boot.</summary>
+    public static ClusterCommand StartAlone(string node, string reason) =>
+        new(HttpMethod.Post, $"api/v1/nodes/{Uri.EscapeDataString(node)}/start-alone", new StartAloneRequest(reason));
+
+    /// <summary>Downloads an encrypted backup.</summary>
+    public static ClusterCommand Backup(string passphrase) =>
+        new(HttpMethod.Post, "api/v1/backups", new BackupRequest { Passphrase = passphrase });
+
+    /// <summary>Downloads a support bundle.</summary>
+    public static ClusterCommand SupportBundle() => new(HttpMethod.Post, "api/v1/support-bundles", null);
 
     /// <summary>
     /// Moves one group. The sender's belief about its holder travels along; a wrong belief is refused.
     /// </summary>
-    public static ClusterCommand Move(string group, string? from, string to, string reason) =>
+    public static ClusterCommand Move(string group, string? from, string to, string reason, bool force = false) =>
         new(HttpMethod.Post, "api/v1/takeovers",
-            new TakeoverRequest { Group = group, To = to, From = from, Reason = reason });
+            new TakeoverRequest { Group = group, To = to, From = from, Reason = reason, Force = force ? true : null });
 
     /// <summary>Begins or ends the maintenance of the cluster.</summary>
     public static ClusterCommand SetMaintenance(bool enabled, string reason, DateTimeOffset? until = null) =>

@@ -17,6 +17,18 @@ public sealed record CommandPlan(
     /// <summary>False if a reason would not be shown anywhere.</summary>
     public bool TakesReason { get; init; } = true;
 
+    /// <summary>True if the API rejects the request without a reason.</summary>
+    public bool RequiresReason { get; init; }
+
+    /// <summary>True if the action can cause an outage or a split-brain. Its buttons are red.</summary>
+    public bool IsDisruptive { get; init; }
+
+    /// <summary>The scenario whose planned actions the dialog shows; null: none.</summary>
+    public SimulationRequest? Scenario { get; init; }
+
+    /// <summary>Requests that must succeed, one after the other, before <see cref="Request"/> is sent.</summary>
+    public ImmutableArray<Func<string, DateTimeOffset?, ClusterCommand>> Preceding { get; init; } = [];
+
     /// <summary>Says from the answer what went wrong all the same; null: nothing.</summary>
     public Func<JsonElement, string?>? Failure { get; init; }
 
@@ -48,11 +60,29 @@ public sealed record CommandPlan(
             (reason, _) => ClusterCommand.Move(group.Id, from, to, reason)) { Interrupts = [group] };
     }
 
+    /// <summary>A switchover to a node whose service files differ or are invalid.</summary>
+    public static CommandPlan ForcedMove(ClusterSnapshot cluster, GroupSnapshot group, FailoverCandidate target)
+    {
+        var plan = Move(cluster, group, target.Node);
+        var from = group.ActiveOn is [var only] ? only : null;
+        return plan with
+        {
+            Title = $"Force the switchover of {GroupAppearance.Heading(group)} to {target.Node}?",
+            Confirm = "Force switchover",
+            Effects = [Overridden(target), .. plan.Effects],
+            Request = (reason, _) => ClusterCommand.Move(group.Id, from, target.Node, reason, force: true),
+            IsDisruptive = true,
+        };
+    }
+
     public static CommandPlan Standby(ClusterSnapshot cluster, NodeSnapshot node)
     {
         var held = cluster.Groups.Where(group => group.ActiveOn.Contains(node.Name)).ToList();
-        var others = string.Join(" or ", ReadyNodes(cluster, held, except: node.Name));
-        List<string> effects = [];
+        var candidates = held.SelectMany(group => FailoverCandidates.Of(cluster, group)).ToList();
+        var ready = candidates.FindAll(candidate => candidate.Against is null);
+        var forced = ready.Count > 0 ? [] : candidates.FindAll(candidate => candidate.CanBeForced);
+        var others = string.Join(" or ", ready.Concat(forced).Select(candidate => candidate.Node).Distinct());
+        List<string> effects = [.. forced.Select(Overridden).Distinct()];
         var goesOn = held.Where(group => group.ActiveOn.Length > 1).ToList();
         held.RemoveAll(goesOn.Contains);
         effects.AddRange(goesOn.Select(group => $"Stop {GroupAppearance.Names(group)} on {node.Name}. It keeps "
@@ -66,12 +96,13 @@ public sealed record CommandPlan(
         effects.Add($"In standby, {node.Name} runs no resources and is not available for failover.");
         return new CommandPlan(
             $"Put {node.Name} in standby?",
-            $"Put {node.Name} in standby",
+            forced.Count > 0 ? $"Force {node.Name} into standby" : $"Put {node.Name} in standby",
             [.. effects],
             $"{node.Name} is in standby.",
-            (reason, until) => ClusterCommand.SetMode(node.Name, NodeMode.Standby, reason, until))
+            (reason, until) => ClusterCommand.SetMode(node.Name, NodeMode.Standby, reason, until, forced.Count > 0))
         {
-            CanEnd = true, Interrupts = others.Length > 0 ? [.. held] : [],
+            CanEnd = true, Interrupts = others.Length > 0 ? [.. held] : [], Scenario = new() { Standby = [node.Name] },
+            IsDisruptive = held.Count > 0 && ready.Count == 0,
         };
     }
 
@@ -90,7 +121,7 @@ public sealed record CommandPlan(
             $"{node.Name} is online.",
             (reason, _) => ClusterCommand.SetMode(node.Name, NodeMode.Active, reason))
         {
-            Interrupts = [.. returning],
+            Interrupts = [.. returning], Scenario = new() { Online = [node.Name] },
         };
     }
 
@@ -167,9 +198,6 @@ public sealed record CommandPlan(
         null => null,
     };
 
-    /// <summary>Nodes that could run one of these groups now, in the order of ha.cf.</summary>
-    private static IEnumerable<string> ReadyNodes(
-        ClusterSnapshot cluster, IEnumerable<GroupSnapshot> groups, string except) =>
-        groups.SelectMany(group => FailoverCandidates.Of(cluster, group)).Where(other => other.Against is null)
-            .Select(other => other.Node).Where(name => name != except).Distinct();
+    private static string Overridden(FailoverCandidate target) =>
+        $"Clients may get errors, because {target.Node} is not ready: {target.Against}.";
 }

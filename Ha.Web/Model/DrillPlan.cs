@@ -33,7 +33,10 @@ public static class DrillPlan
         ],
         "Drill started. The result will appear on this page.",
         (reason, _) => new ClusterCommand(
-            HttpMethod.Post, "api/v1/drills", new DrillRequest { Kind = kind, Group = parts.Group, Reason = reason }));
+            HttpMethod.Post, "api/v1/drills", new DrillRequest { Kind = kind, Group = parts.Group, Reason = reason }))
+    {
+        IsDisruptive = kind != DrillKind.Move,
+    };
 
     /// <summary>How one went.</summary>
     public static Appearance Of(DrillReport drill) => drill switch

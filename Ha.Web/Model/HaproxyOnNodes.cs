@@ -21,9 +21,8 @@ public sealed record HaproxyOnNodes(
     /// <summary>Frontends of all nodes, in the order of the configuration.</summary>
     public IEnumerable<string> Frontends => Told.SelectMany(one => one.Frontends).Select(one => one.Name).Distinct();
 
-    /// <summary>Backends that have servers.</summary>
-    public IEnumerable<string> Backends =>
-        Told.SelectMany(one => one.Backends).Where(one => !one.Servers.IsEmpty).Select(one => one.Name).Distinct();
+    /// <summary>The servers of all backends, in the order of the configuration.</summary>
+    public ImmutableArray<ServerLine> Servers => field.IsDefault ? field = CollectServers() : field;
 
     /// <summary>The HAProxy resources of a cluster.</summary>
     public static List<ResourceSnapshot> Resources(ClusterSnapshot cluster) =>
@@ -43,27 +42,23 @@ public sealed record HaproxyOnNodes(
     public HaproxyFrontend? Frontend(string node, string name) =>
         On(node)?.Frontends.FirstOrDefault(one => one.Name == name);
 
-    /// <summary>A backend on one node, likewise.</summary>
-    public HaproxyBackend? Backend(string node, string name) =>
-        On(node)?.Backends.FirstOrDefault(one => one.Name == name);
-
-    /// <summary>The servers of a backend on all nodes.</summary>
-    public IEnumerable<string> Servers(string backend) => Nodes
-        .SelectMany(node => Backend(node, backend)?.Servers ?? []).Select(one => one.Name).Distinct();
-
-    /// <summary>A server on one node, likewise.</summary>
-    public HaproxyServer? Server(string node, string backend, string name) =>
-        Backend(node, backend)?.Servers.FirstOrDefault(one => one.Name == name);
-
-    /// <summary>What operators want of a server; null: what its configuration says.</summary>
-    public ServerIntent? Wish(string backend, string server) => Resource.ServerIntents?
-        .FirstOrDefault(one => one.Backend == backend && one.Server == server);
-
-    /// <summary>Whether a server misses requests on a node that could send it some.</summary>
-    public bool IsTrouble(string backend, string server) => Nodes.Any(node =>
-        Server(node, backend, server) is { State: not (HaproxyServerState.Up or HaproxyServerState.Unchecked) });
-
     /// <summary>Whether a frontend takes no clients on a node where it runs.</summary>
     public bool IsTrouble(string frontend) =>
         Nodes.Any(node => Frontend(node, frontend) is { } there && !HaproxyAppearance.IsOpen(there));
+
+    private ImmutableArray<ServerLine> CollectServers()
+    {
+        var intents = (Resource.ServerIntents ?? []).ToLookup(intent => (intent.Backend, intent.Server));
+        return
+        [
+            .. Nodes.SelectMany(node => On(node)?.Backends ?? [], (node, backend) => (Node: node, Backend: backend))
+                .GroupBy(found => found.Backend.Name)
+                .SelectMany(backend => backend
+                    .SelectMany(found => found.Backend.Servers, (found, server) => (found.Node, Server: server))
+                    .GroupBy(found => found.Server.Name)
+                    .Select(server => new ServerLine(backend.Key, server.Key,
+                        [.. Nodes.Select(node => server.FirstOrDefault(found => found.Node == node).Server)],
+                        intents[(backend.Key, server.Key)].FirstOrDefault()))),
+        ];
+    }
 }

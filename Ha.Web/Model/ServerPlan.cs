@@ -2,62 +2,69 @@ using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 
-/// <summary>What can be asked of a server behind HAProxy, with what it means for clients.</summary>
+/// <summary>The commands for backend servers, with their effect on clients.</summary>
 /// <param name="Haproxy">The HAProxy on all nodes.</param>
-/// <param name="Backend">Name of the backend.</param>
-/// <param name="Server">Name of the server in it.</param>
-/// <param name="For">The duration; null for no end time.</param>
-/// <param name="Now">The current time, from which the end time is computed.</param>
-public sealed record ServerPlan(HaproxyOnNodes Haproxy, string Backend, string Server, TimeSpan? For, Moment Now)
+/// <param name="Servers">The servers to change; at least one.</param>
+public sealed record ServerPlan(HaproxyOnNodes Haproxy, ImmutableArray<ServerLine> Servers)
 {
-    private string Name => $"{Backend}/{Server}";
+    private const int MaxNames = 8;
+    private const string Persists = "Without a duration, the change persists across restarts and failovers.";
 
-    public CommandPlan Drain() => Plan(
-        $"Drain {Name}", [$"{Server} finishes its existing sessions and gets no new ones.", Others, HowLong],
-        $"{Name} is drained.", change => change with { State = HaproxyServerAdmin.Drain });
+    private string Name => Servers is [var only] ? only.Id : $"{Servers.Length} servers";
 
-    public CommandPlan TakeOut() => Plan(
-        $"Disable {Name}", [$"{Server} receives no traffic and no health checks.", Others, HowLong],
-        $"{Name} is disabled.", change => change with { State = HaproxyServerAdmin.Maintenance });
+    private string Names => List([.. Servers.Select(server => server.Id)]);
 
-    public CommandPlan PutBack() => Plan(
-        $"Enable {Name}", [$"{Server} receives traffic again once its health checks pass."],
-        $"{Name} is enabled.", change => change with { State = HaproxyServerAdmin.Ready, Until = null });
+    public CommandPlan Drain() => TakeOut(
+        "Drain", $"No new sessions go to {Names}. Existing sessions finish.", "Drained", HaproxyServerAdmin.Drain);
 
-    /// <summary>Null: the weight of its configuration.</summary>
+    public CommandPlan Disable() => TakeOut(
+        "Disable", $"No traffic and no health checks go to {Names}.", "Disabled", HaproxyServerAdmin.Maintenance);
+
+    public CommandPlan Enable() => Plan(
+        $"Enable {Name}", [$"Traffic goes to {Names} again once the health checks pass."], $"Enabled {Name}.",
+        new() { State = HaproxyServerAdmin.Ready });
+
+    /// <summary>Null: the weight of the configuration.</summary>
     public CommandPlan Weigh(int? weight) => weight is { } given
         ? Plan($"Set the weight of {Name} to {given}",
-            [
-                given == 0 ? $"{Server} gets no new sessions." : "New sessions are distributed by weight.",
-                HowLong,
-            ],
-            $"Weight of {Name} set to {given}.", change => change with { Weight = given })
-        : Plan($"Reset the weight of {Name}", [$"{Server} returns to the weight in haproxy.cfg."],
-            $"Weight of {Name} reset.", change => change with { ConfiguredWeight = true, Until = null });
-
-    private string HowLong => For is { } span
-        ? $"The change expires at {Now.Clock(Now.ClusterNow + span)}."
-        : "The change does not expire. It persists across restarts and failovers.";
-
-    // A server that serves on one node serves on the others: they ask the same one.
-    private string Others
-    {
-        get
+            [given == 0 ? $"No new sessions go to {Names}." : "New sessions are distributed by weight.", Persists],
+            $"Weight of {Name} set to {given}.", new() { Weight = given }) with
         {
-            var left = Haproxy.Servers(Backend).Where(other => other != Server && Haproxy.Nodes.Any(node =>
-                Haproxy.Server(node, Backend, other)?.State is HaproxyServerState.Up or HaproxyServerState.Unchecked))
-                .ToList();
-            return left.Count == 0 ? $"No other server in {Backend} is up. Clients will get errors."
-                : $"{string.Join(" and ", left)} {(left.Count == 1 ? "continues" : "continue")} to serve {Backend}.";
+            CanEnd = true, IsDisruptive = given == 0 && Remaining().Exists(backend => backend.Left.Count == 0),
         }
+        : Plan($"Reset the weight of {Name}", [$"The weight in haproxy.cfg applies to {Names} again."],
+            $"Weight of {Name} reset.", new() { ConfiguredWeight = true });
+
+    private static string List(List<string> names) => names.Count > MaxNames
+        ? $"{string.Join(", ", names.Take(MaxNames))} and {names.Count - MaxNames} more"
+        : names.Count > 1 ? $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}" : names[0];
+
+    private CommandPlan TakeOut(string verb, string effect, string done, HaproxyServerAdmin state)
+    {
+        var remaining = Remaining();
+        var consequences = remaining.Select(backend => backend.Left.Count == 0
+            ? $"No other server in {backend.Name} is up. Clients will get errors."
+            : $"{List(backend.Left)} {(backend.Left.Count == 1 ? "continues" : "continue")} to serve {backend.Name}.");
+        return Plan($"{verb} {Name}", [effect, .. consequences, Persists], $"{done} {Name}.", new() { State = state })
+            with { CanEnd = true, IsDisruptive = remaining.Exists(backend => backend.Left.Count == 0) };
     }
 
-    private CommandPlan Plan(
-        string confirm, ImmutableArray<string> effects, string done,
-        Func<ServerStateChange, ServerStateChange> change) =>
-        new($"{confirm}?", confirm, effects, done, (reason, _) => ClusterCommand.SetServer(Backend, Server,
-            change(new ServerStateChange
-            {
-                Resource = Haproxy.Resource.Id, Reason = reason, Until = For is { } span ? Now.ClusterNow + span : null,
-            })));
+    /// <summary>For each affected backend, the other servers that get sessions.</summary>
+    private List<(string Name, List<string> Left)> Remaining() =>
+    [
+        .. Servers.GroupBy(server => server.Backend).Select(changed => (changed.Key, Haproxy.Servers
+            .Where(other => other.Backend == changed.Key && other.IsServing && !changed.Any(one => one.Id == other.Id))
+            .Select(other => other.Name).ToList())),
+    ];
+
+    private CommandPlan Plan(string confirm, ImmutableArray<string> effects, string done, ServerStateChange change)
+    {
+        Func<string, DateTimeOffset?, ClusterCommand> Request(ServerLine server) => (reason, until) =>
+            ClusterCommand.SetServer(server.Backend, server.Name,
+                change with { Resource = Haproxy.Resource.Id, Reason = reason, Until = until });
+        return new($"{confirm}?", confirm, effects, done, Request(Servers[^1]))
+        {
+            Preceding = [.. Servers.SkipLast(1).Select(Request)],
+        };
+    }
 }

@@ -3,35 +3,48 @@ using Microsoft.AspNetCore.Antiforgery;
 
 namespace Ha.Web.Security;
 
-/// <summary>Passes an encrypted backup from the first API that responds to the browser, without storing it.</summary>
+/// <summary>Passes an archive from the first API that responds to the browser, without storing it.</summary>
 internal static class BackupDownload
 {
-    /// <summary>Where the form is sent.</summary>
+    /// <summary>Where the form for a backup is sent.</summary>
     public const string Path = "configuration/backup";
 
-    public static void MapBackupDownload(this WebApplication app) =>
-        app.MapPost($"/{Path}", SendAsync).RequireAuthorization();
+    /// <summary>Where the form for a support bundle is sent.</summary>
+    public const string BundlePath = "configuration/support-bundle";
 
-    private static async Task<IResult> SendAsync(HttpContext context, IAntiforgery antiforgery, FeedPool feeds)
+    private static readonly IResult Expired =
+        Failure("The form has expired. Reload the page.", StatusCodes.Status400BadRequest);
+
+    public static void MapBackupDownload(this WebApplication app)
     {
-        if (!context.Request.HasFormContentType || !await antiforgery.IsRequestValidAsync(context))
-        {
-            return Failure("The form has expired. Reload the page.", StatusCodes.Status400BadRequest);
-        }
+        app.MapPost($"/{Path}", SendBackupAsync).RequireAuthorization();
+        app.MapPost($"/{BundlePath}", SendBundleAsync).RequireAuthorization();
+    }
 
+    private static async Task<IResult> SendBackupAsync(HttpContext context, IAntiforgery antiforgery, FeedPool feeds)
+    {
+        if (!await IsValidFormAsync(context, antiforgery)) return Expired;
         var form = await context.Request.ReadFormAsync(context.RequestAborted);
-        if (form["passphrase"] != form["repeated"])
-        {
-            return Failure("The passphrases do not match.", StatusCodes.Status400BadRequest);
-        }
+        return form["passphrase"] == form["repeated"]
+            ? await SendAsync(context, feeds, ClusterCommand.Backup(form["passphrase"].ToString()))
+            : Failure("The passphrases do not match.", StatusCodes.Status400BadRequest);
+    }
 
+    private static async Task<IResult> SendBundleAsync(HttpContext context, IAntiforgery antiforgery, FeedPool feeds) =>
+        await IsValidFormAsync(context, antiforgery)
+            ? await SendAsync(context, feeds, ClusterCommand.SupportBundle()) : Expired;
+
+    private static async Task<bool> IsValidFormAsync(HttpContext context, IAntiforgery antiforgery) =>
+        context.Request.HasFormContentType && await antiforgery.IsRequestValidAsync(context);
+
+    private static async Task<IResult> SendAsync(HttpContext context, FeedPool feeds, ClusterCommand command)
+    {
         var session = new ApiSession(Session.Token(context.User));
-        var request = new BackupRequest { Passphrase = form["passphrase"].ToString() };
         ApiFault? last = null;
         foreach (var api in feeds.Apis)
         {
-            (var response, last) = await session.BackupAsync(
-                api, request, Session.From(context.User), context.RequestAborted);
+            (var response, last) = await session.DownloadAsync(
+                api, command with { For = Session.From(context.User) }, context.RequestAborted);
             if (response is not null)
             {
                 context.Response.RegisterForDispose(response);
@@ -39,7 +52,7 @@ internal static class BackupDownload
                 context.Response.ContentLength = response.Content.Headers.ContentLength;
                 return Results.Stream(await response.Content.ReadAsStreamAsync(context.RequestAborted),
                     "application/octet-stream",
-                    response.Content.Headers.ContentDisposition?.FileNameStar ?? "ha-backup.enc");
+                    response.Content.Headers.ContentDisposition?.FileNameStar ?? "ha-archive");
             }
 
             if (last?.Kind is not (ApiFaultKind.Unreachable or ApiFaultKind.NotReady))
@@ -52,5 +65,5 @@ internal static class BackupDownload
     }
 
     private static IResult Failure(string reason, int status) =>
-        Results.Text($"No backup was created. {reason}", statusCode: status);
+        Results.Text($"No archive was created. {reason}", statusCode: status);
 }

@@ -26,6 +26,10 @@ public sealed class BackupPanelTests(Browser browser, DashboardSite site) : Dash
         Assert.EndsWith(Passphrase, await File.ReadAllTextAsync(await download.PathAsync()), StringComparison.Ordinal);
         await Assertions.Expect(repeated).ToHaveValueAsync("");
         await Assertions.Expect(button).ToBeEnabledAsync();
+
+        var bundle = await page.RunAndWaitForDownloadAsync(() =>
+            page.GetByRole(AriaRole.Button, new() { Name = "Download support bundle" }).ClickAsync());
+        Assert.Equal("bundle", await File.ReadAllTextAsync(await bundle.PathAsync()));
     }
 
     [Fact]

@@ -89,6 +89,9 @@ internal sealed partial class FakeApi
             return HttpResults.File(
                 System.Text.Encoding.UTF8.GetBytes($"{snapshot.Node} {backup!.Passphrase}"), null, "ha-backup-1.enc");
         });
+        app.MapPost("/api/v1/support-bundles", () => HttpResults.File("bundle"u8.ToArray(), null, "ha-support.tar.gz"));
+        app.MapPost("/api/v1/nodes/{node}/{action}", (string node, string action, HttpRequest request) =>
+            CommandAsync($"{action} {node}", request));
         app.MapGet("/api/v1/session", () =>
             Caller is { } caller ? HttpResults.Json(caller, ApiSession.Json) : HttpResults.NotFound());
         app.MapPut("/api/v1/sign-outs/{id}", (string id) =>

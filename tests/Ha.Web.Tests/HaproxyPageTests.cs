@@ -52,13 +52,12 @@ public sealed class HaproxyPageTests(Browser browser, DashboardSite site) : Dash
         First.Haproxy = [SampleHaproxy.On("s1")];
         var page = await OpenAsync("/haproxy", ColorScheme.Dark);
         await page.GetByRole(AriaRole.Button, new() { Name = "Edit app/web1" }).ClickAsync();
-        await page.GetByLabel("Duration").SelectOptionAsync("1 hour");
         await page.AssertAccessibleAsync("actions of a server");
 
-        await page.GetByRole(AriaRole.Button, new() { Name = "Drain …" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Drain app/web1" }).ClickAsync();
         var dialog = page.GetByRole(AriaRole.Dialog, new() { Name = "Drain app/web1?" });
         await Assertions.Expect(dialog).ToContainTextAsync("web2 continues to serve app.");
-        await Assertions.Expect(dialog).ToContainTextAsync("The change expires at");
+        await dialog.GetByLabel("Duration").SelectOptionAsync("1 hour");
         await dialog.GetByLabel("Reason").FillAsync("new disk");
         await dialog.GetByRole(AriaRole.Button, new() { Name = "Drain app/web1" }).ClickAsync();
 
@@ -67,6 +66,30 @@ public sealed class HaproxyPageTests(Browser browser, DashboardSite site) : Dash
         Assert.Equal(("server app/web1", "drain", "new disk"), (command.What,
             command.Body.GetProperty("state").GetString(), command.Body.GetProperty("reason").GetString()));
         Assert.InRange(command.Body.GetProperty("until").GetDateTimeOffset(), now.AddMinutes(59), now.AddMinutes(75));
+    }
+
+    [Fact]
+    public async Task SelectedServers_AreChangedInTurn_UntilOneIsRejected()
+    {
+        var now = DateTimeOffset.UtcNow;
+        Answer(command => command.What == "server app/web3" ? FakeApi.Problem(409, "Busy", "")
+            : FakeApi.Accepted(SampleCluster.Operation(command.What, CommandState.Succeeded, now, "drain", "")));
+        await ShowAsync(SampleHaproxy.Cluster(now));
+        string[] names = ["web1", "cache", "web2", "web3", "web4"];
+        First.Haproxy = [SampleHaproxy.On("s1", [.. names.Select(name => SampleHaproxy.Server(name))])];
+        var page = await OpenAsync("/haproxy");
+
+        await page.GetByLabel("Select all servers on this page").CheckAsync();
+        await page.GetByLabel("Search servers").FillAsync("web");
+        await Assertions.Expect(page.GetByRole(AriaRole.Row, new() { Name = "cache" })).ToHaveCountAsync(0);
+        await page.TakePicturesAsync("selected servers");
+        await page.GetByRole(AriaRole.Button, new() { Name = "Drain …" }).ClickAsync();
+        var dialog = page.GetByRole(AriaRole.Dialog);
+        await dialog.GetByRole(AriaRole.Button, new() { Name = "Drain 4 servers" }).ClickAsync();
+
+        await Assertions.Expect(dialog.GetByRole(AriaRole.Alert)).ToContainTextAsync("2 of 4");
+        Assert.Equal(["server app/web1", "server app/web2", "server app/web3"],
+            Commands.Select(command => command.What).Order());
     }
 
     [Fact]

@@ -134,4 +134,31 @@ public sealed class NodesPageTests(Browser browser, DashboardSite site) : Dashbo
     }
 
     private static Message Check(Message change) => HealthCheckChanged("web-answers", "s1", change);
+
+    [Fact]
+    public async Task Fencing_ShowsThePlannedActions_AndNeedsAReason()
+    {
+        var now = DateTimeOffset.UtcNow;
+        await ShowAsync(DisruptiveCommandTests.WithFencing(SampleCluster.AtRest("s1", now)));
+        First.OnSimulate = Second.OnSimulate = request =>
+            Microsoft.AspNetCore.Http.Results.Json(WhatIfPageTests.Death(request), Client.ApiSession.Json);
+        Answer(_ => FakeApi.Accepted(SampleCluster.Operation("op-9", CommandState.Running, now, "fence s1", "")));
+        var page = await OpenAsync("/nodes");
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "Fence: power off" }).First.ClickAsync();
+        var dialog = page.GetByRole(AriaRole.Dialog);
+        var confirm = dialog.GetByRole(AriaRole.Button, new() { Name = "Power off s1" });
+        await Assertions.Expect(dialog.Locator(".turns li").First).ToContainTextAsync("s2");
+        await Assertions.Expect(confirm).ToBeDisabledAsync();
+        await dialog.GetByLabel("Reason").FillAsync("hung");
+        await Assertions.Expect(confirm).ToBeEnabledAsync();
+        await page.AssertAccessibleAsync("fencing");
+        await page.TakePicturesAsync("fencing");
+        await confirm.ClickAsync();
+
+        await Assertions.Expect(dialog).ToBeHiddenAsync();
+        var command = Assert.Single(Commands);
+        Assert.Equal(("fence s1", "off", "hung"), (command.What,
+            command.Body.GetProperty("action").GetString(), command.Body.GetProperty("reason").GetString()));
+    }
 }

@@ -192,15 +192,9 @@ public sealed partial class LivePage
         }
 
         sending = true;
-        var key = Guid.NewGuid().ToString("N"); // one press, one key: a refused request may be changed and sent again
-        var current = lease.Feed.Current;
-        var command = plan.Request(given.Reason, given.For is { } span ? Now.ClusterNow + span : null) with
-        {
-            For = BrowserAddress,
-        };
-        var answered = await lease.Session.CommandAsync(
-            ((ApiEndpoint[])[current, .. Feeds.Apis.Where(api => api != current)])
-                .Where(api => command.Api is null || api.Name == command.Api), command, key, stop.Token);
+        var until = given.For is { } span ? Now.ClusterNow + span : (DateTimeOffset?)null;
+        var answered = await new CommandSequence(SendAsync, lease.Feed, Time).RunAsync(
+            [.. plan.Preceding.Append(plan.Request).Select(request => request(given.Reason, until))], stop.Token);
         sending = false;
         switch (answered)
         {
@@ -226,6 +220,15 @@ public sealed partial class LivePage
                 this.fault = fault;
                 break;
         }
+    }
+
+    private Task<CommandOutcome> SendAsync(ClusterCommand command)
+    {
+        var key = Guid.NewGuid().ToString("N"); // one press, one key: a refused request may be changed and sent again
+        var current = lease.Feed.Current;
+        var apis = Feeds.Apis.Where(api => api != current).Prepend(current)
+            .Where(api => (command.Api is null || api.Name == command.Api) && api.Name != command.ExceptApi);
+        return lease.Session.CommandAsync(apis, command with { For = BrowserAddress }, key, stop.Token);
     }
 
     /// <summary>Shows the outcome of the command that this page submitted.</summary>
