@@ -2,7 +2,8 @@
 # Runs a demo cluster on this machine: nodes in namespaces, HAProxy, REST and dashboard. Ctrl-C stops and removes it.
 #   ./run.sh [OPTION...]           start the cluster
 #       --warm                     the cluster that 'ha-agent setup --service haproxy' builds: HAProxy runs on every
-#                                  node, and only the virtual IP moves. Without it: classic Heartbeat files
+#                                  node, and only the virtual IP moves. Three example services receive generated
+#                                  traffic. Without it: classic Heartbeat files
 #       --quick                    heartbeats every 100 ms and a deadtime of 400 ms; --fast is a deprecated alias
 #       --nodes 2|3|4              number of nodes (default 2)
 #       --native                   compile the programs ahead of time, as in the package; adds several minutes

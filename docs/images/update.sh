@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Replaces the screenshots in this directory with new ones from a running cluster. Needs root.
+# The overview is taken after five minutes of demo traffic.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
 cd "$root"
@@ -7,8 +8,8 @@ cd "$root"
 . packaging/prepare.sh
 need_root
 need_dotnet
-need_packages ca-certificates chromium-headless-shell curl haproxy iproute2 iputils-arping iputils-ping lego nftables \
-    openssl pebble procps systemd util-linux
+need_packages ca-certificates chromium-headless-shell curl fonts-inter haproxy iproute2 iputils-arping iputils-ping \
+    lego nftables openssl pebble procps systemd util-linux
 step "building" compile build tests/Ha.EndToEnd.Tests -c Release
 publish_programs
 dotnet test artifacts/bin/Ha.EndToEnd.Tests/release/Ha.EndToEnd.Tests.dll --nologo --filter Screenshots

@@ -1,38 +1,54 @@
 using Ha.Lab.Clusters;
+using Ha.Lab.Running;
 using Microsoft.Playwright;
 
 namespace Ha.EndToEnd.Tests;
 
-/// <summary>Takes the README's screenshots from the cluster that setup builds. docs/images/update.sh runs it.</summary>
+/// <summary>Takes the README's screenshots from the cluster of the demo. docs/images/update.sh runs it.</summary>
 public sealed class Screenshots
 {
-    private const string HaproxyFile = "/etc/haproxy/haproxy.cfg";
-
-    // The gateway answers on port 80 only, so web3 fails its health check.
-    private const string Servers = """
-        server web1 192.168.1.2:80 check
-            server web2 192.168.1.2:80 check
-            server web3 192.168.1.2:81 check
-        """;
-
     [Fact]
     [Trait(Category.Name, Category.Benchmark)]
     public async Task OverviewAndHaproxyPage_ShowARunningCluster()
     {
-        await using var scene = await DashboardScene.OpenAsync(TimerProfile.Setup, static node =>
+        DemoServers? started = null;
+        await using var scene = await DashboardScene.OpenAsync(TimerProfile.Setup, node =>
         {
             ClusterFiles.UseConfiguration(node.Node, ReferenceHaproxy.Setup);
-            node.Node.Write(HaproxyFile, node.Node.Read(HaproxyFile)
-                .Replace("server gateway 192.168.1.2:80", Servers, StringComparison.Ordinal));
+            DemoService.Configure(node.Node);
+            started ??= new DemoServers(node.Node.Lab);
         });
+        using var servers = started;
+        using var traffic = new DemoTraffic(scene.Cluster.Lab);
         var page = await scene.SignInAsync();
-        await Assertions.Expect(page.GetByText("on s1", new() { Exact = true }).First).ToBeVisibleAsync();
-        await Assertions.Expect(page.Locator("[aria-busy=true]")).ToHaveCountAsync(0);
+        await page.SetViewportSizeAsync(1440, 900);
+
+        // A switchover and its return give the availability bar both colours.
+        await WaitForSamplesAsync(page, 10);
+        await SwitchOverAsync(scene, page, "s2");
+        await WaitForSamplesAsync(page, 18);
+        await SwitchOverAsync(scene, page, "s1");
+        await WaitForSamplesAsync(page, 30);
+        await Assertions.Expect(page.Locator(".route.tone-good")).ToHaveCountAsync(DemoService.All.Count + 1);
         await SaveAsync(page, "dashboard.png");
 
         await page.GotoAsync($"{page.Url}haproxy");
-        await Assertions.Expect(page.GetByText("Down", new() { Exact = true }).Nth(1)).ToBeVisibleAsync();
+        await Assertions.Expect(page.GetByText("web4").First).ToBeVisibleAsync();
+        await Assertions.Expect(page.Locator("[aria-busy=true]")).ToHaveCountAsync(0);
         await SaveAsync(page, "dashboard-haproxy.png");
+    }
+
+    private static async Task WaitForSamplesAsync(IPage page, int count)
+    {
+        var tile = page.Locator("[data-tile=requests]");
+        while (await tile.GetAttributeAsync("data-samples") is { } samples && int.Parse(samples) < count)
+            await Assertions.Expect(tile).Not.ToHaveAttributeAsync("data-samples", samples);
+    }
+
+    private static async Task SwitchOverAsync(DashboardScene scene, IPage page, string node)
+    {
+        Assert.Equal(0, scene.Cluster.S1.Cli("switchover").ExitCode);
+        await Assertions.Expect(page.Locator(".hero-holder strong")).ToHaveTextAsync($"on {node}");
     }
 
     private static Task<byte[]> SaveAsync(IPage page, string name) =>

@@ -272,15 +272,32 @@ public sealed class BrowserTests(Browser browser, DashboardSite site) : Dashboar
     }
 
     [Fact]
-    public async Task Phone_ShowsTheAddressFirst()
+    public async Task Phone_ShowsHealthAndTheAddressWithoutScrolling()
     {
         var page = await Browser.OpenAsync(
             Dashboard.Address, options => options.ViewportSize = new ViewportSize { Width = 390, Height = 844 });
         await Browser.SignInAsync(page, Token);
 
-        var hero = await page.Locator(".hero").BoundingBoxAsync();
-        Assert.InRange(hero!.Y, 0, 150);
-        Assert.True(hero.Y < (await page.Locator(".verdict").BoundingBoxAsync())!.Y);
+        await Assertions.Expect(page.Locator(".verdict")).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Assertions.Expect(page.Locator(".hero")).ToBeInViewportAsync(new() { Ratio = 1 });
+    }
+
+    [Fact]
+    public async Task Phone_TheMenuOpensAndLeadsToThePages()
+    {
+        var page = await OpenAsync("/");
+        await page.SetViewportSizeAsync(390, 844);
+        var link = page.Locator("nav.pages a[href=nodes]");
+        await Assertions.Expect(link).ToBeHiddenAsync();
+
+        await page.ClickAsync("#menu-switch");
+
+        await Assertions.Expect(page.Locator(".sidebar a[href=account]")).ToBeVisibleAsync();
+        await page.AssertAccessibleAsync("menu");
+        await page.AssertFitsPhoneAsync();
+        await page.TakePicturesAsync("menu");
+        await link.ClickAsync();
+        await page.WaitForURLAsync("**/nodes");
     }
 
     [Fact]

@@ -22,12 +22,29 @@ public sealed class DashboardSpeedTests(Browser browser, DashboardSite site, ITe
     [Fact]
     public async Task ChangeOfTheCluster_ReachesEveryOpenPage()
     {
-        var pages = new List<IPage> { await OpenAsync("/") };
+        SampleTopology.Populate(SampleTopology.Services(50), First, Second);
+        await ShowAsync(SampleTopology.Cluster(DateTimeOffset.UtcNow));
+        // Animations in 50 pages would take the processors from ha-web.
+        var pages = new List<IPage>
+        {
+            await Browser.OpenAsync(Dashboard.Address, options => options.ReducedMotion = ReducedMotion.Reduce),
+        };
+        await Browser.SignInAsync(pages[0], Token);
+        await pages[0].Context.AddInitScriptAsync(
+            """
+            new MutationObserver((_, watch) => {
+              if (!document.querySelector('.page:has(.route-servers) .hero button:enabled')) return;
+              window.usableAt = performance.now();
+              watch.disconnect();
+            }).observe(document, { subtree: true, childList: true, attributes: true });
+            """);
+        var loads = new List<double>();
         while (pages.Count < Open)
         {
             var page = await pages[0].Context.NewPageAsync();
-            await page.GotoAsync("/");
-            await page.Locator(".live .age").First.WaitForAsync();
+            await page.GotoAsync("/", new() { WaitUntil = WaitUntilState.Commit });
+            await page.Locator(".page:has(.route-servers) .hero button:enabled").WaitForAsync();
+            loads.Add(await page.EvaluateAsync<double>("usableAt"));
             pages.Add(page);
         }
 
@@ -42,6 +59,8 @@ public sealed class DashboardSpeedTests(Browser browser, DashboardSite site, ITe
         }
 
         output.WriteLine($"{Open} open dashboards: {share:P1} of one core");
+        output.WriteLine($"a page is usable after {loads.Order().ElementAt(loads.Count / 2):0} ms (median), "
+            + $"{loads.Max():0} ms at most");
         output.WriteLine($"a change is on the screen after {times.Order().ElementAt(Changes / 2):0} ms (median), "
             + $"{times.Max():0} ms at most");
     }
@@ -59,8 +78,8 @@ public sealed class DashboardSpeedTests(Browser browser, DashboardSite site, ITe
             })
             """, reason);
         var now = DateTimeOffset.UtcNow;
-        var cluster = SampleCluster.AtRest("s1", now);
-        await ShowAsync(cluster with { Groups = [cluster.Groups[0] with { Reason = reason }] });
+        var cluster = SampleTopology.Cluster(now);
+        await ShowAsync(cluster with { Groups = [.. cluster.Groups.Select(group => group with { Reason = reason })] });
         return await shown - now.ToUnixTimeMilliseconds();
     }
 }

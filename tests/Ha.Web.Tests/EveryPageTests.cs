@@ -19,6 +19,13 @@ public sealed class EveryPageTests(Browser browser, DashboardSite site) : Dashbo
         ("availability", "/history?view=availability"),
     ];
 
+    // Their own tests check these pages, so here they are only pictured.
+    private static readonly (string Name, string Path)[] PicturedPages =
+    [
+        ("services", "/services"), ("certificates", "/certificates"), ("files", "/files"),
+        ("statistics", "/statistics"),
+    ];
+
     [Fact]
     public async Task EveryPage_CanBeUsedByEverybodyInEveryState()
     {
@@ -53,9 +60,44 @@ public sealed class EveryPageTests(Browser browser, DashboardSite site) : Dashbo
         await VisitAsync(page, "in maintenance, for a reader, without a history",
             only: ["overview", "incidents", "open-incident", "nodes", "alerts", "people"]);
 
+        if (PageChecks.TakesPictures) await PictureFailuresAsync(page, now);
+
         // What is there before the page answers to clicks.
         await page.RouteAsync("**/_framework/**", static route => route.AbortAsync());
         await VisitAsync(page, "loading", isAlive: false, only: ["overview", "haproxy", "open-incident"]);
+    }
+
+    private async Task PictureFailuresAsync(IPage page, DateTimeOffset now)
+    {
+        Fill(now);
+        First.Caller = Second.Caller = null;
+        First.HistoryFailure = Second.HistoryFailure = null;
+        First.Differences = Second.Differences = [];
+        var services = SampleLoadBalancer.Services;
+        (string Name, ClusterSnapshot Cluster, string? Down)[] states =
+        [
+            ("healthy", SampleTopology.Cluster(now), null), ("failover", SampleTopology.Failover(now), null),
+            ("partition", SampleTopology.Partition(now), null),
+            ("backend outage", SampleTopology.Cluster(now) with { EmptyBackends = [new("s1", "haproxy", "ha.shop")] },
+                "shop"),
+        ];
+        foreach (var (state, cluster, down) in states)
+        {
+            SampleTopology.Populate(services, First, Second, down);
+            First.Incidents = Second.Incidents = [state == "healthy"
+                ? SampleIncidents.Failover(now.AddHours(-4)) : SampleIncidents.Outage(now.AddSeconds(-20))];
+            await ShowAsync(cluster);
+            // The overview comes last, because it shares its reads with the pages of the previous state.
+            foreach (var (name, path) in PicturedPages.Concat(Pages.Reverse()))
+            {
+                await page.GotoAsync(path);
+                if (name != "not-found") await page.Locator(".live .age[data-age]").WaitForAsync();
+                await Assertions.Expect(page.Locator("[aria-busy=true]")).ToHaveCountAsync(0);
+                if (name == "overview")
+                    await Assertions.Expect(page.Locator(".route.tone-bad")).ToHaveCountAsync(down is null ? 0 : 1);
+                await page.TakePicturesAsync($"{name} {state}");
+            }
+        }
     }
 
     private static async Task VisitAsync(IPage page, string state, bool isAlive = true, params string[] only)

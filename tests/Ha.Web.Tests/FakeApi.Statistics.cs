@@ -10,12 +10,19 @@ internal sealed partial class FakeApi
     /// <summary>The report for a subject and range; null makes the storage unavailable.</summary>
     public Func<string, StatisticsRange, StatisticsReport?> Statistics { get; set; } = SampleStatistics.Report;
 
+    public Func<StatisticsRange, OwnerHistory> Owners { get; set; } = SampleStatistics.Owners;
+
+    /// <summary>False: the series and owners respond with 404, as in the released versions.</summary>
+    public bool HasStatisticsRoutes { get; set; } = true;
+
     private void MapStatistics()
     {
-        app.MapGet("/api/v1/statistics", (string subject, string range) =>
-            Statistics(subject, StatisticsRange.Parse(range)!) is { } report
+        app.MapGet("/api/v1/statistics", (string subject, string range) => !HasStatisticsRoutes ? HttpResults.NotFound()
+            : Statistics(subject, StatisticsRange.Parse(range)!) is { } report
                 ? HttpResults.Json(report, ApiSession.Json)
                 : Problem(503, "Storage unavailable", "The database is locked."));
+        app.MapGet("/api/v1/statistics/owners", (string range) => !HasStatisticsRoutes ? HttpResults.NotFound()
+            : HttpResults.Json(Owners(StatisticsRange.Parse(range)!), ApiSession.Json));
         app.MapGet("/api/v1/statistics/subjects", (string? parent) => HttpResults.Json(new Page<StatisticsSubject>(
             parent is null
                 ? [StatisticsSubject.Cluster, StatisticsSubject.Node("s1"), StatisticsSubject.Service("shop")]

@@ -25,7 +25,7 @@ public sealed class OverviewTests
     {
         var html = await RenderAsync(Live(AtRest));
 
-        Assert.Contains("<h2 id=\"group-0\" class=\"hero-name\">192.168.1.100</h2>", html, StringComparison.Ordinal);
+        Assert.Contains(">192.168.1.100</h3>", html, StringComparison.Ordinal);
         Assert.Contains("<strong>on s1</strong>", html, StringComparison.Ordinal);
         Assert.Contains(AtRest.Groups[0].Reason, html, StringComparison.Ordinal);
         Assert.Contains("2 of 2 nodes online", html, StringComparison.Ordinal);

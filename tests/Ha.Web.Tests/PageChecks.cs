@@ -14,6 +14,8 @@ internal static class PageChecks
     private static readonly AxeRunOptions Colours =
         new() { RunOnly = new RunOnlyOptions { Type = "rule", Values = ["color-contrast"] } };
 
+    public static bool TakesPictures => Pictures is not null;
+
     /// <summary>Everybody can use it, light and dark, as far as axe can tell.</summary>
     public static async Task AssertAccessibleAsync(this IPage page, string state)
     {
@@ -63,7 +65,7 @@ internal static class PageChecks
         Assert.Empty(await page.EvaluateAsync<string[]>(
             """
             [...document.querySelectorAll('button')]
-              .filter(b => b.getBoundingClientRect().height < 24)
+              .filter(b => b.checkVisibility() && b.getBoundingClientRect().height < 24)
               .map(b => b.textContent)
             """));
     }

@@ -5,6 +5,18 @@ namespace Ha.Web.Tests;
 /// <summary>Varied traffic with a gap, a failover, a switchover and a configuration change.</summary>
 internal static class SampleStatistics
 {
+    public static OwnerHistory Owners(StatisticsRange range)
+    {
+        var from = DateTimeOffset.UtcNow - range.Length;
+        ImmutableArray<OwnerPeriod> periods =
+            [Period(0, 0.58, "s1"), Period(0.58, 0.6, null), Period(0.6, 0.8, "s2"), Period(0.8, 1, "s1")];
+        return new(from, from + range.Length,
+            [.. Enumerable.Range(100, 8).Select(host => new AddressOwners($"192.168.1.{host}", periods))]);
+
+        OwnerPeriod Period(double start, double end, string? node) =>
+            new(from + (range.Length * start), from + (range.Length * end), node);
+    }
+
     public static StatisticsReport Report(string subject, StatisticsRange range)
     {
         var step = range.Length.TotalHours switch { <= 1 => 10, <= 24 => 300, _ => 3600 };

@@ -60,6 +60,9 @@
     }
   });
 
+  document.getElementById("menu-switch")?.addEventListener("click", ({ currentTarget: button }) =>
+    button.setAttribute("aria-expanded", button.getAttribute("aria-expanded") !== "true"));
+
   const root = document.documentElement;
   const banner = document.getElementById("circuit-banner");
   const pause = ms => new Promise(resolve => setTimeout(resolve, ms));

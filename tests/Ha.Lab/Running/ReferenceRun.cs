@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
+using Ha.Lab.Probing;
 
 namespace Ha.Lab.Running;
 
@@ -73,19 +74,18 @@ internal sealed class ReferenceRun : IDisposable
             Console.WriteLine("""
                 This is the cluster that 'ha-agent setup --service haproxy' builds: HAProxy runs on every node, and only
                 the virtual IP moves. Try './run.sh exec s1 ha-agent haproxy', or kill HAProxy with
-                './run.sh exec s1 pkill -KILL haproxy'.
+                './run.sh exec s1 pkill -KILL haproxy'. Three example services receive generated traffic.
                 """);
+            foreach (var node in lab.Nodes)
+            {
+                DemoService.Configure(node);
+            }
         }
-        var from = LabClock.Now;
-        cluster.StartAgents();
-        if (!LabClock.Holds(() => end.IsSet || cluster.Probe.LastAnswer > 0, Patience) || end.IsSet)
+        using var servers = warm ? new DemoServers(lab) : null;
+        if (!StartAgents())
         {
-            Console.Error.WriteLine(end.IsSet ? "stopped" : "the service did not start:\n" + cluster.Story);
             return 1;
         }
-        var seconds = LabClock.Milliseconds(from, cluster.Probe.LastAnswer) / 1000;
-        Console.WriteLine($"Agents started. The service came up in {seconds:0.0} s "
-            + $"on {cluster.Probe.LastNode}.");
         foreach (var node in cluster.Nodes)
         {
             StartFrontEnds(node);
@@ -95,6 +95,7 @@ internal sealed class ReferenceRun : IDisposable
         {
             return 1;
         }
+        using var traffic = warm ? new DemoTraffic(lab) : null;
         using var control = new RunControl(lab.Folder, CarryOut);
         Console.WriteLine(Manual());
         using var stop = new CancellationTokenSource();
@@ -105,6 +106,21 @@ internal sealed class ReferenceRun : IDisposable
         stop.Cancel();
         narrator.Join();
         return 0;
+    }
+
+    private bool StartAgents()
+    {
+        var from = LabClock.Now;
+        cluster.StartAgents();
+        using var probe = new Probe(cluster.Lab);
+        if (!LabClock.Holds(() => end.IsSet || probe.LastAnswer > 0, Patience) || end.IsSet)
+        {
+            Console.Error.WriteLine(end.IsSet ? "stopped" : "the service did not start:\n" + cluster.Story);
+            return false;
+        }
+        var seconds = LabClock.Milliseconds(from, probe.LastAnswer) / 1000;
+        Console.WriteLine($"Agents started. The service came up in {seconds:0.0} s on {probe.LastNode}.");
+        return true;
     }
 
     private void StartFrontEnds(HaNode node)

@@ -1,0 +1,41 @@
+namespace Ha.Web.Model;
+
+/// <summary>Lays out the owners of a virtual IP along a bar.</summary>
+public static class OwnerBar
+{
+    private const int Colours = 6;
+
+    /// <summary>The minimum width in percent, which keeps a short period visible.</summary>
+    private const double MinWidth = 0.8;
+
+    /// <summary>The shortest range that contains all records of a young cluster; null if it needs this one.</summary>
+    public static StatisticsRange? ShorterRange(OwnerHistory history)
+    {
+        var first = history.Items.SelectMany(static address => address.Periods.Take(1))
+            .Select(static period => period.From).DefaultIfEmpty(history.To).Min();
+        return StatisticsRange.All.FirstOrDefault(
+            range => range.Length >= history.To - first && range.Length * 2 < history.To - history.From);
+    }
+
+    /// <summary>The periods of an address, widest first, so that short ones are drawn on top.</summary>
+    public static List<OwnerSegment> Segments(OwnerHistory history, string address)
+    {
+        var length = history.To - history.From;
+        return
+        [
+            .. from period in history.Items.FirstOrDefault(item => item.Address == address)?.Periods ?? []
+               let width = Math.Max(MinWidth, 100 * ((period.To - period.From) / length))
+               let start = Math.Min(100 - width, 100 * ((period.From - history.From) / length))
+               orderby width descending
+               select new OwnerSegment(Math.Round(start, 2), Math.Round(width, 2), period),
+        ];
+    }
+
+    /// <summary>The CSS class of a node's colour; a null node stands for no owner.</summary>
+    public static string ColourOf(ClusterSnapshot cluster, string? node) => node is null ? "owner-none"
+        : cluster.Nodes.Select(static member => member.Name).ToList().IndexOf(node) is >= 0 and var index
+            ? $"owner-{index % Colours}" : "owner-removed";
+}
+
+/// <summary>A period with its start and width in percent of the bar.</summary>
+public sealed record OwnerSegment(double Start, double Width, OwnerPeriod Period);
