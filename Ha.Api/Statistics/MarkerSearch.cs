@@ -2,6 +2,7 @@ using Ha.Api.Agent;
 using Ha.Api.History;
 using Ha.Api.Incidents;
 using Ha.Api.Storage;
+using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Statistics;
@@ -59,11 +60,24 @@ internal sealed class MarkerSearch(IncidentArchive archive, SqliteFile<HistoryCo
         }
     }
 
-    private IEnumerable<StatisticsMarker> Changes(long from) => history.Use(db => db.Events.AsNoTracking()
-            .Where(row => (row.Kind == EventKind.ConfigurationAdopted || row.Kind == EventKind.ServiceReloaded)
-                && row.AtMicroseconds >= from)
-            // The addition keeps SQLite from scanning the events of all kinds in the index of times.
-            .OrderByDescending(static row => row.AtMicroseconds + 0).Take(MaxEvents).ToList())
-        .Select(static row => new StatisticsMarker(
-            UnixTime.FromMicroseconds(row.AtMicroseconds), MarkerKind.Configuration, row.Sentence));
+    // Plain SQL, because compiling a LINQ query would delay the first chart after each start.
+    private List<StatisticsMarker> Changes(long from) => history.Use(db =>
+    {
+        using var command = ((SqliteConnection)db.Database.GetDbConnection()).CreateCommand();
+        // The addition keeps SQLite from scanning the events of all kinds in the index of times.
+        command.CommandText =
+            """
+            SELECT AtMicroseconds, Sentence FROM Events WHERE Kind IN ($adopted, $reloaded) AND AtMicroseconds >= $from
+            ORDER BY AtMicroseconds + 0 DESC LIMIT $limit
+            """;
+        command.Parameters.AddWithValue("$adopted", (int)EventKind.ConfigurationAdopted);
+        command.Parameters.AddWithValue("$reloaded", (int)EventKind.ServiceReloaded);
+        command.Parameters.AddWithValue("$from", from);
+        command.Parameters.AddWithValue("$limit", MaxEvents);
+        using var row = command.ExecuteReader();
+        List<StatisticsMarker> markers = [];
+        while (row.Read())
+            markers.Add(new(UnixTime.FromMicroseconds(row.GetInt64(0)), MarkerKind.Configuration, row.GetString(1)));
+        return markers;
+    });
 }

@@ -42,14 +42,14 @@ public sealed record OverviewTile(string Id, string Title, double? Value, string
         var link = new StatisticsQuery(StatisticsSubject.Cluster, Range).Link;
         var backends = services.Select(static service => service.Backend).OfType<HaproxyBackend>().ToList();
         var servers = backends.SelectMany(static backend => backend.Servers).ToList();
-        var requests = new OverviewTile("requests", "Requests", null, "per second", link).With(Requests, reports);
-        var errors = new OverviewTile("errors", "Errors", null, "per second", link).With(Errors, reports);
+        var requests = new OverviewTile("requests", "Requests", null, "/s", link).With(Requests, reports);
+        var errors = new OverviewTile("errors", "Errors", null, "/s", link).With(Errors, reports);
         double? rate = backends.Count == 0 ? null : backends.Sum(static backend => backend.Traffic.SessionRate);
         return
         [
             requests with { Value = requests.Value ?? rate },
             errors.Value / requests.Value is > 0 and <= 1 and var share
-                ? errors with { Unit = $"per second · {share * 100:0.0} %" } : errors,
+                ? errors with { Unit = $"/s ({share * 100:0.0} %)" } : errors,
             new OverviewTile("time", "Response time", null, "ms", link).With(ResponseTimeMs, reports),
             // The statistics lag behind, and the count must agree with the topology.
             new OverviewTile("servers", "Servers up", null, $"of {servers.Count}", "haproxy").With(ServersUp, reports)

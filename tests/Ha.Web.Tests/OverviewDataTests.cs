@@ -53,7 +53,7 @@ public sealed class OverviewDataTests : IAsyncLifetime, IDisposable
         var html = await RenderAsync();
 
         Assert.Equal((0, 0, 0), (Count(html, "sparkline"), Count(html, "class=\"notice"), Count(html, "aria-busy")));
-        Assert.All(["<strong>6</strong> per second", "<strong>7</strong> of 7"],
+        Assert.All(["<strong>6</strong> /s", "<strong>7</strong> of 7"],
             text => Assert.Contains(text, html, StringComparison.Ordinal));
     }
 
