@@ -9,23 +9,24 @@ public static class OwnerBar
     private const double MinWidth = 0.8;
 
     /// <summary>The shortest range that contains all records of a young cluster; null if it needs this one.</summary>
-    public static StatisticsRange? ShorterRange(OwnerHistory history)
-    {
-        var first = history.Items.SelectMany(static address => address.Periods.Take(1))
-            .Select(static period => period.From).DefaultIfEmpty(history.To).Min();
-        return StatisticsRange.All.FirstOrDefault(
-            range => range.Length >= history.To - first && range.Length * 2 < history.To - history.From);
-    }
+    public static StatisticsRange? ShorterRange(OwnerHistory history) => StatisticsRange.All.FirstOrDefault(range =>
+        range.Length >= history.To - Start(history) && range.Length * 2 < history.To - history.From);
+
+    /// <summary>Where all bars begin: at the first record, so that they are full in a young cluster.</summary>
+    public static DateTimeOffset Start(OwnerHistory history) => history.Items
+        .SelectMany(static address => address.Periods.Take(1)).Select(static period => period.From)
+        .DefaultIfEmpty(history.To).Min();
 
     /// <summary>The periods of an address, widest first, so that short ones are drawn on top.</summary>
     public static List<OwnerSegment> Segments(OwnerHistory history, string address)
     {
-        var length = history.To - history.From;
+        var first = Start(history);
+        var length = history.To - first;
         return
         [
             .. from period in history.Items.FirstOrDefault(item => item.Address == address)?.Periods ?? []
                let width = Math.Max(MinWidth, 100 * ((period.To - period.From) / length))
-               let start = Math.Min(100 - width, 100 * ((period.From - history.From) / length))
+               let start = Math.Min(100 - width, 100 * ((period.From - first) / length))
                orderby width descending
                select new OwnerSegment(Math.Round(start, 2), Math.Round(width, 2), period),
         ];

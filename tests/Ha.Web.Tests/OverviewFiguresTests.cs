@@ -51,8 +51,8 @@ public sealed class OverviewFiguresTests
         Assert.Equal(range, OwnerBar.ShorterRange(Day(new OwnerPeriod(Then.AddMinutes(-minutes), Then, "s1")))?.Name);
 
     [Fact]
-    public void ShortPeriodAtTheEnd_StaysVisibleInsideTheBarAndOnTop() => Assert.Equal(
-        [(50, 50, "s1"), (99.2, 0.8, null)],
+    public void Bar_BeginsAtTheFirstRecordAndKeepsAShortPeriodVisibleOnTop() => Assert.Equal(
+        [(0, 100, "s1"), (99.2, 0.8, null)],
         OwnerBar.Segments(
                 Day(new(Then.AddHours(-12), Then.AddSeconds(-1), "s1"), new(Then.AddSeconds(-1), Then, null)), "a")
             .Select(segment => (segment.Start, segment.Width, segment.Period.Node)));
