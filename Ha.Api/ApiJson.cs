@@ -9,6 +9,7 @@ using Ha.Api.Haproxy;
 using Ha.Api.Incidents;
 using Ha.Api.People;
 using Ha.Api.Sharing;
+using Ha.Api.SignIn;
 using Ha.Api.Tokens;
 using Ha.Api.Webhooks;
 using Microsoft.AspNetCore.SignalR;
@@ -42,6 +43,14 @@ namespace Ha.Api;
 [JsonSerializable(typeof(SyncMessage<UserRecord>))]
 [JsonSerializable(typeof(SyncMessage<SignOutRecord>))]
 [JsonSerializable(typeof(Page<SignOut>))]
+[JsonSerializable(typeof(SyncMessage<AccountRecord>))]
+[JsonSerializable(typeof(SyncMessage<ProviderRecord>))]
+[JsonSerializable(typeof(AccountChange))]
+[JsonSerializable(typeof(SessionClaims))]
+[JsonSerializable(typeof(Page<UserAccount>))]
+[JsonSerializable(typeof(SignInMethods))]
+[JsonSerializable(typeof(PasswordSignIn))]
+[JsonSerializable(typeof(SignInResult))]
 [JsonSerializable(typeof(SyncMessage<IncidentRecord>))]
 [JsonSerializable(typeof(SyncMessage<ObservationStart>))]
 [JsonSerializable(typeof(SyncMessage<SettingRecord>))]

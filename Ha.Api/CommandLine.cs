@@ -1,3 +1,4 @@
+using Ha.Api.SignIn;
 using Ha.Api.Tokens;
 
 namespace Ha.Api;
@@ -12,8 +13,14 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
           ha-api [OPTIONS]                     Run the API server
           ha-api token --new [OPTIONS]         Replace the API token on all nodes and print it
           ha-api token --new --scope fencing   Replace the fencing token on all nodes and print it
+          ha-api user add NAME --role ROLE     Create a user who signs in with a password
+          ha-api user reset-password NAME      Set a user's password and end the user's sessions
+          ha-api user remove-totp NAME         Remove a user's authenticator
+          ha-api user set-role NAME --role R   Change a user's role
+          ha-api user list                     List the users
 
         Options:
+          --role ROLE           viewer, operator or administrator
           --urls URL[;URL]      Listen on these URLs. HTTPS uses a self-signed certificate that is created
                                 at the first start. Default: https://*:8443
           --runtime-dir DIR     Find the agent's socket in DIR. Default: /run/ha-appliance
@@ -21,10 +28,11 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
           --token-file FILE     Read the API token from FILE (mode 0600), so that nodes can share one token
           --Section:Key=VALUE   Override a setting of appsettings.json
 
-        'token' uses the settings of the installed service, if there is one. Its exit codes are:
-          0   All nodes accept the new token
+        'user' reads passwords from the terminal, or as one line from standard input.
+        'token' and 'user' use the settings of the installed service, if there is one. Their exit codes are:
+          0   All nodes have applied the change
           1   Nothing changed
-          3   The token is replaced, but a node has not confirmed it
+          3   The change is stored, but a node has not confirmed it
         """;
 
     private static readonly ImmutableDictionary<string, string> Switches = ImmutableDictionary.CreateRange(
@@ -36,15 +44,32 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
             KeyValuePair.Create("--token-file", "Api:TokenFile"),
         ]);
 
+    /// <summary>The arguments of <see cref="Verb.User"/>.</summary>
+    public UserCommand? User { get; init; }
+
     public static CommandLine Parse(IReadOnlyList<string> args)
     {
         var verb = Verb.Serve;
+        UserCommand? user = null;
         var settings = ImmutableDictionary.CreateBuilder<string, string?>(StringComparer.OrdinalIgnoreCase);
         for (var i = 0; i < args.Count; i++)
         {
             var (name, value) = Split(args[i]);
             if (name is "--help" or "-h") return new(Verb.Help, ImmutableDictionary<string, string?>.Empty, "");
             if (name == "token" && i == 0) verb = Verb.NewToken;
+            else if (name == "user" && i == 0) (verb, user) = (Verb.User, new(""));
+            else if (user is not null && !name.StartsWith('-'))
+            {
+                // Not quoted, because it may be a password.
+                if (user.Name is not null) return Wrong("Too many arguments. A password is never an argument.");
+                user = user.Action.Length == 0 ? user with { Action = args[i] } : user with { Name = args[i] };
+            }
+            else if (user is not null && name == "--role")
+            {
+                if (RoleOf(value ?? Next(args, ref i)) is not { } role)
+                    return Wrong("Unknown role. The values of --role are viewer, operator and administrator.");
+                user = user with { Role = role };
+            }
             else if (name == "--new" && verb is Verb.NewToken or Verb.NewFencingToken && value is null) continue;
             else if (name == "--scope" && verb == Verb.NewToken)
             {
@@ -61,8 +86,11 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
         }
         if (verb is Verb.NewToken or Verb.NewFencingToken && !args.Contains("--new"))
             return Wrong("'token' requires --new.");
-        return new(verb, settings.ToImmutable(), "");
+        return user?.UsageError is { } error ? Wrong(error) : new(verb, settings.ToImmutable(), "") { User = user };
     }
+
+    private static UserRole? RoleOf(string? word) => Enum.GetValues<UserRole>().Cast<UserRole?>()
+        .FirstOrDefault(role => string.Equals(role.ToString(), word, StringComparison.OrdinalIgnoreCase));
 
     private static (string Name, string? Value) Split(string argument) =>
         argument.IndexOf('=') is var at and > 0 ? (argument[..at], argument[(at + 1)..]) : (argument, null);
@@ -79,6 +107,7 @@ internal enum Verb
     Serve,
     NewToken,
     NewFencingToken,
+    User,
     Help,
     Wrong,
 }

@@ -108,6 +108,17 @@ internal static partial class Log
         "This node's token of scope '{Scope}' is rejected because it has been replaced.")]
     public static partial void TokenStale(this ILogger log, string scope);
 
+    [LoggerMessage(45, LogLevel.Error,
+        "Cannot read or write {Path}: {Reason} After a restart the other nodes supply its content. Check the disk.")]
+    public static partial void ReplicaNotStored(this ILogger log, string path, string reason);
+
+    [LoggerMessage(46, LogLevel.Warning, "Single sign-on with {Issuer} is unavailable. {Reason}")]
+    public static partial void ProviderUnavailable(this ILogger log, string issuer, string reason);
+
+    [LoggerMessage(48, LogLevel.Error,
+        "Cannot apply a change of 'ha-api user': {Reason} Delete account-change-*.json in {Path} and repeat it.")]
+    public static partial void AccountChangeUnreadable(this ILogger log, string path, string reason);
+
     [LoggerMessage(50, LogLevel.Warning, "Webhook {Id}: delivery of {Message} failed, attempt {Attempt}: {Reason}")]
     public static partial void WebhookFailed(this ILogger log, string id, string message, int attempt, string reason);
 

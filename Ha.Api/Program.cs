@@ -23,6 +23,7 @@ using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Resources;
 using Ha.Api.Security;
+using Ha.Api.SignIn;
 using Ha.Api.Simulations;
 using Ha.Api.Statistics;
 using Ha.Api.Takeovers;
@@ -43,6 +44,7 @@ internal static class Program
         RequestLimits.AddTo(builder, options);
         TlsCertificate.AddTo(builder, options);
         BearerAuthentication.AddTo(parts);
+        SignInEndpoints.AddTo(parts);
         parts.AddRunning<AgentClient>();
         parts.AddSingleton<DocumentTurns>().AddSingleton<KnownSecrets>();
         HistoryProjection.AddTo(parts);
@@ -72,6 +74,7 @@ internal static class Program
         app.UseLargeRequests();
 
         app.MapProbes();
+        app.MapSignIn();
         app.MapMetrics();
         app.MapProblemTypes();
         app.MapHub<ClusterHub>(ClusterHub.Path, LiveClients.OverWebSockets);
@@ -101,6 +104,9 @@ internal static class Program
         api.MapDeliveries();
         api.MapAlertSettings();
         api.MapPeople();
+        api.MapAccounts();
+        api.MapOwnAccount();
+        api.MapSingleSignOn();
         api.MapSignOuts();
         api.MapAudit();
         return app;

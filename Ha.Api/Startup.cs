@@ -16,7 +16,8 @@ internal static class Startup
     private const string TokenFileKey = "Api:TokenFile";
     private const string StateDirectoryKey = "Api:StateDirectory";
 
-    public static async Task<int> RunAsync(CommandLine line, TextWriter output, TextWriter errors)
+    public static async Task<int> RunAsync(
+        CommandLine line, TextWriter output, TextWriter errors, TextReader? input = null)
     {
         switch (line.Verb)
         {
@@ -26,7 +27,7 @@ internal static class Startup
             case Verb.Wrong:
                 await errors.WriteLineAsync(line.Error);
                 return WrongUsage;
-            case Verb.NewToken or Verb.NewFencingToken or Verb.Serve:
+            case Verb.NewToken or Verb.NewFencingToken or Verb.User or Verb.Serve:
                 break;
         }
         var (builder, options) = Configure(line, output);
@@ -39,6 +40,12 @@ internal static class Startup
         try
         {
             if (line.Verb == Verb.Serve) return await ServeAsync(builder, options);
+            if (line.User is { } user)
+            {
+                input ??= Console.IsInputRedirected ? Console.In : null;
+                return await user.RunAsync(options, input, output, errors);
+            }
+
             var scope = line.Verb == Verb.NewToken ? TokenScope.Api : TokenScope.Fencing;
             return await TokenCommand.RunAsync(scope, options, output, errors);
         }

@@ -105,12 +105,15 @@ internal static class WebApplicationRun
         EndedSessions.KeepIn(KeyFolder(options));
         builder.Services.AddScoped<CircuitHandler, SessionCircuit>();
         builder.Logging.AddFilter("Microsoft.AspNetCore.DataProtection", LogLevel.Error);
+        // The request log would contain authorization codes.
+        builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.Warning);
         builder.Services.AddSingleton(TimeProvider.System);
         builder.Services.AddSingleton<IHostLifetime, StopSignals>();
         builder.Services.AddSingleton(services => new FeedPool(
             apis, services.GetRequiredService<TimeProvider>(), services.GetRequiredService<ILogger<ClusterFeed>>()));
         builder.Services.AddHostedService(services => services.GetRequiredService<FeedPool>());
         builder.Services.AddSingleton(_ => new SignInGate(apis));
+        builder.Services.AddSingleton(services => new AccountClient(apis, services.GetRequiredService<TimeProvider>()));
         builder.Services.AddSingleton(services =>
             ActivatorUtilities.CreateInstance<ClusterSignOuts>(services, apis, SignOutFolder(options)));
         builder.Services.AddHostedService(services => services.GetRequiredService<ClusterSignOuts>());
@@ -153,6 +156,7 @@ internal static class WebApplicationRun
         app.UseAntiforgery();
         app.MapStaticAssets();
         app.MapPost("/sign-out", SignOutAsync);
+        app.MapSingleSignOn();
         app.MapRecordDownload();
         app.MapBackupDownload();
         app.MapGet("/health/live", Live).AllowAnonymous();

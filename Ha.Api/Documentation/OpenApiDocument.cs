@@ -47,7 +47,7 @@ internal static class OpenApiDocument
             {
                 Type = SecuritySchemeType.Http,
                 Scheme = "bearer",
-                Description = "A user's token, or the API token in /etc/ha-appliance/api-token.",
+                Description = "A session token, a named API token, or the token in /etc/ha-appliance/api-token.",
             });
             swagger.DescribeAllParametersInCamelCase();
             swagger.SupportNonNullableReferenceTypes();

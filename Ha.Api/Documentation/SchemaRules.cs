@@ -20,6 +20,7 @@ internal sealed partial class SchemaRules : ISchemaFilter
         [typeof(RollBackRequest)] = """{"version":"2.0","reason":"the new check was wrong"}""",
         [typeof(WebhookSettings)] = """{"url":"https://alerts.example.com/ha","minimumSeverity":"warning"}""",
         [typeof(PersonSettings)] = """{"name":"anna","rights":["operate"]}""",
+        [typeof(NewAccount)] = """{"name":"anna","password":"a long passphrase","role":"operator"}""",
         [typeof(MailServerSettings)] =
             """{"host":"mail.example.com","from":"ha@example.com","user":"ha","password":"secret"}""",
         [typeof(UrlSetting)] = """{"url":"https://example.com/path"}""",

@@ -28,7 +28,8 @@ internal sealed class TagDescriptions : IDocumentFilter
         ("Fencing", "Fence devices, fencing requests and manual confirmations."),
         ("Webhooks", "Event notifications and their delivery status."),
         ("Alert settings", "The mail server, the dashboard URL for links, and the dead man's switch."),
-        ("Users", "Users, permissions, dashboard sessions and the audit log."),
+        ("Sign-in", "Unauthenticated routes that exchange a password or an authorization code for a session token."),
+        ("Users", "Users, API tokens, single sign-on settings, sessions and the audit log."),
         ("Backups", "Encrypted backups and support bundles of the cluster."),
         ("Probes", "Unauthenticated liveness, readiness and role probes for load balancers and monitoring."),
     ];

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Ha.Api.Agent;
 using Ha.Api.Masking;
-using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Api.Security;
 using Microsoft.AspNetCore.Http.Connections;
@@ -11,8 +10,8 @@ namespace Ha.Api.Live;
 
 /// <summary>One pump for each client of the hub, so that a slow one holds up nobody but itself.</summary>
 internal sealed class LiveClients(
-    AgentClient agent, IHubContext<ClusterHub, IClusterClient> hub, TokenStore tokens,
-    PeopleStore people, KnownSecrets secrets, TimeProvider clock, ILogger<LiveClients> log)
+    AgentClient agent, IHubContext<ClusterHub, IClusterClient> hub, TokenHolders holders,
+    KnownSecrets secrets, TimeProvider clock, ILogger<LiveClients> log)
     : IAsyncDisposable
 {
     /// <summary>Clients at a time.</summary>
@@ -76,11 +75,10 @@ internal sealed class LiveClients(
     private async Task RunAsync(LivePump pump, HubCallerContext connection, CancellationToken stop)
     {
         await Task.Yield();
-        var hash = connection.User!.FindFirst(BearerAuthentication.TokenClaim)!.Value;
+        var token = connection.User!.FindFirst(BearerAuthentication.TokenClaim)!.Value;
         try
         {
-            await pump.RunAsync(() => people.WithTokenHash(hash)?.RightsOf()
-                ?? (tokens.ScopeOf(hash) is null ? null : Rights.OfFirstToken), stop);
+            await pump.RunAsync(() => holders.Of(token)?.Rights, stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

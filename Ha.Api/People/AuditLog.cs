@@ -45,7 +45,25 @@ internal sealed class AuditLog(
         }
     }
 
-    private void Note(HttpContext context, Endpoint endpoint, string actor, int status)
+    /// <summary>Records an attempt to sign in, whose request has no authenticated user.</summary>
+    public void NoteSignIn(HttpContext context, string actor, int status)
+    {
+        var note = AuditNote.Of(context);
+        note.Target ??= AuditTargets.User(actor, null);
+        note.Reason = Shorten(note.Reason, MaxText);
+        Note(context, context.GetEndpoint()!, actor, status, isSignIn: true);
+    }
+
+    /// <summary>Records a change that was made on this node's command line.</summary>
+    public void NoteCommand(string command, AuditNote note) => Store(new()
+    {
+        AtMicroseconds = clock.GetUtcNow().ToMicroseconds(), Tag = AuditKey.NewTag(isMinor: false),
+        Node = agent.State.Snapshot?.Node, Actor = "(command line)", From = "localhost", What = command,
+        TargetKind = note.Target?.Kind, TargetName = note.Target?.Name, TargetId = note.Target?.Id,
+        Changes = AuditRow.ChangesText(Shorten(note.Changes)), Request = command, Status = StatusCodes.Status200OK,
+    });
+
+    private void Note(HttpContext context, Endpoint endpoint, string actor, int status, bool isSignIn = false)
     {
         if (status == StatusCodes.Status429TooManyRequests) return; // nobody looked at it
         var note = AuditNote.Of(context);
@@ -53,10 +71,10 @@ internal sealed class AuditLog(
         var target = note.Target ?? AuditTargets.OfRoute(context);
         var summary = endpoint.Metadata.GetMetadata<IEndpointSummaryMetadata>()?.Summary ?? "";
         var asked = context.Request.Headers[ForHeader].ToString();
-        var row = new AuditRow
+        Store(new()
         {
             AtMicroseconds = clock.GetUtcNow().ToMicroseconds(),
-            Tag = AuditKey.NewTag(isMinor: status >= 300 || Rights.NeededBy(endpoint.Metadata) == Right.Read),
+            Tag = AuditKey.NewTag(isMinor: isSignIn || status >= 300 || Rights.NeededBy(endpoint.Metadata) == Right.Read),
             Node = agent.State.Snapshot?.Node,
             Actor = actor,
             From = AddressOf(context),
@@ -69,7 +87,11 @@ internal sealed class AuditLog(
             Reason = note.Reason is { Length: > 0 } ? note.Reason : null,
             Request = Shorten($"{context.Request.Method} {context.Request.Path}", MaxText),
             Status = status,
-        };
+        });
+    }
+
+    private void Store(AuditRow row)
+    {
         try
         {
             store.Add(row);

@@ -40,7 +40,9 @@ internal static class AuditTargets
         {
             "users" or "people" => User(context.RequestServices.GetRequiredService<PeopleStore>().All.Records
                 .FirstOrDefault(user => user.Id == id)?.Name, id),
-            "sign-outs" => User(context.User.Identity?.Name, null),
+            "accounts" => User(context.RequestServices.GetRequiredService<AccountStore>().Find(id ?? "")?.Name, id),
+            "sign-outs" or "account" => User(context.User.Identity?.Name, null),
+            "single-sign-on" => new("setting", "single-sign-on"),
             AuditReceivers.Collection => AuditReceivers.Find(context, id),
             "configuration" => Configuration(cluster?.ConfigurationVersion),
             "alert-settings" => new("setting", SegmentOf(context, 4)),

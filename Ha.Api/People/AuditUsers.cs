@@ -21,6 +21,8 @@ internal static class AuditUsers
         note.Changes.Clear();
         note.Compare("permissions", before is null ? null : Permissions(before.RightsOf()),
             after is null ? null : Permissions(after.RightsOf()));
+        if (after is not null && before?.ExpiresAt != after.ExpiresAt)
+            note.Set("expiresAt", after.Show().ExpiresAt?.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'"));
         if (before is null || after is null) return;
         note.Compare("name", before.Name, after.Name);
         if (before.Sha256 != after.Sha256) note.Set("token", AuditNote.Changed);

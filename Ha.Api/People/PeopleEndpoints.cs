@@ -1,4 +1,3 @@
-using System.Buffers;
 using Ha.Api.Agent;
 using Ha.Api.Documentation;
 using Ha.Api.Problems;
@@ -8,14 +7,12 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.People;
 
-/// <summary>Users, their tokens and their permissions.</summary>
+/// <summary>Named API tokens and their permissions. The released routes call them users.</summary>
 internal static class PeopleEndpoints
 {
+    private const int MaxYears = 10;
     private const string UsersPath = "/api/v1/users";
     private const string PeoplePath = "/api/v1/people";
-
-    private static readonly SearchValues<char> NameCharacters =
-        SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789 .@_-");
 
     public static void MapPeople(this RouteGroupBuilder api)
     {
@@ -33,23 +30,25 @@ internal static class PeopleEndpoints
         users.WithTags("Users").Need(Right.Administer).WithProblems(ProblemType.StorageUnavailable);
         users.MapGet("", static (PeopleStore store) =>
                 TypedResults.Ok(new Page<Person>([.. store.People.Select(user => user.Show())], null)))
-            .WithName(isAlias ? "listPeople" : "listUsers").WithSummary("List users")
-            .WithDescription("Returns users and API clients by name, without tokens. Every node has the same list.");
-        users.MapPost("", Add).WithName(isAlias ? "addPerson" : "createUser").WithSummary("Create a user")
-            .WithDescription("Only this response contains the user's token. The token is valid on every node.")
+            .WithName(isAlias ? "listPeople" : "listUsers").WithSummary("List API tokens")
+            .WithDescription("Returns the named API tokens, without their values. Every node has the same list.");
+        users.MapPost("", Add).WithName(isAlias ? "addPerson" : "createUser").WithSummary("Create an API token")
+            .WithDescription("Only this response contains the token. It is valid on every node.")
             .WithProblems(ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType, ProblemType.TooLarge,
                 ProblemType.Conflict);
         users.MapPut("/{id}", Change).WithName(isAlias ? "changePerson" : "updateUser")
-            .WithSummary("Change a user's name and permissions")
+            .WithSummary("Change an API token's name and permissions")
             .WithDescription("Replaces both. The token stays valid, and the permissions apply from the next request.")
             .WithProblems(ProblemType.NotFound, ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType,
                 ProblemType.TooLarge, ProblemType.Conflict);
         users.MapPost("/{id}/token", Renew).WithName(isAlias ? "renewToken" : "replaceUserToken")
-            .WithSummary("Replace a user's token")
-            .WithDescription("Revokes the old token immediately on every node and ends its dashboard sessions.")
+            .WithSummary("Replace an API token")
+            .WithDescription("Revokes the old token immediately on every node and ends its dashboard sessions. The " +
+                "new token has the same lifetime.")
             .WithProblems(ProblemType.NotFound);
-        users.MapDelete("/{id}", Remove).WithName(isAlias ? "removePerson" : "deleteUser").WithSummary("Delete a user")
-            .WithDescription("Revokes the user's token immediately on every node and ends its dashboard sessions.")
+        users.MapDelete("/{id}", Remove).WithName(isAlias ? "removePerson" : "deleteUser")
+            .WithSummary("Delete an API token")
+            .WithDescription("Revokes the token immediately on every node and ends its dashboard sessions.")
             .WithProblems(ProblemType.NotFound);
     }
 
@@ -58,15 +57,20 @@ internal static class PeopleEndpoints
     {
         AuditUsers.RecordRequest(context, settings, isNew: true);
         if (Check(settings, context) is { } problem) return problem;
+        if (settings.ExpiresAt <= clock.GetUtcNow() || settings.ExpiresAt > clock.GetUtcNow().AddYears(MaxYears))
+            return ProblemResult.Malformed(new ProblemError("/expiresAt", $"Must be in the next {MaxYears} years."));
         var (token, hash) = PeopleStore.NewToken();
         ProblemResult? refusal = null;
         var added = store.Change(list =>
         {
-            refusal = CheckName(settings.Name, null, list)
+            refusal = CheckName(settings.Name, null, list, context)
                 ?? (list.Length < PeopleStore.Most ? null : new ProblemResult(
-                    ProblemType.Conflict, $"The limit of {PeopleStore.Most} users is reached. Delete a user first."));
+                    ProblemType.Conflict, $"The limit of {PeopleStore.Most} tokens is reached. Delete a token first."));
             return refusal is not null ? null : UserRecord.Create(PeopleStore.NewId(), settings.Name.Trim(),
-                settings.Rights ?? [], hash, clock.GetUtcNow().ToMicroseconds());
+                settings.Rights ?? [], hash, clock.GetUtcNow().ToMicroseconds()) with
+            {
+                ExpiresAt = settings.ExpiresAt?.ToMicroseconds(),
+            };
         });
         if (added is null) return refusal!;
         AuditUsers.RecordChange(context, null, added);
@@ -81,7 +85,8 @@ internal static class PeopleEndpoints
     {
         AuditUsers.RecordRequest(context, settings, isNew: false);
         return Check(settings, context) is { } problem ? problem : Edit(id, store, shared, context, (one, list) =>
-            CheckName(settings.Name, id, list) is { } taken ? (null, taken) : (one.WithSettings(
+            (CheckName(settings.Name, id, list, context) ?? CheckExpiry(settings, one)) is { } invalid ? (null, invalid)
+            : (one.WithSettings(
                 settings.Name.Trim(), settings.Rights ?? [], agent.State.Snapshot?.Node ?? Environment.MachineName,
                 clock.GetUtcNow().ToMicroseconds()), null), null);
     }
@@ -109,12 +114,12 @@ internal static class PeopleEndpoints
         {
             if (list.FirstOrDefault(one => one.Id == id) is not { } person)
             {
-                refusal = new(ProblemType.NotFound, $"No user has the id '{id}'.");
+                refusal = new(ProblemType.NotFound, $"No API token has the id '{id}'.");
                 return null;
             }
 
             // Otherwise a new token of somebody else would give rights that one does not have.
-            refusal = Exceeds(person.RightsOf(), context);
+            refusal = Rights.Exceed(person.RightsOf(), context.User);
             if (refusal is not null) return null;
             before = person;
             (var next, refusal) = edit(person, list);
@@ -127,22 +132,16 @@ internal static class PeopleEndpoints
     }
 
     private static ProblemResult? Check(PersonSettings settings, HttpContext context) =>
-        settings.Name.Trim() is { Length: 0 or > UserRecord.MaxName }
-            || settings.Name.AsSpan().ContainsAnyExcept(NameCharacters)
-            ? ProblemResult.Malformed(
-                new ProblemError("/name", "Must be 1 to 64 ASCII letters, digits, spaces and . @ _ -"))
-            : Exceeds(settings.Rights ?? [], context);
+        UserNames.IsValid(settings.Name) ? Rights.Exceed(settings.Rights ?? [], context.User)
+            : ProblemResult.Malformed(new ProblemError("/name", UserNames.Rule));
 
-    private static ProblemResult? Exceeds(ImmutableArray<Right> rights, HttpContext context) =>
-        rights.Except(Rights.Of(context.User)).ToList() is { Count: > 0 } missing
-            ? new ProblemResult(ProblemType.Forbidden,
-                "You cannot grant permissions that you lack, or manage a user who has them: "
-                + string.Join(", ", missing.Select(right => right.ToString().ToLowerInvariant())) + ".") : null;
+    private static ProblemResult? CheckName(
+        string name, string? id, ImmutableArray<UserRecord> list, HttpContext context) =>
+        UserNames.Conflict(name, list.Where(one => one.Id != id).Select(static one => one.Name).Concat(
+            context.RequestServices.GetRequiredService<AccountStore>().All.Records.Select(static one => one.Name)))
+            is { } conflict ? new ProblemResult(ProblemType.Conflict, conflict) : null;
 
-    // Names of the tokens that are no person's are taken.
-    private static ProblemResult? CheckName(string name, string? id, ImmutableArray<UserRecord> list) =>
-        name.Trim().StartsWith("operator", StringComparison.OrdinalIgnoreCase) || list.Any(one =>
-            one.Id != id && one.Name.Equals(name.Trim(), StringComparison.OrdinalIgnoreCase))
-            ? new ProblemResult(ProblemType.Conflict,
-                $"The name '{name.Trim()}' is taken. Choose another name.") : null;
+    private static ProblemResult? CheckExpiry(PersonSettings settings, UserRecord token) =>
+        settings.ExpiresAt is null || settings.ExpiresAt.Value.ToMicroseconds() == token.ExpiresAt ? null
+            : ProblemResult.Malformed(new ProblemError("/expiresAt", "Cannot be changed. Create another token."));
 }

@@ -9,7 +9,8 @@ internal static class PeopleParts
         parts.AddSingleton<PeopleStore>().AddSingleton<AuditLog>();
         parts.AddSingleton<AuditStore>().AddSingleton<AuditExchange>().AddRunning<AuditReplication>();
         parts.AddRunning<SharedPeople>();
-        parts.AddRunning<SignOutStore>();
+        parts.AddRunning<SignOutStore>().AddRunning<AccountStore>().AddRunning<ProviderStore>();
+        parts.AddSingleton<Sessions>();
         parts.AddSingleton(static provider => new SqliteFile<AuditContext>(
             provider.GetRequiredService<ApiOptions>().OwnFile("audit.db"), static options => new AuditContext(options),
             provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<ILogger<AuditContext>>()));

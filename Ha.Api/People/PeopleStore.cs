@@ -31,10 +31,8 @@ internal sealed class PeopleStore
     /// <summary>The users by name.</summary>
     public IEnumerable<UserRecord> People => known.Records.OrderBy(user => user.Name, StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>The user who has this token; null when it is not valid.</summary>
+    /// <summary>The record with this token, even if it has expired; null if there is none.</summary>
     /// <remarks>The hashes are those of 32 random bytes, so the time of a comparison reveals nothing.</remarks>
-    public UserRecord? OwnerOf(string token) => WithTokenHash(TokenStore.HashOf(token));
-
     public UserRecord? WithTokenHash(string sha256) => known.Records.FirstOrDefault(user => user.Sha256 == sha256);
 
     /// <summary>Adds, changes or removes one user.</summary>

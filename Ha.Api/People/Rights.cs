@@ -40,6 +40,13 @@ internal static class Rights
 
     public static bool Has(ClaimsPrincipal caller, Right right) => caller.HasClaim(ClaimType, right.ToString());
 
+    /// <summary>The rejection of a caller who would grant or take over a permission that they lack.</summary>
+    public static ProblemResult? Exceed(ImmutableArray<Right> rights, ClaimsPrincipal caller) =>
+        rights.Except(Of(caller)).ToList() is { Count: > 0 } missing
+            ? new ProblemResult(ProblemType.Forbidden,
+                "You cannot grant permissions that you lack, or manage a user who has them: "
+                + string.Join(", ", missing.Select(right => right.ToString().ToLowerInvariant())) + ".") : null;
+
     /// <summary>What these endpoints need, reading included.</summary>
     public static T Need<T>(this T endpoints, Right right) where T : IEndpointConventionBuilder =>
         endpoints.WithMetadata(new NeededRight(right, ForReading: true));

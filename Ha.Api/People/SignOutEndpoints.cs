@@ -14,7 +14,8 @@ internal static class SignOutEndpoints
         var signOuts = api.MapGroup("/sign-outs").WithTags("Users").NeedForChanges(Right.Read)
             .WithProblems(ProblemType.MalformedRequest);
         signOuts.MapPut("/{id}", Add).WithName("addSignOut").WithSummary("Sign out of the dashboard")
-            .WithDescription("Ends the dashboard session with this id on every node. The token stays valid.")
+            .WithDescription(
+                "Ends the session with this id on every node. A session token becomes invalid; an API token does not.")
             .WithProblems(ProblemType.Conflict);
         signOuts.MapGet("", Find).WithName("findSignOuts").WithSummary("Find dashboard sessions that have ended")
             .WithDescription("Returns those of the given sessions that were signed out on any node.")

@@ -5,16 +5,17 @@ using Ha.Api.Storage;
 namespace Ha.Api.People;
 
 /// <summary>
-/// A user as the nodes store and replicate it. Name, token and each permission merge separately, so an edit of one
-/// never restores an old value of another. Stamps come from <see cref="ChangeStamp"/>.
+/// A named API token as the nodes store and replicate it. Name, token and each permission merge separately, so an edit
+/// of one never restores an old value of another. Stamps come from <see cref="ChangeStamp"/>.
 /// </summary>
 internal sealed record UserRecord : IReplicated
 {
-    public const int MaxName = 64;
-    private const int IdSuffix = 8;
-
     // No token has this hash.
     private static readonly string NoToken = new('0', 64);
+
+    // What older releases get instead of the hash of an expiring token, which they would accept for ever. It loses
+    // against the real hash with the same stamp.
+    private static readonly string Withheld = NoToken[1..] + "1";
 
     public required string Id { get; init; }
 
@@ -27,6 +28,9 @@ internal sealed record UserRecord : IReplicated
 
     /// <summary>Stamp of the token: greater than that of every token that it has replaced.</summary>
     public required long TokenSince { get; init; }
+
+    /// <summary>When the token expires, microseconds since 1970. It changes only together with the token.</summary>
+    public long? ExpiresAt { get; init; }
 
     /// <summary><see cref="Fingerprints"/> of the present and earlier token hashes.</summary>
     public required ImmutableArray<string> KnownTokens { get; init; }
@@ -72,12 +76,13 @@ internal sealed record UserRecord : IReplicated
         };
     }
 
+    /// <summary>Replaces the token by one with the same lifetime.</summary>
     public UserRecord WithToken(string sha256, long now)
     {
         var stamp = ChangeStamp.After(Math.Max(ChangedAt, TokenSince), now);
         return this with
         {
-            Sha256 = sha256, TokenSince = stamp, ChangedAt = stamp,
+            Sha256 = sha256, TokenSince = stamp, ChangedAt = stamp, ExpiresAt = stamp + (ExpiresAt - TokenSince),
             KnownTokens = Fingerprints.Union(KnownTokens, Fingerprints.Of(sha256)),
         };
     }
@@ -85,8 +90,7 @@ internal sealed record UserRecord : IReplicated
     /// <summary>Appends a part of the id to a name that another user had first.</summary>
     public UserRecord WithUniqueName() => this with
     {
-        Name = $"{Name[..Math.Min(Name.Length, MaxName - IdSuffix - 1)]}-{Id[Math.Max(0, Id.Length - IdSuffix)..]}",
-        NameAt = NameAt + 1, ChangedAt = Math.Max(ChangedAt, NameAt + 1),
+        Name = UserNames.MakeUnique(Name, Id), NameAt = NameAt + 1, ChangedAt = Math.Max(ChangedAt, NameAt + 1),
     };
 
     public UserRecord Merge(UserRecord other)
@@ -96,7 +100,7 @@ internal sealed record UserRecord : IReplicated
         return this with
         {
             Name = named.Name, NameAt = named.NameAt, Sha256 = token.Sha256, TokenSince = token.TokenSince,
-            KnownTokens = Fingerprints.Union(KnownTokens, other.KnownTokens),
+            ExpiresAt = token.ExpiresAt, KnownTokens = Fingerprints.Union(KnownTokens, other.KnownTokens),
             Permissions = Permissions.SetItems(other.Permissions.Select(theirs => KeyValuePair.Create(
                 theirs.Key, Permissions.GetValueOrDefault(theirs.Key, PermissionRecord.Never).Merge(theirs.Value)))),
             ChangedAt = Math.Max(ChangedAt, other.ChangedAt),
@@ -119,22 +123,28 @@ internal sealed record UserRecord : IReplicated
         };
     }
 
-    public LegacyUser ToLegacy() => new(Id, Name, string.Join(',', RightsOf()), Sha256, TokenSince, ChangedAt);
+    public LegacyUser ToLegacy() =>
+        new(Id, Name, string.Join(',', RightsOf()), ExpiresAt is null ? Sha256 : Withheld, TokenSince, ChangedAt);
 
     public Person Show(string? token = null) => new()
     {
         Id = Id, Name = Name, Rights = RightsOf(), TokenSince = UnixTime.FromMicroseconds(TokenSince), Token = token,
+        ExpiresAt = ExpiresAt is { } end ? UnixTime.FromMicroseconds(end) : null,
     };
 
     private UserRecord WithLegacyToken(LegacyUser theirs)
     {
+        if (theirs.Sha256 == Withheld)
+            return theirs.TokenSince > TokenSince ? Replaced(this, Withheld, theirs.TokenSince) : this;
         var fingerprint = Fingerprints.Of(theirs.Sha256);
         if (theirs.Sha256 == Sha256 || KnownTokens.Contains(fingerprint)) return this;
         var known = this with { KnownTokens = Fingerprints.Union(KnownTokens, fingerprint) };
-        if (theirs.TokenSince > TokenSince)
-            return known with { Sha256 = theirs.Sha256, TokenSince = theirs.TokenSince };
+        if (theirs.TokenSince > TokenSince) return Replaced(known, theirs.Sha256, theirs.TokenSince);
         // An earlier token in a later record: either token may have replaced the other, so neither stays valid.
-        return theirs.ChangedAt > TokenSince ? known with { Sha256 = NoToken, TokenSince = theirs.ChangedAt } : known;
+        return theirs.ChangedAt > TokenSince ? Replaced(known, NoToken, theirs.ChangedAt) : known;
+
+        static UserRecord Replaced(UserRecord user, string sha256, long since) =>
+            user with { Sha256 = sha256, TokenSince = since, ExpiresAt = null };
     }
 
     private PermissionRecord Permission(Right right) =>

@@ -18,9 +18,22 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
         "request and retry.");
 
     public static readonly ProblemType Unauthorized = new("unauthorized", 401, "Authentication required",
-        "Send the header 'Authorization: Bearer TOKEN' with a user's token or the API token. 'ha-agent setup' stores " +
+        "Send the header 'Authorization: Bearer TOKEN' with a session token or an API token. 'ha-agent setup' stores " +
         "the API token in /etc/ha-appliance/api-token; without setup, ha-api prints it at its first start. 'ha-api " +
         "token --new' replaces it on all nodes, and updates that file only on the node where it runs.");
+
+    public static readonly ProblemType SessionEnded = new("session-ended", 401, "Session ended",
+        "The session has expired or was signed out, the password was changed, or the user has lost access. Sign in " +
+        "again.");
+
+    public static readonly ProblemType SignInFailed = new("sign-in-failed", 403, "Credentials rejected",
+        "The password, the authenticator code or the provider's response was not accepted. Root can reset a " +
+        "password with 'ha-api user reset-password NAME' on any node.");
+
+    public static readonly ProblemType ProviderUnavailable = new("provider-unavailable", 503,
+        "Single sign-on provider unavailable",
+        "This node cannot use the OpenID Connect provider. POST /api/v1/single-sign-on/test and the ha-api log " +
+        "state the cause. Passwords and API tokens keep working.", Retryable: true);
 
     public static readonly ProblemType Forbidden = new("forbidden", 403, "Permission denied",
         "The token is valid but lacks the required permission. Fencing a node or confirming that it is off requires " +
@@ -201,5 +214,6 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
         UnsupportedMediaType, KeyReused, Busy, TooManyRequests, InternalError, NotReloaded, AgentRefused,
         AgentNotRunning, NoState, StorageUnavailable, NotInRole, AgentNoAnswer, BackupFailed, OtherError,
         InvalidChange, PreconditionFailed, ChangeUnavailable, RolloutRejected, RolledBack,
+        SessionEnded, SignInFailed, ProviderUnavailable,
     ];
 }

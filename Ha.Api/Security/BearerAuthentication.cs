@@ -16,19 +16,22 @@ namespace Ha.Api.Security;
 /// </summary>
 internal sealed class BearerAuthentication(
     IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logging, UrlEncoder encoder,
-    TokenStore tokens, PeopleStore people, RefusedTokens refused)
+    TokenHolders holders, Sessions sessions, RefusedTokens refused)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, logging, encoder)
 {
     public const string SchemeName = "Bearer";
 
-    /// <summary>The hash of the token, by which a long connection finds out that it was replaced.</summary>
+    /// <summary>The token, which a long connection verifies again and again.</summary>
     public const string TokenClaim = "token";
+
+    /// <summary>The account id of a user who signed in with a password.</summary>
+    public const string AccountClaim = "account";
     private const string HeaderPrefix = "Bearer ";
 
     public static void AddTo(IServiceCollection parts)
     {
         parts.AddRunning<TokenStore>().AddHostedService<RenewalListener>().AddSingleton<RefusedTokens>();
-        PeopleParts.AddTo(parts);
+        PeopleParts.AddTo(parts.AddSingleton<TokenHolders>());
         // AddAuthentication would also start data protection, which creates and loads keys that nothing here uses.
         parts.AddAuthenticationCore(static schemes => schemes.DefaultScheme = SchemeName).AddWebEncoders();
         new AuthenticationBuilder(parts).AddScheme<AuthenticationSchemeOptions, BearerAuthentication>(SchemeName, null);
@@ -41,17 +44,14 @@ internal sealed class BearerAuthentication(
     private AuthenticateResult Authenticate()
     {
         if (Presented() is not { Length: > 0 } token) return AuthenticateResult.NoResult();
-        // People first: for a token that it does not know the shared one is read from the disk again.
-        var hash = TokenStore.HashOf(token);
-        var claims = people.OwnerOf(token) is { } person ? Rights.Claims(person.Name, person.RightsOf())
-            : tokens.Authenticate(hash) is { } scope
-                ? Rights.Claims(scope.Actor, scope == TokenScope.Fencing ? Rights.All : Rights.OfFirstToken) : null;
-        if (claims is null)
+        if (holders.Authenticate(token) is not { } holder)
         {
-            refused.Count(Context);
+            if (!sessions.HasEnded(token)) refused.Count(Context);
             return AuthenticateResult.Fail("The token is not valid.");
         }
-        var identity = new ClaimsIdentity(claims.Append(new(TokenClaim, hash)), SchemeName, ClaimTypes.Name, null);
+        var identity = new ClaimsIdentity(Rights.Claims(holder.Name, holder.Rights), SchemeName, ClaimTypes.Name, null);
+        identity.AddClaim(new(TokenClaim, token));
+        if (holder.AccountId is { } account) identity.AddClaim(new(AccountClaim, account));
         return AuthenticateResult.Success(new AuthenticationTicket(new ClaimsPrincipal(identity), SchemeName));
     }
 
@@ -75,7 +75,9 @@ internal sealed class BearerAuthentication(
         }
         Response.Headers[HeaderNames.WWWAuthenticate] = Presented() is null
             ? "Bearer realm=\"ha-api\"" : "Bearer realm=\"ha-api\", error=\"invalid_token\"";
-        return ProblemMapping.ForStatus(StatusCodes.Status401Unauthorized).ExecuteAsync(Context);
+        return (sessions.HasEnded(Presented() ?? "")
+            ? new ProblemResult(ProblemType.SessionEnded, "The session has ended. Sign in again.")
+            : ProblemMapping.ForStatus(StatusCodes.Status401Unauthorized)).ExecuteAsync(Context);
     }
 
     protected override Task HandleForbiddenAsync(AuthenticationProperties properties)

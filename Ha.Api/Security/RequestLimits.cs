@@ -11,6 +11,9 @@ internal static class RequestLimits
     /// <summary>Largest body but for documents: commands are short.</summary>
     public const long MaxBodyBytes = 64 * 1024;
 
+    /// <summary>The routes for signing in, which have a request rate of their own.</summary>
+    public const string SignInPath = "/auth/v1";
+
     // So many are refused by ConnectionPlaces, who knows whom to let in; more by the server, who does not.
     private const int MaxConnections = ConnectionPlaces.Most + 200;
     private const int PeriodsPerSecond = 10;
@@ -33,8 +36,9 @@ internal static class RequestLimits
         AddRate(builder.Services, options);
     }
 
-    private static bool IsOpen(HttpContext context) =>
-        context.GetEndpoint()?.Metadata.GetMetadata<IAllowAnonymous>() is not null;
+    private static string KindOf(HttpContext context) =>
+        context.GetEndpoint()?.Metadata.GetMetadata<IAllowAnonymous>() is null ? "address"
+        : context.Request.Path.StartsWithSegments(SignInPath, StringComparison.OrdinalIgnoreCase) ? "sign-in" : "probe";
 
     // A rate for each token, and for each address that has none. Probes have their own: wrong tokens from behind the
     // same address must not look like a dead node.
@@ -44,7 +48,7 @@ internal static class RequestLimits
             RateLimitPartition.GetTokenBucketLimiter(
                 context.User.Identity is { IsAuthenticated: true, Name: { } name }
                     ? $"actor {name}"
-                    : $"{(IsOpen(context) ? "probe" : "address")} {RefusedTokens.AddressOf(context)}",
+                    : $"{KindOf(context)} {RefusedTokens.AddressOf(context)}",
                 _ => new TokenBucketRateLimiterOptions
                 {
                     TokenLimit = options.RequestBurst,

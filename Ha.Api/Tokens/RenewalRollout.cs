@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.Tokens;
 
-/// <summary>Sends a renewal to the APIs of the other nodes and collects the confirmations.</summary>
+/// <summary>Sends a change from the command line to the APIs of the other nodes and collects the confirmations.</summary>
 internal static class RenewalRollout
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
@@ -13,14 +13,18 @@ internal static class RenewalRollout
 
     /// <summary>Each node that can have an API, and whether it accepts the new token.</summary>
     /// <exception cref="AgentUnavailableException">This node's agent does not answer.</exception>
+    public static Task<List<(NodeSnapshot Node, bool Confirmed)>> RunAsync(ApiOptions options, TokenRecord renewal) =>
+        RunAsync(options,
+            new(RenewalListener.RequestTopic, JsonSerializer.Serialize(renewal, ApiJson.Shared.TokenRecord)),
+            RenewalListener.ConfirmationTopic, () => IsAcceptedHere(options, renewal));
+
+    /// <summary>The same for any request that an API confirms by returning it under another topic.</summary>
     public static async Task<List<(NodeSnapshot Node, bool Confirmed)>> RunAsync(
-        ApiOptions options, TokenRecord renewal)
+        ApiOptions options, PeerMessage request, string confirmationTopic, Func<bool> isAppliedHere)
     {
         using var agent = new AgentClient(options, TimeProvider.System, NullLogger<AgentClient>.Instance);
         var reply = await agent.AskAsync(new() { Id = 1, Method = ControlMethod.Snapshot }, CancellationToken.None);
         var nodes = reply.Snapshot!.Nodes.RemoveAll(static node => node.Product == NodeProduct.Heartbeat);
-        var request = new PeerMessage(
-            RenewalListener.RequestTopic, JsonSerializer.Serialize(renewal, ApiJson.Shared.TokenRecord));
         var confirmed = new HashSet<string?>(StringComparer.Ordinal);
         using var news = agent.Listen(eventCapacity: 0);
         await agent.StartAsync(CancellationToken.None);
@@ -39,10 +43,9 @@ internal static class RenewalRollout
 
                 await news.WaitAsync(PollInterval, CancellationToken.None);
                 confirmed.UnionWith(news.Take().Messages
-                    .Where(static message => message.Topic == RenewalListener.ConfirmationTopic)
-                    .Where(message => message.Text == request.Text)
+                    .Where(message => message.Topic == confirmationTopic && message.Text == request.Text)
                     .Select(static message => message.Node));
-                if (IsAcceptedHere(options, renewal)) confirmed.Add(reply.Snapshot.Node);
+                if (isAppliedHere()) confirmed.Add(reply.Snapshot.Node);
             }
         }
         finally

@@ -28,7 +28,7 @@ public sealed record Caller(string Name, ImmutableArray<Right> Rights);
 /// <param name="Session">Id of the session.</param>
 public sealed record SignOut(string Session);
 
-/// <summary>The settings of a user or API client: the body of POST and PUT.</summary>
+/// <summary>The settings of a named API token: the body of POST and PUT.</summary>
 public sealed record PersonSettings
 {
     /// <summary>A unique name of 1 to 64 ASCII letters, digits, spaces and <c>.@_-</c>.</summary>
@@ -36,22 +36,28 @@ public sealed record PersonSettings
 
     /// <summary>Permissions in addition to read. You can grant only those that you have. Default: none.</summary>
     public ImmutableArray<Right>? Rights { get; init; }
+
+    /// <summary>When the token expires. Default: never. It can be set only when the token is created.</summary>
+    public DateTimeOffset? ExpiresAt { get; init; }
 }
 
-/// <summary>A user or API client with its own token.</summary>
+/// <summary>A named API token.</summary>
 public sealed record Person
 {
-    /// <summary>The user id.</summary>
+    /// <summary>The id.</summary>
     public required string Id { get; init; }
 
     /// <summary>The name that appears in events and in the audit log.</summary>
     public required string Name { get; init; }
 
-    /// <summary>The user's permissions.</summary>
+    /// <summary>The token's permissions.</summary>
     public required ImmutableArray<Right> Rights { get; init; }
 
     /// <summary>When the current token was issued, UTC.</summary>
     public required DateTimeOffset TokenSince { get; init; }
+
+    /// <summary>When the current token expires, UTC; null if it never does.</summary>
+    public DateTimeOffset? ExpiresAt { get; init; }
 
     /// <summary>The token. It appears only in the response that issues it, and cannot be read later.</summary>
     public string? Token { get; init; }

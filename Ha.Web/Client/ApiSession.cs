@@ -125,7 +125,7 @@ internal sealed partial record ApiSession(string Token)
         string? askedFor = null)
     {
         using var request = new HttpRequestMessage(method, path);
-        request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", Token);
+        request.Headers.Authorization = Token.Length == 0 ? null : new AuthenticationHeaderValue("Bearer", Token);
         if (key is not null)
         {
             request.Headers.Add("Idempotency-Key", key);

@@ -7,7 +7,7 @@ namespace Ha.Web.Client;
 internal sealed class FeedPool(
     ImmutableArray<ApiEndpoint> apis, TimeProvider time, ILogger<ClusterFeed> logger) : BackgroundService
 {
-    public const int MaxFeeds = 64;
+    public const int MaxFeeds = 128;
     public static readonly TimeSpan Linger = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan SweepInterval = TimeSpan.FromSeconds(5);
 
@@ -39,7 +39,7 @@ internal sealed class FeedPool(
                 if (entries.Count >= MaxFeeds)
                 {
                     throw new InvalidOperationException(
-                        $"More than {MaxFeeds} different tokens are in use. Retry later.");
+                        $"More than {MaxFeeds} different sessions and tokens are in use. Retry later.");
                 }
 
                 var session = new ApiSession(token);

@@ -2,7 +2,7 @@ using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 
-/// <summary>What can be done about people and their tokens, in words.</summary>
+/// <summary>The actions on named API tokens, with their effects.</summary>
 public static class PeoplePlan
 {
     /// <summary>The permissions that can be granted, each with its description.</summary>
@@ -14,18 +14,26 @@ public static class PeoplePlan
         (Right.Administer, "Administer", "Manage users and permissions, and read the audit log"),
     ];
 
+    /// <summary>The lifetimes on offer, in days; 0 means no expiry.</summary>
+    public static readonly ImmutableArray<(int Days, string Text)> Lifetimes =
+        [(0, "never"), (1, "in 1 day"), (7, "in 7 days"), (30, "in 30 days"), (90, "in 90 days"), (365, "in 1 year")];
+
     /// <summary>A short list of a user's permissions.</summary>
     public static string Words(ImmutableArray<Right> rights) =>
         rights.All(right => right == Right.Read) ? "read-only"
             : string.Join(
                 ", ", Rights.Where(one => rights.Contains(one.Right)).Select(one => one.Name.ToLowerInvariant()));
 
-    public static CommandPlan Add(string name, ImmutableArray<Right> rights) => new(
-        $"Add user {name}?",
-        "Add user",
-        [$"Permissions: {Words(rights)}.", "The token is shown once. It works on all nodes, for sign-in and the API."],
+    public static CommandPlan Add(string name, ImmutableArray<Right> rights, DateTimeOffset? expiresAt) => new(
+        $"Create the token {name}?",
+        "Create token",
+        [
+            $"Permissions: {Words(rights)}.",
+            expiresAt is { } end ? $"It expires on {end.UtcDateTime:yyyy-MM-dd} (UTC)." : "It never expires.",
+            "The token is shown once. It works on all nodes.",
+        ],
         $"API token for {name}",
-        (_, _) => ClusterCommand.AddPerson(new PersonSettings { Name = name, Rights = rights }))
+        (_, _) => ClusterCommand.AddPerson(new PersonSettings { Name = name, Rights = rights, ExpiresAt = expiresAt }))
     {
         TakesReason = false, Secret = "token",
     };
@@ -43,17 +51,17 @@ public static class PeoplePlan
     public static CommandPlan Renew(Person person) => new(
         $"Rotate the token of {person.Name}?",
         "Rotate token",
-        ["The old token is revoked immediately on all nodes.", $"{person.Name} is signed out everywhere."],
+        [
+            "The old token is revoked immediately on all nodes, and its sessions end.",
+            person.ExpiresAt is null ? "The new token never expires." : "The new token has the same lifetime.",
+        ],
         $"New API token for {person.Name}",
         (_, _) => ClusterCommand.RenewToken(person.Id)) { TakesReason = false, Secret = "token" };
 
     public static CommandPlan Remove(Person person) => new(
-        $"Remove user {person.Name}?",
-        "Remove",
-        [
-            "The user's token is revoked immediately on all nodes.",
-            $"{person.Name} is signed out everywhere. Audit log entries are kept.",
-        ],
-        $"User {person.Name} removed.",
+        $"Delete the token {person.Name}?",
+        "Delete",
+        ["The token is revoked immediately on all nodes, and its sessions end.", "Audit log entries are kept."],
+        $"Token {person.Name} deleted.",
         (_, _) => ClusterCommand.RemovePerson(person.Id)) { TakesReason = false };
 }

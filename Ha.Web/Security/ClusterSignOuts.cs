@@ -65,9 +65,8 @@ internal sealed partial class ClusterSignOuts(ImmutableArray<ApiEndpoint> apis, 
 
     private async Task CheckAsync(string token, ClaimsPrincipal[] users)
     {
-        var query = string.Join('&', users.Select(static user => $"session={Session.Id(user)}"));
         var answers = await AskAllAsync(
-            api => new ApiSession(token).ReadAsync<Page<SignOut>>(api, $"{Route}?{query}", CancellationToken.None),
+            api => new ApiSession(token).FindSignOutsAsync(api, [.. users.Select(Session.Id)]),
             static answer => answer.Fault?.Kind != ApiFaultKind.Unreachable);
         if (answers.Count == apis.Length
             && answers.TrueForAll(static answer => answer.Fault?.Kind == ApiFaultKind.TokenRefused))

@@ -3,11 +3,12 @@ using System.Security.Claims;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Web.Security;
 
 /// <summary>
-/// A signed-in person: the API token, inside the encrypted cookie and nowhere else. A session ends
+/// A signed-in person: the bearer token, inside the encrypted cookie and nowhere else. A session ends
 /// <see cref="Lifetime"/> after signing in, however busy: long enough for a shift in front of a wallboard. Signing out
 /// ends it at once and everywhere.
 /// </summary>
@@ -18,15 +19,21 @@ internal static class Session
     private const string EndsClaim = "ha:ends";
     private const string IdClaim = "ha:session";
     private const string FromClaim = "ha:from";
+    private const string UserClaim = "ha:user";
 
-    public static ClaimsPrincipal Begin(string token, DateTimeOffset now, string from = "")
-    {
-        var ends = (now + Lifetime).ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
-        return new ClaimsPrincipal(new ClaimsIdentity(
-            [new Claim(TokenClaim, token), new Claim(EndsClaim, ends), new Claim(IdClaim, Guid.NewGuid().ToString("N")),
-                new Claim(FromClaim, from)],
-            CookieAuthenticationDefaults.AuthenticationScheme));
-    }
+    /// <summary>A session with an API token. The oldest APIs report no name, and call every token operator.</summary>
+    public static ClaimsPrincipal Begin(string token, DateTimeOffset now, string from = "", string? name = null) =>
+        Principal(token, now, from, name ?? "operator", Guid.NewGuid().ToString("N"));
+
+    /// <summary>A session that the API has issued. It has the API's id, so signing out revokes its token.</summary>
+    public static ClaimsPrincipal Begin(SignInResult session, DateTimeOffset now, string from) =>
+        Principal(session.Token!, now, from, session.Name, session.Session!, new Claim(UserClaim, "true"));
+
+    /// <summary>Whether the session began with a password or single sign-on, and not with an API token.</summary>
+    public static bool IsOfUser(ClaimsPrincipal person) => person.FindFirst(UserClaim) is not null;
+
+    /// <summary>The page to open after signing in. A crafted link may point to another host.</summary>
+    public static string LocalUrl(string? requested) => RedirectHttpResult.IsLocalUrl(requested) ? requested! : "/";
 
     /// <summary>The token of a signed-in person.</summary>
     /// <exception cref="InvalidOperationException">No user is signed in.</exception>
@@ -67,6 +74,14 @@ internal static class Session
             await cookie.HttpContext.SignOutAsync();
         }
     }
+
+    private static ClaimsPrincipal Principal(
+        string token, DateTimeOffset now, string from, string name, string id, params Claim[] more) =>
+        new(new ClaimsIdentity(
+        [
+            new(TokenClaim, token), new(IdClaim, id), new(FromClaim, from), new(ClaimTypes.Name, name),
+            new(EndsClaim, (now + Lifetime).ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture)), .. more,
+        ], CookieAuthenticationDefaults.AuthenticationScheme));
 
     private static long? Ends(ClaimsPrincipal person) =>
         long.TryParse(person.FindFirstValue(EndsClaim), CultureInfo.InvariantCulture, out var ends) ? ends : null;

@@ -25,13 +25,8 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
     /// <param name="token">What was typed.</param>
     /// <param name="address">Where the request comes from; tries are counted for each address.</param>
     /// <param name="cancellationToken">Ends the check when the browser has gone.</param>
-    public async Task<SignInRefusal?> CheckAsync(string? token, string address, CancellationToken cancellationToken)
+    public async Task<SignInRefusal?> CheckAsync(string token, string address, CancellationToken cancellationToken)
     {
-        if (string.IsNullOrEmpty(token))
-        {
-            return new SignInRefusal("Enter the API token.", []);
-        }
-
         if (token.Length > MaxTokenLength || token.Any(character => character is <= ' ' or > '~'))
         {
             return WrongToken;

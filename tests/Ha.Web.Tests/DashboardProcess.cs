@@ -17,6 +17,8 @@ internal sealed class DashboardProcess : IAsyncDisposable
 
     public Uri Address { get; private set; } = new($"http://127.0.0.1:{FreePort()}");
 
+    public int Id => process!.Id;
+
     /// <summary>Whether a test has killed or frozen it.</summary>
     public bool WasDisturbed { get; private set; }
 

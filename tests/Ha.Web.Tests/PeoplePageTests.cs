@@ -22,12 +22,12 @@ public sealed class PeoplePageTests(Browser browser, DashboardSite site) : Dashb
         await Assertions.Expect(page.GetByText("anna")).ToBeVisibleAsync();
         await page.AssertAccessibleAsync("one person");
 
-        await page.GetByLabel("Name").FillAsync("bert");
-        await page.GetByLabel("Fence").CheckAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Add user …" }).ClickAsync();
+        await page.GetByLabel("Token name").FillAsync("bert");
+        await page.GetByLabel("New token").GetByLabel("Fence").CheckAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Create token …" }).ClickAsync();
         var dialog = page.GetByRole(AriaRole.Dialog);
         await Assertions.Expect(dialog).ToContainTextAsync("Permissions: fence.");
-        await dialog.GetByRole(AriaRole.Button, new() { Name = "Add user" }).ClickAsync();
+        await dialog.GetByRole(AriaRole.Button, new() { Name = "Create token" }).ClickAsync();
 
         await Assertions.Expect(dialog).ToContainTextAsync("ha_new");
         await page.AssertAccessibleAsync("a new token");

@@ -124,6 +124,8 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         Console.Out.WriteLine($"Dashboard: https://{HostNetwork.InUrl(host)}:{DashboardFiles.WebPort}/, "
             + $"also on every other node and virtual IP; sign in with {token}, "
             + "unless `ha-api token --new` has replaced it on another node");
+        Console.Out.WriteLine("To sign in with a password, choose \"Create the first administrator\" on the sign-in "
+            + "page, or run `ha-api user add NAME --role administrator`");
     }
 
     private static IPAddress? Address(string text) =>

@@ -1,0 +1,29 @@
+using System.Text.Json;
+using Ha.Api.People;
+
+namespace Ha.Api.SignIn;
+
+/// <summary>
+/// A change by <c>ha-api user</c>. Only the service writes the accounts, so the command leaves the change in a file for
+/// it, and sends it to the other nodes as a message.
+/// </summary>
+/// <param name="Command">The command, for the audit log.</param>
+/// <param name="Account">The changed record.</param>
+internal sealed record AccountChange(string Command, AccountRecord Account)
+{
+    public const string RequestTopic = "account-change";
+    public const string ConfirmationTopic = "account-changed";
+
+    /// <summary>The files of changes that the service has not applied yet, oldest first.</summary>
+    public static IEnumerable<string> Pending(ApiOptions options) => Directory.Exists(options.OwnDirectory)
+        ? Directory.GetFiles(options.OwnDirectory, "account-change-*.json").Order(StringComparer.Ordinal) : [];
+
+    /// <exception cref="JsonException">The text is not a change.</exception>
+    public static AccountChange Parse(string text) =>
+        JsonSerializer.Deserialize(text, ApiJson.Shared.AccountChange) is { Account: not null } change
+            ? change : throw new JsonException("The change contains no user.");
+
+    public string FileIn(ApiOptions options) => options.OwnFile($"account-change-{Account.ChangedAt}.json");
+
+    public string Serialize() => JsonSerializer.Serialize(this, ApiJson.Shared.AccountChange);
+}

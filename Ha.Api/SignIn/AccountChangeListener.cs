@@ -1,0 +1,82 @@
+using System.Text.Json;
+using Ha.Api.Agent;
+using Ha.Api.People;
+
+namespace Ha.Api.SignIn;
+
+/// <summary>
+/// The service's side of <c>ha-api user</c>. It confirms a change on this node by deleting its file, and one from
+/// another node by returning the message.
+/// </summary>
+internal sealed class AccountChangeListener(
+    AccountStore accounts, AuditLog audit, AgentClient agent, ApiOptions options, ILogger<AccountChangeListener> log)
+    : BackgroundService
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
+
+    private readonly HashSet<string> audited = [];
+    private bool faultLogged;
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        await Task.Yield();
+        using var news = agent.Listen(eventCapacity: 0);
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            Try(() =>
+            {
+                foreach (var file in AccountChange.Pending(options)) Try(() => Apply(file));
+            });
+            foreach (var message in news.Take().Messages.Where(static one => one.Topic == AccountChange.RequestTopic))
+                await ConfirmAsync(message, stoppingToken);
+            await news.WaitAsync(PollInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    // On a full disk the file stays, so that the change survives a restart.
+    private void Apply(string file)
+    {
+        var change = AccountChange.Parse(File.ReadAllText(file));
+        var before = accounts.Find(change.Account.Id);
+        var isStored = accounts.Apply(new([change.Account], []));
+        if (audited.Add(file))
+        {
+            var note = new AuditNote();
+            AuditAccounts.Record(note, before, change.Account);
+            audit.NoteCommand(change.Command, note);
+        }
+
+        if (!isStored) return;
+        File.Delete(file);
+        audited.Remove(file);
+    }
+
+    private void Try(Action access)
+    {
+        try
+        {
+            access();
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
+        {
+            if (!faultLogged) log.AccountChangeUnreadable(options.OwnDirectory, error.Message);
+            faultLogged = true;
+        }
+    }
+
+    private async Task ConfirmAsync(PeerMessage request, CancellationToken cancel)
+    {
+        try
+        {
+            accounts.Apply(new([AccountChange.Parse(request.Text).Account], []));
+            await agent.AskAsync(new ControlRequest
+            {
+                Id = 1, Method = ControlMethod.Tell, Message = request with { Topic = AccountChange.ConfirmationTopic },
+            }, cancel);
+        }
+        catch (Exception error) when (error is JsonException or AgentUnavailableException)
+        {
+            // The command repeats its request, and then names this node as unconfirmed.
+        }
+    }
+}

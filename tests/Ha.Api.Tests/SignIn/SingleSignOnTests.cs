@@ -1,0 +1,137 @@
+using System.Net;
+using System.Security.Cryptography;
+using Microsoft.IdentityModel.Tokens;
+using static Ha.Api.Tests.SignIn.SignInSteps;
+
+namespace Ha.Api.Tests.SignIn;
+
+/// <summary>The API alone decides whether a provider's user gets in, and with which role.</summary>
+public sealed class SingleSignOnTests : IAsyncLifetime
+{
+    private const string Path = "/api/v1/single-sign-on";
+    private const string Secret = "the-client-secret";
+
+    private MockProvider provider = null!;
+    private ApiApplication s1 = null!;
+    private SingleSignOnSettings settings = null!;
+
+    public async Task InitializeAsync()
+    {
+        (provider, s1) = (await MockProvider.StartAsync(), await StartNodeAsync("s1"));
+        settings = new()
+        {
+            Issuer = provider.Issuer, ClientId = MockProvider.ClientId,
+            Groups = [new("staff", UserRole.Viewer), new("ops", UserRole.Operator)],
+        };
+        await Configure(s1, settings with { ClientSecret = Secret }).ReadAsync<SingleSignOnStatus>();
+    }
+
+    public async Task DisposeAsync()
+    {
+        await s1.DisposeAsync();
+        await provider.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task InvalidOrReplayedIdTokens_AndUsersWithoutAMappedGroup_AreDeniedAndAudited()
+    {
+        using var otherKey = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        Action<SecurityTokenDescriptor>[] faults =
+        [
+            token => token.Issuer = "https://other.test",
+            token => token.Audience = "another client",
+            token => token.Claims["azp"] = "another client",
+            token => token.SigningCredentials = new(new ECDsaSecurityKey(otherKey), "ES256"),
+            token => token.SigningCredentials = null,
+            token => (token.NotBefore, token.Expires) = (DateTime.UtcNow.AddHours(-2), DateTime.UtcNow.AddHours(-1)),
+            token => token.IssuedAt = DateTime.UtcNow.AddHours(-1),
+            token => token.Claims["nonce"] = "another nonce",
+            token => token.Claims.Remove("sub"),
+            token => token.Claims["groups"] = "Ops",
+            token => token.Claims.Remove("groups"),
+        ];
+
+        foreach (var fault in faults) Assert.Equal(403, await Redeem(s1, provider.Grant(["ops"], fault)).StatusAsync());
+        var grant = provider.Grant(["ops"]);
+        Assert.Equal("olga (sso)", (await Redeem(s1, grant).ReadAsync<SignInResult>()).Name);
+        Assert.Equal(403, await Redeem(s1, grant).StatusAsync());
+
+        var denied = (await s1.AuditAsync()).Where(entry => entry.Status == 403).ToList();
+        Assert.Equal(faults.Length + 1, denied.Count);
+        Assert.All(denied, entry => Assert.NotNull(entry.Reason));
+    }
+
+    [Fact]
+    public async Task Session_HasTheHighestRoleOnEveryNode_AndARemovedGroupStaysRemovedAfterAPartition()
+    {
+        await using var s2 = await StartNodeAsync("s2");
+        Connect(s1, s2, view: 2);
+        await ConvergeAsync(s1, s2);
+        s1.Agent.Partition();
+        s2.Agent.Partition();
+
+        var session = await Redeem(s1, provider.Grant(["staff", "ops", "other"])).ReadAsync<SignInResult>();
+        Assert.Equal([Right.Read, Right.Operate], await s2.RightsAsync(session.Token));
+
+        await Configure(s1, settings with { Groups = [settings.Groups[0]] }).ReadAsync<SingleSignOnStatus>();
+        await Configure(s2, settings with { Label = "Company" }).ReadAsync<SingleSignOnStatus>();
+        Connect(s1, s2, view: 3);
+        await ConvergeAsync(s1, s2);
+        Assert.Equal([Right.Read], await s2.RightsAsync(session.Token));
+        Assert.Equal(new(false, "Company"), await s1.SendAsync(null, "GET", "/auth/v1/methods").ReadAsync<SignInMethods>());
+
+        Assert.Equal(204, await s1.SendAsync(s1.Token, "DELETE", Path).StatusAsync());
+        await ConvergeAsync(s1, s2);
+        Assert.Empty(await s2.RightsAsync(session.Token));
+    }
+
+    [Fact]
+    public async Task Settings_AreValidated_RevealNoSecret_AndGrantNothingThatTheCallerLacks()
+    {
+        var clerk = await PeopleTests.AddAsync(s1.Client, """{"name":"clerk","rights":["administer","configure"]}""");
+        var viewersOnly = settings with { Groups = [settings.Groups[0]] };
+
+        Assert.Equal(403, await s1.SendAsync(clerk.Token, "PUT", Path, viewersOnly).StatusAsync());
+        Assert.Equal(403, await s1.SendAsync(clerk.Token, "DELETE", Path).StatusAsync());
+        Assert.Equal(403, await Configure(
+            s1, settings with { Groups = [new("ops", UserRole.Administrator)], Fencing = true }).StatusAsync());
+        foreach (var (invalid, pointer) in ((SingleSignOnSettings, string)[])
+        [
+            (settings with { Issuer = "https://other.test" }, "/clientSecret"),
+            (settings with { Issuer = "http://other.test" }, "/issuer"),
+            (settings with { Scopes = "profile" }, "/scopes"),
+            (settings with { Groups = [] }, "/groups"),
+            (settings with { Groups = [settings.Groups[0], settings.Groups[0]] }, "/groups/1/group"),
+        ])
+        {
+            var problem = await ApiApplication.ProblemAsync(
+                await Configure(s1, invalid), HttpStatusCode.BadRequest, "malformed-request");
+            Assert.Equal(pointer, Assert.Single(problem.Errors).Pointer);
+        }
+
+        Assert.True((await Configure(s1, viewersOnly).ReadAsync<SingleSignOnStatus>()).HasClientSecret);
+        foreach (var path in (string[])[Path, "/api/v1/audit/export", "/auth/v1/provider"])
+            Assert.DoesNotContain(Secret, await s1.Client.GetStringAsync(path), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task ProviderIsDown_ItsSessionsAndPasswordsKeepWorking()
+    {
+        await s1.AddUserAsync("anna", UserRole.Viewer);
+        var session = await Redeem(s1, provider.Grant(["staff"])).ReadAsync<SignInResult>();
+        Assert.Equal(200, await s1.SendAsync(s1.Token, "POST", $"{Path}/test").StatusAsync());
+
+        await provider.StopAsync();
+
+        Assert.Equal(503, await s1.SendAsync(null, "GET", "/auth/v1/provider").StatusAsync());
+        Assert.Equal(503, await s1.SendAsync(s1.Token, "POST", $"{Path}/test").StatusAsync());
+        Assert.NotEmpty(await s1.RightsAsync(session.Token));
+        Assert.NotEmpty(await s1.RightsAsync((await s1.SignInAsync("anna")).Token));
+    }
+
+    private static Task<HttpResponseMessage> Configure(ApiApplication node, SingleSignOnSettings settings) =>
+        node.SendAsync(node.Token, "PUT", Path, settings);
+
+    private static Task<HttpResponseMessage> Redeem(ApiApplication node, ProviderSignIn grant) =>
+        node.SendAsync(null, "POST", "/auth/v1/provider", grant);
+}

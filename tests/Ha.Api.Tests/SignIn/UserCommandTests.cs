@@ -1,0 +1,75 @@
+using Ha.Api.People;
+using Ha.Tests;
+using static Ha.Api.Tests.SignIn.SignInSteps;
+
+namespace Ha.Api.Tests.SignIn;
+
+/// <summary><c>ha-api user</c> against running APIs.</summary>
+public sealed class UserCommandTests
+{
+    private const string Key = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXQ";
+
+    [Fact]
+    public async Task AddResetAndRemoveTotp_ApplyOnEveryNodeBeforeTheCommandEnds()
+    {
+        await using var s1 = await StartNodeAsync("s1");
+        await using var s2 = await StartNodeAsync("s2");
+        Connect(s1, s2, view: 2);
+
+        Assert.Equal(0, await RunAsync(s1, Password, "add", "anna", "--role", "administrator"));
+        var session = await s2.SignInAsync("anna");
+        Assert.Equal(Rights.All, await s1.RightsAsync(session.Token));
+        await s2.SendAsync(session.Token, "PUT", "/api/v1/account/totp", new TotpEnrollment(Password, Key, Totp.Code(Key)))
+            .ReadAsync<UserAccount>();
+
+        Assert.Equal(0, await RunAsync(s2, OtherPassword, "reset-password", "anna"));
+        Assert.Empty(await s1.RightsAsync(session.Token));
+        Assert.NotNull((await s1.SignInAsync("anna", OtherPassword)).Challenge);
+        Assert.Equal(0, await RunAsync(s2, "", "remove-totp", "anna"));
+        Assert.Equal(0, await RunAsync(s2, "", "set-role", "anna", "--role=viewer"));
+        Assert.Equal([Right.Read], await s1.RightsAsync((await s1.SignInAsync("anna", OtherPassword)).Token));
+
+        Assert.Equal(1, await RunAsync(s1, "short", "reset-password", "anna"));
+        Assert.Equal(1, await RunAsync(s1, Password, "reset-password", "bert"));
+        Assert.Equal(1, await RunAsync(s1, Password, "add", "Anna", "--role", "viewer"));
+        Assert.Contains(await s2.AuditAsync(), entry =>
+            entry is { Request: "ha-api user reset-password", Target.Name: "anna", Changes: [{ Name: "password" }] });
+    }
+
+    [Fact]
+    public async Task WithoutAnAgent_TheChangeIsUnconfirmedButTheLocalApiAppliesIt()
+    {
+        await using var api = await ApiApplication.StartAsync(withAgent: false);
+
+        Assert.Equal(3, await RunAsync(api, Password, "add", "anna", "--role", "viewer"));
+        Assert.Equal(3, await RunAsync(api, OtherPassword, "reset-password", "anna"));
+
+        await Until.TrueAsync(() => !Api.SignIn.AccountChange.Pending(new() { StateDirectory = api.StateDirectory }).Any(),
+            "the API has taken both changes");
+        Assert.NotNull((await api.SignInAsync("anna", OtherPassword)).Token);
+    }
+
+    [Theory]
+    [InlineData("user")]
+    [InlineData("user", "add", "anna")]
+    [InlineData("user", "add", "anna", "--role", "root")]
+    [InlineData("user", "reset-password")]
+    [InlineData("user", "reset-password", "anna", Password)]
+    [InlineData("user", "remove-totp", "anna", "--role", "viewer")]
+    public void InvalidArguments_AreAUsageErrorThatRepeatsNoPassword(params string[] args)
+    {
+        var line = CommandLine.Parse(args);
+
+        Assert.Equal(Verb.Wrong, line.Verb);
+        Assert.DoesNotContain(Password, line.Error, StringComparison.Ordinal);
+    }
+
+    private static async Task<int> RunAsync(ApiApplication node, string input, params string[] args)
+    {
+        using var output = new StringWriter();
+        using var reader = new StringReader(input + "\n");
+        return await Startup.RunAsync(CommandLine.Parse(
+            ["user", .. args, "--state-dir", node.StateDirectory, "--runtime-dir", node.RuntimeDirectory,
+                "--Api:RenewalSeconds=120"]), output, output, reader);
+    }
+}
