@@ -74,7 +74,8 @@ internal sealed class AuditLog(
         Store(new()
         {
             AtMicroseconds = clock.GetUtcNow().ToMicroseconds(),
-            Tag = AuditKey.NewTag(isMinor: isSignIn || status >= 300 || Rights.NeededBy(endpoint.Metadata) == Right.Read),
+            Tag = AuditKey.NewTag(
+                isMinor: isSignIn || status >= 300 || Rights.NeededBy(endpoint.Metadata) == Right.Read),
             Node = agent.State.Snapshot?.Node,
             Actor = actor,
             From = AddressOf(context),

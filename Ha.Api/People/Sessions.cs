@@ -85,7 +85,8 @@ internal sealed class Sessions(
         var signed = $"{Prefix}{owner}.{stamp}.{Base64Url.EncodeToString(content)}";
         var token = $"{signed}.{Mac(signed, key)}";
         var result = new SignInResult { Name = name, ExpiresAt = DateTimeOffset.FromUnixTimeSeconds(claims.ExpiresAt) };
-        return claims.NeedsCode ? result with { Challenge = token } : result with { Token = token, Session = claims.Id };
+        return claims.NeedsCode
+            ? result with { Challenge = token } : result with { Token = token, Session = claims.Id };
     }
 
     private SessionClaims? Verify(string token, string key)

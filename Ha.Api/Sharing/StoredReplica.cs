@@ -11,7 +11,7 @@ internal interface IMergeable<T> : IReplicated
     T Merge(T other);
 }
 
-/// <summary>Replicated records that are held in memory and stored in one private file. A deletion always wins.</summary>
+/// <summary>Replicated records, held in memory and stored in one private file. A deletion always wins.</summary>
 internal abstract class StoredReplica<T> : SharedAmongNodes<T> where T : class, IMergeable<T>
 {
     private static readonly JsonTypeInfo<Replica<T>> Shape =
@@ -67,7 +67,7 @@ internal abstract class StoredReplica<T> : SharedAmongNodes<T> where T : class, 
     public T? Find(string id) => known.Records.FirstOrDefault(record => record.Id == id);
 
     /// <summary>Stores and replicates a local change. If the write fails, it throws and changes nothing.</summary>
-    /// <param name="change">Returns the changed records and deleted ids, or null. No other change runs meanwhile.</param>
+    /// <param name="change">Returns the changed records and deleted ids, or null. It runs under the lock.</param>
     public void Change(Func<Replica<T>?> change)
     {
         lock (gate)

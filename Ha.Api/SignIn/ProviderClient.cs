@@ -21,8 +21,8 @@ internal sealed class ProviderException(string message, bool isUnavailable = fal
 }
 
 /// <summary>
-/// The requests to the OpenID Connect provider. No field has a type of IdentityModel, so its assemblies load only at
-/// the first use. Metadata and keys are read for each sign-in, which also covers key rotation.
+/// The requests to the OpenID Connect provider. Nothing is cached: metadata and keys are read for each sign-in, which
+/// covers key rotation and costs no memory while single sign-on is not in use.
 /// </summary>
 internal sealed class ProviderClient(TimeProvider clock) : IDisposable
 {
@@ -71,7 +71,8 @@ internal sealed class ProviderClient(TimeProvider clock) : IDisposable
                     throw new ProviderException("The UserInfo response describes another user than the ID token.");
             }
 
-            return new ProviderUser(subject, Values("preferred_username").Concat(Values("email")).FirstOrDefault(subject),
+            return new ProviderUser(
+                subject, Values("preferred_username").Concat(Values("email")).FirstOrDefault(subject),
                 [.. Values(provider.Options.GroupsClaim)]);
 
             IEnumerable<string> Values(string claim) => sources.SelectMany(source => Texts(source, claim));

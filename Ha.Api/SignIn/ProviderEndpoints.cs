@@ -51,7 +51,8 @@ internal static class ProviderEndpoints
             var isKept = isSameClient
                 && before!.Groups.Keys.Union(settings.Groups.Select(group => group.Group)).Count() <= MaxKnownGroups;
             after = (isKept ? before! : ProviderRecord.Create(settings.Issuer, settings.ClientId,
-                    isSameClient ? before!.ClientSecret.Value : "", ChangeStamp.After(before?.ChangedAt ?? 0, store.Now)))
+                    isSameClient ? before!.ClientSecret.Value : "",
+                    ChangeStamp.After(before?.ChangedAt ?? 0, store.Now)))
                 .With(settings, fencing, store.Node, store.Now);
             problem = Denial(before, context) ?? Denial(after, context);
             if (!isSameClient && settings.ClientSecret is null && before is { ClientSecret.Value.Length: > 0 })
@@ -112,7 +113,8 @@ internal static class ProviderEndpoints
             ? new("/scopes", "Must include 'openid'.") : null),
         Check(settings.GroupsClaim, "/groupsClaim"),
         settings.Groups.Length is 0 or > MaxGroups ? new("/groups", $"Must have 1 to {MaxGroups} groups.") : null,
-        .. settings.Groups.Take(MaxGroups).Select((mapping, index) => Check(mapping?.Group ?? "", $"/groups/{index}/group")
+        .. settings.Groups.Take(MaxGroups).Select((mapping, index) =>
+            Check(mapping?.Group ?? "", $"/groups/{index}/group")
             ?? (settings.Groups.Take(index).Any(other => other?.Group == mapping!.Group)
                 ? new($"/groups/{index}/group", "The group is listed twice.") : null)),
     ]);

@@ -137,7 +137,8 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
             var nodes = await RenewalRollout.RunAsync(options, new(AccountChange.RequestTopic, change.Serialize()),
                 AccountChange.ConfirmationTopic, () => !File.Exists(change.FileIn(options)));
             foreach (var (node, confirmed) in nodes)
-                await report.WriteLineAsync($"{node.Name}: {(confirmed ? "applied" : $"NOT CONFIRMED. {Cause(node)}")}");
+                await report.WriteLineAsync(
+                    $"{node.Name}: {(confirmed ? "applied" : $"NOT CONFIRMED. {Cause(node)}")}");
             return nodes.TrueForAll(static node => node.Confirmed) ? Done : Incomplete;
         }
         catch (AgentUnavailableException error)

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.Tokens;
 
-/// <summary>Sends a change from the command line to the APIs of the other nodes and collects the confirmations.</summary>
+/// <summary>Sends a command's change to the APIs of the other nodes and collects the confirmations.</summary>
 internal static class RenewalRollout
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);

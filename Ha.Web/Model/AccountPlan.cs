@@ -22,7 +22,7 @@ public static class AccountPlan
     {
         var verb = user.Disabled ? "Enable" : "Disable";
         return Plan($"{verb} user {user.Name}?", verb,
-            [user.Disabled ? $"{user.Name} can sign in again." : $"{SignedOut(user)} Signing in is no longer possible."],
+            [user.Disabled ? $"{user.Name} can sign in again." : $"{SignedOut(user)} New sign-ins are rejected."],
             $"User {user.Name} {verb.ToLowerInvariant()}d.",
             new(HttpMethod.Put, PathOf(user), new AccountSettings
             {
@@ -32,7 +32,8 @@ public static class AccountPlan
 
     public static CommandPlan ResetPassword(UserAccount user, string password) => Plan(
         $"Reset the password of {user.Name}?", "Reset password", ["The old password stops working.", SignedOut(user)],
-        $"Password of {user.Name} reset.", new(HttpMethod.Put, $"{PathOf(user)}/password", new PasswordReset(password)));
+        $"Password of {user.Name} reset.",
+        new(HttpMethod.Put, $"{PathOf(user)}/password", new PasswordReset(password)));
 
     public static CommandPlan RemoveTotp(UserAccount user) => Plan(
         $"Remove the authenticator of {user.Name}?", "Remove authenticator",

@@ -66,7 +66,8 @@ internal sealed class AccountClient(ImmutableArray<ApiEndpoint> apis, TimeProvid
         var first = responsive;
         foreach (var api in apis.OrderBy(api => api != first))
         {
-            var answer = await session.SendAsync<T>(api, request with { For = AddressOf(context) }, context.RequestAborted);
+            var answer = await session.SendAsync<T>(
+                api, request with { For = AddressOf(context) }, context.RequestAborted);
             // An older release rejects the routes that it lacks with 401.
             if (answer.Fault is not
                 { Status: null or HttpStatusCode.Unauthorized or HttpStatusCode.ServiceUnavailable }) return answer;

@@ -21,8 +21,6 @@ internal sealed class ServerProcess : IAsyncDisposable
         process.BeginErrorReadLine();
     }
 
-    public int Id => process.Id;
-
     /// <summary>Waits for a line that contains the text, and returns what follows it.</summary>
     public async Task<string> ReadAfterAsync(string text)
     {

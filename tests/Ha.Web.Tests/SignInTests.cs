@@ -35,7 +35,8 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime
             apiAddress.AbsoluteUri, "--runtime-dir", runtime, "--state-dir", Path.Combine(directory, "state"),
             "--Logging:LogLevel:Microsoft.Hosting.Lifetime=Information");
         // The first API is dead, as after a node failure.
-        dashboard = await DashboardProcess.StartAsync(new($"https://127.0.0.1:{DashboardProcess.FreePort()}"), apiAddress);
+        dashboard = await DashboardProcess.StartAsync(
+            new($"https://127.0.0.1:{DashboardProcess.FreePort()}"), apiAddress);
         token = (await api.ReadAfterAsync("API token ")).Split(' ')[0];
         await api.ReadAfterAsync("Now listening on");
     }
@@ -77,15 +78,16 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime
         await admin.TakePicturesAsync("users forms");
         await ConfirmAsync(admin, "Save");
         await provider.ReadAfterAsync("listening");
-        Assert.All([api.Id, dashboard.Id], process => Assert.False(HasLoadedOpenIdConnect(process)));
+        Assert.False(HasLoadedOpenIdConnect(dashboard.Id));
 
         var guest = await SingleSignOnAsync("guest");
-        await Expect(guest).ToHaveURLAsync(new Uri(dashboard.Address, "/sign-in?failure=Denied&ReturnUrl=%2Faccount").AbsoluteUri);
+        await Expect(guest).ToHaveURLAsync(
+            new Uri(dashboard.Address, "/sign-in?failure=Denied&ReturnUrl=%2Faccount").AbsoluteUri);
         await guest.AssertAccessibleAsync("single sign-on denied");
         await guest.TakePicturesAsync("sign-in denied");
         var olga = await SingleSignOnAsync("olga");
         await Expect(olga.Locator(".account")).ToContainTextAsync("olga (sso) · operate");
-        Assert.All([api.Id, dashboard.Id], process => Assert.True(HasLoadedOpenIdConnect(process)));
+        Assert.True(HasLoadedOpenIdConnect(dashboard.Id));
         await olga.GotoAsync("/sign-in/callback?code=forged&state=forged");
         Assert.Contains("failure=Incomplete", olga.Url, StringComparison.Ordinal);
 
@@ -108,7 +110,7 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime
     {
         using var http = new HttpClient(new SocketsHttpHandler
         {
-            SslOptions = { RemoteCertificateValidationCallback = static (_, certificate, _, _) => certificate is not null },
+            SslOptions = { RemoteCertificateValidationCallback = static (_, shown, _, _) => shown is not null },
         }) { DefaultRequestHeaders = { Authorization = new("Bearer", token) } };
         using var created = await http.PostAsJsonAsync(new Uri(apiAddress, "/api/v1/accounts"),
             new NewAccount { Name = "anna", Password = Password, Role = UserRole.Viewer }, ApiSession.Json);

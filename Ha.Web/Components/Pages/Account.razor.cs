@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Ha.Web.Components.Pages;
 
-/// <summary>The user's own password and authenticator. Rendered without a circuit, because it sets the cookie.</summary>
+/// <summary>The user's password and authenticator. Rendered without a circuit, because it sets the cookie.</summary>
 public sealed partial class Account
 {
     private const string Base32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";

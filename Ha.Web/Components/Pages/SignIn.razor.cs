@@ -109,8 +109,9 @@ public sealed partial class SignIn
     private async Task UseTokenAsync(string token)
     {
         refusal = await Gate.CheckAsync(token, Address, Context.RequestAborted);
-        if (refusal is null)
-            await EnterAsync(Session.Begin(token, Time.GetUtcNow(), Address, (await Accounts.CallerAsync(token))?.Name));
+        if (refusal is not null) return;
+        var caller = await Accounts.CallerAsync(token);
+        await EnterAsync(Session.Begin(token, Time.GetUtcNow(), Address, caller?.Name));
     }
 
     private async Task SendAsync(string step, object credentials)

@@ -25,7 +25,8 @@ public sealed class ExpiringTokenTests
         s1.Restart();
 
         Assert.DoesNotContain("a-", Assert.Single(older.Users).Sha256, StringComparison.Ordinal);
-        Assert.DoesNotContain("a-second", File.ReadAllText(s1.Options.OwnFile("people.json")), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "a-second", File.ReadAllText(s1.Options.OwnFile("people.json")), StringComparison.Ordinal);
         Assert.All([s1, s3], node => Assert.Equal(("renamed", "a-second", Start + 10 + Day),
             node.Store.All.Records.Select(token => (token.Name, token.Sha256, token.ExpiresAt ?? 0)).Single()));
     }

@@ -32,7 +32,8 @@ public sealed class PasswordTests
         await s2.SendAsync(s2.Token, "PUT", $"{Accounts}/{anna.Id}", new AccountSettings { Role = UserRole.Viewer })
             .ReadAsync<UserAccount>();
         Assert.Equal([Right.Read], await s2.RightsAsync(session.Token));
-        Assert.DoesNotContain(Password, await File.ReadAllTextAsync(s2.StateFile("accounts.json")), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            Password, await File.ReadAllTextAsync(s2.StateFile("accounts.json")), StringComparison.Ordinal);
         Assert.False(File.Exists(s1.StateFile("people.json")));
     }
 
@@ -59,7 +60,8 @@ public sealed class PasswordTests
 
         foreach (var disabled in (bool[])[true, false])
         {
-            await s1.SendAsync(s1.Token, "PUT", path, new AccountSettings { Role = UserRole.Viewer, Disabled = disabled })
+            await s1.SendAsync(
+                s1.Token, "PUT", path, new AccountSettings { Role = UserRole.Viewer, Disabled = disabled })
                 .ReadAsync<UserAccount>();
             await ConvergeAsync(s1, s2);
             await EndsAsync(third);
@@ -93,7 +95,8 @@ public sealed class PasswordTests
         s1.Agent.Partition();
         s2.Agent.Partition();
 
-        await s1.SendAsync(s1.Token, "PUT", $"{path}/password", new PasswordReset(OtherPassword)).ReadAsync<UserAccount>();
+        await s1.SendAsync(s1.Token, "PUT", $"{path}/password", new PasswordReset(OtherPassword))
+            .ReadAsync<UserAccount>();
         await SetRoleAsync(s1, UserRole.Viewer);
         await s1.AddUserAsync("bert", UserRole.Viewer);
         var later = await s2.SendAsync(session.Token, "PUT", "/api/v1/account/password",
@@ -129,7 +132,8 @@ public sealed class PasswordTests
         Assert.Null(step.Token);
         Assert.Empty(await s1.RightsAsync(step.Challenge));
         Assert.Equal(400, await Verify(s1, session.Token!, next).StatusAsync());
-        Assert.NotEmpty(await s1.RightsAsync((await Verify(s1, step.Challenge!, next).ReadAsync<SignInResult>()).Token));
+        Assert.NotEmpty(
+            await s1.RightsAsync((await Verify(s1, step.Challenge!, next).ReadAsync<SignInResult>()).Token));
         await ConvergeAsync(s1, s2);
         foreach (var code in (string[])[next, enrolled, $"+{next}", $"0{next}", ""])
             Assert.Equal(403, await Verify(s2, step.Challenge!, code).StatusAsync());
@@ -200,7 +204,8 @@ public sealed class PasswordTests
         await using var api = await ApiApplication.StartAsync();
         await api.AddUserAsync("anna", UserRole.Viewer);
         var end = DateTimeOffset.UtcNow.AddHours(12);
-        var token = await api.SendAsync(api.Token, "POST", "/api/v1/users", new PersonSettings { Name = "ci", ExpiresAt = end })
+        var token = await api.SendAsync(
+            api.Token, "POST", "/api/v1/users", new PersonSettings { Name = "ci", ExpiresAt = end })
             .ReadAsync<Person>();
         var clock = new MovableClock();
         var sessions = ActivatorUtilities.CreateInstance<Sessions>(api.Parts, clock);
@@ -227,11 +232,14 @@ public sealed class PasswordTests
 
         Assert.Equal(Rights.OfFirstToken.AsEnumerable(), anna.Rights);
         Assert.Equal(403, await api.SendAsync(api.Token, "POST", Accounts, user with { Fencing = true }).StatusAsync());
-        Assert.Equal(403, await api.SendAsync(clerk, "POST", Accounts, user with { Role = UserRole.Operator }).StatusAsync());
-        Assert.Equal(403, await api.SendAsync(clerk, "PUT", $"{path}/password", new PasswordReset(OtherPassword)).StatusAsync());
+        Assert.Equal(
+            403, await api.SendAsync(clerk, "POST", Accounts, user with { Role = UserRole.Operator }).StatusAsync());
+        Assert.Equal(
+            403, await api.SendAsync(clerk, "PUT", $"{path}/password", new PasswordReset(OtherPassword)).StatusAsync());
         Assert.Equal(403, await api.SendAsync(clerk, "DELETE", $"{path}/totp").StatusAsync());
         Assert.Equal(403, await api.SendAsync(clerk, "DELETE", path).StatusAsync());
-        Assert.Equal(201, await api.SendAsync(clerk, "POST", Accounts, user with { Role = UserRole.Viewer }).StatusAsync());
+        Assert.Equal(
+            201, await api.SendAsync(clerk, "POST", Accounts, user with { Role = UserRole.Viewer }).StatusAsync());
     }
 
     [Fact]
@@ -254,7 +262,8 @@ public sealed class PasswordTests
             ("/auth/v1/password", "{}", 400), ("/auth/v1/totp", "{}", 400), ("/auth/v1/provider", "{}", 400),
         ])
         {
-            Assert.Equal((body, status), (body, await api.Client.PostAsync(path, CommandTests.Json(body)).StatusAsync()));
+            Assert.Equal(
+                (body, status), (body, await api.Client.PostAsync(path, CommandTests.Json(body)).StatusAsync()));
         }
     }
 

@@ -78,7 +78,8 @@ public sealed class SingleSignOnTests : IAsyncLifetime
         Connect(s1, s2, view: 3);
         await ConvergeAsync(s1, s2);
         Assert.Equal([Right.Read], await s2.RightsAsync(session.Token));
-        Assert.Equal(new(false, "Company"), await s1.SendAsync(null, "GET", "/auth/v1/methods").ReadAsync<SignInMethods>());
+        Assert.Equal(
+            new(false, "Company"), await s1.SendAsync(null, "GET", "/auth/v1/methods").ReadAsync<SignInMethods>());
 
         Assert.Equal(204, await s1.SendAsync(s1.Token, "DELETE", Path).StatusAsync());
         await ConvergeAsync(s1, s2);

@@ -19,7 +19,8 @@ public sealed class UserCommandTests
         Assert.Equal(0, await RunAsync(s1, Password, "add", "anna", "--role", "administrator"));
         var session = await s2.SignInAsync("anna");
         Assert.Equal(Rights.All, await s1.RightsAsync(session.Token));
-        await s2.SendAsync(session.Token, "PUT", "/api/v1/account/totp", new TotpEnrollment(Password, Key, Totp.Code(Key)))
+        await s2.SendAsync(
+            session.Token, "PUT", "/api/v1/account/totp", new TotpEnrollment(Password, Key, Totp.Code(Key)))
             .ReadAsync<UserAccount>();
 
         Assert.Equal(0, await RunAsync(s2, OtherPassword, "reset-password", "anna"));
@@ -44,7 +45,8 @@ public sealed class UserCommandTests
         Assert.Equal(3, await RunAsync(api, Password, "add", "anna", "--role", "viewer"));
         Assert.Equal(3, await RunAsync(api, OtherPassword, "reset-password", "anna"));
 
-        await Until.TrueAsync(() => !Api.SignIn.AccountChange.Pending(new() { StateDirectory = api.StateDirectory }).Any(),
+        await Until.TrueAsync(
+            () => !Api.SignIn.AccountChange.Pending(new() { StateDirectory = api.StateDirectory }).Any(),
             "the API has taken both changes");
         Assert.NotNull((await api.SignInAsync("anna", OtherPassword)).Token);
     }
