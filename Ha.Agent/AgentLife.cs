@@ -61,6 +61,7 @@ internal sealed class AgentLife : IDisposable
     private readonly DocumentCheck documents;
     private readonly DocumentReader reader;
     private readonly DocumentQuestions questions;
+    private readonly AgentRequests agents;
     private readonly ArchiveProcess archives;
     private readonly PingNodes pings;
     private readonly ClientTrafficWatch traffic;
@@ -134,7 +135,10 @@ internal sealed class AgentLife : IDisposable
         safety = new SafetyDevices(surroundings, place, watchdog.Open, options.Configuration.Safety);
         var facts = new ClusterFacts(settings.Nodes, settings.Deadtime, settings.Keepalive, options.HasWatchdog);
         reader = new DocumentReader(facts, () => store.Current.Current?.Document);
-        documents = new DocumentCheck(facts, new ResourceCheck(environment, new AgentInventory(environment, groups)),
+        var inventory = new AgentInventory(environment, groups);
+        agents = new AgentRequests(
+            inventory, safety.Fences.Agents, safety.Fences.Tester, () => store.Current.Current?.Document);
+        documents = new DocumentCheck(facts, new ResourceCheck(environment, inventory),
             safety.Fences.Check, () => store.Current.Current?.Document)
         {
             Node = node,
@@ -247,6 +251,7 @@ internal sealed class AgentLife : IDisposable
             SupportBundle = archives.SupportBundle,
             Incidents = () => incidents.Recent, Files = new FileRequests(managed.Files).Respond,
             Services = managed.Requests.RespondAsync, Certificates = managed.Certificates.Respond,
+            Agents = agents.RespondAsync,
         });
         using var signals = new AgentSignals(stops.Take);
 

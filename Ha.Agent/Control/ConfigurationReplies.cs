@@ -31,7 +31,8 @@ internal static class ConfigurationReplies
                 or ControlMethod.Drill or ControlMethod.Backup or ControlMethod.PrepareRestart
                 or ControlMethod.Incidents or ControlMethod.AlertSender or ControlMethod.Files
                 or ControlMethod.Services or ControlMethod.Certificates or ControlMethod.Counters
-                or ControlMethod.SupportBundle =>
+                or ControlMethod.SupportBundle
+                or ControlMethod.ResourceAgents or ControlMethod.FenceAgents or ControlMethod.TestFenceDevice =>
                 throw new System.Diagnostics.UnreachableException($"{request.Method} is not a configuration method"),
         };
     }

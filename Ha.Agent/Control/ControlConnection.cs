@@ -132,6 +132,10 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
                 return ReplyTo(request, await RunBlockingAsync(sources.Services, request, cancellation).Unwrap());
             case ControlMethod.Certificates:
                 return ReplyTo(request, await RunBlockingAsync(sources.Certificates, request, cancellation));
+            case ControlMethod.ResourceAgents:
+            case ControlMethod.FenceAgents:
+            case ControlMethod.TestFenceDevice:
+                return ReplyTo(request, await sources.Agents(request).WaitAsync(cancellation));
             case ControlMethod.Results:
                 return Bounded(new ControlReply { Id = request.Id, Results = sources.Node.ResultsOf(request.Resource) },
                     "the output of the operations");

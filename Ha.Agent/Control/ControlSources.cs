@@ -53,6 +53,10 @@ internal sealed class ControlSources
     public TaskScheduler BlockingRequests { get; } =
         new ConcurrentExclusiveSchedulerPair(TaskScheduler.Default, maxConcurrencyLevel: 3).ConcurrentScheduler;
 
+    /// <summary>Responds to a request about resource agents, fence agents or a test of a fence device.</summary>
+    public Func<ControlRequest, Task<ControlReply>> Agents { get; init; } =
+        static request => Task.FromResult(Unsupported(request, ""));
+
     /// <summary>What clients on other nodes have said.</summary>
     public PeerMessages Messages { get; init; } = new();
 

@@ -1,3 +1,4 @@
+using Ha.Agent.Interop;
 using Ha.Core.Contracts;
 using Ha.Core.HeartbeatFiles;
 using Ha.Core.Safety;
@@ -25,4 +26,32 @@ internal sealed class DevicePrograms(IDeviceProgram agents, IDeviceProgram stoni
             { HasMonitor: true } => Of(device).Ask(device, DeviceVerb.Monitor, node, limit),
             _ => new(FenceOutcome.Succeeded, ""),
         };
+
+    /// <summary>Runs <see cref="Check"/> and describes the result for operators, without secrets.</summary>
+    /// <param name="device">The device.</param>
+    /// <param name="node">A node that it has a plug for.</param>
+    /// <param name="limit">The time limit of the metadata, and that of the query.</param>
+    public (bool Responds, string Detail) Query(FenceDevice device, string node, TimeSpan limit)
+    {
+        try
+        {
+            var abilities = Of(device).AbilitiesOf(device, limit);
+            var answer = Check(device, abilities, node, device.Timeout < limit ? device.Timeout : limit);
+            return (answer.IsGood, !answer.IsGood ? answer.Said : answer.Power switch
+            {
+                DevicePower.On => "on",
+                DevicePower.Off => "off",
+                DevicePower.Unknown => abilities.HasMonitor ? "controlled by this device"
+                    : "not checked: the agent supports neither status nor monitor",
+            });
+        }
+        catch (Exception error) when (IsLocalFailure(error))
+        {
+            return (false, error.Message);
+        }
+    }
+
+    /// <summary>Whether this node could not run a program, so that nothing is known about the device.</summary>
+    public static bool IsLocalFailure(Exception error) =>
+        Shortage.Of(error) is not null || error is IOException or UnauthorizedAccessException;
 }

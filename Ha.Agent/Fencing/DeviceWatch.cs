@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
-using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 using Ha.Core.Contracts;
 using Ha.Core.Inputs;
@@ -156,7 +155,7 @@ internal sealed class DeviceWatch : IDisposable
         {
             return programs.Of(device).AbilitiesOf(device, LimitNow).Isolates;
         }
-        catch (Exception refused) when (IsLocalFailure(refused))
+        catch (Exception refused) when (DevicePrograms.IsLocalFailure(refused))
         {
             // The first call of the device reports it to the engine as well.
             return false;
@@ -171,24 +170,7 @@ internal sealed class DeviceWatch : IDisposable
         if (FenceTopology.Of(safety, target).Any(
             stage => stage.HasOnlyHeuristics && stage.Devices.Any(member => member.Id == device.Id)))
             return State(false, $"{device.Agent} only tests a condition, and no device follows it in its level");
-        try
-        {
-            var abilities = programs.Of(device).AbilitiesOf(device, limit);
-            var answer = programs.Check(device, abilities, target, device.Timeout < limit ? device.Timeout : limit);
-            return State(answer.IsGood, !answer.IsGood ? answer.Said : answer.Power switch
-            {
-                DevicePower.On => "on",
-                DevicePower.Off => "off",
-                DevicePower.Unknown => abilities.HasMonitor ? "controlled by this device"
-                    : "not checked: the agent supports neither status nor monitor",
-            });
-        }
-        catch (Exception refused) when (IsLocalFailure(refused))
-        {
-            return State(false, refused.Message);
-        }
+        var (responds, response) = programs.Query(device, target, limit);
+        return State(responds, response);
     }
-
-    private static bool IsLocalFailure(Exception refused) =>
-        Shortage.Of(refused) is not null || refused is IOException or UnauthorizedAccessException;
 }

@@ -20,6 +20,10 @@ internal sealed class FenceAgents(ImmutableArray<string> directories, DeviceProc
     /// <summary>Longest time that an agent may take to print its metadata.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
 
+    // These programs are named like agents, but are daemons or administration tools.
+    private static readonly ImmutableArray<string> Tools =
+        ["fence_ack_manual", "fence_check", "fence_legacy", "fence_node", "fence_tool", "fence_virtd"];
+
     private readonly ConcurrentDictionary<string, Known> known = new(StringComparer.Ordinal);
 
     /// <summary>Those of Debian's package, after an administrator's own.</summary>
@@ -27,6 +31,16 @@ internal sealed class FenceAgents(ImmutableArray<string> directories, DeviceProc
     /// <param name="process">Runs them.</param>
     public static FenceAgents Of(string configurationDirectory, DeviceProcess process) =>
         new([Path.Combine(configurationDirectory, "fence.d"), Packaged], process);
+
+    /// <summary>The names of the installed agents, sorted.</summary>
+    public ImmutableArray<string> List() =>
+    [
+        .. directories.Where(Directory.Exists)
+            .SelectMany(static directory => Directory.EnumerateFiles(directory, "fence_?*"))
+            .Select(static path => Path.GetFileName(path))
+            .Where(static name => name.All(static c => c is '_' or (>= 'a' and <= 'z') or (>= '0' and <= '9')))
+            .Except(Tools, StringComparer.Ordinal).Order(StringComparer.Ordinal),
+    ];
 
     /// <summary>Path of an agent; null when it is not installed here, and then why.</summary>
     public string? Locate(string agent, out string problem)

@@ -17,7 +17,7 @@ namespace Ha.Agent.Fencing;
 internal sealed class FenceDeviceCheck(FenceAgents agents, string? watchdogDefect = null)
 {
     /// <summary>The cluster supplies the action and the target on each call.</summary>
-    private static readonly ImmutableArray<string> OwnParameters = ["action", "plug", "port", "nodename"];
+    public static readonly ImmutableArray<string> OwnParameters = ["action", "plug", "port", "nodename"];
 
     /// <summary>Checks the devices that are new or changed.</summary>
     /// <param name="document">The document.</param>
@@ -81,7 +81,8 @@ internal sealed class FenceDeviceCheck(FenceAgents agents, string? watchdogDefec
         before?.Fencing?.Devices.FirstOrDefault(one => one.Id == device.Id) is { } known && known.Agent == device.Agent
             && known.Parameters.SequenceEqual(device.Parameters);
 
-    private static IEnumerable<DocumentFinding> Check(string at, ConfiguredDevice device, AgentMetaData agent)
+    /// <summary>Checks the parameters of the device at a JSON pointer against its agent's metadata.</summary>
+    public static IEnumerable<DocumentFinding> Check(string at, ConfiguredDevice device, AgentMetaData agent)
     {
         foreach (var name in device.Parameters.Keys.Intersect(OwnParameters, StringComparer.Ordinal))
         {

@@ -23,15 +23,22 @@ internal sealed class FenceDevices : IDisposable
         string? watchdogDefect)
     {
         var process = new DeviceProcess(groups);
-        var agents = FenceAgents.Of(configurationDirectory, process);
-        var programs = new DevicePrograms(new FenceAgentProgram(agents, process), new StonithProgram(process));
-        Check = new FenceDeviceCheck(agents, watchdogDefect);
+        Agents = FenceAgents.Of(configurationDirectory, process);
+        var programs = new DevicePrograms(new FenceAgentProgram(Agents, process), new StonithProgram(process));
+        Check = new FenceDeviceCheck(Agents, watchdogDefect);
+        Tester = new DeviceTester(node, Agents, programs);
         calls = new FenceCalls(programs, post);
         watch = new DeviceWatch(node, programs, post);
     }
 
     /// <summary>Looks at the devices of a document.</summary>
     public FenceDeviceCheck Check { get; }
+
+    /// <summary>The fence agents of this node.</summary>
+    public FenceAgents Agents { get; }
+
+    /// <summary>Tests devices that need not be configured.</summary>
+    public DeviceTester Tester { get; }
 
     /// <summary>Calls a device; returns at once.</summary>
     public void Run(FenceNode call) => calls.Run(call);

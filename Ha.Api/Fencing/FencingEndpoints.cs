@@ -20,6 +20,7 @@ internal static class FencingEndpoints
                 "Returns the fencing state of each peer, the reachability of the fence devices, and the fencing " +
                 "history, newest first.")
             .WithProblems(ProblemType.NoState, ProblemType.NotFound);
+        api.MapFenceDeviceTest();
         var node = api.MapGroup("/nodes/{name}").WithTags("Fencing").Need(Right.Fence)
             .WithProblems(ProblemType.UnknownNode, ProblemType.NoState);
         node.MapGet("/power", AskDevices).WithName("getNodePower")

@@ -11,6 +11,7 @@ internal static class ResourceEndpoints
 {
     public static void MapResources(this RouteGroupBuilder api)
     {
+        api.MapInstalledAgents();
         var resources = api.MapGroup("/resources").WithTags("Resources").WithProblems(ProblemType.NoState,
             ProblemType.AgentRefused, ProblemType.AgentNotRunning, ProblemType.AgentNoAnswer);
         resources.MapGet("/{id}/results", Results).WithName("listResourceResults")

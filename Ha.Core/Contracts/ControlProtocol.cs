@@ -125,6 +125,21 @@ public enum ControlMethod
 
     /// <summary>Write a support bundle → <see cref="ControlReply.Backup"/>, within the time of a backup.</summary>
     SupportBundle = 23,
+
+    /// <summary>
+    /// The installed OCF agents → <see cref="ControlReply.Agents"/>. With <see cref="ControlRequest.Agent"/>, its
+    /// metadata → <see cref="ControlReply.Agent"/> or a rejection.
+    /// </summary>
+    ResourceAgents = 24,
+
+    /// <summary>The same for fence agents.</summary>
+    FenceAgents = 25,
+
+    /// <summary>
+    /// Query the status of each plug of <see cref="ControlRequest.Device"/> → <see cref="ControlReply.Power"/> or a
+    /// rejection, within <see cref="FenceDeviceTest.TimeLimit"/>.
+    /// </summary>
+    TestFenceDevice = 26,
 }
 
 /// <summary>One request on the control socket.</summary>
@@ -160,6 +175,12 @@ public sealed record ControlRequest
 
     /// <summary>For power: name of the node.</summary>
     public string? Node { get; init; }
+
+    /// <summary>For resourceAgents and fenceAgents: the agent to describe; null lists them.</summary>
+    public string? Agent { get; init; }
+
+    /// <summary>For testFenceDevice.</summary>
+    public FenceDeviceTest? Device { get; init; }
 
     /// <summary>For command.</summary>
     public OperatorCommand? Command { get; init; }
@@ -225,8 +246,14 @@ public sealed record ControlReply
     /// <summary>Answer to results.</summary>
     public ImmutableArray<ResourceResults>? Results { get; init; }
 
-    /// <summary>Answer to power.</summary>
+    /// <summary>The response to power and testFenceDevice.</summary>
     public ImmutableArray<FenceDeviceState>? Power { get; init; }
+
+    /// <summary>The list of installed resource agents or fence agents.</summary>
+    public ImmutableArray<InstalledAgent>? Agents { get; init; }
+
+    /// <summary>The metadata of one agent.</summary>
+    public AgentDescription? Agent { get; init; }
 
     /// <summary>Answer to jitter.</summary>
     public JitterReport? Jitter { get; init; }
@@ -255,7 +282,7 @@ public sealed record ControlReply
     /// <summary>The rollout that a change started, or that was requested.</summary>
     public Rollout? Rollout { get; init; }
 
-    /// <summary>Why a request for files, services or certificates was rejected.</summary>
+    /// <summary>Why a request for files, services, certificates, agents or a test was rejected.</summary>
     public ChangeRejection? Rejection { get; init; }
 
     /// <summary>Answer to backup and supportBundle.</summary>

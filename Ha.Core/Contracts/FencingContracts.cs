@@ -42,3 +42,16 @@ public sealed record StartAloneRequest(string Reason);
 /// <param name="Generation">The node's last seen generation, as shown by GET /api/v1/nodes/{name}.</param>
 /// <param name="Reason">How the operator verified it; shown in events.</param>
 public sealed record OffConfirmation(uint Generation, string Reason);
+
+/// <summary>Body of a request to test a fence device, which need not be in the configuration.</summary>
+/// <param name="Agent">The name of an installed fence agent.</param>
+/// <param name="Plugs">The nodes to query, each mapped to its plug.</param>
+/// <param name="Parameters">The agent's parameters. *** represents the stored secret of the device with this id.
+/// </param>
+/// <param name="Id">The device id.</param>
+public sealed record FenceDeviceTest(string Agent, IReadOnlyDictionary<string, string> Plugs,
+    IReadOnlyDictionary<string, string>? Parameters = null, string? Id = null)
+{
+    /// <summary>The time limit of all queries of one test.</summary>
+    public static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(90);
+}

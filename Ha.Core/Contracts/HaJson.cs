@@ -53,6 +53,8 @@ namespace Ha.Core.Contracts;
 [JsonSerializable(typeof(ImmutableArray<FenceDeviceState>))]
 [JsonSerializable(typeof(FencingSnapshot))]
 [JsonSerializable(typeof(FenceRequest))]
+[JsonSerializable(typeof(FenceDeviceTest))]
+[JsonSerializable(typeof(Page<InstalledAgent>))]
 [JsonSerializable(typeof(OffConfirmation))]
 [JsonSerializable(typeof(StartAloneRequest))]
 [JsonSerializable(typeof(Page<FenceDeviceState>))]

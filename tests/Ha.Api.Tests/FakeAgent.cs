@@ -67,6 +67,11 @@ internal sealed class FakeAgent : IAsyncDisposable
     public Func<ControlRequest, Task<ControlReply>> OnLoadBalancer { get; set; } =
         static _ => Task.FromResult(new ControlReply { Id = 0, Error = "not a control request" });
 
+    /// <summary>Responds to requests about agents and to tests of fence devices; by default as an older agent.
+    /// </summary>
+    public Func<ControlRequest, ControlReply> OnAgents { get; set; } =
+        static _ => new ControlReply { Id = 0, Error = "not a control request" };
+
     /// <summary>What decisions are made from.</summary>
     public ClusterSituation? Situation { get; set; }
 
@@ -273,6 +278,8 @@ internal sealed class FakeAgent : IAsyncDisposable
                     {
                         Id = request.Id, Results = [.. Results.Where(one => one.Resource == request.Resource)],
                     };
+                case ControlMethod.ResourceAgents or ControlMethod.FenceAgents or ControlMethod.TestFenceDevice:
+                    return OnAgents(request);
                 case ControlMethod.Jitter:
                     return new ControlReply { Id = request.Id, Jitter = Jitter };
                 case ControlMethod.Counters:
