@@ -1,4 +1,5 @@
 // Highlighting by structure instead of by a list of directives, so that it suits every version and module.
+import { json } from "@codemirror/lang-json";
 import { StreamLanguage } from "@codemirror/language";
 
 const quoted = /^("(\\.|[^"\\])*"?|'[^']*'?)/;
@@ -48,7 +49,8 @@ const nginx = directives({
 const keyValue = directives({ sections: [], word: /^[^\s=]+/, variable: /^\$\w+/ });
 
 export const languageOf = path =>
-  /\.(html?|http|pem|crt|key|lua|json|txt)$/.test(path) ? []
+  /\.(html?|http|pem|crt|key|lua|txt)$/.test(path) ? []
+    : path.endsWith(".json") ? json()
     : path.endsWith(".cfg") ? haproxy
     : path.includes("nginx") ? nginx
     : keyValue;

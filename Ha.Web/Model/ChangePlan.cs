@@ -22,6 +22,11 @@ public sealed record ChangePlan(string Title, string Confirm, string Done, Chang
     /// <summary>The URL from which to load the differences otherwise.</summary>
     public string? DifferencesUrl { get; init; }
 
+    /// <summary>
+    /// The differences in the cluster configuration. Such a change is followed as an operation instead of a rollout.
+    /// </summary>
+    public ImmutableArray<ConfigurationDifference>? Settings { get; init; }
+
     /// <summary>The generated HAProxy configuration.</summary>
     public string? Generated { get; init; }
 
@@ -39,5 +44,13 @@ public sealed record ChangeOutcome(Rollout? Rollout, ApiFault? Fault)
     /// <summary>Nothing was sent.</summary>
     public static readonly ChangeOutcome None = new(null, null);
 
-    public bool Succeeded => Rollout?.State == RolloutState.Succeeded;
+    /// <summary>The last known state of a change of the cluster configuration; null if none began.</summary>
+    public CommandSnapshot? Operation { get; init; }
+
+    public bool HasBegun => Rollout is not null || Operation is not null;
+
+    public bool IsRunning => Rollout?.State == RolloutState.Running
+        || (Operation is { } known && ProgressAppearance.IsUnderWay(known.State));
+
+    public bool Succeeded => Rollout?.State == RolloutState.Succeeded || Operation?.State == CommandState.Succeeded;
 }

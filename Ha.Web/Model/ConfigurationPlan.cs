@@ -1,6 +1,4 @@
 using System.Text;
-using System.Text.Json;
-using Ha.Core.WhatIf;
 using Ha.Web.Client;
 
 namespace Ha.Web.Model;
@@ -8,34 +6,38 @@ namespace Ha.Web.Model;
 /// <summary>What can be done with cluster configurations, with what it means for services.</summary>
 public static class ConfigurationPlan
 {
-    private const int MostShown = 6;
+    public const string Path = "api/v1/configuration";
+
     private const string Restarts = "Services whose parameters change are restarted.";
 
-    /// <summary>Lets an edited document hold.</summary>
-    /// <param name="document">The document.</param>
-    /// <param name="check">What the API found in it.</param>
-    /// <param name="cluster">The cluster as it is now.</param>
-    public static CommandPlan Apply(DocumentText document, ConfigurationCheck check, ClusterSnapshot cluster)
+    /// <summary>Validates and simulates a configuration.</summary>
+    public static ChangeRequest Check(ConfigurationTree edited) => new(HttpMethod.Post, $"{Path}/check", edited.Root);
+
+    /// <summary>Applies an edited configuration.</summary>
+    /// <param name="verb">"Add", "Change" or "Apply".</param>
+    /// <param name="subject">What the user edited.</param>
+    /// <param name="effects">The edited configuration and its simulation.</param>
+    /// <param name="tag">The ETag of the configuration that it is based on.</param>
+    public static ChangePlan Apply(string verb, string subject, ConfigurationEffects effects, string tag) => new(
+        $"{verb} {subject}?", "Apply", "Configuration applied",
+        new(HttpMethod.Put, Path, effects.After.Root) { IfMatch = tag })
     {
-        var fates = (check.Simulation?.Groups ?? []).Where(one => one.Service != ServiceEffect.Unaffected)
-            .Select(one => $"{Name(one.Group, cluster)}: "
-                + $"{SimulationAppearance.Of(one.Service).Text.ToLowerInvariant()}, {SimulationAppearance.Way(one)}.")
-            .ToList();
-        // The simulation covers only the groups of the new configuration.
-        using var text = new MemoryStream(document.Text.ToArray());
-        using var json = JsonDocument.Parse(text);
-        if (ResourceChanges.Of(cluster, json.RootElement) is { Removed.IsEmpty: false } changes)
-            fates.InsertRange(0, changes.Describe());
-        return new CommandPlan(
-            "Apply this configuration?",
-            "Apply",
-            [
-                Changes(check.Differences.Length),
-                .. fates.Count > 0 ? fates.Take(MostShown) : ["No service is interrupted."],
-                "The configuration is applied to all nodes as a new version. You can roll back later.",
-            ],
-            "Configuration applied.",
-            (reason, _) => ClusterCommand.Configure(document, reason));
+        Effects = [.. effects.Describe()],
+        Warnings = [.. effects.Warn()],
+        Settings = effects.Check.Differences,
+        IsDestructive = effects.IsDisruptive,
+        HasForm = true,
+    };
+
+    /// <summary>Applies a removal. Without force, the cluster refuses to stop a group that is omitted.</summary>
+    public static ChangePlan Remove(string subject, ConfigurationEffects effects, string tag)
+    {
+        var plan = Apply("Remove", subject, effects, tag);
+        return plan with
+        {
+            Confirm = "Remove", IsDestructive = true,
+            Request = plan.Request with { Path = Url.Of(Path, ("force", "true")) },
+        };
     }
 
     /// <summary>Goes back to an earlier version.</summary>
@@ -72,7 +74,4 @@ public static class ConfigurationPlan
     }
 
     private static string Changes(int count) => count == 1 ? "1 setting changes." : $"{count} settings change.";
-
-    private static string Name(string group, ClusterSnapshot cluster) =>
-        cluster.Groups.FirstOrDefault(one => one.Id == group) is { } known ? GroupAppearance.Heading(known) : group;
 }

@@ -2,9 +2,11 @@ using Microsoft.Playwright;
 
 namespace Ha.Web.Tests;
 
-/// <summary>The configuration page with unusual text, and when the version changes.</summary>
-public sealed class ConfigurationEditorTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+/// <summary>The JSON editor with unusual text, and when the version changes.</summary>
+public sealed class ConfigurationEditorTests(Browser browser, DashboardSite site) : ConfigurationScenario(browser, site)
 {
+    private const string Editor = "/configuration?view=json";
+
     [Fact]
     public async Task TextOverTheLimitOrEmpty_IsReported_AndThePageKeepsWorking()
     {
@@ -12,38 +14,75 @@ public sealed class ConfigurationEditorTests(Browser browser, DashboardSite site
         {
             Remarks = [new("", IsMistake: true, "it is not JSON", "correct it")], Differences = [],
         };
-        var page = await OpenAsync("/configuration");
-        var editor = page.Locator("#document");
+        await StartAsync(Editor);
 
-        // Hidden, because the layout of megabytes of text is slow.
-        await editor.EvaluateAsync("text => { text.style.display = 'none'; text.value = 'x'.repeat(4_400_000); }");
-        await page.Locator("#check-document").ClickAsync();
-        await Assertions.Expect(page.Locator(".notice")).ToContainTextAsync("4 MiB");
+        await PasteAsync(new string(' ', 1000) + "\n", times: 4400);
+        await Expect(".notice").ToContainTextAsync("4 MiB");
 
-        await editor.EvaluateAsync("text => { text.value = ''; }");
-        await page.Locator("#check-document").ClickAsync();
-        await Assertions.Expect(page.GetByText("it is not JSON")).ToBeVisibleAsync();
+        await Page.Keyboard.PressAsync("Control+a");
+        await Page.Keyboard.PressAsync("Delete");
+        await Expect(".remark").ToContainTextAsync("it is not JSON");
     }
 
     [Fact]
-    public async Task OwnRollback_NamesTheResourcesThatStop_AndLoadsTheNewVersion()
+    public async Task SyntaxAndValidationErrors_AreAtTheirLines()
+    {
+        Configure("2.0", "{}");
+        await StartAsync(Editor);
+
+        await PasteAsync("{\n  \"options\": {\n    \"batchLimit\": 1,,\n  }\n}");
+        await Expect(".cm-error-line").ToContainTextAsync("batchLimit");
+        await Expect(".remark button").ToHaveAttributeAsync("data-line", "3");
+
+        await PasteAsync("""
+            { "resources": [
+              { "id": "a", "type": "lsb:a" },
+              { "id": "b", "type": "builtin:vip",
+                "parameters": { "address": "nowhere" } }
+            ] }
+            """);
+        await Expect(".remark button").ToHaveAttributeAsync("data-line", "4");
+        await Expect(".cm-error-line").ToContainTextAsync("nowhere");
+        await Page.ClickAsync(".remark button");
+        await Expect(".cm-lineNumbers .cm-activeLineGutter").ToHaveTextAsync("4");
+    }
+
+    [Fact]
+    public async Task NamesAndValues_AreCompletedFromTheSchema()
+    {
+        Configure("2.0", "{}");
+        await StartAsync(Editor);
+        await Page.PressAsync(".cm-content", "Control+End");
+        await Page.Keyboard.PressAsync("ArrowLeft");
+
+        foreach (var (typed, name) in new[] { ("\"opt", "options"), ("noQ", "noQuorumPolicy"), ("\"fr", "freeze") })
+        {
+            await Page.Keyboard.TypeAsync(typed);
+            await Expect(".cm-tooltip-autocomplete [aria-selected]").ToHaveTextAsync(name);
+            if (name == "noQuorumPolicy") await Page.TakePicturesAsync("configuration completion");
+            await Page.Locator(".cm-tooltip-autocomplete [aria-selected]").ClickAsync();
+        }
+
+        await Expect(".cm-line").ToHaveTextAsync("""{"options": {"noQuorumPolicy": "freeze"}}""");
+    }
+
+    [Fact]
+    public async Task OwnRollback_NamesTheResourcesThatStop_AndShowsTheNewVersion()
     {
         var operation = SampleCluster.Operation("op-4", CommandState.Succeeded, DateTimeOffset.UtcNow)
             with { Kind = CommandKind.RollBack };
         Answer(_ => FakeApi.Accepted(operation with { State = CommandState.Running }));
-        var page = await OpenAsync("/configuration");
-        await page.Locator("#document").FillAsync("""{"edited":1}""");
+        var page = await OpenAsync("/configuration?view=versions");
 
         await page.GetByText("Version 1.0 anna").ClickAsync();
         await page.Locator(".fold button").ClickAsync();
         var dialog = page.GetByRole(AriaRole.Dialog);
         await Assertions.Expect(dialog).ToContainTextAsync("192.168.1.100/24/eth0:0, haproxy");
-        await dialog.Locator("button.primary").ClickAsync();
+        await dialog.GetByRole(AriaRole.Button, new() { Name = "Roll back to 1.0" }).ClickAsync();
         await Assertions.Expect(dialog).ToBeHiddenAsync();
         await ActivateEmptyVersionAsync(operation);
 
-        await Assertions.Expect(page.Locator("#document")).ToHaveValueAsync("{}");
-        await Assertions.Expect(page.Locator("#editor-title")).ToContainTextAsync("3.0");
+        await Assertions.Expect(page.Locator(".operation-list > li").First).ToContainTextAsync("3.0");
     }
 
     [Fact]
@@ -51,28 +90,27 @@ public sealed class ConfigurationEditorTests(Browser browser, DashboardSite site
     {
         First.OnCheck = Second.OnCheck =
             _ => new ConfigurationCheck { Remarks = [], Differences = [new("/resources/1", "{}", null)] };
-        var page = await OpenAsync("/configuration");
+        await StartAsync(Editor);
 
-        await page.Locator("#document").FillAsync("""{"resources":[{"id":"192.168.1.100/24/eth0:0"}]}""");
-        await page.Locator("[aria-labelledby=editor-title] button.primary").ClickAsync();
+        await PasteAsync("""{"resources":[{"id":"192.168.1.100/24/eth0:0"}]}""");
+        await Page.ClickAsync("#apply-document");
 
-        await Assertions.Expect(page.GetByRole(AriaRole.Dialog)).ToContainTextAsync("haproxy");
+        await Expect("#change .effects").ToContainTextAsync("haproxy");
     }
 
     [Fact]
     public async Task ChangeByAnotherUser_KeepsTheEditsUntilItIsLoaded()
     {
-        var page = await OpenAsync("/configuration");
-        var editor = page.Locator("#document");
-        await editor.FillAsync("""{"edited":1}""");
+        await StartAsync(Editor);
+        await PasteAsync("""{"edited":1}""");
 
         await ActivateEmptyVersionAsync();
-        var load = page.Locator("[aria-labelledby=editor-title] .notice button");
+        var load = Page.Locator("[aria-labelledby=editor-title] .notice button");
         await Assertions.Expect(load).ToBeVisibleAsync();
-        await Assertions.Expect(editor).ToHaveValueAsync("""{"edited":1}""");
+        await Expect(".cm-content").ToHaveTextAsync("""{"edited":1}""");
         await load.ClickAsync();
 
-        await Assertions.Expect(editor).ToHaveValueAsync("{}");
+        await Expect(".cm-content").ToHaveTextAsync("{}");
     }
 
     private Task ActivateEmptyVersionAsync(params ImmutableArray<CommandSnapshot> operations)

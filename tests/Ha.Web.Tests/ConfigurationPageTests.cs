@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>The page of the cluster configuration: nothing holds before it was checked and confirmed.</summary>
-public sealed class ConfigurationPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class ConfigurationPageTests(Browser browser, DashboardSite site) : ConfigurationScenario(browser, site)
 {
     private const string Present = """{"options":{"batchLimit":1}}""";
     private const string Resources = """ "resources":[{"id":"192.168.1.100/24/eth0:0"},{"id":"haproxy"}]""";
@@ -16,31 +16,29 @@ public sealed class ConfigurationPageTests(Browser browser, DashboardSite site) 
         Answer(_ => FakeApi.Accepted(
             SampleCluster.Operation("op-4", CommandState.Running, DateTimeOffset.UtcNow,
                 "update the cluster configuration (based on version 2.0)", "")));
-        var page = await OpenAsync("/configuration");
-        var document = page.GetByLabel("Cluster configuration");
-        var apply = page.GetByRole(AriaRole.Button, new() { Name = "Apply …" });
-        await Assertions.Expect(apply).ToBeDisabledAsync();
+        await StartAsync("/configuration?view=json");
+        await Expect("#apply-document").ToBeDisabledAsync();
 
-        await document.FillAsync("""{"options":{"colour":1}}""");
-        await Assertions.Expect(page.GetByText("there is no 'colour'")).ToBeVisibleAsync();
-        await Assertions.Expect(apply).ToBeDisabledAsync();
-        await page.AssertAccessibleAsync("a mistake");
+        await PasteAsync("{\n  \"options\": {\n    \"colour\": 1\n  }\n}");
+        await Expect(".cm-error-message").ToContainTextAsync("there is no 'colour'");
+        await Expect("#apply-document").ToBeDisabledAsync();
+        await AssertUsableAsync("configuration error", ".remark [data-line='3']");
 
         // Longer than a message from the browser may be.
-        await document.FillAsync($$$"""{{{{Resources}}},"options":{"batchLimit":2}{{{new string(' ', 100_000)}}}}""");
-        await Assertions.Expect(page.GetByText("Ready to apply: 1 change.")).ToBeVisibleAsync();
-        await page.AssertAccessibleAsync("a difference");
-        await apply.ClickAsync();
-        var dialog = page.GetByRole(AriaRole.Dialog, new() { Name = "Apply this configuration?" });
-        await Assertions.Expect(dialog).ToContainTextAsync("No service is interrupted.");
-        await dialog.GetByLabel("Reason").FillAsync("more at once");
-        await dialog.GetByRole(AriaRole.Button, new() { Name = "Apply" }).ClickAsync();
+        await PasteAsync($$$"""{{{{Resources}}},"options":{"batchLimit":2}{{{new string(' ', 100_000)}}}}""");
+        await Assertions.Expect(Page.GetByText("Ready to apply: 1 change.")).ToBeVisibleAsync();
+        await Page.AssertAccessibleAsync("a difference");
+        await Page.ClickAsync("#apply-document");
+        await Expect("#change-diff").ToContainTextAsync("/options/batchLimit");
+        await Page.FillAsync("#change-reason", "more at once");
+        First.Configuration = Second.Configuration = ("3.0", Present);
+        await ConfirmAsync();
 
-        await Assertions.Expect(dialog).ToBeHiddenAsync();
+        await Expect("#editor-title").ToContainTextAsync("3.0");
         var command = Assert.Single(Commands);
         Assert.Equal("configure \"2.0\" more at once", command.What);
         Assert.Equal(2, command.Body.GetProperty("options").GetProperty("batchLimit").GetInt32());
-        await page.AssertFitsPhoneAsync();
+        await Page.AssertFitsPhoneAsync();
     }
 
     [Fact]
@@ -50,7 +48,7 @@ public sealed class ConfigurationPageTests(Browser browser, DashboardSite site) 
         Answer(_ => FakeApi.Accepted(
             SampleCluster.Operation("op-4", CommandState.Running, DateTimeOffset.UtcNow,
                 "roll back the cluster configuration to version 1.0", "")));
-        var page = await OpenAsync("/configuration", ColorScheme.Dark);
+        var page = await OpenAsync("/configuration?view=versions", ColorScheme.Dark);
 
         await page.GetByText("Version 2.0 anna · “more servers”").ClickAsync();
         await Assertions.Expect(page.GetByText("/options/batchLimit")).ToBeVisibleAsync();

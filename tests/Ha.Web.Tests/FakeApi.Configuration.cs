@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
 using Ha.Web.Client;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -8,8 +10,40 @@ namespace Ha.Web.Tests;
 /// <summary>The routes of the cluster configuration.</summary>
 internal sealed partial class FakeApi
 {
+    public static readonly AgentDescription Filesystem = new("ocf:heartbeat:Filesystem", "Manages file system mounts",
+        "Mounts a shared disk on one node.",
+        [
+            new("device", "block device") { IsRequired = true }, new("directory", "mount point") { IsRequired = true },
+            new("options", "options"), new("fast_stop", "fast stop") { Default = "no", Choices = ["true", "false"] },
+        ],
+        [new("start", 60_000, null), new("stop", 60_000, null), new("monitor", 40_000, 20_000)]);
+
+    private static readonly AgentDescription Ipmi = new("fence_ipmilan", "Fence agent for IPMI", "Uses ipmitool.",
+        [
+            new("cipher", "Cipher suite"), new("ip", "IP address or host name of the device"),
+            new("ipaddr", "IP address") { IsDeprecated = true }, new("password", "Login password"),
+            new("lanplus", "Use IPMI 2.0") { Choices = ["true", "false"] }, new("username", "Login name"),
+        ],
+        []);
+
+    /// <summary>The fence devices that were tested.</summary>
+    public ConcurrentQueue<FenceDeviceTest> DeviceTests { get; } = new();
+
     private void MapConfiguration()
     {
+        MapAgent("/api/v1/resource-agents", Filesystem);
+        MapAgent("/api/v1/fence-agents", Ipmi);
+        app.MapPost("/api/v1/fence-devices/test", async (HttpRequest request) =>
+        {
+            var test = (await JsonSerializer.DeserializeAsync<FenceDeviceTest>(request.Body, ApiSession.Json))!;
+            DeviceTests.Enqueue(test);
+            return HttpResults.Json(new Page<FenceDeviceState>([.. test.Plugs.Keys.Select(node =>
+                new FenceDeviceState(snapshot.Node, test.Id!, node, true, "on", snapshot.TakenAt))], null),
+                ApiSession.Json);
+        });
+        app.MapGet("/api/v1/operations/{id}", (string id) => HttpResults.Json(
+            SampleCluster.Operation(id, CommandState.Succeeded, DateTimeOffset.UtcNow), ApiSession.Json));
+
         const string Path = "/api/v1/configuration";
         app.MapGet(Path, (HttpResponse response) =>
         {
@@ -23,7 +57,8 @@ internal sealed partial class FakeApi
             return HttpResults.Json(OnCheck(await reader.ReadToEndAsync()), ApiSession.Json);
         });
         app.MapPut(Path, (HttpRequest request) =>
-            CommandAsync($"configure {request.Headers.IfMatch} {request.Query["reason"]}", request));
+            CommandAsync($"configure {request.Headers.IfMatch} {request.Query["reason"]}{request.Query["force"]}",
+                request));
         app.MapPost($"{Path}/rollback", (HttpRequest request) => CommandAsync("rollback", request));
         app.MapGet($"{Path}/history", () => HttpResults.Json(new Page<ConfigurationView>(
             [Version(NodeConfiguration.VersionOf(Configuration.Version), "more servers"), Version("1.0", "")], null),
@@ -31,6 +66,13 @@ internal sealed partial class FakeApi
         app.MapGet($"{Path}/history/1.0", () => HttpResults.Text("{}", "application/json"));
         app.MapGet($"{Path}/differences", () => HttpResults.Json(
             new Page<ConfigurationDifference>([new("/options/batchLimit", "1", "2")], null), ApiSession.Json));
+    }
+
+    private void MapAgent(string path, AgentDescription agent)
+    {
+        app.MapGet(path, () => HttpResults.Json(new Page<InstalledAgent>([new(agent.Id)], null), ApiSession.Json));
+        app.MapGet($"{path}/{{id}}", (string id) =>
+            id == agent.Id ? HttpResults.Json(agent, ApiSession.Json) : HttpResults.NotFound());
     }
 
     private static ConfigurationView Version(string version, string reason) => new()
