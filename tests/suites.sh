@@ -92,7 +92,7 @@ prepare() {
     fi
 }
 
-# run SUITE : leaves its output, its results, and its exit code and duration in $results.
+# run SUITE [WRAPPER...] : leaves its output, its results, and its exit code and duration in $results.
 run() {
     local suite=$1 began=$SECONDS code=0 project=${projects[$1]} profiled=0
     # Profile-guided compilation pays only after some hundred seeds.
@@ -100,7 +100,7 @@ run() {
     # Test processes call new methods all the time. By default that postpones the optimization of hot ones for ever.
     # They also compile so much that write protection of the compiled code costs seconds.
     DOTNET_TieredPGO=$profiled DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=0x200 \
-        DOTNET_EnableWriteXorExecute=0 timeout --kill-after=30s "${limits[$suite]}" \
+        DOTNET_EnableWriteXorExecute=0 "${@:2}" timeout --kill-after=30s "${limits[$suite]}" \
         dotnet test "artifacts/bin/$project/release/$project.dll" --nologo \
         --filter "${filters[$tier]}" --results-directory "$results" --logger "trx;LogFileName=$suite.trx" \
         --logger "console;verbosity=minimal" >"$results/$suite.log" 2>&1 || code=$?
@@ -156,7 +156,10 @@ run_background() {
     chrt --idle --pid 0 "$BASHPID" || true
     # First, because the package suite waits for them; it reports a failure of this build itself.
     if selected packages; then tests/releases/install.sh || true; fi
-    for suite in "$@"; do run "$suite"; done
+    # The idle priority counts only within a session (autogroup), so the session needs a low priority too.
+    for suite in "$@"; do
+        run "$suite" setsid --wait sh -c 'echo 15 2>/dev/null >/proc/self/autogroup; exec "$@"' sh
+    done
 }
 
 # end_tree PID : ends a process of this script, and all below it.

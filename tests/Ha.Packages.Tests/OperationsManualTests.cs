@@ -166,7 +166,7 @@ public sealed class OperationsManualTests : PackageStory
 
     private void MoveService(Func<string> run)
     {
-        using var clients = new ConnectedClients(Lab, count: 5, TimeSpan.FromMilliseconds(100));
+        using var clients = new ConnectedClients(Lab, count: 5);
         Eventually(() => clients.Answers > 0, () => clients.Problem);
         run();
         AssertStillConnected(clients);
@@ -292,7 +292,7 @@ public sealed class OperationsManualTests : PackageStory
     private void RemoveOldAddress()
     {
         S1.Run("ha-agent", "service", "set", "shop", "--listen", $"{NewAddress}:443", "--wait");
-        using var clients = new ConnectedClients(Lab, count: 5, TimeSpan.FromMilliseconds(100), NewAddress);
+        using var clients = new ConnectedClients(Lab, count: 5, address: NewAddress);
         var configuration = Configuration(S1);
         var resources = configuration["resources"]!.AsArray();
         resources.Single(static resource => (string?)resource!["id"] == "vip")!["parameters"]!["address"] = NewAddress;

@@ -53,7 +53,11 @@ public class LabHost
         Command.Try([.. Enter, .. arguments], limit: limit);
 
     /// <summary>Starts a program on this host, streams redirected.</summary>
-    internal Process Start(params string[] arguments) => Command.Start([.. Enter, .. arguments]);
+    /// <remarks>
+    /// Linux divides the CPU between sessions first (autogroup), and priorities count only within one. In the test's
+    /// session, all labs together would get the share of a single HAProxy or browser.
+    /// </remarks>
+    internal Process Start(params string[] arguments) => Command.Start(["setsid", .. Enter, .. arguments]);
 
     /// <summary>Starts a server that ends when it is disposed of, or when this process is killed.</summary>
     internal Daemon StartServer(string log, params string[] arguments) => new(

@@ -81,6 +81,11 @@ public sealed class Laboratory : IDisposable
     /// <summary>192.168.1.10: where the probe asks from.</summary>
     public LabHost Client { get; }
 
+    /// <summary>The state of the gateway's web server. Its failure looks like a failure of the cluster.</summary>
+    public string BackendState => (backend.HasEnded ? $"exited with {backend.ExitCode}\n"
+        : Gateway.Try("ss", "-Hltn", "sport = :80").Output)
+        + string.Join('\n', backend.Output.Split('\n').TakeLast(10));
+
     /// <summary>192.168.1.2: answers ping, and HTTP with a hello.</summary>
     public LabHost Gateway { get; }
 

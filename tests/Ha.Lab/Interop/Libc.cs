@@ -23,6 +23,7 @@ internal static partial class Libc
     internal const short PollIn = 1;
     internal const short PollOut = 4;
     internal const int MsgPeek = 2;
+    internal const int MsgDontWait = 0x40;
     internal const int MsgNoSignal = 0x4000;
     internal const int EInProgress = 115;
     internal const int EIntr = 4;

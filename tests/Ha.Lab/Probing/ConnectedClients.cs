@@ -19,12 +19,12 @@ public sealed class ConnectedClients : IDisposable
     /// <summary>Connects them.</summary>
     /// <param name="lab">Where.</param>
     /// <param name="count">How many.</param>
-    /// <param name="pause">How long each waits between an answer and the next question; null: 20 ms.</param>
+    /// <param name="pause">How long each waits between an answer and the next question; null: 100 ms.</param>
     /// <param name="address">Which virtual address.</param>
     public ConnectedClients(
         Laboratory lab, int count, TimeSpan? pause = null, string address = Laboratory.VirtualAddress)
     {
-        this.pause = pause ?? TimeSpan.FromMilliseconds(20);
+        this.pause = pause ?? TimeSpan.FromMilliseconds(100);
         clients = NetworkNamespace.Run(lab.Client.Namespace, () => Enumerable.Range(0, count).Select(_ =>
         {
             var service = new IPEndPoint(IPAddress.Parse(address), 80);

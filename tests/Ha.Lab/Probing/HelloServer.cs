@@ -78,11 +78,12 @@ internal static class HelloServer
     {
         const int BufferBytes = 4096;
         var buffer = stackalloc byte[BufferBytes];
-        var request = new Span<byte>(buffer, (int)Math.Max(0, Libc.Receive(client, buffer, BufferBytes, Libc.MsgPeek)));
+        var length = Libc.Receive(client, buffer, BufferBytes, Libc.MsgPeek | Libc.MsgDontWait);
+        var request = new Span<byte>(buffer, (int)Math.Max(0, length));
         if (request.StartsWith("GET / "u8) && request.EndsWith("\r\n\r\n"u8))
         {
             // Unread data would turn the close into a reset.
-            _ = Libc.Receive(client, buffer, BufferBytes, 0);
+            _ = Libc.Receive(client, buffer, BufferBytes, Libc.MsgDontWait);
             fixed (byte* reply = Reply) _ = Libc.Send(client, reply, (nuint)Reply.Length, Libc.MsgNoSignal);
         }
         else if (!request.IsEmpty)
