@@ -53,4 +53,8 @@ public sealed record ChangeOutcome(Rollout? Rollout, ApiFault? Fault)
         || (Operation is { } known && ProgressAppearance.IsUnderWay(known.State));
 
     public bool Succeeded => Rollout?.State == RolloutState.Succeeded || Operation?.State == CommandState.Succeeded;
+
+    /// <summary>The configuration is active, but a resource failed to start or stop under it.</summary>
+    public bool HasFailedSteps => Operation is { State: CommandState.Succeeded, Steps: var steps }
+        && steps.Any(static step => step.State == StepState.Failed);
 }

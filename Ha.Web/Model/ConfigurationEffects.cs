@@ -22,6 +22,20 @@ public sealed record ConfigurationEffects(
 
     private ImmutableArray<SimulatedFate> Fates => Check.Simulation?.Groups ?? [];
 
+    /// <summary>The existing groups that a new resource moves if it fails. The simulation assumes success.</summary>
+    public IEnumerable<(string Resource, PlacementUnit Unit)> FailoverRisks()
+    {
+        var existing = Before.Items(ConfigurationTree.Resources).Select(IdOf).ToHashSet();
+        var movable = Before.Units().Where(static unit => !unit.IsClone).ToLookup(static unit => unit.Id);
+        var followed = After.Items(Colocations)
+            .Where(static rule => rule.TextAt("/influence") != "false" && rule.TextAt("/score") is null or "INFINITY")
+            .ToLookup(static rule => rule.TextAt("/resource"), static rule => rule.TextAt("/with") ?? "");
+        return from unit in After.Units()
+               from added in unit.Resources.Select(IdOf).Where(id => !existing.Contains(id))
+               from moved in followed[unit.Id].Prepend(unit.Id).SelectMany(id => movable[id])
+               select (added, moved);
+    }
+
     public IEnumerable<string> Describe()
     {
         List<string> lines = [.. Resources.Select(static effect => effect.Describe())];
@@ -41,6 +55,8 @@ public sealed record ConfigurationEffects(
     public IEnumerable<string> Warn()
     {
         List<string> lines = [.. Fates.Select(Warning).OfType<string>()];
+        lines.AddRange(FailoverRisks().Select(static risk =>
+            $"If {risk.Resource} fails to start, the cluster moves {risk.Unit.Title} to another node."));
         if (Check.Simulation is null) lines.Add("The cluster has no coordinator, so the effect cannot be predicted.");
         if (Check.Simulation?.Settles == false) lines.Add("The cluster would not reach a stable state.");
         if (Before.IsFencingEnabled && !After.IsFencingEnabled)

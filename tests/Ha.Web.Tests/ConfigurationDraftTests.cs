@@ -275,6 +275,24 @@ public sealed class ConfigurationDraftTests
         Assert.True(effects.IsDisruptive);
     }
 
+    [Theory]
+    [InlineData(AttachmentKind.Join, ClassicAddress, true)]
+    [InlineData(AttachmentKind.Follow, "vip", true)]
+    [InlineData(AttachmentKind.Follow, "haproxy-clone", false)]
+    [InlineData(AttachmentKind.Alone, "", false)]
+    public void Effects_NameTheGroupThatAFailedStartWouldMove(AttachmentKind kind, string unit, bool moves)
+    {
+        var text = kind == AttachmentKind.Join ? Classic : Setup;
+        var edited = Tree(text);
+        new ResourceDraft(null) { ["/id"] = "app", ["/type"] = "systemd:app", Attachment = new(kind, unit) }
+            .ApplyTo(edited);
+
+        var effects = new ConfigurationEffects(Tree(text), edited, Check(text, text), SampleCluster.AtRest());
+
+        Assert.Equal(moves ? [("app", unit)] : [],
+            effects.FailoverRisks().Select(risk => (risk.Resource, risk.Unit.Id)));
+    }
+
     private static ResourceDraft VirtualIp(ConfigurationTree tree)
     {
         var draft = ResourceDraft.NewVirtualIp(tree);

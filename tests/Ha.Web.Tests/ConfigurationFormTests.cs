@@ -31,6 +31,22 @@ public sealed class ConfigurationFormTests(Browser browser, DashboardSite site) 
     }
 
     [Fact]
+    public async Task ResourceThatFailsToStart_IsReportedAlthoughTheConfigurationIsActive()
+    {
+        Configure("2.0", Setup);
+        First.FinalSteps = Second.FinalSteps =
+            [new("start vip on s1", StepState.Failed, DateTimeOffset.UtcNow, DateTimeOffset.UtcNow, "no route")];
+        await StartAsync("/configuration/virtual-ip");
+        await Page.FillAsync("#item-parameters-address", "10.0.0.1");
+        await Page.ClickAsync("#item-review");
+
+        await Page.ClickAsync("#change-apply");
+
+        await AssertUsableAsync("failed start", "#change-failed-steps");
+        await Expect("#change-operation").ToContainTextAsync("no route");
+    }
+
+    [Fact]
     public async Task ResourceInput_SurvivesTheAgentsRejectionAndAConcurrentChange()
     {
         Configure("2.0", Setup);

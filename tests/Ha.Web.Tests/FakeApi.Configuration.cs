@@ -26,6 +26,9 @@ internal sealed partial class FakeApi
         ],
         []);
 
+    /// <summary>The steps of an operation that has succeeded.</summary>
+    public ImmutableArray<CommandStep> FinalSteps { get; set; } = [];
+
     /// <summary>The fence devices that were tested.</summary>
     public ConcurrentQueue<FenceDeviceTest> DeviceTests { get; } = new();
 
@@ -42,7 +45,8 @@ internal sealed partial class FakeApi
                 ApiSession.Json);
         });
         app.MapGet("/api/v1/operations/{id}", (string id) => HttpResults.Json(
-            SampleCluster.Operation(id, CommandState.Succeeded, DateTimeOffset.UtcNow), ApiSession.Json));
+            SampleCluster.Operation(id, CommandState.Succeeded, DateTimeOffset.UtcNow) with { Steps = FinalSteps },
+            ApiSession.Json));
 
         const string Path = "/api/v1/configuration";
         app.MapGet(Path, (HttpResponse response) =>
