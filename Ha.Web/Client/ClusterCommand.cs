@@ -3,6 +3,9 @@ namespace Ha.Web.Client;
 /// <summary>A request to REST that makes the cluster do something.</summary>
 public sealed record ClusterCommand(HttpMethod Method, string Path, object? Body)
 {
+    public const string AccountsPath = "api/v1/accounts";
+    public const string ProviderPath = "api/v1/single-sign-on";
+
     /// <summary>The only API that can do it; null: each of them can.</summary>
     public string? Api { get; init; }
 
@@ -145,6 +148,27 @@ public sealed record ClusterCommand(HttpMethod Method, string Path, object? Body
     /// <summary>Removes a user.</summary>
     public static ClusterCommand RemovePerson(string id) =>
         new(HttpMethod.Delete, $"api/v1/people/{Uri.EscapeDataString(id)}", null);
+
+    public static ClusterCommand AddAccount(NewAccount user) => new(HttpMethod.Post, AccountsPath, user);
+
+    public static ClusterCommand ChangeAccount(string id, AccountSettings settings) =>
+        new(HttpMethod.Put, $"{AccountsPath}/{Uri.EscapeDataString(id)}", settings);
+
+    public static ClusterCommand ResetPassword(string id, string password) =>
+        new(HttpMethod.Put, $"{AccountsPath}/{Uri.EscapeDataString(id)}/password", new PasswordReset(password));
+
+    public static ClusterCommand RemoveTotp(string id) =>
+        new(HttpMethod.Delete, $"{AccountsPath}/{Uri.EscapeDataString(id)}/totp", null);
+
+    public static ClusterCommand RemoveAccount(string id) =>
+        new(HttpMethod.Delete, $"{AccountsPath}/{Uri.EscapeDataString(id)}", null);
+
+    public static ClusterCommand SetProvider(SingleSignOnSettings settings) =>
+        new(HttpMethod.Put, ProviderPath, settings);
+
+    public static ClusterCommand TestProvider() => new(HttpMethod.Post, $"{ProviderPath}/test", null);
+
+    public static ClusterCommand RemoveProvider() => new(HttpMethod.Delete, ProviderPath, null);
 
     /// <summary>A node takes everything over.</summary>
     public static ClusterCommand TakeOver(string node, string reason) =>

@@ -5,18 +5,15 @@ namespace Ha.Web.Model;
 /// <summary>The actions on users and on single sign-on, with their effects.</summary>
 public static class AccountPlan
 {
-    public const string AccountsPath = "api/v1/accounts";
-    public const string ProviderPath = "api/v1/single-sign-on";
-
     public static CommandPlan Add(NewAccount user) => Plan($"Add user {user.Name}?", "Add user",
         [.. Describe(user.Role, user.Fencing == true), $"{user.Name} can sign in on every node."],
-        $"User {user.Name} added.", new(HttpMethod.Post, AccountsPath, user));
+        $"User {user.Name} added.", ClusterCommand.AddAccount(user));
 
     public static CommandPlan SetRole(UserAccount user, UserRole role, bool fencing) => Plan(
         $"Change the role of {user.Name}?", "Change role",
         [$"Current role: {AccountAppearance.Role(user)}.", .. Describe(role, fencing), "It applies to open sessions."],
         $"Role of {user.Name} changed.",
-        new(HttpMethod.Put, PathOf(user), new AccountSettings { Role = role, Fencing = fencing }));
+        ClusterCommand.ChangeAccount(user.Id, new AccountSettings { Role = role, Fencing = fencing }));
 
     public static CommandPlan ToggleDisabled(UserAccount user)
     {
@@ -24,7 +21,7 @@ public static class AccountPlan
         return Plan($"{verb} user {user.Name}?", verb,
             [user.Disabled ? $"{user.Name} can sign in again." : $"{SignedOut(user)} New sign-ins are rejected."],
             $"User {user.Name} {verb.ToLowerInvariant()}d.",
-            new(HttpMethod.Put, PathOf(user), new AccountSettings
+            ClusterCommand.ChangeAccount(user.Id, new AccountSettings
             {
                 Role = user.Role, Fencing = user.Rights.Contains(Right.Fence), Disabled = !user.Disabled,
             }));
@@ -33,16 +30,16 @@ public static class AccountPlan
     public static CommandPlan ResetPassword(UserAccount user, string password) => Plan(
         $"Reset the password of {user.Name}?", "Reset password", ["The old password stops working.", SignedOut(user)],
         $"Password of {user.Name} reset.",
-        new(HttpMethod.Put, $"{PathOf(user)}/password", new PasswordReset(password)));
+        ClusterCommand.ResetPassword(user.Id, password));
 
     public static CommandPlan RemoveTotp(UserAccount user) => Plan(
         $"Remove the authenticator of {user.Name}?", "Remove authenticator",
         [$"{user.Name} can sign in with the password alone, and can then add another authenticator."],
-        $"Authenticator of {user.Name} removed.", new(HttpMethod.Delete, $"{PathOf(user)}/totp", null));
+        $"Authenticator of {user.Name} removed.", ClusterCommand.RemoveTotp(user.Id));
 
     public static CommandPlan Delete(UserAccount user) => Plan($"Delete user {user.Name}?", "Delete",
         [SignedOut(user), "Audit log entries are kept."], $"User {user.Name} deleted.",
-        new(HttpMethod.Delete, PathOf(user), null));
+        ClusterCommand.RemoveAccount(user.Id));
 
     public static CommandPlan SetProvider(SingleSignOnSettings settings, SingleSignOnSettings? current) => Plan(
         $"Use {settings.Issuer} for single sign-on?", "Save",
@@ -54,22 +51,20 @@ public static class AccountPlan
                 : (current.Issuer, current.ClientId) == (settings.Issuer, settings.ClientId)
                     ? ["The roles apply to open sessions."] : ["The previous provider's users are signed out."],
         ],
-        "Single sign-on saved.", new(HttpMethod.Put, ProviderPath, settings));
+        "Single sign-on saved.", ClusterCommand.SetProvider(settings));
 
     public static CommandPlan TestProvider(SingleSignOnSettings settings) => Plan("Test the provider?", "Test",
         [$"A node reads the metadata and keys of {settings.Issuer}.", "Only a sign-in tests the client secret."],
-        "The provider is reachable.", new(HttpMethod.Post, $"{ProviderPath}/test", null));
+        "The provider is reachable.", ClusterCommand.TestProvider());
 
     public static CommandPlan RemoveProvider() => Plan("Turn single sign-on off?", "Turn off",
         ["The provider's users are signed out on every node.", "The settings and the client secret are deleted."],
-        "Single sign-on is off.", new(HttpMethod.Delete, ProviderPath, null));
+        "Single sign-on is off.", ClusterCommand.RemoveProvider());
 
     private static string[] Describe(UserRole role, bool fencing) =>
         [$"Role: {AccountAppearance.Role(role, fencing)}.", AccountAppearance.Meaning(role)];
 
     private static string SignedOut(UserAccount user) => $"{user.Name} is signed out on every node.";
-
-    private static string PathOf(UserAccount user) => $"{AccountsPath}/{Uri.EscapeDataString(user.Id)}";
 
     private static CommandPlan Plan(
         string title, string confirm, ImmutableArray<string> effects, string done, ClusterCommand request) =>

@@ -21,6 +21,10 @@ public sealed record HaproxyOnNodes(
     /// <summary>Frontends of all nodes, in the order of the configuration.</summary>
     public IEnumerable<string> Frontends => Told.SelectMany(one => one.Frontends).Select(one => one.Name).Distinct();
 
+    /// <summary>Backends that have servers.</summary>
+    public IEnumerable<string> Backends =>
+        Told.SelectMany(one => one.Backends).Where(one => !one.Servers.IsEmpty).Select(one => one.Name).Distinct();
+
     /// <summary>The servers of all backends, in the order of the configuration.</summary>
     public ImmutableArray<ServerLine> Servers => field.IsDefault ? field = CollectServers() : field;
 
@@ -41,6 +45,9 @@ public sealed record HaproxyOnNodes(
     /// <summary>A frontend on one node; null: it does not run there, or has none of that name.</summary>
     public HaproxyFrontend? Frontend(string node, string name) =>
         On(node)?.Frontends.FirstOrDefault(one => one.Name == name);
+
+    public HaproxyBackend? Backend(string node, string name) =>
+        On(node)?.Backends.FirstOrDefault(one => one.Name == name);
 
     /// <summary>Whether a frontend takes no clients on a node where it runs.</summary>
     public bool IsTrouble(string frontend) =>

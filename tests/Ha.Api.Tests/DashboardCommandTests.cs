@@ -31,7 +31,7 @@ public sealed class DashboardCommandTests(SharedApi shared)
             one => Assert.Contains(one.Split('=')[0], known));
         if (command.Body is null or DocumentText) return;
         var fields = Fields(document.RootElement, operation);
-        var sent = JsonSerializer.SerializeToElement(command.Body, command.Body.GetType(), HaJson.Default.Options);
+        var sent = JsonSerializer.SerializeToElement(command.Body, command.Body.GetType(), JsonSerializerOptions.Web);
         Assert.All(sent.EnumerateObject(), field => Assert.Contains(field.Name, fields));
     }
 
@@ -70,6 +70,8 @@ public sealed class DashboardCommandTests(SharedApi shared)
             Resource = "haproxy", Reason = "why",
         },
         _ when type == typeof(long) => 7L,
+        _ when type == typeof(uint) => 7U,
+        _ when type == typeof(FenceAction) => FenceAction.Reboot,
         _ when type == typeof(WebhookSettings) => new WebhookSettings
         {
             Url = "https://alerts.example.com/", Format = WebhookFormat.Slack, Enabled = true, Kinds = [],
@@ -81,6 +83,12 @@ public sealed class DashboardCommandTests(SharedApi shared)
             Host = "mail.example.com", Port = 587, Tls = MailTlsMode.StartTls, From = "ha@example.com", User = "ha",
             Password = "secret", CaCertificates = "PEM",
         },
+        _ when type == typeof(NewAccount) =>
+            new NewAccount { Name = "anna", Password = "secret", Role = UserRole.Viewer, Fencing = false },
+        _ when type == typeof(AccountSettings) =>
+            new AccountSettings { Role = UserRole.Viewer, Fencing = false, Disabled = true },
+        _ when type == typeof(SingleSignOnSettings) =>
+            new SingleSignOnSettings { Issuer = "https://id.example.com", ClientId = "ha", Groups = [] },
         _ when type == typeof(NodeMode) => NodeMode.Standby,
         _ => throw new InvalidOperationException($"No example of {type}."),
     };

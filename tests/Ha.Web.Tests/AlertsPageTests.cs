@@ -29,6 +29,7 @@ public sealed class AlertsPageTests(Browser browser, DashboardSite site) : Dashb
         First.Webhooks = Second.Webhooks = [Slack];
         await page.GetByRole(AriaRole.Dialog).GetByRole(AriaRole.Button, new() { Name = "Add receiver" })
             .ClickAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Dialog)).ToBeHiddenAsync();
         await Assertions.Expect(page.GetByText("Slack · incidents · errors · 1 failed")).ToBeVisibleAsync();
         Assert.Equal($$"""{"url":"{{Slack.Url}}","format":"slack","minimumSeverity":"error"}""",
             Assert.Single(Commands).Body.ToString());

@@ -10,7 +10,7 @@ namespace Ha.Web.Tests;
 /// <summary>Signing in with the real ha-web, a real ha-api and a real OpenID Connect provider.</summary>
 [Collection(InTheBrowser.Name)]
 [Trait(Category.Name, Category.Extended)]
-public sealed class SignInTests(Browser browser) : IAsyncLifetime
+public sealed class SignInTests(Browser browser) : IAsyncLifetime, IAsyncDisposable
 {
     private const string Password = "correct horse battery";
     private const string ClientSecret = "a secret: with+special/characters";
@@ -41,7 +41,9 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime
         await api.ReadAfterAsync("Now listening on");
     }
 
-    public async Task DisposeAsync()
+    Task IAsyncLifetime.DisposeAsync() => DisposeAsync().AsTask();
+
+    public async ValueTask DisposeAsync()
     {
         await browser.CloseAllAsync();
         await dashboard.DisposeAsync();
