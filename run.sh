@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
 # Runs a demo cluster on this machine: nodes in namespaces, HAProxy, REST and dashboard. Ctrl-C stops and removes it.
 #   ./run.sh [OPTION...]           start the cluster
-#       --warm                     the cluster that 'ha-agent setup --service haproxy' builds: HAProxy runs on every
-#                                  node, and only the virtual IP moves. Three example services receive generated
-#                                  traffic. Without it: classic Heartbeat files
-#       --quick                    heartbeats every 100 ms and a deadtime of 400 ms; --fast is a deprecated alias
+#       --warm                     the default: the cluster that 'ha-agent setup --service haproxy' builds, with HAProxy
+#                                  on every node. Three example services receive generated traffic
+#       --classic                  Heartbeat's files instead: HAProxy runs only on the active node
+#       --quick                    heartbeats every 100 ms and a deadtime of 400 ms; implies --classic unless --warm is
+#                                  given. --fast is a deprecated alias
 #       --nodes 2|3|4              number of nodes (default 2)
 #       --native                   compile the programs ahead of time, as in the package; adds several minutes
 #   ./run.sh exec NODE COMMAND...  run a command on a node, for example: ./run.sh exec s1 ha-agent status
@@ -40,10 +41,11 @@ esac
 # Checked here, so that a typo fails before the build.
 options=()
 native=
+cluster=
 while [ $# -gt 0 ]; do
     case "$1 ${2:-}" in
-    "--quick "* | "--fast "*) options+=(--quick) ;;
-    "--warm "*) options+=("$1") ;;
+    "--quick "* | "--fast "*) options+=(--quick) cluster=${cluster:---classic} ;;
+    "--warm "* | "--classic "*) cluster=$1 ;;
     "--native "*) native=1 ;;
     "--nodes "[234])
         options+=("$1" "$2")
@@ -57,6 +59,7 @@ while [ $# -gt 0 ]; do
     esac
     shift
 done
+if [ "$cluster" != --classic ]; then options+=(--warm); fi
 
 need_root
 need_dotnet
