@@ -37,6 +37,8 @@ internal static class HostInit
         if (first)
         {
             ForgetTheMachine();
+            // As on Debian. Fence agents resolve the host's name at every start, and no DNS server is reachable.
+            File.WriteAllText("/etc/hosts", $"127.0.0.1 localhost\n127.0.1.1 {name}\n");
         }
         File.WriteAllText("/etc/hostname", name + "\n");
         var named = Libc.SetHostName(name, (nuint)name.Length);
