@@ -18,18 +18,21 @@ public sealed record Moment(DateTimeOffset ClusterNow, TimeZoneInfo Zone)
         _ => $"{(int)span.TotalDays} d {span.Hours} h",
     };
 
+    /// <summary>A duration in its largest unit.</summary>
+    public static string RoughSpan(TimeSpan span) => span switch
+    {
+        { TotalSeconds: < 60 } => $"{(int)span.TotalSeconds} s",
+        { TotalMinutes: < 60 } => $"{(int)span.TotalMinutes} min",
+        { TotalHours: < 24 } => $"{(int)span.TotalHours} h",
+        _ => $"{(int)span.TotalDays} d",
+    };
+
     /// <summary>How long a state lasts that began then.</summary>
     public string Since(DateTimeOffset then) => Span(ClusterNow - then);
 
     /// <summary>How long ago that was, without running tenths of a second.</summary>
-    public string Ago(DateTimeOffset then) => (ClusterNow - then) switch
-    {
-        { TotalSeconds: < 1 } => "just now",
-        { TotalSeconds: < 60 } span => $"{(int)span.TotalSeconds} s ago",
-        { TotalMinutes: < 60 } span => $"{(int)span.TotalMinutes} min ago",
-        { TotalHours: < 24 } span => $"{(int)span.TotalHours} h ago",
-        var span => $"{(int)span.TotalDays} d ago",
-    };
+    public string Ago(DateTimeOffset then) =>
+        ClusterNow - then is { TotalSeconds: >= 1 } span ? $"{RoughSpan(span)} ago" : "just now";
 
     /// <summary>Time of day in the viewer's zone.</summary>
     public string Clock(DateTimeOffset at) => TimeZoneInfo.ConvertTime(at, Zone).ToString("HH:mm:ss");

@@ -27,7 +27,8 @@ internal static class SecurityHeaders
         var path = context.Request.Path;
         if (!path.StartsWithSegments("/assets") && !path.StartsWithSegments("/_framework"))
         {
-            headers.CacheControl = "no-store";
+            // With any other value, the antiforgery system logs a warning for each page.
+            headers.CacheControl = "no-cache, no-store";
         }
 
         return next(context);
