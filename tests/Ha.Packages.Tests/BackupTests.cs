@@ -38,8 +38,9 @@ public sealed class BackupTests : PackageStory
         Eventually(() => Both.All(server => Get(server, "cluster") is not null), () => Journal(S1));
         var user = (string)Post(S1, "people", """{"name":"user1","rights":["operate"]}""")["token"]!;
         Post(S2, "webhooks", """{"url":"http://192.168.1.2/hook/canary-path"}""");
+        Post(S2, "accounts", """{"name":"anna","password":"canary of anna","role":"viewer"}""");
         Eventually(() => Both.All(server => Count(server, "webhooks") == 1 && Count(server, "people") == 1
-            && Count(server, "events") > 0), () => Journal(S1));
+            && Count(server, "accounts") == 1 && Count(server, "events") > 0), () => Journal(S1));
         var oldEvent = (string)Get(S1, "events")!["items"]![0]!["id"]!;
         var haCf = Both.Select(static server => server.Host.Read("/etc/ha.d/ha.cf")).ToList();
 
@@ -66,8 +67,10 @@ public sealed class BackupTests : PackageStory
             Assert.NotNull(Get(server, $"events/{Uri.EscapeDataString(oldEvent)}"));
         }
 
-        Eventually(() => Both.All(server => Count(server, "audit") == 2), () => Journal(S1));
-        Assert.All(Both, server => Assert.Equal(["POST /api/v1/webhooks", "POST /api/v1/people"], Audit(server)));
+        Eventually(() => Both.All(server => Count(server, "audit") == 3), () => Journal(S1));
+        Assert.All(Both, server => Assert.Equal(
+            ["POST /api/v1/accounts", "POST /api/v1/webhooks", "POST /api/v1/people"], Audit(server)));
+        Assert.All(Both, server => Assert.Equal("anna", (string?)Get(server, "session", SignIn(server))?["name"]));
         Assert.Equal(4, S1.Try("ha-agent", "restore", Archive).ExitCode);
 
         // s1 is forced over its running cluster; s2 is blank again. The archive has no files of s1.
@@ -193,6 +196,10 @@ public sealed class BackupTests : PackageStory
                 server.Try("systemctl", "is-enabled", "haproxy", "ha-agent", "ha-api", "ha-web").Output);
         }
     }
+
+    private string SignIn(Server server) => (string)JsonNode.Parse(Lab.Client.Run("curl", "-skf", "--json",
+        """{"name":"anna","password":"canary of anna"}""",
+        $"https://{server.Host.Address}:8443/auth/v1/password"))!["token"]!;
 
     private IEnumerable<string> Audit(Server server) => Get(server, "audit?order=time")!["items"]!.AsArray()
         .Select(static entry => (string)entry!["request"]!);

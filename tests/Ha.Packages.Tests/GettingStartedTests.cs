@@ -72,11 +72,7 @@ public sealed class GettingStartedTests(ITestOutputHelper output) : PackageStory
         FollowReadme();
         var token = S1.Host.Read("/etc/ha-appliance/api-token").Trim();
         Eventually(() => S1.Placement() == "haproxy-clone: s1 s2 | vip: s1", S1.Diagnostics);
-        foreach (var node in Lab.Nodes)
-        {
-            SiteResponse.WaitFor(Lab, $"https://{node.Address}:8443/health/ready", static _ => true, "--insecure");
-            SiteResponse.WaitFor(Lab, $"https://{node.Address}:8080/sign-in", static _ => true, "--insecure");
-        }
+        WaitForDashboards();
         return token;
     }
 

@@ -1,6 +1,7 @@
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
+using Ha.Lab.LoadBalancing;
 
 namespace Ha.Packages.Tests;
 
@@ -76,6 +77,15 @@ public abstract class PackageStory : IDisposable
         var output = FollowReadme();
         WaitUntilServedBy(S1);
         return output;
+    }
+
+    protected void WaitForDashboards()
+    {
+        foreach (var node in Lab.Nodes)
+        {
+            SiteResponse.WaitFor(Lab, $"https://{node.Address}:8443/health/ready", static _ => true, "--insecure");
+            SiteResponse.WaitFor(Lab, $"https://{node.Address}:8080/sign-in", static _ => true, "--insecure");
+        }
     }
 
     /// <summary>Waits for a condition. The pause keeps a condition that runs a program from taking a core.</summary>

@@ -59,21 +59,10 @@ internal sealed class NodeBoards : IDisposable
         foreach (var board in boards) board.Dispose();
     }
 
-    private BoardController Start(HaNode node, string address)
-    {
-        var gateway = cluster.Lab.Gateway;
-        gateway.Run("ip", "address", "add", address + "/24", "dev", "eth0");
-        return new(Path.Combine(cluster.Lab.Folder, node.Node.Name + "-board"), address, gateway.Namespace,
-            ["nsenter", "--net=/run/netns/" + gateway.Namespace, "--"], () => node.Node.IsRunning, on =>
-            {
-                if (!on)
-                {
-                    node.Node.Die();
-                    return;
-                }
-
-                node.Node.Boot();
-                node.StartAgent();
-            });
-    }
+    private static BoardController Start(HaNode node, string address) =>
+        BoardController.OnGateway(node.Node, address, powerOn: () =>
+        {
+            node.Node.Boot();
+            node.StartAgent();
+        });
 }

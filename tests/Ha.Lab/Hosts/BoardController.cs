@@ -51,6 +51,19 @@ internal sealed class BoardController : IDisposable
         Start();
     }
 
+    /// <summary>The BMC of a node, on another address of the gateway.</summary>
+    public static BoardController OnGateway(LabNode node, string address, Action powerOn)
+    {
+        var gateway = node.Lab.Gateway;
+        gateway.Run("ip", "address", "add", address + "/24", "dev", "eth0");
+        return new(Path.Combine(node.Lab.Folder, node.Name + "-board"), address, gateway.Namespace,
+            ["nsenter", "--net=/run/netns/" + gateway.Namespace, "--"], () => node.IsRunning, on =>
+            {
+                if (on) powerOn();
+                else node.Die();
+            });
+    }
+
     /// <summary>Its address.</summary>
     public string Address { get; }
 
