@@ -114,8 +114,19 @@ public sealed partial class LivePage
             return;
         }
 
-        permissions = permissions.After(await lease.Reader.OfAnyAsync<Caller>("api/v1/session", stop));
-        await InvokeAsync(StateHasChanged);
+        const string Path = "api/v1/session";
+        if (permissions.AreKnown)
+        {
+            // Pages of one token share this read, and the next tick shows its result.
+            permissions = permissions.After(
+                await lease.Reader.OfOneAsync<Caller>(lease.Feed.Current.Name, Path).WaitAsync(stop));
+        }
+        else
+        {
+            permissions = permissions.After(await lease.Reader.OfAnyAsync<Caller>(Path, stop));
+            await InvokeAsync(StateHasChanged);
+        }
+
         await Task.Delay(permissions.AreKnown ? PermissionsInterval : Tick, Time, stop);
     }
 
