@@ -27,7 +27,7 @@ internal static class ArbiterClient
         if (ReadSettings() is not { } settings)
         {
             errors.WriteLine($"ha-agent {Verb}: internal command; the agent runs it with settings on standard input");
-            return Commands.ExitCode.Usage;
+            return Hosting.ExitCode.Usage;
         }
 
         using var gateway = new EtcdGateway(settings);
@@ -41,7 +41,7 @@ internal static class ArbiterClient
             if (question.Verb == ArbiterVerb.Take) Compact(grant, until);
         }
 
-        return Commands.ExitCode.Done;
+        return Hosting.ExitCode.Done;
     }
 
     /// <summary>Answers one question.</summary>

@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
-using Ha.Agent.Fencing;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 

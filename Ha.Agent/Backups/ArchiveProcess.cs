@@ -1,5 +1,5 @@
-using Ha.Agent.Commands;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 using Ha.Core.Contracts;
@@ -65,7 +65,7 @@ internal sealed class ArchiveProcess(AgentPaths paths)
     private string Run(string[] command, string input)
     {
         var directory = Path.GetFullPath(Path.Combine(paths.StateDirectory, DirectoryName));
-        RunCommand.Create(directory, ControlAccess.OfThisMachine());
+        ControlAccess.OfThisMachine().CreateDirectory(directory);
         foreach (var leftover in Directory.GetFiles(directory)
             .Where(static file => DateTime.UtcNow - File.GetLastWriteTimeUtc(file) > LeftoverAge))
             File.Delete(leftover);

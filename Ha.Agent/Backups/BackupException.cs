@@ -1,4 +1,4 @@
-using Ha.Agent.Commands;
+using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Backups;
 

@@ -1,4 +1,4 @@
-using Ha.Agent.Commands;
+using Ha.Agent.Hosting;
 using Ha.Agent.Rollouts;
 
 namespace Ha.Agent.Backups;

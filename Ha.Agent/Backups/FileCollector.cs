@@ -1,4 +1,4 @@
-using Ha.Agent.Commands.Setup;
+using Ha.Agent.Hosting;
 using Ha.Agent.Incidents;
 using Ha.Agent.Interop;
 using Ha.Agent.Rollouts;
@@ -14,7 +14,7 @@ internal sealed class FileCollector(BackupLayout layout, Staging staging)
     private static readonly string[] SkippedEndings =
     [
         ".lock", ".new", ".db-shm", ".db-journal", ".db" + DatabaseCopy.LogSuffix, "/api-certificates.json",
-        "/" + NodeStart.HandedOver, "/" + ArchiveProcess.DirectoryName,
+        "/" + AgentPaths.HandedOverFile, "/" + ArchiveProcess.DirectoryName,
         // Its observations would be outdated at a restore. ha-api's archive has the incidents.
         "/" + IncidentFile.Name,
         // Up to 500 MB, and no part of the configuration.

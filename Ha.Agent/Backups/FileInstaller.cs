@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Ha.Agent.Commands.Setup;
+using Ha.Agent.Hosting;
 using Ha.Agent.Interop;
 
 namespace Ha.Agent.Backups;
@@ -14,7 +14,7 @@ internal sealed class FileInstaller(BackupLayout layout, Staging staging, string
     // The list of replaced tokens stays too, or a token that has leaked would be valid again.
     private static readonly string[] KeptIfPresent =
     [
-        .. RestorePlan.Identity, $"{BackupLayout.State}/{NodeStart.HandedOver}",
+        .. RestorePlan.Identity, $"{BackupLayout.State}/{AgentPaths.HandedOverFile}",
         $"{BackupLayout.Api}/api/cluster-tokens.json",
     ];
 

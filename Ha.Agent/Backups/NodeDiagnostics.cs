@@ -1,11 +1,10 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Ha.Agent.Commands;
-using Ha.Agent.Commands.Setup;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.Interop;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Reading;

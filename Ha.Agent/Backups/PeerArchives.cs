@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
-using Ha.Agent.Commands;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Backups;
@@ -68,7 +68,7 @@ internal static class PeerArchives
     private static MemoryStream Download(AgentPaths paths, string node, string kind)
     {
         using var requests = ControlClient.Connect(paths.RuntimeDirectory);
-        var peer = ReportCommands.Snapshot(requests).Nodes.FirstOrDefault(known => known.Name == node);
+        var peer = requests.ReadSnapshot().Nodes.FirstOrDefault(known => known.Name == node);
         if (peer?.Product == NodeProduct.Heartbeat) throw new BackupException("it runs Heartbeat, not ha-agent");
         if (peer?.State is not (NodeState.Online or NodeState.Joining or NodeState.Leaving))
             throw new BackupException("it is unreachable");

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text;
-using Ha.Agent.Commands.Setup;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 
 namespace Ha.Agent.Backups;

@@ -1,5 +1,5 @@
-using Ha.Agent.Commands.Setup;
 using Ha.Agent.Haproxy;
+using Ha.Agent.Provisioning;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.Resources;
 

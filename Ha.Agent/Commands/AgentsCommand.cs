@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Ha.Agent.Configuration;
+using Ha.Agent.Hosting;
 using Ha.Agent.Programs;
 using Ha.Agent.Resources;
+using Ha.Agent.Validation;
 using Ha.Core.Contracts;
 using Ha.Core.Findings;
 using Ha.Core.HeartbeatFiles;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
@@ -42,7 +43,7 @@ internal sealed class ClStatus(AgentPaths paths)
         {
             if (cluster is not null) return cluster;
             using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-            return cluster = ReportCommands.Snapshot(agent);
+            return cluster = agent.ReadSnapshot();
         }
     }
 

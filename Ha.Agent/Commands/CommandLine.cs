@@ -1,8 +1,9 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using Ha.Agent.Arbiter;
-using Ha.Agent.Configuration;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
+using Ha.Agent.Validation;
 using Ha.Core.Contracts;
 using Ha.Core.Resources;
 

@@ -1,3 +1,4 @@
+using Ha.Agent.Hosting;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Versions;
 

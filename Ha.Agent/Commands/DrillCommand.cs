@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;

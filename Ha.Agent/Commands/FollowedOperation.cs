@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Agent.Logging;
 using Ha.Core.Contracts;
 

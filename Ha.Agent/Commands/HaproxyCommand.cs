@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
@@ -16,7 +17,7 @@ internal static class HaproxyCommand
     public static int Show(AgentPaths paths, string? resource, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var snapshot = ReportCommands.Snapshot(agent);
+        var snapshot = agent.ReadSnapshot();
         var all = snapshot.Groups.SelectMany(static group => group.Resources)
             .Where(static one => one.Type == Type).DistinctBy(static one => one.Id).ToList();
         var wanted = all.Where(one => resource is null || one.Id == resource).ToList();

@@ -1,4 +1,5 @@
 using Ha.Agent.Fencing;
+using Ha.Agent.Hosting;
 using Ha.Core.Cib;
 using Ha.Core.Cib.Import;
 using Ha.Core.ClusterConfiguration.Documents;

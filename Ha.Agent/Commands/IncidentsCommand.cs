@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
@@ -41,7 +42,7 @@ internal static class IncidentsCommand
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         // Connection errors appear here, so that they are not mistaken for an older agent's rejection of the method.
-        var mayBeOlder = ReportCommands.Snapshot(agent).IncidentsVersion == 0;
+        var mayBeOlder = agent.ReadSnapshot().IncidentsVersion == 0;
         try
         {
             return agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Incidents }).Incidents?.Incidents

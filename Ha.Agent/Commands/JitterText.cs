@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Ha.Agent.Hosting;
 using Ha.Core.Contracts;
 using Ha.Core.Jitter;
 

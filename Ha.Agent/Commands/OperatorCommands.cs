@@ -1,4 +1,5 @@
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
@@ -15,7 +16,7 @@ internal static class OperatorCommands
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         var (newest, asked) = (wait is null ? 0 : ReportCommands.Newest(agent), DateTimeOffset.UtcNow);
         var before = wait is not null && command.Kind is CommandKind.Configure or CommandKind.RollBack
-            ? ReportCommands.Snapshot(agent) : null;
+            ? agent.ReadSnapshot() : null;
         var reply = agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Command, Command = command });
         switch (reply.Answer)
         {

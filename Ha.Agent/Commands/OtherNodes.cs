@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Reading;
 using Ha.Core.Contracts;
@@ -22,7 +23,7 @@ internal sealed class OtherNodes(Action<string> tell)
         try
         {
             using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-            var (heard, silent) = Split(ReportCommands.Snapshot(agent));
+            var (heard, silent) = Split(agent.ReadSnapshot());
             foreach (var node in silent) tell($"prerequisites on {node.Name} were not checked: {WhyNot(node)}");
             return heard.Count == 0 ? [] : Ask(paths, agent, heard, ConfigurationText.Write(document));
         }

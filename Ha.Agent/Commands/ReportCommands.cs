@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
@@ -14,7 +15,7 @@ internal static class ReportCommands
     public static int Status(AgentPaths paths, bool json, bool verbose)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var snapshot = Snapshot(agent);
+        var snapshot = agent.ReadSnapshot();
         if (json) return Json(snapshot);
         var open = OpenTroubles.Of(Events(agent, -RecentEvents, RecentEvents), snapshot);
         var now = DateTimeOffset.UtcNow;
@@ -27,7 +28,7 @@ internal static class ReportCommands
     public static int Nodes(AgentPaths paths, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var snapshot = Snapshot(agent);
+        var snapshot = agent.ReadSnapshot();
         if (json) return Json(snapshot);
         TerminalText.Write(StatusText.Nodes(snapshot, DateTimeOffset.UtcNow));
         return ExitCode.Done;
@@ -37,7 +38,7 @@ internal static class ReportCommands
     public static int Resources(AgentPaths paths, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var snapshot = Snapshot(agent);
+        var snapshot = agent.ReadSnapshot();
         if (json) return Json(snapshot);
         TerminalText.Write(StatusText.Groups(snapshot, DateTimeOffset.UtcNow));
         return ExitCode.Done;
@@ -47,16 +48,11 @@ internal static class ReportCommands
     public static int Checks(AgentPaths paths, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var checks = Snapshot(agent).Checks;
+        var checks = agent.ReadSnapshot().Checks;
         if (json) Console.Out.WriteLine(JsonSerializer.Serialize(checks, HaJson.Default.ImmutableArrayCheckSnapshot));
         else Console.Out.Write(ChecksText.Of(checks, DateTimeOffset.UtcNow));
         return ExitCode.Done;
     }
-
-    /// <summary>The present snapshot.</summary>
-    public static ClusterSnapshot Snapshot(ControlClient agent) =>
-        agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Snapshot }).Snapshot ??
-        throw new RequestFailedException("the agent's response has no snapshot");
 
     /// <summary>Position of the newest event; 0 when there is none.</summary>
     public static long Newest(ControlClient agent) => Events(agent, -1, 1) is [.., var last] ? last.Position : 0;

@@ -1,8 +1,9 @@
 using System.Diagnostics;
-using Ha.Agent.Commands.Setup;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
-using Ha.Agent.Loop;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
+using Ha.Agent.Validation;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
@@ -121,7 +122,7 @@ internal static class RestartCommand
         try
         {
             using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-            return ReportCommands.Snapshot(agent);
+            return agent.ReadSnapshot();
         }
         catch (Exception e) when (e is NotRunningException or RequestFailedException)
         {

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
@@ -34,7 +35,7 @@ internal static class ResultsCommand
         return ExitCode.Done;
     }
 
-    private static bool IsConfigured(ControlClient agent, string resource) => ReportCommands.Snapshot(agent).Groups
+    private static bool IsConfigured(ControlClient agent, string resource) => agent.ReadSnapshot().Groups
         .SelectMany(static group => group.Resources).Any(one => one.Id == resource);
 
     private static string Table(ImmutableArray<ResourceResults> results)

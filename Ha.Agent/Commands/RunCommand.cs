@@ -1,17 +1,17 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
+using Ha.Agent.Daemon;
+using Ha.Agent.Hosting;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
 using Ha.Agent.State;
+using Ha.Agent.Validation;
 
 namespace Ha.Agent.Commands;
 
 /// <summary>The verb <c>run</c>: everything that can refuse a start, before the first packet leaves.</summary>
 internal static class RunCommand
 {
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
-    private const UnixFileMode OwnerAndGroup = OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.GroupExecute;
-
     /// <summary>Runs the agent until it has left the cluster; the result is the exit code.</summary>
     public static int Run(AgentPaths paths, bool foreground)
     {
@@ -66,22 +66,12 @@ internal static class RunCommand
     {
         try
         {
-            Create(directory, access);
+            access.CreateDirectory(directory);
             return null;
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
             return $"{directory} cannot be created: {refused.Message}";
         }
-    }
-
-    /// <summary>
-    /// A directory that is there already keeps its owner and mode: it may be anything that was named by mistake.
-    /// </summary>
-    public static void Create(string directory, ControlAccess access)
-    {
-        if (Directory.Exists(directory)) return;
-        Directory.CreateDirectory(directory);
-        access.Protect(directory, OwnerAndGroup, OwnerAndGroup);
     }
 }

@@ -1,4 +1,5 @@
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Agent.Rollouts;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;

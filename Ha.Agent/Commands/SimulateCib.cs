@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ha.Agent.Hosting;
 using Ha.Core.Cib;
 using Ha.Core.Policy;
 using Ha.Core.Policy.Plan;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.ClusterConfiguration.Reading;
 using Ha.Core.Contracts;

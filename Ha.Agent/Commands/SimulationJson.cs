@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using Ha.Agent.Hosting;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.Contracts;
 using Ha.Core.Policy.Plan;

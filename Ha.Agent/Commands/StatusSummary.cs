@@ -1,4 +1,5 @@
 using System.Text;
+using Ha.Agent.Hosting;
 using Ha.Core.Contracts;
 using Ha.Core.Verdict;
 

@@ -1,5 +1,6 @@
 using System.Text;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
 
@@ -48,7 +49,7 @@ internal static class SwitchoverCommand
     private static ClusterSnapshot Snapshot(AgentPaths paths)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        return ReportCommands.Snapshot(agent);
+        return agent.ReadSnapshot();
     }
 
     private static List<string> Clones(AgentPaths paths)

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
+using Ha.Agent.Interop;
 using Ha.Agent.Netlink;
 using Ha.Core.HeartbeatFiles;
 

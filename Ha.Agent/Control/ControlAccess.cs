@@ -25,13 +25,11 @@ internal sealed partial class ControlAccess(uint ownUid, uint? groupId)
     private const int SolSocket = 1;
     private const int SoPeerCred = 17;
     private const int SoPeerGroups = 59;
-    private static readonly Lock NameLock = new();
-
-    /// <summary>The user that this program runs as.</summary>
-    public static uint OwnUserId { get; } = geteuid();
+    private const UnixFileMode OwnerAndGroup = UnixFileMode.UserRead | UnixFileMode.UserWrite
+        | UnixFileMode.UserExecute | UnixFileMode.GroupRead | UnixFileMode.GroupExecute;
 
     /// <summary>The rule of this machine at this moment.</summary>
-    public static ControlAccess OfThisMachine() => new(OwnUserId, GroupIdOf(GroupName));
+    public static ControlAccess OfThisMachine() => new(Accounts.OwnUserId, Accounts.GroupId(GroupName));
 
     /// <summary>The user at the other end.</summary>
     public static ControlPeer PeerOf(Socket connection)
@@ -40,7 +38,7 @@ internal sealed partial class ControlAccess(uint ownUid, uint? groupId)
         Span<byte> credentials = stackalloc byte[12];
         connection.GetRawSocketOption(SolSocket, SoPeerCred, credentials);
         var uid = MemoryMarshal.Read<uint>(credentials[4..]);
-        return new ControlPeer(uid, MemoryMarshal.Read<uint>(credentials[8..]), UserName(uid));
+        return new ControlPeer(uid, MemoryMarshal.Read<uint>(credentials[8..]), Accounts.DescribeUser(uid));
     }
 
     /// <summary>Whether this peer may use the connection.</summary>
@@ -67,15 +65,12 @@ internal sealed partial class ControlAccess(uint ownUid, uint? groupId)
         File.SetUnixFileMode(path, withoutGroup);
     }
 
-    /// <summary>The name of a user, or its number when it has none.</summary>
-    internal static string UserName(uint uid)
+    /// <summary>An existing directory keeps its owner and mode, because it may have been named by mistake.</summary>
+    public void CreateDirectory(string directory)
     {
-        lock (NameLock)
-        {
-            var entry = getpwuid(uid);
-            // struct passwd begins with the name.
-            return entry == 0 ? $"uid {uid}" : Marshal.PtrToStringUTF8(Marshal.ReadIntPtr(entry)) ?? $"uid {uid}";
-        }
+        if (Directory.Exists(directory)) return;
+        Directory.CreateDirectory(directory);
+        Protect(directory, OwnerAndGroup, OwnerAndGroup);
     }
 
     private static uint[] SupplementaryGroups(Socket connection)
@@ -85,25 +80,6 @@ internal sealed partial class ControlAccess(uint ownUid, uint? groupId)
         var length = connection.GetRawSocketOption(SolSocket, SoPeerGroups, buffer);
         return MemoryMarshal.Cast<byte, uint>(buffer.AsSpan(0, length)).ToArray();
     }
-
-    private static uint? GroupIdOf(string name)
-    {
-        lock (NameLock)
-        {
-            var entry = getgrnam(name);
-            // struct group: name, password, id.
-            return entry == 0 ? null : (uint)Marshal.ReadInt32(entry, 2 * nint.Size);
-        }
-    }
-
-    [LibraryImport(Library)]
-    private static partial uint geteuid();
-
-    [LibraryImport(Library)]
-    private static partial nint getpwuid(uint uid);
-
-    [LibraryImport(Library, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial nint getgrnam(string name);
 
     [LibraryImport(Library, SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int chown(string path, uint owner, uint group);

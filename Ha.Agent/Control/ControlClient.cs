@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Text.Json;
+using Ha.Agent.Hosting;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Control;
@@ -62,6 +63,9 @@ internal sealed class ControlClient : IDisposable
         if (reply.Id != id) throw new RequestFailedException($"the response is for request {reply.Id}, not {id}");
         return reply;
     }
+
+    public ClusterSnapshot ReadSnapshot() => Ask(new() { Id = 0, Method = ControlMethod.Snapshot }).Snapshot
+        ?? throw new RequestFailedException("the agent's response has no snapshot");
 
     /// <summary>The next push of a subscription; null when none came within the limit.</summary>
     public ControlPush? Next(TimeSpan limit) => ReadLine(limit) is { } line

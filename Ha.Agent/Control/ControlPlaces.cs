@@ -1,3 +1,5 @@
+using Ha.Agent.Interop;
+
 namespace Ha.Agent.Control;
 
 /// <summary>
@@ -52,5 +54,5 @@ internal sealed class ControlPlaces
         }
     }
 
-    private static bool IsRoot(uint user) => user == 0 || user == ControlAccess.OwnUserId;
+    private static bool IsRoot(uint user) => user == 0 || user == Accounts.OwnUserId;
 }

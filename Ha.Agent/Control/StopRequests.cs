@@ -1,8 +1,9 @@
 using System.Runtime.InteropServices;
-using Ha.Agent.Commands;
+using Ha.Agent.Hosting;
 using Ha.Agent.Interop;
 using Ha.Agent.Logging;
 using Ha.Agent.Loop;
+using Ha.Agent.Validation;
 using Ha.Core.Inputs;
 
 namespace Ha.Agent.Control;

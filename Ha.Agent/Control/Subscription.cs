@@ -1,4 +1,5 @@
 using System.Buffers;
+using Ha.Agent.Hosting;
 using Ha.Agent.Loop;
 using Ha.Core.Contracts;
 

@@ -1,7 +1,7 @@
+using Ha.Agent.Composition;
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
-using Ha.Agent.Resources;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 

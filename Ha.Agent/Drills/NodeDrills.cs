@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
+using Ha.Agent.Composition;
 using Ha.Agent.Control;
-using Ha.Agent.Resources;
 using Ha.Agent.Service;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;

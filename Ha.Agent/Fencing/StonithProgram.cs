@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Ha.Agent.Programs;
 using Ha.Core.Contracts;
 using Ha.Core.HeartbeatFiles;
 using Ha.Core.Resources;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using Ha.Agent.Logging;
 using Ha.Agent.Loop;
-using Ha.Agent.Service;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Inputs;

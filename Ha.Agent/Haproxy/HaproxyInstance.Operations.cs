@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
-using Ha.Agent.Resources;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Inputs;

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Ha.Agent.Programs;
-using Ha.Agent.Resources;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
 using Ha.Core.Resources;
@@ -28,7 +27,7 @@ internal sealed class HaproxyInstances(HaproxySurroundings surroundings) : IAgen
     public OperationResult Run(AgentCall call)
     {
         if (!HaproxySettings.Knows(call.Resource))
-            return new(OperationOutcome.NotInstalled, AgentClasses.Unknown(call.Resource));
+            return new(OperationOutcome.NotInstalled, UnknownResourceType.Diagnose(call.Resource).Text);
         if (Read(call.Resource, out var problem) is not { } settings)
             return new(OperationOutcome.NotConfigured, $"{problem}.");
         return Instance(call.Resource.Id, settings) is { } instance ? instance.Run(call, settings)

@@ -1,5 +1,5 @@
 using Ha.Agent.Programs;
-using Ha.Agent.Resources;
+using Ha.Agent.Systemd;
 using Ha.Core.Health;
 
 namespace Ha.Agent.Health;

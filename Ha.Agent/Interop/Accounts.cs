@@ -14,9 +14,13 @@ internal static unsafe partial class Accounts
 
     private delegate int Lookup(nint* record, byte* buffer, nint* found);
 
+    public static uint OwnUserId { get; } = geteuid();
+
     /// <summary>The name of a user; its number if it has none.</summary>
-    public static string UserName(uint id) =>
-        Find((record, buffer, found) => getpwuid_r(id, record, buffer, BufferBytes, found))?.Name ?? Text(id);
+    public static string UserName(uint id) => FindUser(id) ?? Text(id);
+
+    /// <summary>A user as messages name it.</summary>
+    public static string DescribeUser(uint id) => FindUser(id) ?? $"uid {id}";
 
     /// <summary>The name of a group; its number if it has none.</summary>
     public static string GroupName(uint id) =>
@@ -39,6 +43,9 @@ internal static unsafe partial class Accounts
         File.SetUnixFileMode(path, mode);
     }
 
+    private static string? FindUser(uint id) =>
+        Find((record, buffer, found) => getpwuid_r(id, record, buffer, BufferBytes, found))?.Name;
+
     private static string Text(uint id) => id.ToString(CultureInfo.InvariantCulture);
 
     private static uint? Number(string name) =>
@@ -52,6 +59,9 @@ internal static unsafe partial class Accounts
         return lookup(record, buffer, &found) != 0 || found == 0 ? null
             : (Marshal.PtrToStringUTF8(record[0])!, *(uint*)(record + IdWord));
     }
+
+    [LibraryImport(Library)]
+    private static partial uint geteuid();
 
     [LibraryImport(Library)]
     private static partial int getpwuid_r(uint id, nint* record, byte* buffer, nuint size, nint* found);

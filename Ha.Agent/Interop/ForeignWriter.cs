@@ -1,5 +1,3 @@
-using Ha.Agent.Control;
-
 namespace Ha.Agent.Interop;
 
 /// <summary>
@@ -28,9 +26,9 @@ internal sealed record ForeignWriter(string At, string Why, string Command)
     /// <summary>Whether it is somebody else's, or anybody's; folders above do not count.</summary>
     public static ForeignWriter? Of(string path, FileStatus status)
     {
-        if (status.Owner != 0 && status.Owner != ControlAccess.OwnUserId)
+        if (status.Owner != 0 && status.Owner != Accounts.OwnUserId)
         {
-            return new(path, $"{path} is owned by {ControlAccess.UserName(status.Owner)}, not root",
+            return new(path, $"{path} is owned by {Accounts.DescribeUser(status.Owner)}, not root",
                 $"chown {(status.IsLink ? "-h " : "")}root {path}");
         }
 

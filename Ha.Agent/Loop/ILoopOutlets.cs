@@ -11,7 +11,7 @@ namespace Ha.Agent.Loop;
 internal interface ILoopOutlets
 {
     /// <summary>
-    /// Begins operations or does them; <see cref="ClusterLoop.Completed"/> tells the end of each.
+    /// Begins operations or does them; <see cref="Daemon.ClusterLoop.Completed"/> tells the end of each.
     /// The list is used again afterwards.
     /// </summary>
     void Run(IReadOnlyList<RunOperation> operations);

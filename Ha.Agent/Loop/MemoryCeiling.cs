@@ -1,5 +1,5 @@
 using System.Text;
-using Ha.Agent.Commands;
+using Ha.Agent.Hosting;
 using Ha.Agent.Interop;
 
 namespace Ha.Agent.Loop;

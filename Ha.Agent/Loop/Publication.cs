@@ -169,7 +169,7 @@ internal sealed class PublishedSnapshot(ClusterSnapshot snapshot, long number)
     public long Number { get; } = number;
 
     /// <summary>The line that is pushed. Two subscribers may both make it at first; the result is the same.</summary>
-    public byte[] PushLine => pushLine ??= Control.ControlLine.Of(new ControlPush { Snapshot = Snapshot });
+    public byte[] PushLine => pushLine ??= Hosting.ControlLine.Of(new ControlPush { Snapshot = Snapshot });
 }
 
 /// <summary>What decisions are made from, with the snapshot of the same moment.</summary>

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
-using Ha.Agent.Commands;
+using Ha.Agent.Hosting;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.HeartbeatFiles;
 

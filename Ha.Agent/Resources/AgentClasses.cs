@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Ha.Agent.Programs;
+using Ha.Agent.Systemd;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Resources;
@@ -43,14 +44,6 @@ internal sealed class AgentClasses
         if (call.Kind == OperationKind.Announce) return OperationResult.Succeeded();
         return byName.TryGetValue(call.Resource.Class, out var agentClass)
             ? agentClass.Run(call)
-            : new(OperationOutcome.NotInstalled, Unknown(call.Resource));
+            : new(OperationOutcome.NotInstalled, UnknownResourceType.Diagnose(call.Resource).Text);
     }
-
-    /// <summary>The error for a resource of an unknown class.</summary>
-    public static string Unknown(ResourceDefinition resource) => DiagnoseUnknown(resource).Text;
-
-    /// <summary>The problem and the remedy for a resource of an unknown class.</summary>
-    public static Diagnosis DiagnoseUnknown(ResourceDefinition resource) => new(
-        $"Unknown resource type {resource.FullType}",
-        "use builtin:vip, builtin:haproxy, or one of the classes exec, heartbeat, lsb, ocf and systemd");
 }

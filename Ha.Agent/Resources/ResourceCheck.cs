@@ -25,7 +25,7 @@ internal sealed class ResourceCheck(ScriptEnvironment environment, AgentInventor
         "exec" => ProgramFile.Diagnose(resource.Type) is { } problem ? Error(problem) : [],
         "builtin" => CheckBuiltin(resource),
         "systemd" => CheckUnit(resource),
-        _ => Error(AgentClasses.DiagnoseUnknown(resource)),
+        _ => Error(UnknownResourceType.Diagnose(resource)),
     };
 
     private static ImmutableArray<ParameterFinding> CheckBuiltin(ResourceDefinition resource)

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Ha.Agent.Configuration;
+using Ha.Agent.Interop;
 
 namespace Ha.Agent.Resources;
 

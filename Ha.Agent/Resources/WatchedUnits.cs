@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
+using Ha.Agent.Systemd;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Inputs;

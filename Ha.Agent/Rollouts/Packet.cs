@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Ha.Agent.Files;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
 
@@ -59,5 +58,5 @@ internal sealed record BlobPart(string Hash, int Offset, int Length, byte[]? Dat
 internal sealed record DiskQuery(
     string Id, FileSetDefinition Definition, ImmutableArray<string> Paths, bool WithLoaded);
 
-/// <summary>The blob of the <see cref="ImportResult"/>, or why there is none.</summary>
+/// <summary>The blob of the <see cref="Files.ImportResult"/>, or why there is none.</summary>
 internal sealed record DiskAnswer(string Id, string? Result, string? Error);

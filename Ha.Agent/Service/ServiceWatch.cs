@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Interop;
+using Ha.Agent.Logging;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
 using Ha.Core.Catalog;

@@ -1,4 +1,4 @@
-using Ha.Agent.Commands;
+using Ha.Agent.Hosting;
 using Ha.Core.HeartbeatFiles;
 
 namespace Ha.Agent.State;

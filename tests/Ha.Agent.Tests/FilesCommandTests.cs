@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Ha.Agent.Commands;
+using Ha.Agent.Hosting;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Text;

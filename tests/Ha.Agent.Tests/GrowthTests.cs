@@ -1,6 +1,7 @@
 using System.Text;
 using Ha.Agent.Control;
 using Ha.Agent.Haproxy;
+using Ha.Agent.Hosting;
 using Ha.Core.Contracts;
 using Ha.Tests;
 

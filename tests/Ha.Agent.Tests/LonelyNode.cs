@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Commands;
 using Ha.Agent.Control;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
@@ -119,7 +118,7 @@ internal sealed class LonelyNode : IDisposable
         try
         {
             using var client = ControlClient.Connect(RuntimeDirectory);
-            return ReportCommands.Snapshot(client);
+            return client.ReadSnapshot();
         }
         catch (Exception e) when (e is NotRunningException or RequestFailedException)
         {

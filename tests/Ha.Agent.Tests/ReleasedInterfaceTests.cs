@@ -3,7 +3,7 @@ using System.CommandLine.Completions;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Agent.Commands;
-using Ha.Agent.Configuration;
+using Ha.Agent.Validation;
 using Ha.Core.Contracts;
 using Ha.Tests;
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using Ha.Agent.Daemon;
 using Ha.Agent.Loop;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;

@@ -1,4 +1,5 @@
 using Ha.Agent.Commands;
+using Ha.Agent.Hosting;
 using Ha.Agent.Rollouts;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.ClusterConfiguration.Documents;

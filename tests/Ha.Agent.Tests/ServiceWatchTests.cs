@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
+using Ha.Agent.Logging;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
 using Ha.Agent.Service;

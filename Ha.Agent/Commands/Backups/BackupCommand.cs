@@ -1,6 +1,7 @@
 using Ha.Agent.Backups;
-using Ha.Agent.Commands.Setup;
 using Ha.Agent.Configuration;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.Findings;

@@ -1,5 +1,6 @@
 using System.Text;
 using Ha.Agent.Backups;
+using Ha.Agent.Hosting;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands.Backups;

@@ -4,6 +4,8 @@ using Ha.Agent.Backups;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.Resources;

@@ -6,9 +6,11 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Ha.Agent.Commands.Setup;
-using Ha.Agent.Configuration;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
+using Ha.Agent.Validation;
 using Ha.Core.Contracts;
 using Ha.Core.Findings;
 
@@ -83,7 +85,7 @@ internal sealed class KeyCommand(AgentPaths paths)
     private List<string> Others()
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var nodes = ReportCommands.Snapshot(agent).Nodes;
+        var nodes = agent.ReadSnapshot().Nodes;
         if (nodes.FirstOrDefault(static one => one.State != NodeState.Online) is { } away)
         {
             throw new SetupException($"{away.Name} is not online and would be locked out by the new key. "

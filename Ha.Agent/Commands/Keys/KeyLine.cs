@@ -2,6 +2,7 @@ using System.Net.Security;
 using System.Security.Cryptography;
 using System.Text.Json;
 using Ha.Agent.Commands.Setup;
+using Ha.Agent.Provisioning;
 
 namespace Ha.Agent.Commands.Keys;
 

@@ -8,6 +8,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
 using Ha.Agent.Commands.Setup;
+using Ha.Agent.Provisioning;
 
 namespace Ha.Agent.Commands.Keys;
 

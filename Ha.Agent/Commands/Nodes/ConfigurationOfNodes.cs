@@ -1,4 +1,5 @@
-using Ha.Agent.Commands.Setup;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Policy.Model;

@@ -3,6 +3,9 @@ using System.Net;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
+using Ha.Agent.Validation;
 using Ha.Core.Contracts;
 using Ha.Core.HeartbeatFiles;
 
@@ -86,7 +89,7 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
         if (BootstrapFiles.Read(paths.ConfigDirectory, paths.Node).Configuration is not { } configuration)
             throw new SetupException("this node's configuration already has errors; see `ha-agent check-config`");
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        return (configuration.HaCf, ReportCommands.Snapshot(agent));
+        return (configuration.HaCf, agent.ReadSnapshot());
     }
 
     private string Known(HaCf cluster, string name)

@@ -1,5 +1,7 @@
 using System.Text;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Findings;
@@ -27,7 +29,7 @@ internal static class ConvertCommand
         }
 
         ClusterSnapshot snapshot;
-        using (var agent = ControlClient.Connect(paths.RuntimeDirectory)) snapshot = ReportCommands.Snapshot(agent);
+        using (var agent = ControlClient.Connect(paths.RuntimeDirectory)) snapshot = agent.ReadSnapshot();
         RequireStable(snapshot);
         var deadtime = TimeSpan.FromMilliseconds(snapshot.Nodes.Min(static node => node.DeadtimeMs));
         var converted = HaproxyConversion.Convert(present, deadtime);

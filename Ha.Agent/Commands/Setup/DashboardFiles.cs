@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.RegularExpressions;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 
 namespace Ha.Agent.Commands.Setup;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Ha.Agent.Configuration;
+using Ha.Agent.Provisioning;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Resources;
 

@@ -7,6 +7,8 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 
 namespace Ha.Agent.Commands.Setup;

@@ -4,6 +4,7 @@ using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Ha.Agent.Provisioning;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -3,6 +3,8 @@ using System.Globalization;
 using System.Text;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Versions;
@@ -94,7 +96,7 @@ internal sealed class NodeFiles(AgentPaths paths)
         var text = ConfigurationText.Write(cluster.Current!.Document);
         if (ConfigurationFiles.ReadDocument(document, text, bootstrap, out var findings).Document is null)
             throw Refusal(findings);
-        RunCommand.Create(state, ControlAccess.OfThisMachine());
+        ControlAccess.OfThisMachine().CreateDirectory(state);
         // The state of an earlier cluster on this host.
         string[] earlier = [document, ConfigurationFiles.HistoryPath(state), ConfigurationFiles.IntentsPath(state)];
         foreach (var stale in earlier.Where(Path.Exists))

@@ -1,5 +1,7 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
@@ -12,9 +14,6 @@ internal static class NodeStart
 {
     private static readonly TimeSpan MeetingLimit = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>File with the units that the host has handed over, for the removal of the package.</summary>
-    public const string HandedOver = "handed-over";
 
     /// <summary>Takes the cluster's services from the host's own start, and says so.</summary>
     /// <param name="reading">What the cluster controls.</param>
@@ -32,8 +31,8 @@ internal static class NodeStart
             if (enabled)
             {
                 HostServices.Control("disable", "--quiet", unit);
-                RunCommand.Create(paths.StateDirectory, ControlAccess.OfThisMachine());
-                File.AppendAllText(Path.Combine(paths.StateDirectory, HandedOver), unit + "\n");
+                ControlAccess.OfThisMachine().CreateDirectory(paths.StateDirectory);
+                File.AppendAllText(Path.Combine(paths.StateDirectory, AgentPaths.HandedOverFile), unit + "\n");
             }
 
             if (active && !runsOn) HostServices.Control("stop", unit);
@@ -121,7 +120,7 @@ internal static class NodeStart
         try
         {
             using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-            return ReportCommands.Snapshot(agent);
+            return agent.ReadSnapshot();
         }
         catch (Exception e) when (e is NotRunningException or RequestFailedException)
         {

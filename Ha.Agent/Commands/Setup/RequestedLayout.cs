@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using Ha.Agent.Configuration;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Findings;

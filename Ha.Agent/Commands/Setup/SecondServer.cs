@@ -1,5 +1,7 @@
 using System.Net;
 using Ha.Agent.Configuration;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Core.ClusterConfiguration.Versions;
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Interop;
+using Ha.Agent.Provisioning;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Ha.Agent.Hosting;
 using Ha.Agent.Interop;
 
 namespace Ha.Agent.Commands.Setup;

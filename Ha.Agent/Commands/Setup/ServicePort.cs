@@ -1,6 +1,7 @@
 using System.Net;
 using Ha.Agent.Configuration;
 using Ha.Agent.Haproxy;
+using Ha.Agent.Provisioning;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -1,6 +1,8 @@
 using System.Text;
-using Ha.Agent.Configuration;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
+using Ha.Agent.Validation;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Reading;
 

@@ -1,6 +1,6 @@
 using Ha.Agent.Backups;
-using Ha.Agent.Commands;
 using Ha.Agent.Files;
+using Ha.Agent.Hosting;
 using Ha.Agent.Interop;
 using Ha.Agent.Rollouts;
 using Ha.Agent.Tests.Hosts;

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Ha.Agent.Configuration;
 using Ha.Agent.State;
+using Ha.Agent.Validation;
 
 namespace Ha.Agent.Tests.Configuration;
 

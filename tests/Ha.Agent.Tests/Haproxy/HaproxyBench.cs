@@ -6,7 +6,6 @@ using System.Net.Sockets;
 using System.Text;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Programs;
-using Ha.Agent.Resources;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Inputs;

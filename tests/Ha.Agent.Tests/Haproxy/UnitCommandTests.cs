@@ -1,5 +1,5 @@
 using Ha.Agent.Haproxy;
-using Ha.Agent.Resources;
+using Ha.Agent.Systemd;
 
 namespace Ha.Agent.Tests.Haproxy;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using Ha.Agent.Health;
 using Ha.Agent.Interop;
-using Ha.Agent.Resources;
+using Ha.Agent.Systemd;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Tests.Resources;
 using Ha.Core.Health;

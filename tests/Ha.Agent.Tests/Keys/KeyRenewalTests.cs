@@ -6,6 +6,7 @@ using System.Text;
 using System.Text.Json;
 using Ha.Agent.Commands.Keys;
 using Ha.Agent.Commands.Setup;
+using Ha.Agent.Provisioning;
 using Ha.Core.Findings;
 using Ha.Core.Heartbeat;
 using Ha.Core.HeartbeatFiles;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
-using Ha.Agent.Commands;
 using Ha.Agent.Fencing;
+using Ha.Agent.Hosting;
 using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Core.ClusterConfiguration.Documents;

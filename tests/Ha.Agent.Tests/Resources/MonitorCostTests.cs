@@ -1,3 +1,4 @@
+using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Core.Contracts;
 using Ha.Core.Resources;

@@ -1,6 +1,6 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Programs;
-using Ha.Agent.Resources;
+using Ha.Agent.Systemd;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Resources;

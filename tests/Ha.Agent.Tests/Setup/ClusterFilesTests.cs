@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Ha.Agent.Commands;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Configuration;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.ClusterConfiguration.Documents;

@@ -2,6 +2,8 @@ using System.Net;
 using System.Text;
 using Ha.Agent.Commands;
 using Ha.Agent.Commands.Setup;
+using Ha.Agent.Hosting;
+using Ha.Agent.Provisioning;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.ClusterConfiguration.Documents;

@@ -1,6 +1,7 @@
 using System.Text;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Configuration;
+using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Health;

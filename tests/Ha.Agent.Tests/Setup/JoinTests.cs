@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Commands.Setup;
+using Ha.Agent.Provisioning;
 
 namespace Ha.Agent.Tests.Setup;
 

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Interop;
+using Ha.Agent.Provisioning;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Setup;

@@ -4,6 +4,7 @@ using Ha.Agent.Configuration;
 using Ha.Agent.State;
 using Ha.Agent.Tests.Configuration;
 using Ha.Agent.Tests.Hosts;
+using Ha.Agent.Validation;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Versions;
 using Ha.Core.Contracts;

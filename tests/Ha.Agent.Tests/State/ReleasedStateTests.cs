@@ -1,5 +1,5 @@
-using Ha.Agent.Commands;
 using Ha.Agent.Configuration;
+using Ha.Agent.Hosting;
 using Ha.Agent.Journal;
 using Ha.Agent.State;
 using Ha.Agent.Tests.Hosts;

@@ -1,4 +1,0 @@
-namespace Ha.Agent.Commands.Setup;
-
-/// <summary>Setting up cannot go on: what happened, and what to do.</summary>
-internal sealed class SetupException(string message) : Exception(message);

@@ -1,0 +1,232 @@
+using Ha.Agent.Clients;
+using Ha.Agent.Configuration;
+using Ha.Agent.Haproxy;
+using Ha.Agent.Health;
+using Ha.Agent.Interop;
+using Ha.Agent.LocalInstall;
+using Ha.Agent.Loop;
+using Ha.Agent.Netlink;
+using Ha.Agent.Programs;
+using Ha.Agent.Resources;
+using Ha.Agent.Service;
+using Ha.Agent.Systemd;
+using Ha.Agent.Vips;
+using Ha.Core.Catalog;
+using Ha.Core.ClusterConfiguration;
+using Ha.Core.Contracts;
+using Ha.Core.Inputs;
+using Ha.Core.Resources;
+
+namespace Ha.Agent.Composition;
+
+/// <summary>
+/// What this node serves with: addresses and their guard, HAProxy, scripts and agents, and the looks at all of them.
+/// </summary>
+/// <remarks>
+/// The heartbeat loop gives the orders: <see cref="Operations"/>, <see cref="Checks"/>, <see cref="Addresses"/> and
+/// <see cref="Haproxies"/> take them without waiting. <see cref="Configure"/> follows each change of the document;
+/// <see cref="LeaveHeld"/> comes last, after an orderly end.
+/// </remarks>
+internal sealed class NodeServices : IDisposable
+{
+    private static readonly TimeSpan ConfigurePause = TimeSpan.FromSeconds(1);
+
+    private readonly AgentSurroundings agent;
+    private readonly ArpAnnouncer announcer;
+    private readonly BootUnitWatch bootUnits;
+    private readonly StartedScripts started;
+    private readonly WatchedUnits units;
+    private volatile ActiveConfiguration configured;
+    private Timer? configureAgain;
+
+    /// <param name="agent">The agent around it.</param>
+    /// <param name="configured">What holds at the start.</param>
+    /// <param name="completed">Takes the end of each operation.</param>
+    /// <param name="execute">Submits a command to the cluster; returns whether it was accepted.</param>
+    public NodeServices(AgentSurroundings agent, ActiveConfiguration configured, Action<OperationCompleted> completed,
+        Func<OperatorCommand, bool> execute)
+    {
+        (this.agent, this.configured) = (agent, configured);
+        var (environment, reports) = (agent.Environment, agent.Reports);
+        announcer = new ArpAnnouncer(MayClaim);
+        var paths = new ClientPaths(Path.Combine(agent.Paths.RuntimeDirectory, "client-paths"));
+        paths.RemoveLeftOvers(agent.Routes);
+        Clients = new ClientWatch(agent.Publication, agent.Inputs.TryPost);
+        Addresses = new VirtualIpKeeper(announcer, agent.Settings.Media.Select(medium => medium.Interface),
+            new KeeperOutlets(MayClaim, input => agent.Inputs.TryPost(input))
+            {
+                NodeOf = NodeWith, Changed = Clients.Changed, Paths = paths, IsLeaving = IsLeaving,
+                HardwareOf = node => Node(node)?.Hardware ?? [], HasClients = HasClients,
+                IsGone = node => Node(node) is { State: NodeState.Dead or NodeState.Left },
+                IsDeaf = node => Node(node) is { IsDeaf: true }, IsServedOn = IsServedOn, Comes = Clients.Expect,
+                FindObstacle = new DrainObstacles(agent.Node, () => this.configured, agent.Publication).Find,
+                AbandonClients = Clients.Abandon,
+                ReturnDelay = ReturnDelay, Cluster = () => agent.Publication.Current?.Snapshot,
+            }, PrepareKeeper);
+        Clients.Start(() => Addresses.Managed);
+        var programs = new ProgramRun(agent.Scripts, agent.Groups, agent.Shortages);
+        // Without a control group for each call: clients wait for the query that follows the end of an HAProxy.
+        var systemd = new SystemdUnit(environment, new ProgramRun(null, null, agent.Shortages));
+        units = new WatchedUnits(new SystemdUnit(environment, programs), ReportUnlessInMaintenance);
+        Haproxies = new HaproxyInstances(new HaproxySurroundings(agent.Node,
+            Path.Combine(agent.Paths.RuntimeDirectory, "haproxy"), programs, environment.Variables,
+            input => agent.Inputs.TryPost(input))
+        {
+            Turn = resource => HaproxyTurns.Of(resource, this.configured, agent.Publication.Current?.Snapshot),
+            Systemd = systemd.IsInit ? systemd : null,
+            Evacuate = resource => new Evacuation(Host!, execute).Run(resource),
+        });
+        Host = new LocalServices(agent.Node, Haproxies, programs, environment.Variables, () => this.configured,
+            () => agent.Publication.Current?.Snapshot);
+        started = StartedScripts.Of(agent.Paths.RuntimeDirectory);
+        void Warn(string resource, Message message) => reports.OfResource(resource, message);
+        Operations = new LocalResources(new VirtualIps(new VirtualIpResource(agent.Routes, announcer), Addresses),
+            new AgentClasses(environment, programs, Haproxies, new HeartbeatService(
+                new HeartbeatScript(environment, programs), environment, started, Warn), Warn, units),
+            completed, agent.Shortages);
+        bootUnits = new BootUnitWatch(() => this.configured, reports.OfResource, reports.OfMended);
+        Haproxies.Configure(Resources(configured));
+        Checks = new HealthChecks(
+            new CheckKinds(environment, programs, Environment.ProcessPath!, Haproxies.FindBusy,
+                new(() => agent.Publication.Current?.Snapshot, Haproxies.FindBusy, Haproxies.CountConnectFailures)).Of,
+            result => agent.Inputs.TryPost(result), agent.Shortages);
+        var stoppedUnits = new StoppedUnits(systemd);
+        var ports = new PortSearch(NewClientRequests(), new ResourceProcesses(environment).Owns);
+        var sources = new ServiceSources(Haproxies.Status,
+            id => HaproxyTurns.Of(id, this.configured, agent.Publication.Current?.Snapshot) == HaproxyTurn.Serves,
+            cluster => stoppedUnits.Find(this.configured, cluster),
+            new ProbePlanner(() => this.configured, ports, agent.Inputs.TryPost));
+        Watch = new ServiceWatch(agent.Publication, sources, agent.Inputs.TryPost, agent.Shortages, reports.Warn);
+        agent.Publication.Complete = Watch.Complete;
+        Observations = new SharedObservations(
+            agent.Publication, Addresses.Duplicates, agent.Inputs.TryPost, reports.Warn);
+        Observations.Start();
+    }
+
+    /// <summary>Starts, stops and looks at resources.</summary>
+    public LocalResources Operations { get; }
+
+    /// <summary>Keeps and guards the virtual addresses.</summary>
+    public VirtualIpKeeper Addresses { get; }
+
+    /// <summary>Clients of the virtual addresses, here and on other nodes.</summary>
+    public ClientWatch Clients { get; }
+
+    /// <summary>The instances of HAProxy.</summary>
+    public HaproxyInstances Haproxies { get; }
+
+    /// <summary>The services that load managed files.</summary>
+    public LocalServices Host { get; }
+
+    /// <summary>Health checks.</summary>
+    public HealthChecks Checks { get; }
+
+    /// <summary>What clients get, here and elsewhere.</summary>
+    public ServiceWatch Watch { get; }
+
+    /// <summary>Duplicate addresses and alert senders of all members.</summary>
+    public SharedObservations Observations { get; }
+
+    /// <summary>What a person should know about the services of this node, a sentence each.</summary>
+    public IEnumerable<string> Warnings => [.. started.Unwatched, .. bootUnits.Warnings];
+
+    /// <summary>For a thread that asks services as clients do.</summary>
+    public ClientRequests NewClientRequests() => new(() => configured, Haproxies.ConfigOf, agent.Environment.Variables);
+
+    /// <summary>Another document holds.</summary>
+    public void Configure(ActiveConfiguration adopted)
+    {
+        configured = adopted;
+        ConfigureHaproxies();
+    }
+
+    /// <summary>Has one HAProxy read its files again; the result is what is in the way.</summary>
+    public string? ReloadHaproxy(string resource, string actor)
+    {
+        if (Haproxies.Reload(resource) is { } problem) return problem;
+        agent.Reports.OfReload(resource, actor);
+        return null;
+    }
+
+    /// <summary>What still runs here was left alone on purpose: it stays when the agent is gone.</summary>
+    public void LeaveHeld() => Addresses.LeaveHeld();
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        Observations.Dispose();
+        configureAgain?.Dispose();
+        Watch.Dispose();
+        bootUnits.Dispose();
+        Checks.Dispose();
+        Haproxies.Dispose();
+        units.Dispose();
+        Addresses.Dispose();
+        Clients.Dispose();
+        announcer.Dispose();
+    }
+
+    private static IEnumerable<ResourceDefinition> Resources(ActiveConfiguration configuration) =>
+        configuration.Groups.SelectMany(static group => group.Resources);
+
+    // Each has a thread of its own, which this machine may not have to give now.
+    private void ConfigureHaproxies()
+    {
+        try
+        {
+            Haproxies.Configure(Resources(configured));
+        }
+        catch (Exception refused) when (Shortage.Of(refused) is { } lack)
+        {
+            agent.Shortages.Refused(lack, ExhaustionMessages.ExhaustionInHaproxySetup());
+            configureAgain?.Dispose();
+            configureAgain = new Timer(_ => ConfigureHaproxies(), null, ConfigurePause, Timeout.InfiniteTimeSpan);
+        }
+    }
+
+    // During maintenance administrators stop units as they please.
+    private void ReportUnlessInMaintenance(ResourceDisturbed disturbed)
+    {
+        var now = configured;
+        if (agent.Publication.Current?.Snapshot.Maintenance != true && !now.NodesInMaintenance.Contains(agent.Node)
+            && Resources(now).Any(resource => resource.Id == disturbed.Resource && !resource.InMaintenance))
+            agent.Inputs.TryPost(disturbed);
+    }
+
+    private bool MayClaim() => agent.Authority.Holds(LoopClocks.Monotonic);
+
+    private string? NodeWith(string hardware) => agent.Publication.Current?.Snapshot.Nodes
+        .FirstOrDefault(node => !node.IsLocal && node.Hardware.Contains(hardware))?.Name;
+
+    private NodeSnapshot? Node(string name) =>
+        agent.Publication.Current?.Snapshot.Nodes.FirstOrDefault(node => node.Name == name);
+
+    // A node that is out of contact may have taken over. An announcement would reset its clients before the cluster
+    // has chosen the owner.
+    private TimeSpan ReturnDelay() =>
+        agent.Publication.Current?.Snapshot.Nodes.Any(static node => node.MayStillServe) == true
+            ? agent.Settings.Deadtime : TimeSpan.Zero;
+
+    private bool IsLeaving() => Node(agent.Node) is { State: NodeState.Leaving };
+
+    // Addresses alone leave their service behind, unless that is an HAProxy which has just failed.
+    private bool IsServedOn(string address)
+    {
+        var now = configured;
+        return now.GroupOf(address) is { } own && own.Resources.All(static one => one.IsVip)
+            && !now.Groups.Any(group => group.FindWarmHaproxy() is { } haproxy
+                && !Haproxies.Serves(haproxy.Id) && HaproxyTurns.GroupsBefore(group, now).Contains(own));
+    }
+
+    private bool HasClients(string node, string resource) =>
+        agent.Publication.Current?.Snapshot.Groups.SelectMany(static group => group.Resources)
+            .FirstOrDefault(one => one.Id == resource)
+            ?.Nodes.FirstOrDefault(one => one.Node == node)?.Drain is not null;
+
+    // Just below the loop: leases must not run out on a busy machine, nor cost a heartbeat.
+    private void PrepareKeeper()
+    {
+        if (agent.Settings.Realtime)
+            agent.Reports.Warn(RealTime.ScheduleCallingThread(Math.Max(1, agent.Settings.RealtimePriority - 1)));
+    }
+}

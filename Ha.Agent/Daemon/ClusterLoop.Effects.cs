@@ -1,0 +1,93 @@
+using System.Diagnostics;
+using Ha.Core.Effects;
+using Ha.Core.Engine.Shared;
+using Ha.Core.Inputs;
+using Ha.Core.Time;
+
+namespace Ha.Agent.Daemon;
+
+/// <summary>Carries out what a step asks for.</summary>
+internal sealed partial class ClusterLoop
+{
+    private void StepOnce(ClusterTime now, ClusterInput input)
+    {
+        if (halt is not null) return;
+        effects.Clear();
+        engine.Step(now, input, effects);
+        foreach (var effect in effects.Items)
+        {
+            if (effect is RunOperation operation)
+            {
+                operations.Add(operation);
+                continue;
+            }
+
+            RunOperations();
+            CarryOut(effect, now.Monotonic);
+        }
+
+        RunOperations();
+    }
+
+    // Those that follow each other go out together: several addresses are one call of the kernel.
+    private void RunOperations()
+    {
+        if (operations.Count == 0) return;
+        outlets.Run(operations);
+        operations.Clear();
+    }
+
+    private void CarryOut(ClusterEffect effect, MonotonicTime now)
+    {
+        switch (effect)
+        {
+            case SendDatagram datagram:
+                media.Send(datagram, now);
+                break;
+            case RunCheck check:
+                outlets.Look(check);
+                break;
+            case AppendEvent append:
+                outlets.Append(append.Event);
+                break;
+            case AnswerCommand answer:
+                outlets.Answer(answer);
+                break;
+            case RenewAuthority authority:
+                outlets.Extend(authority.Until);
+                break;
+            case GuardAddresses guard:
+                outlets.Guard(guard.Resources);
+                break;
+            case RememberFullView:
+                outlets.RememberFullView();
+                break;
+            case FenceNode fence:
+                outlets.Fence(fence);
+                break;
+            case AskArbiter ask:
+                outlets.Ask(ask);
+                break;
+            case ReadDocument document:
+                outlets.Read(document);
+                break;
+            case StoreConfiguration store:
+                outlets.Store(store);
+                break;
+            case StoreIntents store:
+                outlets.Store(store.Intents);
+                break;
+            case ApplyServerIntents apply:
+                outlets.Apply(apply);
+                break;
+            case PeerTold told:
+                outlets.Hear(told);
+                break;
+            case Halt last:
+                halt = last;
+                break;
+            default:
+                throw new UnreachableException($"unknown effect {effect.GetType().Name}");
+        }
+    }
+}

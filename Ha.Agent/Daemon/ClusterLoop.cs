@@ -1,0 +1,268 @@
+using Ha.Agent.Interop;
+using Ha.Agent.Loop;
+using Ha.Core.Effects;
+using Ha.Core.Inputs;
+using Ha.Core.Jitter;
+using Ha.Core.Time;
+
+namespace Ha.Agent.Daemon;
+
+/// <summary>
+/// The heartbeat loop: one thread that owns the engine, waits for packets, posted inputs and the engine's next
+/// deadline, and carries out what each step asks for, in order. In steady state nothing is allocated.
+/// </summary>
+internal sealed partial class ClusterLoop
+{
+    /// <summary>How many packets of one medium are taken before time and posted inputs get their turn.</summary>
+    private const int PacketsPerRound = 64;
+
+    /// <summary>
+    /// How many packets of one medium are taken after a stall: more than a socket buffer holds of heartbeats.
+    /// </summary>
+    private const int PacketsAfterStall = 512;
+
+    private const int InputsPerRound = 256;
+    private const int FollowUpsPerStep = 64;
+    private const int ResultsPerStep = 64;
+    private const int StallsInARow = 8;
+    private const int MaxPostponed = 4;
+
+    /// <summary>
+    /// Shortest time between two deadlines: an engine that asks for the past must not take the whole machine.
+    /// </summary>
+    private static readonly TimeSpan MinSleep = TimeSpan.FromMilliseconds(1);
+
+    private readonly LoopEngine engine;
+    private readonly LoopClocks clocks;
+    private readonly LoopMedia media;
+    private readonly InputQueue inputs;
+    private readonly ILoopOutlets outlets;
+    private readonly SnapshotTurn snapshots;
+    private readonly Lateness lateness;
+    private readonly StallWatch stall;
+    private readonly GarbageTurn garbage = new();
+    private readonly bool announcesPauses;
+    private readonly TimeSpan maxSleep;
+    private readonly PollEntry[] waits;
+    private readonly EffectList effects = new();
+    private readonly Queue<OperationCompleted> followUps = new(16);
+    private readonly List<OperationCompleted> results = new(ResultsPerStep);
+    private readonly List<RunOperation> operations = new(16);
+    private MonotonicTime lastAdvance;
+    private int postponed;
+    private Halt? halt;
+    private int thread = Environment.CurrentManagedThreadId;
+
+    /// <summary>Takes everything over; belongs to the thread that calls <see cref="Run"/> from then on.</summary>
+    public ClusterLoop(
+        LoopEngine engine, LoopClocks clocks, LoopMedia media, InputQueue inputs, ILoopOutlets outlets,
+        Publication publication, Lateness lateness, TimeSpan keepalive, TimeSpan deadtime)
+    {
+        this.engine = engine;
+        this.clocks = clocks;
+        this.media = media;
+        this.inputs = inputs;
+        this.outlets = outlets;
+        snapshots = new SnapshotTurn(engine, clocks, publication);
+        this.lateness = lateness;
+        stall = new StallWatch(keepalive, deadtime, engine.IsExcused);
+        announcesPauses = deadtime < PauseComes.Longest;
+        // Waking four times per heartbeat dates a pause of this process well (docs/architecture.md).
+        maxSleep = TimeSpan.FromTicks(Math.Max(keepalive.Ticks / 4, TimeSpan.FromMilliseconds(10).Ticks));
+        waits = new PollEntry[media.Count + 1];
+    }
+
+    /// <summary>Pauses of this loop. May be read on any thread.</summary>
+    public DelayRecord Pauses => stall.Pauses;
+
+    /// <summary>Runs until the engine halts.</summary>
+    public Halt Run()
+    {
+        thread = Environment.CurrentManagedThreadId;
+        while (halt is null)
+        {
+            Sleep();
+            Wake();
+        }
+
+        snapshots.TakeFinal();
+        return halt;
+    }
+
+    /// <summary>
+    /// An operation has ended. On the loop's own thread, so while its effect is being carried out, the engine learns it
+    /// in this very wake, after the effects under way; from any other thread it is posted.
+    /// </summary>
+    public void Completed(OperationCompleted result)
+    {
+        if (Environment.CurrentManagedThreadId == thread) followUps.Enqueue(result);
+        else inputs.TryPost(result);
+    }
+
+    /// <summary>Everything between two waits.</summary>
+    internal void Wake()
+    {
+        var gap = stall.Suspended(clocks.SuspendedMicroseconds());
+        if (gap == TimeSpan.Zero) gap = Drain(PacketsPerRound, onlyReady: true);
+        else stall.Running(clocks.Now());
+        if (gap > TimeSpan.Zero) Recover(gap);
+        TakePosted();
+        Advance();
+        TakeMediaChanges();
+        // With hundreds of resources each of these takes milliseconds: the next heartbeat goes before them.
+        if (HasTime() && lastAdvance != default) snapshots.Take();
+        if (HasTime()) CollectGarbage();
+        lateness.Ran(clocks.Now().Monotonic);
+    }
+
+    private void CollectGarbage()
+    {
+        if (!garbage.IsDue(clocks.Now().Monotonic, engine.NextDeadline(), engine.SnapshotVersion())) return;
+        if (announcesPauses) Step(Ready(), PauseComes.Instance);
+        garbage.Take();
+    }
+
+    // Not for long: whoever asks for a snapshot waits, and so does everybody for a collection that is overdue.
+    private bool HasTime()
+    {
+        if (clocks.Now().Monotonic < engine.NextDeadline() || ++postponed > MaxPostponed) postponed = 0;
+        return postponed == 0;
+    }
+
+    /// <summary>Waits for a packet, a posted input, or what is due next.</summary>
+    internal void Sleep()
+    {
+        var now = Ready().Monotonic;
+        var planned = MonotonicTime.Max(engine.NextDeadline(), lastAdvance + MinSleep);
+        planned = MonotonicTime.Min(planned, MonotonicTime.Min(media.NextDue, now + maxSleep));
+        planned = MonotonicTime.Min(planned, snapshots.NextDue);
+        if (followUps.Count > 0 || halt is not null) planned = now;
+        stall.SleepUntil(MonotonicTime.Max(planned, now));
+        media.WaitFor(waits);
+        waits[^1] = new PollEntry { Descriptor = inputs.Descriptor, Events = Libc.PollIn };
+        LoopCalls.Poll(waits, planned - now);
+    }
+
+    /// <summary>
+    /// Hands waiting packets to the engine. Ends early when it finds that the process was paused meanwhile: the pause.
+    /// </summary>
+    private TimeSpan Drain(int packetsPerMedium, bool onlyReady)
+    {
+        for (var medium = 0; medium < media.Count; medium++)
+        {
+            if (onlyReady && waits[medium].Returned == 0) continue;
+            for (var packets = 0; packets < packetsPerMedium; packets++)
+            {
+                var now = clocks.Now();
+                var gap = stall.Running(now);
+                if (gap > TimeSpan.Zero) return gap;
+                if (!media.TryReceive(medium, now.Monotonic, out var packet)) break;
+                if (packet is not null) Step(now, packet);
+            }
+        }
+
+        return stall.Running(clocks.Now());
+    }
+
+    /// <summary>
+    /// This process did not run for a while. The engine learns that first, then sees every packet that waited, and may
+    /// judge the silence of others only after that (invariant S12).
+    /// </summary>
+    private void Recover(TimeSpan gap)
+    {
+        for (var round = 0; gap > TimeSpan.Zero && round < StallsInARow; round++)
+        {
+            Step(clocks.Now(), new LoopStalled(gap));
+            gap = Drain(PacketsAfterStall, onlyReady: false);
+        }
+
+        Step(clocks.Now(), StallDrained.Instance);
+    }
+
+    /// <summary>The time for the next step, after a pause just before it was dealt with.</summary>
+    private ClusterTime Ready()
+    {
+        var now = clocks.Now();
+        var gap = stall.Running(now);
+        if (gap == TimeSpan.Zero) return now;
+        Recover(gap);
+        return clocks.Now();
+    }
+
+    private void TakePosted()
+    {
+        if (waits[^1].Returned != 0) inputs.Awake();
+        for (var taken = 0; taken < InputsPerRound; taken++)
+        {
+            if (!inputs.TryTake(out var input))
+            {
+                TakeResults();
+                return;
+            }
+
+            // Results that have come together call for one decision, not for one each.
+            if (input is OperationCompleted result)
+            {
+                results.Add(result);
+                if (results.Count < ResultsPerStep) continue;
+                TakeResults();
+            }
+            else
+            {
+                TakeResults();
+                Step(Ready(), input);
+            }
+
+            // Hundreds of inputs may come at once, each with a decision to make: no heartbeat waits for all of them.
+            if (clocks.Now().Monotonic >= engine.NextDeadline()) break;
+        }
+
+        TakeResults();
+        // What is left comes right after packets and time had their turn.
+        inputs.Wake();
+    }
+
+    private void TakeResults()
+    {
+        if (results.Count == 0) return;
+        ClusterInput ended = results.Count == 1 ? results[0] : new OperationsCompleted([.. results]);
+        results.Clear();
+        Step(Ready(), ended);
+    }
+
+    private void Advance()
+    {
+        var now = Ready();
+        var due = MonotonicTime.Max(engine.NextDeadline(), lastAdvance + MinSleep);
+        if (now.Monotonic < due) return;
+        if (lastAdvance != default) lateness.Record(due, now.Monotonic);
+        lastAdvance = now.Monotonic;
+        Step(now, TimeAdvanced.Instance);
+    }
+
+    private void TakeMediaChanges()
+    {
+        var now = clocks.Now().Monotonic;
+        media.Advance(now);
+        media.AskForSilentPeers(now);
+        while (media.TryTakeChange(out var change)) Step(clocks.Now(), change);
+    }
+
+    private void Step(ClusterTime now, ClusterInput input)
+    {
+        StepOnce(now, input);
+        // What could be done at once is answered at once: a virtual IP is up in the same wake that decided it.
+        for (var i = 0; i < FollowUpsPerStep && followUps.TryDequeue(out var next); i++)
+        {
+            if (followUps.Count == 0)
+            {
+                StepOnce(clocks.Now(), next);
+                continue;
+            }
+
+            var together = new OperationsCompleted([next, .. followUps]);
+            followUps.Clear();
+            StepOnce(clocks.Now(), together);
+        }
+    }
+}

@@ -1,0 +1,129 @@
+using System.Net;
+using Ha.Agent.Certificates;
+using Ha.Agent.Composition;
+using Ha.Agent.Control;
+using Ha.Agent.Files;
+using Ha.Agent.Interop;
+using Ha.Agent.LoadBalancer;
+using Ha.Agent.LocalInstall;
+using Ha.Agent.Netlink;
+using Ha.Agent.Rollouts;
+using Ha.Agent.Service;
+using Ha.Agent.State;
+using Ha.Core.ClusterConfiguration.LoadBalancer;
+using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Daemon;
+
+/// <summary>Builds the managed files, and the certificates and load-balanced services that they hold.</summary>
+internal sealed class ManagedServices : IDisposable
+{
+    private readonly LocalServices local;
+    private readonly NodeAddresses addresses;
+    private readonly ConfigurationEditor editor;
+    private readonly PeerWatch peerWatch;
+
+    public ManagedServices(AgentSurroundings agent, LocalServices local, ConfigurationStore store,
+        PendingCommands commands, ClusterFacts facts, bool canEncrypt)
+    {
+        this.local = local;
+        var state = agent.Paths.StateDirectory;
+        var blobs = new BlobStore(Path.Combine(state, StoreDisk.Blobs));
+        Files = new FileSets(new(agent.Node, state, canEncrypt), blobs,
+            new LocalFiles(local, blobs, Path.Combine(state, StoreDisk.Journal)),
+            () => store.Current.Current?.Document, agent.Inputs.TryPost, agent.Reports.Warn);
+        editor = new ConfigurationEditor(() => store.Current, commands.AskAsync, FindFailure);
+        Certificates = new ManagedCertificates(new()
+        {
+            Node = agent.Node, RuntimeDirectory = agent.Paths.RuntimeDirectory, Blobs = blobs,
+            Committed = () => Files.Local.ImplicitSets() is [var first, ..] ? Files.Committed(first.Name) : null,
+            LayoutOf = Files.Local.LayoutOf, Submit = Files.Submit, Find = Files.Find, IsLeader = () => Files.IsLeader,
+            IsCoordinator = () => Files.Overview.Cluster.Coordinator == agent.Node,
+            Services = () => editor.Current.Services, Warn = agent.Reports.Warn, Scripts = agent.Scripts,
+        });
+        addresses = new NodeAddresses(agent.Settings.Media);
+        var host = new ServiceHost
+        {
+            Node = agent.Node, Blobs = blobs, Haproxy = FindHaproxy, Committed = Files.Committed,
+            Validate = proposed => Files.Local.Validate(Files.Committed(proposed.Name), proposed),
+            Unavailable = Files.Unavailable, RolloutOf = Files.OfConfiguration, Listeners = ReadListeners,
+            CheckNewAddress = addresses.CheckNew,
+        };
+        Peers = new PeerDirectory(agent.Node, agent.Settings.Nodes, DescribePeer, note => agent.Inputs.Tell(note));
+        Generator = new ServiceGenerator(host, (id, known) => Peers.Collect(id, Files.Overview.Cluster.Members, known));
+        var planner = new ServicePlanner(host, Generator, facts);
+        var rollback = new ServiceRollback(editor, planner, agent.Reports.OfDocument);
+        Requests = new ServiceRequests(host, Generator, planner, editor);
+        peerWatch = new PeerWatch(host, Peers,
+            id => local.Haproxies.Ask(id, "show peers") is { Problem: null } shown ? shown.Text : null,
+            set => Files.Submit(new(set, ServiceRollback.Actor, "the nodes or their addresses have changed", [])),
+            TimeProvider.System);
+        Files.Generate = Generator.Generate;
+        Files.ConfigurationFailed = failure => _ = Task.Run(() => rollback.RestoreAsync(failure));
+        Files.UndoingVersions = () => store.Current.Records
+            .Where(static record => record.Actor == ServiceRollback.Actor).Select(static record => record.Version);
+        Files.Changed += Certificates.Wake;
+    }
+
+    /// <summary>The file sets.</summary>
+    public FileSets Files { get; }
+
+    /// <summary>The certificates.</summary>
+    public ManagedCertificates Certificates { get; }
+
+    /// <summary>The requests about services.</summary>
+    public ServiceRequests Requests { get; }
+
+    /// <summary>Checks services, and generates their files.</summary>
+    public ServiceGenerator Generator { get; }
+
+    /// <summary>The nodes' entries in the peers section.</summary>
+    public PeerDirectory Peers { get; }
+
+    /// <summary>The problems that this node reports. Only one thread may call this.</summary>
+    public IEnumerable<ServiceFinding> FindProblems() => Files.Findings.Concat(Certificates.Findings)
+        .Concat(local.Cluster()?.View is { } view ? peerWatch.Poll(editor.Current, view, local.NodesRunning) : []);
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        Files.Dispose();
+        Certificates.Dispose();
+        Requests.Dispose();
+        editor.Dispose();
+    }
+
+    private static List<IPEndPoint> ReadListeners()
+    {
+        using var table = new ListenerTable();
+        return table.Read().ConvertAll(static listener => listener.EndPoint);
+    }
+
+    private string? FindFailure(string operation) => local.Cluster()?.Operations
+        .FirstOrDefault(other => other.Id == operation && other.State == CommandState.Failed)?.Detail;
+
+    private LocalHaproxy? FindHaproxy(string resource) =>
+        Files.Local.LayoutOf(resource) is { } layout && local.Haproxies.SettingsOf(resource) is { } settings
+            ? new(settings, layout, settings.EnvironmentWith(local.Environment)) : null;
+
+    private TablePeer? DescribePeer(string resource)
+    {
+        try
+        {
+            var topology = new ServiceTopology(editor.Current);
+            if (FindHaproxy(resource) is not { } haproxy
+                || addresses.FindOwn(own => topology.VirtualIps.ContainsKey(own.ToString())) is not { } address)
+                return null;
+            // In the order in which HAProxy chooses its own name.
+            var name = haproxy.Settings.CheckArguments.SkipWhile(static word => word != "-L").ElementAtOrDefault(1)
+                ?? UserConfiguration.Read(haproxy, [], Files.Blobs).LocalPeer ?? Dns.GetHostName();
+            return new(local.Node, name, new HostPort(address.ToString(), topology.PeerPortOf(resource)).ToString());
+        }
+        catch (Exception error) when (error is NetlinkException || Shortage.Of(error) is not null
+            || LocalFiles.IsDiskError(error))
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,121 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using Ha.Agent.Configuration;
+
+namespace Ha.Agent.Provisioning;
+
+/// <summary>One address of another server, and the way to it.</summary>
+/// <param name="Address">The address.</param>
+/// <param name="Interface">Interface of this host.</param>
+internal sealed record PeerPath(string Address, string Interface);
+
+/// <summary>What a new cluster is to be.</summary>
+internal sealed record NewCluster
+{
+    /// <summary>This server.</summary>
+    public required string Node { get; init; }
+
+    /// <summary>The others.</summary>
+    public required ImmutableArray<string> Peers { get; init; }
+
+    /// <summary>The ways to them.</summary>
+    public required ImmutableArray<PeerPath> Paths { get; init; }
+
+    /// <summary>Whether a dead node is noticed after 20 ms.</summary>
+    public bool Fast { get; init; }
+}
+
+/// <summary>The texts of ha.cf, authkeys and haresources of a new cluster.</summary>
+internal static class ClusterTexts
+{
+    /// <summary>How the first line of each begins: by it, a purge of the package knows what is its own.</summary>
+    public const string Mark = "# Written by ha-agent setup";
+
+    /// <summary>The lease of a virtual IP in seconds: the shortest that the kernel supports.</summary>
+    public const int Lease = 1;
+
+    /// <summary>The shortest deadtime that is at least the lease and one second (docs/virtual-ips.md).</summary>
+    public static readonly TimeSpan Deadtime = TimeSpan.FromSeconds(Lease + 1);
+
+    /// <summary>haresources, which the agent requires. The resources are in the cluster configuration.</summary>
+    public const string HaResources = $"""
+        {Mark}. This file is not used: `ha-agent config show` prints the resources,
+        # and `ha-agent config edit` changes them.
+
+        """;
+
+    private const int SecretBytes = 32;
+
+    private static readonly string Times = $"""
+        # Keep deadtime at least one second longer than the lease of each virtual IP (virtual-ips.md).
+        keepalive 500ms
+        warntime 1500ms
+        deadtime {(int)Deadtime.TotalSeconds}
+        """;
+
+    private const string FastTimes = """
+        # A heartbeat every 5 ms; a node is unreachable after 20 ms without one. Verify with: ha-agent jitter
+        keepalive 5ms
+        warntime 15ms
+        deadtime 20ms
+        """;
+
+    /// <summary>ha.cf.</summary>
+    public static string HaCf(NewCluster cluster) => $"""
+        {Mark}. Reference: /usr/share/doc/ha-appliance/configuration.md
+        node {cluster.Node} {string.Join(' ', cluster.Peers)}
+        {string.Join('\n', cluster.Paths.Select(static path => new PeerLine(path.Interface, path.Address)))}
+
+        {(cluster.Fast ? FastTimes : Times)}
+        # At startup, wait this long for the other nodes before taking over their services.
+        initdead 12
+
+        # Keep this equal to the option `failback` of the cluster configuration, which overrides it.
+        auto_failback off
+        logfacility daemon
+
+        """;
+
+    /// <summary>authkeys, with a new key.</summary>
+    public static string AuthKeys() => $"""
+        {Mark}. Keep this file secret, and identical on all nodes.
+        auth 1
+        1 sha256 {Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(SecretBytes))}
+
+        """;
+
+    /// <summary>
+    /// The inviting server's ha.cf as the joining one needs it: only the <c>ucast</c> and <c>ucast6</c> lines differ.
+    /// </summary>
+    /// <param name="haCf">The text.</param>
+    /// <param name="seenFrom">For each address of such a line: the inviting server's own towards it.</param>
+    /// <param name="isOwn">Whether an address is one of this host.</param>
+    /// <param name="interfaceTo">The interface by which this host reaches an address.</param>
+    public static string ForThisNode(string haCf, IReadOnlyDictionary<string, string> seenFrom,
+        Func<string, bool> isOwn, Func<string, string> interfaceTo)
+    {
+        var text = new StringBuilder();
+        foreach (var line in haCf.TrimEnd('\n').Split('\n'))
+        {
+            if (Ucast(line) is not (var directive, var address))
+            {
+                text.Append(line).Append('\n');
+                continue;
+            }
+
+            var peer = isOwn(address) && seenFrom.TryGetValue(address, out var inviting) ? inviting : address;
+            text.Append($"{directive} {interfaceTo(peer)} {peer}\n");
+        }
+
+        return text.ToString();
+    }
+
+    /// <summary>The peers' addresses in the <c>ucast</c> and <c>ucast6</c> lines of ha.cf.</summary>
+    public static IEnumerable<string> UcastAddresses(string haCf) =>
+        haCf.Split('\n').Select(static line => Ucast(line)?.Address).OfType<string>();
+
+    private static (string Directive, string Address)? Ucast(string line) =>
+        line.Split('#', 2)[0].Split([' ', '\t', ',', '\r'], StringSplitOptions.RemoveEmptyEntries)
+            is ["ucast" or "ucast6", _, _, ..] and [var directive, _, var address, ..] ? (directive, address) : null;
+}

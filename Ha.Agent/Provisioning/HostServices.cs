@@ -1,0 +1,68 @@
+using System.Diagnostics;
+using System.Globalization;
+using Ha.Agent.Hosting;
+
+namespace Ha.Agent.Provisioning;
+
+/// <summary>The services of this host, by systemctl. Without systemd there is nothing to hand over.</summary>
+internal static class HostServices
+{
+    /// <summary>The services of this product, in the order in which they start.</summary>
+    public static readonly string[] Own = ["ha-agent.service", "ha-api.service", "ha-web.service"];
+
+    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(3);
+
+    /// <summary>Whether systemd runs this host.</summary>
+    public static bool HasSystemd => Directory.Exists("/run/systemd/system");
+
+    /// <summary>Whether there is such a unit.</summary>
+    public static bool Exists(string unit) => Show(unit, "LoadState") == "loaded";
+
+    /// <summary>Whether it runs.</summary>
+    public static bool IsActive(string unit) => Show(unit, "ActiveState") is "active" or "activating" or "reloading";
+
+    /// <summary>Whether it starts at boot.</summary>
+    public static bool IsEnabled(string unit) => Show(unit, "UnitFileState") is "enabled" or "enabled-runtime";
+
+    /// <summary>The id of its main process; null if it has none.</summary>
+    public static int? MainProcess(string unit) =>
+        int.TryParse(Show(unit, "MainPID"), CultureInfo.InvariantCulture, out var id) && id > 0 ? id : null;
+
+    /// <summary>Runs systemctl.</summary>
+    /// <exception cref="SetupException">It fails.</exception>
+    public static void Control(params string[] words)
+    {
+        var (code, output) = Run("/usr/bin/systemctl", ["--no-pager", "--no-ask-password", .. words]);
+        if (code != 0) throw new SetupException($"systemctl {string.Join(' ', words)} failed: {output.Trim()}");
+    }
+
+    /// <summary>Runs a program to its end.</summary>
+    /// <returns>Exit code, and what it printed.</returns>
+    /// <exception cref="SetupException">It cannot be started, or hangs.</exception>
+    public static (int Code, string Output) Run(string program, IEnumerable<string> arguments)
+    {
+        var start = new ProcessStartInfo(program, arguments)
+        {
+            UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true,
+        };
+        try
+        {
+            using var process = Process.Start(start)!;
+            var output = process.StandardOutput.ReadToEndAsync();
+            var error = process.StandardError.ReadToEndAsync();
+            if (process.WaitForExit(Longest)) return (process.ExitCode, output.Result + error.Result);
+            process.Kill(entireProcessTree: true);
+            throw new SetupException($"{program} timed out after {Words.Duration(Longest)} and was killed");
+        }
+        catch (System.ComponentModel.Win32Exception e)
+        {
+            throw new SetupException($"{program} cannot be started: {e.Message}");
+        }
+    }
+
+    private static string Show(string unit, string property)
+    {
+        string[] words = ["--no-pager", "show", $"--property={property}", "--value", "--", unit];
+        return HasSystemd ? Run("/usr/bin/systemctl", words).Output.Trim() : "";
+    }
+}

@@ -1,0 +1,187 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Ha.Agent.Arbiter;
+using Ha.Agent.Configuration;
+using Ha.Agent.Haproxy;
+using Ha.Agent.Programs;
+using Ha.Agent.Resources;
+using Ha.Agent.State;
+using Ha.Core.Contracts;
+using Ha.Core.Findings;
+using Ha.Core.HeartbeatFiles;
+
+namespace Ha.Agent.Validation;
+
+/// <summary>What <c>ha-agent check-config</c> was asked.</summary>
+internal sealed record CheckConfigOptions
+{
+    /// <summary>Configuration directory.</summary>
+    public string ConfigDirectory { get; init; } = BootstrapFiles.DefaultDirectory;
+
+    /// <summary>Name of this node; null: from <c>nodeinfo</c>, else <c>uname -n</c>.</summary>
+    public string? Node { get; init; }
+
+    /// <summary>State directory with the cluster configuration; null: it is not checked.</summary>
+    public string? StateDirectory { get; init; }
+
+    /// <summary>Whether one JSON document is printed instead of lines.</summary>
+    public bool Json { get; init; }
+}
+
+/// <summary>The result of <c>check-config --json</c>.</summary>
+/// <param name="Node">Name that this node was checked under.</param>
+/// <param name="Valid">Whether the daemon would start.</param>
+/// <param name="Findings">Every finding, by file and line.</param>
+internal sealed record CheckConfigReport(string Node, bool Valid, ImmutableArray<ConfigurationFinding> Findings);
+
+/// <summary>JSON of the report.</summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    WriteIndented = true,
+    Converters = [typeof(CamelCaseEnumConverter<FindingSeverity>)])]
+[JsonSerializable(typeof(CheckConfigReport))]
+internal sealed partial class CheckConfigJson : JsonSerializerContext;
+
+/// <summary>The verb <c>check-config</c>: every mistake in the bootstrap files at once. Touches nothing.</summary>
+internal static class CheckConfig
+{
+    /// <summary>Exit code of a configuration that keeps the daemon from starting, as Heartbeat's.</summary>
+    public const int InvalidExitCode = 6;
+
+    /// <summary>Checks the files and prints the findings.</summary>
+    /// <param name="options">What to check, and how to print.</param>
+    /// <param name="output">Findings, and the summary of a valid configuration.</param>
+    /// <param name="errors">The summary of an invalid configuration.</param>
+    /// <returns>Exit code: 0, or <see cref="InvalidExitCode"/>.</returns>
+    public static int Run(CheckConfigOptions options, TextWriter output, TextWriter errors)
+    {
+        var reading = WithCluster(
+            BootstrapFiles.Read(options.ConfigDirectory, options.Node),
+            options.ConfigDirectory, options.StateDirectory);
+        if (options.Json)
+        {
+            var report = new CheckConfigReport(reading.LocalNode, reading.Configuration is not null, reading.Findings);
+            output.WriteLine(JsonSerializer.Serialize(report, CheckConfigJson.Default.CheckConfigReport));
+        }
+        else
+        {
+            WriteFindings(reading.Findings, output);
+            if (reading.Configuration is { } valid) output.WriteLine(Summary(reading, valid));
+        }
+
+        if (reading.Configuration is not null) return 0;
+        errors.WriteLine(Refusal(reading));
+        return InvalidExitCode;
+    }
+
+    /// <summary>
+    /// What was read, with what is to say of the cluster configuration: only with the nodes of ha.cf can that be said.
+    /// </summary>
+    public static BootstrapReading WithCluster(
+        BootstrapReading reading, string configDirectory, string? stateDirectory)
+    {
+        if (reading.Configuration is not { } bootstrap || stateDirectory is null) return reading;
+        try
+        {
+            var start = ConfigurationFiles.Read(stateDirectory, bootstrap, TimeProvider.System);
+            var resources = start.Active?.Groups.SelectMany(static group => group.Resources).ToList() ?? [];
+            return reading with
+            {
+                Configuration = start.Active is null ? null : bootstrap,
+                GroupCount = start.Active?.Groups.Length ?? 0,
+                Findings =
+                [
+                    .. reading.Findings, .. start.Findings,
+                    .. Unwatched(reading.LocalNode, configDirectory, bootstrap, start),
+                    .. Foreign(reading.LocalNode, configDirectory, bootstrap, start),
+                    .. AskArbiter(reading.LocalNode, stateDirectory, bootstrap, start),
+                    .. BootUnits.Findings(start.Active),
+                    .. MetaUnits.Findings(resources),
+                    .. UnreadDirectory.Findings(resources),
+                ],
+            };
+        }
+        catch (StateException e)
+        {
+            return reading with
+            {
+                Findings = [.. reading.Findings, new(FindingSeverity.Warning, stateDirectory, 0, "", e.Message,
+                    "run the check as a user who can read it")],
+            };
+        }
+    }
+
+    /// <summary>Programs of the cluster configuration that an agent would not run on this node.</summary>
+    public static ImmutableArray<ConfigurationFinding> Foreign(
+        string node, string configDirectory, string stateDirectory, BootstrapConfiguration bootstrap)
+    {
+        try
+        {
+            return [.. Foreign(node, configDirectory, bootstrap,
+                ConfigurationFiles.Read(stateDirectory, bootstrap, TimeProvider.System))];
+        }
+        catch (StateException)
+        {
+            // An agent that starts tells it.
+            return [];
+        }
+    }
+
+    private static IEnumerable<ConfigurationFinding> Foreign(
+        string node, string configDirectory, BootstrapConfiguration bootstrap, ConfigurationStart start) =>
+        start.Active is not { } active ? []
+            : ResourcePrograms.Foreign(ScriptEnvironment.Create(configDirectory, node, bootstrap.HaCf), active);
+
+    // The agent starts without it, and tells the same then.
+    private static IEnumerable<ConfigurationFinding> AskArbiter(
+        string node, string stateDirectory, BootstrapConfiguration bootstrap, ConfigurationStart start) =>
+        start.Active is not { } active ? []
+            : new ArbiterCheck(new(node, "", bootstrap.HaCf.Nodes), ArbiterProgram.Own).Check(active.Safety, null)
+                .Select(one => new ConfigurationFinding(FindingSeverity.Warning,
+                    ConfigurationFiles.DocumentPath(stateDirectory), 0, one.Pointer, one.Problem, one.Advice));
+
+    // Scripts that Heartbeat kept up may not know whether they run.
+    private static IEnumerable<ConfigurationFinding> Unwatched(
+        string node, string configDirectory, BootstrapConfiguration bootstrap, ConfigurationStart start)
+    {
+        var environment = ScriptEnvironment.Create(configDirectory, node, bootstrap.HaCf);
+        var resources = start.Active?.Groups.SelectMany(static group => group.Resources) ?? [];
+        foreach (var resource in resources.DistinctBy(static one => one.FullType))
+        {
+            if (ResourceCheck.Unwatched(environment, resource) is { } finding)
+                yield return new(FindingSeverity.Warning, HeartbeatScript.Locate(environment, resource.Type)!, 0,
+                    resource.Id, finding.Problem, finding.Advice);
+        }
+    }
+
+    /// <summary>One line for each finding, as <c>run</c> prints them too.</summary>
+    public static void WriteFindings(ImmutableArray<ConfigurationFinding> findings, TextWriter writer)
+    {
+        foreach (var finding in findings)
+        {
+            var severity = finding.Severity switch
+            {
+                FindingSeverity.Warning => "warning",
+                FindingSeverity.Error => "error",
+            };
+            writer.WriteLine($"{severity}: {finding}");
+        }
+    }
+
+    /// <summary>Why the daemon does not start, in one line.</summary>
+    public static string Refusal(BootstrapReading reading)
+    {
+        var wrong = reading.Findings.Count(f => f.Severity == FindingSeverity.Error);
+        return $"configuration of node {reading.LocalNode} is invalid: {Count(wrong, "error")}, "
+            + Count(reading.Findings.Length - wrong, "warning");
+    }
+
+    private static string Summary(BootstrapReading reading, BootstrapConfiguration valid) =>
+        $"configuration of node {reading.LocalNode} is valid: {Count(valid.HaCf.Nodes.Length, "node")}, "
+        + $"{Count(valid.HaCf.Media.Length, "medium", "media")}, {Count(reading.GroupCount, "group")}, "
+        + Count(reading.Findings.Length, "warning");
+
+    private static string Count(int number, string one, string? many = null) =>
+        $"{number} {(number == 1 ? one : many ?? one + "s")}";
+}

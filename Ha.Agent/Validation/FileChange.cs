@@ -1,0 +1,70 @@
+using System.Collections.Immutable;
+using System.Text;
+using Ha.Agent.Configuration;
+using Ha.Agent.Hosting;
+using Ha.Agent.State;
+
+namespace Ha.Agent.Validation;
+
+/// <summary>
+/// One of the three files of this node with another text. Callers <see cref="Check"/> it as the agent will read it, and
+/// <see cref="Write"/> it when that has found no error.
+/// </summary>
+/// <param name="paths">Where the files are.</param>
+/// <param name="node">Name of this node.</param>
+/// <param name="name">Which of them.</param>
+/// <param name="text">Its new text, one character per byte.</param>
+internal sealed class FileChange(AgentPaths paths, string node, string name, string text)
+{
+    private const UnixFileMode Secret = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    private static readonly ImmutableArray<string> Files = ["ha.cf", "authkeys", "haresources"];
+
+    /// <summary>What the agent would say of the files, with the cluster configuration. Changes nothing.</summary>
+    /// <exception cref="StateException">The directory cannot be written.</exception>
+    public BootstrapReading Check()
+    {
+        var staging = Path.Combine(paths.ConfigDirectory, $".change-{Environment.ProcessId}");
+        try
+        {
+            Directory.CreateDirectory(staging, Secret | UnixFileMode.UserExecute);
+            foreach (var file in Files)
+            {
+                var present = Path.Combine(paths.ConfigDirectory, file);
+                if (file != name && !File.Exists(present)) continue;
+                DurableFile.Replace(Path.Combine(staging, file),
+                    file == name ? Encoding.Latin1.GetBytes(text) : File.ReadAllBytes(present), ModeOf(present));
+            }
+
+            var reading = CheckConfig.WithCluster(
+                BootstrapFiles.Read(staging, node, HostFactsReader.Read(paths.ConfigDirectory)), paths.ConfigDirectory,
+                paths.StateDirectory);
+            return reading with
+            {
+                Findings = [.. reading.Findings.Select(one => one with
+                {
+                    File = one.File.Replace(staging, paths.ConfigDirectory, StringComparison.Ordinal),
+                    Advice = one.Advice.Replace(staging, paths.ConfigDirectory, StringComparison.Ordinal),
+                })],
+            };
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new StateException($"{paths.ConfigDirectory} cannot be written: {e.Message}", e);
+        }
+        finally
+        {
+            if (Directory.Exists(staging)) Directory.Delete(staging, recursive: true);
+        }
+    }
+
+    /// <summary>Puts it in place of the present one, which keeps its permissions; a link stays one.</summary>
+    /// <exception cref="StateException">It cannot be written.</exception>
+    public void Write()
+    {
+        var path = Path.Combine(paths.ConfigDirectory, name);
+        var file = File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path;
+        DurableFile.Replace(file, Encoding.Latin1.GetBytes(text), ModeOf(file));
+    }
+
+    private static UnixFileMode ModeOf(string file) => File.Exists(file) ? File.GetUnixFileMode(file) : Secret;
+}
