@@ -7,10 +7,10 @@ using Ha.Api.AlertSettings;
 using Ha.Api.CheckIns;
 using Ha.Api.Haproxy;
 using Ha.Api.Incidents;
-using Ha.Api.People;
 using Ha.Api.Sharing;
 using Ha.Api.SignIn;
 using Ha.Api.Tokens;
+using Ha.Api.Users;
 using Ha.Api.Webhooks;
 using Microsoft.AspNetCore.SignalR;
 

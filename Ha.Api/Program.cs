@@ -1,6 +1,7 @@
 using Ha.Api.Agent;
 using Ha.Api.AlertSettings;
 using Ha.Api.AlertSetup;
+using Ha.Api.Audit;
 using Ha.Api.Backups;
 using Ha.Api.Cluster;
 using Ha.Api.Configuration;
@@ -11,6 +12,7 @@ using Ha.Api.Groups;
 using Ha.Api.Haproxy;
 using Ha.Api.Health;
 using Ha.Api.History;
+using Ha.Api.Hosting;
 using Ha.Api.Incidents;
 using Ha.Api.Live;
 using Ha.Api.LoadBalancer;
@@ -18,7 +20,6 @@ using Ha.Api.Masking;
 using Ha.Api.Metrics;
 using Ha.Api.Nodes;
 using Ha.Api.Operations;
-using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Resources;
@@ -27,6 +28,7 @@ using Ha.Api.SignIn;
 using Ha.Api.Simulations;
 using Ha.Api.Statistics;
 using Ha.Api.Takeovers;
+using Ha.Api.Users;
 using Ha.Api.Webhooks;
 
 namespace Ha.Api;
@@ -44,6 +46,7 @@ internal static class Program
         RequestLimits.AddTo(builder, options);
         TlsCertificate.AddTo(builder, options);
         BearerAuthentication.AddTo(parts);
+        PeopleParts.AddTo(parts);
         SignInEndpoints.AddTo(parts);
         parts.AddRunning<AgentClient>();
         parts.AddSingleton<DocumentTurns>().AddSingleton<KnownSecrets>();
@@ -72,12 +75,14 @@ internal static class Program
         app.UseRateLimiter();
         app.UseAuthorization();
         app.UseLargeRequests();
+        app.Use(static (context, next) => context.Request.Path == ApiOptions.HubPath
+            ? context.RequestServices.GetRequiredService<LiveClients>().FollowAsync(context, next) : next(context));
 
         app.MapProbes();
         app.MapSignIn();
         app.MapMetrics();
         app.MapProblemTypes();
-        app.MapHub<ClusterHub>(ClusterHub.Path, LiveClients.OverWebSockets);
+        app.MapHub<ClusterHub>(ApiOptions.HubPath, LiveClients.OverWebSockets);
         var api = app.MapGroup("/api/v1").AddEndpointFilter(KnownQuery.Filter)
             .AddEndpointFilter(MaskFilter.ApplyAsync).AddEndpointFilter(AuditReceivers.FilterAsync).WithRights()
             .WithProblems(ProblemType.Unauthorized, ProblemType.TooManyRequests, ProblemType.InternalError);

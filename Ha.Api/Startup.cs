@@ -1,3 +1,4 @@
+using Ha.Api.Hosting;
 using Ha.Api.Security;
 using Ha.Api.Tokens;
 using Ha.Hosting;
@@ -109,8 +110,4 @@ internal static class Startup
         if (stateDirectory is not null) settings[StateDirectoryKey] = stateDirectory;
         if (tokenFile is { Length: > 0 }) settings[TokenFileKey] ??= tokenFile;
     }
-
-    /// <summary>A part that runs by itself and that others also ask.</summary>
-    public static IServiceCollection AddRunning<T>(this IServiceCollection parts) where T : class, IHostedService =>
-        parts.AddSingleton<T>().AddHostedService(provider => provider.GetRequiredService<T>());
 }

@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using Ha.Api.Journal;
+using Ha.Api.Hosting;
 
 namespace Ha.Api.Agent;
 

@@ -1,3 +1,5 @@
+using Ha.Api.Hosting;
+
 namespace Ha.Api.AlertSettings;
 
 internal static class AlertSettingsParts

@@ -1,4 +1,5 @@
 using Ha.Api.CheckIns;
+using Ha.Api.Hosting;
 
 namespace Ha.Api.AlertSetup;
 

@@ -1,5 +1,5 @@
+using Ha.Api.Audit;
 using Ha.Api.CheckIns;
-using Ha.Api.People;
 
 namespace Ha.Api.AlertSetup;
 

@@ -1,7 +1,7 @@
 using Ha.Api.Agent;
 using Ha.Api.AlertSettings;
 using Ha.Api.CheckIns;
-using Ha.Api.Webhooks;
+using Ha.Api.Hosting;
 
 namespace Ha.Api.AlertSetup;
 

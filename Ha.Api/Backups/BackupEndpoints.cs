@@ -1,6 +1,6 @@
 using Ha.Api.Agent;
-using Ha.Api.People;
 using Ha.Api.Problems;
+using Ha.Api.Users;
 
 namespace Ha.Api.Backups;
 

@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using Ha.Api.Agent;
 using Ha.Api.Operations;
-using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
+using Ha.Api.Users;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Reading;
 using Microsoft.AspNetCore.Http.HttpResults;

@@ -2,9 +2,9 @@ using System.Text.Json;
 using Ha.Api.Agent;
 using Ha.Api.Cluster;
 using Ha.Api.Operations;
-using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
+using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Fencing;

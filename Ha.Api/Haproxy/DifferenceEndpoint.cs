@@ -1,5 +1,6 @@
 using Ha.Api.Agent;
 using Ha.Api.Cluster;
+using Ha.Api.Hosting;
 using Ha.Api.Problems;
 using Microsoft.AspNetCore.Http.HttpResults;
 

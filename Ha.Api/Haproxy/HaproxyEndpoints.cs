@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Ha.Api.Agent;
+using Ha.Api.Audit;
 using Ha.Api.Cluster;
 using Ha.Api.Operations;
-using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Microsoft.AspNetCore.Http.HttpResults;

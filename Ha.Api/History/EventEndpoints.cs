@@ -1,3 +1,4 @@
+using Ha.Api.Hosting;
 using Ha.Api.Masking;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
@@ -31,6 +32,9 @@ internal static class EventEndpoints
     private static Results<Ok<Page<ClusterEvent>>, ProblemResult> List(
         [AsParameters] EventQueryText text, SqliteFile<HistoryContext> file, ApiOptions options, HttpRequest request)
     {
+        var mask = MaskFilter.MaskOf(request.HttpContext);
+        if (mask is not null && text.Subject is { } subjects)
+            text = text with { Subject = [.. subjects.Select(mask.Ids.Resolve)] };
         var (query, errors) = EventQuery.Parse(text);
         if (query is null) return ProblemResult.Malformed(errors);
         return file.Use<Results<Ok<Page<ClusterEvent>>, ProblemResult>>(history =>
@@ -45,7 +49,7 @@ internal static class EventEndpoints
                 query = query with { Cursor = old with { At = edge.AtMicroseconds } };
             }
             if (QueryLimit.Run(history, TimeSpan.FromSeconds(options.SearchSeconds),
-                () => Read(query, history, MaskFilter.MaskOf(request.HttpContext)))
+                () => Read(query, history, mask))
                 is not { } rows)
             {
                 return ProblemResult.Malformed([new("?q",

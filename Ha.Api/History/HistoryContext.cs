@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ha.Api.Journal;
+using Ha.Api.Agent;
 using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,4 +1,5 @@
 using Ha.Api.Agent;
+using Ha.Api.Hosting;
 using Ha.Api.Journal;
 using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;

@@ -23,8 +23,6 @@ public interface IClusterClient
 /// <summary>The hub of one node.</summary>
 internal sealed class ClusterHub(LiveClients clients) : Hub<IClusterClient>
 {
-    public const string Path = "/hubs/cluster";
-
     public override Task OnConnectedAsync()
     {
         clients.Add(Context);

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Ha.Api.Agent;
+using Ha.Api.Hosting;
 using Ha.Api.Masking;
 using Ha.Api.Problems;
 using Ha.Api.Security;

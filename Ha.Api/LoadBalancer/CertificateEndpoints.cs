@@ -1,7 +1,8 @@
+using Ha.Api.Audit;
 using Ha.Api.Configuration;
-using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
+using Ha.Api.Users;
 using Microsoft.Net.Http.Headers;
 
 namespace Ha.Api.LoadBalancer;

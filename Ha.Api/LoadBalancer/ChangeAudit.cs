@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Ha.Api.People;
+using Ha.Api.Audit;
 
 namespace Ha.Api.LoadBalancer;
 

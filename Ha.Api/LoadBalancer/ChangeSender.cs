@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Ha.Api.Agent;
+using Ha.Api.Audit;
 using Ha.Api.Masking;
 using Ha.Api.Operations;
-using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 

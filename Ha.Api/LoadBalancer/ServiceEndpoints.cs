@@ -1,9 +1,10 @@
 using System.Text.Json;
+using Ha.Api.Audit;
 using Ha.Api.Configuration;
 using Ha.Api.Documentation;
-using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
+using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Net.Http.Headers;
 

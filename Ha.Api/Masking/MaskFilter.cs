@@ -1,5 +1,5 @@
-using Ha.Api.History;
-using Ha.Api.People;
+using Ha.Api.Problems;
+using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Masking;
@@ -10,16 +10,15 @@ internal static class MaskFilter
     /// <summary>The mask of a request, for results that write themselves; null when the caller may see all.</summary>
     public static SecretMask? MaskOf(HttpContext context) => context.Features.Get<SecretMask>();
 
-    /// <summary>Masks a problem. Only the rejection of a command can quote what the agent knows.</summary>
-    public static Problem Apply(HttpContext context, Problem problem) => MaskOf(context) is not { } mask ? problem
-        : (Rights.Changes(context.GetEndpoint()?.Metadata ?? EndpointMetadataCollection.Empty) ? mask : mask.ForEchoes)
-            .Apply(problem);
-
     public static async Task<SecretMask?> ChooseAsync(HttpContext context)
     {
         if (Rights.Has(context.User, Right.Configure)) return null;
         var mask = await context.RequestServices.GetRequiredService<KnownSecrets>().MaskAsync(context.RequestAborted);
         context.Features.Set(mask);
+        // Only the rejection of a command can quote what the agent knows.
+        context.Features.Set<ProblemMask>(problem =>
+            (Rights.Changes(context.GetEndpoint()?.Metadata ?? EndpointMetadataCollection.Empty)
+                ? mask : mask.ForEchoes).Apply(problem));
         return mask;
     }
 
@@ -44,7 +43,6 @@ internal static class MaskFilter
         DrillRequest { Group: { } group } request => request with { Group = ids.Resolve(group) },
         SimulationRequest { FailResources: { } failed } request =>
             request with { FailResources = [.. failed.Select(id => ids.Resolve(id ?? ""))] },
-        EventQueryText { Subject: { } subjects } query => query with { Subject = [.. subjects.Select(ids.Resolve)] },
         _ => argument,
     };
 }

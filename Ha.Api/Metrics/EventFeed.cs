@@ -1,10 +1,9 @@
 using Ha.Api.Agent;
-using Ha.Api.Journal;
 
 namespace Ha.Api.Metrics;
 
 /// <summary>
-/// Reads the agent's journal into the counters. Unlike a <see cref="JournalFollower"/> it starts near the end, because
+/// Reads the agent's journal into the counters. Unlike a <see cref="Journal.JournalFollower"/> it starts near the end, because
 /// counters begin at zero with the process.
 /// </summary>
 internal sealed class EventFeed(AgentClient agent, EventCounters counters, TimeProvider clock) : BackgroundService

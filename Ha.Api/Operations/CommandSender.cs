@@ -1,11 +1,12 @@
+using System.Reflection;
 using Ha.Api.Agent;
+using Ha.Api.Audit;
+using Ha.Api.Hosting;
 using Ha.Api.Masking;
-using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Core.Text;
 using Microsoft.AspNetCore.Http.Metadata;
-using System.Reflection;
 
 namespace Ha.Api.Operations;
 

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Ha.Api.Hosting;
 using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 

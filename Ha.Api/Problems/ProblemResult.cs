@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Ha.Api.Masking;
 
 namespace Ha.Api.Problems;
 
@@ -44,7 +43,10 @@ internal sealed record ProblemResult(ProblemType Type, string Detail) : IResult,
             Errors = Errors,
             Rollout = Rollout,
         };
-        await response.WriteAsJsonAsync(MaskFilter.Apply(httpContext, problem),
+        await response.WriteAsJsonAsync(httpContext.Features.Get<ProblemMask>()?.Invoke(problem) ?? problem,
             ApiJson.Readable.Problem, MediaType, httpContext.RequestAborted);
     }
 }
+
+/// <summary>A feature of a request whose caller may not see secrets.</summary>
+internal delegate Problem ProblemMask(Problem problem);

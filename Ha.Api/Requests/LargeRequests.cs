@@ -1,4 +1,3 @@
-using Ha.Api.Live;
 using Ha.Api.Problems;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -30,10 +29,6 @@ internal static class LargeRequests
             await context.Response.CompleteAsync();
             // Who waits to be told to go on sends nothing after this answer.
             if (context.Request.Headers.Expect.Count == 0) await SkipAsync(context);
-        }
-        else if (context.Request.Path == ClusterHub.Path)
-        {
-            await context.RequestServices.GetRequiredService<LiveClients>().FollowAsync(context, next);
         }
         else
         {

@@ -1,9 +1,9 @@
 using System.Security.Claims;
 using System.Text.Encodings.Web;
-using Ha.Api.Live;
-using Ha.Api.People;
+using Ha.Api.Hosting;
 using Ha.Api.Problems;
 using Ha.Api.Tokens;
+using Ha.Api.Users;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.Extensions.Options;
@@ -31,12 +31,12 @@ internal sealed class BearerAuthentication(
     public static void AddTo(IServiceCollection parts)
     {
         parts.AddRunning<TokenStore>().AddHostedService<RenewalListener>().AddSingleton<RefusedTokens>();
-        PeopleParts.AddTo(parts.AddSingleton<TokenHolders>());
+        parts.AddSingleton<TokenHolders>();
         // AddAuthentication would also start data protection, which creates and loads keys that nothing here uses.
         parts.AddAuthenticationCore(static schemes => schemes.DefaultScheme = SchemeName).AddWebEncoders();
         new AuthenticationBuilder(parts).AddScheme<AuthenticationSchemeOptions, BearerAuthentication>(SchemeName, null);
         Rights.AddTo(parts.AddAuthorizationBuilder().SetFallbackPolicy(
-            new AuthorizationPolicyBuilder(SchemeName).RequireAuthenticatedUser().Build()));
+            new AuthorizationPolicyBuilder(SchemeName).RequireAuthenticatedUser().Build()), SchemeName);
     }
 
     protected override Task<AuthenticateResult> HandleAuthenticateAsync() => Task.FromResult(Authenticate());
@@ -61,7 +61,7 @@ internal sealed class BearerAuthentication(
         if (header is not null)
             return header.StartsWith(HeaderPrefix, StringComparison.OrdinalIgnoreCase)
                 ? header[HeaderPrefix.Length..].Trim() : null;
-        return Request.Path.StartsWithSegments(ClusterHub.Path, StringComparison.Ordinal)
+        return Request.Path.StartsWithSegments(ApiOptions.HubPath, StringComparison.Ordinal)
             ? (string?)Request.Query["access_token"] : null;
     }
 

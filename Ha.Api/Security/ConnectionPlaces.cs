@@ -1,4 +1,5 @@
 using System.Net;
+using Ha.Api.Hosting;
 using Microsoft.AspNetCore.Connections;
 
 namespace Ha.Api.Security;
@@ -10,9 +11,6 @@ namespace Ha.Api.Security;
 /// </summary>
 internal sealed class ConnectionPlaces(ApiOptions options, TimeProvider clock, ILogger<ConnectionPlaces> log)
 {
-    /// <summary>All places.</summary>
-    public const int Most = 1000;
-
     private const int Kept = 200;
     private const int MostKnown = 1000;
     private static readonly TimeSpan TellEvery = TimeSpan.FromMinutes(1);
@@ -67,8 +65,8 @@ internal sealed class ConnectionPlaces(ApiOptions options, TimeProvider clock, I
         lock (gate)
         {
             var own = taken.GetValueOrDefault(address);
-            if (all < Most && (isHere || (own < options.ConnectionsPerAddress
-                && (all < Most - Kept || known.Contains(address)))))
+            if (all < ApiOptions.MaxConnections && (isHere || (own < options.ConnectionsPerAddress
+                && (all < ApiOptions.MaxConnections - Kept || known.Contains(address)))))
             {
                 taken[address] = own + 1;
                 all++;

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Threading.RateLimiting;
+using Ha.Api.Hosting;
 
 namespace Ha.Api.Security;
 

@@ -1,4 +1,5 @@
 using System.Threading.RateLimiting;
+using Ha.Api.Hosting;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Microsoft.AspNetCore.Authorization;
@@ -15,7 +16,7 @@ internal static class RequestLimits
     public const string SignInPath = "/auth/v1";
 
     // So many are refused by ConnectionPlaces, who knows whom to let in; more by the server, who does not.
-    private const int MaxConnections = ConnectionPlaces.Most + 200;
+    private const int MaxConnections = ApiOptions.MaxConnections + 200;
     private const int PeriodsPerSecond = 10;
 
     public static void AddTo(WebApplicationBuilder builder, ApiOptions options)

@@ -1,6 +1,6 @@
-using Ha.Api.People;
 using Ha.Api.Storage;
 using Ha.Api.Tokens;
+using Ha.Api.Users;
 
 namespace Ha.Api.Security;
 
@@ -16,7 +16,7 @@ internal sealed class TokenHolders(TokenStore tokens, PeopleStore people, Sessio
     private TokenHolder? Find(string token, Func<string, TokenScope?> scopeOf)
     {
         if (Sessions.IsSessionToken(token)) return sessions.HolderOf(token);
-        var hash = TokenStore.HashOf(token);
+        var hash = Secrets.HashOf(token);
         if (people.WithTokenHash(hash) is { } named)
             return named.ExpiresAt <= clock.GetUtcNow().ToMicroseconds() ? null : new(named.Name, named.RightsOf());
         return scopeOf(hash) is { } scope

@@ -1,4 +1,4 @@
-using Ha.Api.Security;
+using Ha.Api.Storage;
 
 namespace Ha.Api.Sharing;
 
@@ -11,7 +11,7 @@ internal static class Fingerprints
     public const int Max = 64;
     private const int Length = 12;
 
-    public static string Of(string credential) => TokenStore.HashOf(credential)[..Length];
+    public static string Of(string credential) => Secrets.HashOf(credential)[..Length];
 
     public static ImmutableArray<string> Union(ImmutableArray<string> known, params IEnumerable<string> more) =>
         [.. known.Union(more).Order(StringComparer.Ordinal).Take(Max)];

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Api.Agent;
+using Ha.Api.Hosting;
 using Ha.Api.Storage;
 
 namespace Ha.Api.Sharing;

@@ -1,5 +1,6 @@
 using System.Text.Json;
-using Ha.Api.People;
+using Ha.Api.Hosting;
+using Ha.Api.Users;
 
 namespace Ha.Api.SignIn;
 

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using Ha.Api.Agent;
-using Ha.Api.People;
+using Ha.Api.Audit;
+using Ha.Api.Hosting;
+using Ha.Api.Users;
 
 namespace Ha.Api.SignIn;
 

@@ -1,5 +1,6 @@
-using Ha.Api.People;
+using Ha.Api.Audit;
 using Ha.Api.Problems;
+using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.SignIn;

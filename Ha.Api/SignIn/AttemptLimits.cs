@@ -1,7 +1,9 @@
 using System.Net;
-using Ha.Api.People;
+using Ha.Api.Audit;
 using Ha.Api.Problems;
 using Ha.Api.Security;
+using Ha.Api.Storage;
+using Ha.Api.Users;
 
 namespace Ha.Api.SignIn;
 
@@ -28,7 +30,7 @@ internal sealed class AttemptLimits(TimeProvider clock)
     /// <summary>Unknown names have the same limits. A new password starts new ones.</summary>
     public static AttemptLimit[] OfPassword(HttpContext context, string name, AccountRecord? account)
     {
-        var user = TokenStore.HashOf($"{name.Trim().ToUpperInvariant()} {account?.Password.ChangedAt}");
+        var user = Secrets.HashOf($"{name.Trim().ToUpperInvariant()} {account?.Password.ChangedAt}");
         return
         [
             .. OfSource(context, "password"), new($"client {ClientOf(context)} {user}", 10, 60),

@@ -1,4 +1,5 @@
-using Ha.Api.People;
+using Ha.Api.Audit;
+using Ha.Api.Users;
 
 namespace Ha.Api.SignIn;
 

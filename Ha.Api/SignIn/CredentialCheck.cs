@@ -1,6 +1,6 @@
 using System.Threading.RateLimiting;
-using Ha.Api.People;
 using Ha.Api.Problems;
+using Ha.Api.Users;
 
 namespace Ha.Api.SignIn;
 

@@ -1,6 +1,7 @@
-using Ha.Api.People;
+using Ha.Api.Audit;
 using Ha.Api.Problems;
 using Ha.Api.Security;
+using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.SignIn;

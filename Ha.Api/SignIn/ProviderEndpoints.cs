@@ -1,7 +1,8 @@
-using Ha.Api.People;
+using Ha.Api.Audit;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Sharing;
+using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.SignIn;

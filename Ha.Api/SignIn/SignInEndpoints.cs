@@ -1,7 +1,9 @@
-using Ha.Api.People;
+using Ha.Api.Audit;
+using Ha.Api.Hosting;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Security;
+using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.SignIn;

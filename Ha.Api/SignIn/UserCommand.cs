@@ -1,10 +1,12 @@
 using System.Text;
 using System.Text.Json;
 using Ha.Api.Agent;
-using Ha.Api.People;
+using Ha.Api.Audit;
+using Ha.Api.Hosting;
 using Ha.Api.Sharing;
 using Ha.Api.Storage;
 using Ha.Api.Tokens;
+using Ha.Api.Users;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.SignIn;

@@ -1,8 +1,8 @@
 using Ha.Api.Agent;
 using Ha.Api.Configuration;
 using Ha.Api.Masking;
-using Ha.Api.People;
 using Ha.Api.Problems;
+using Ha.Api.Users;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Reading;
 using Ha.Core.ClusterConfiguration.Versions;

@@ -1,8 +1,8 @@
 using Ha.Api.Agent;
 using Ha.Api.Configuration;
-using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
+using Ha.Api.Users;
 using Ha.Core.WhatIf;
 using Microsoft.AspNetCore.Http.HttpResults;
 

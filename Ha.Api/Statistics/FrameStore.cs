@@ -1,4 +1,5 @@
 using System.Numerics;
+using Ha.Api.Hosting;
 using Ha.Api.Storage;
 using Microsoft.Data.Sqlite;
 

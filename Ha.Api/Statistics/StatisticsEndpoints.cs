@@ -1,3 +1,4 @@
+using Ha.Api.Hosting;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Microsoft.AspNetCore.Http.HttpResults;

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Ha.Api.Hosting;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 

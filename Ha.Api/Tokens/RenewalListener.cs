@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Ha.Api.Agent;
-using Ha.Api.Security;
 
 namespace Ha.Api.Tokens;
 

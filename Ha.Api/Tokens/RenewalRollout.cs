@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 using Ha.Api.Agent;
+using Ha.Api.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.Tokens;

@@ -1,5 +1,5 @@
 using Ha.Api.Agent;
-using Ha.Api.Security;
+using Ha.Api.Hosting;
 using Ha.Api.Storage;
 
 namespace Ha.Api.Tokens;
@@ -13,8 +13,8 @@ internal static class TokenCommand
 
     public static async Task<int> RunAsync(TokenScope scope, ApiOptions options, TextWriter output, TextWriter errors)
     {
-        var (files, token) = (new TokenFiles(options), TokenStore.NewToken());
-        var issued = new StoredToken(scope.Actor, TokenStore.HashOf(token), DateTimeOffset.UtcNow, ForCluster: true);
+        var (files, token) = (new TokenFiles(options), Secrets.NewToken());
+        var issued = new StoredToken(scope.Actor, Secrets.HashOf(token), DateTimeOffset.UtcNow, ForCluster: true);
         try
         {
             files.Write(scope, token, issued);

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using Ha.Api.Security;
+using Ha.Api.Hosting;
 using Ha.Api.Storage;
 
 namespace Ha.Api.Tokens;
@@ -52,7 +52,7 @@ internal sealed class TokenFiles(ApiOptions options)
 
         var token = ReadPrivate(path).Trim();
         return token.Length >= ShortestToken && token.All(static c => c is > ' ' and <= '~')
-            ? TokenStore.HashOf(token)
+            ? Secrets.HashOf(token)
             : throw new InvalidDataException(
                 $"{path} must contain exactly one token of at least {ShortestToken} visible ASCII characters.");
     }

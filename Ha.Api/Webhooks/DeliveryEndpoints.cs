@@ -1,8 +1,9 @@
 using System.Globalization;
-using Ha.Api.People;
+using Ha.Api.Hosting;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Storage;
+using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using Ha.Api.Agent;
+using Ha.Api.Hosting;
 using Ha.Api.Sharing;
 using Ha.Api.Storage;
 

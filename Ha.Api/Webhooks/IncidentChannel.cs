@@ -1,3 +1,4 @@
+using Ha.Api.Hosting;
 using Ha.Api.Storage;
 
 namespace Ha.Api.Webhooks;

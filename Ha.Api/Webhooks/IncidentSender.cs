@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Ha.Api.Hosting;
 using Ha.Api.Incidents;
 using Ha.Api.Sharing;
 using Ha.Api.Storage;

@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Ha.Api.AlertSettings;
+using Ha.Api.Hosting;
 using Ha.Core.Resources;
 using MailKit;
 using MailKit.Net.Smtp;

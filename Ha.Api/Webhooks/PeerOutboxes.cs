@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Ha.Api.Agent;
+using Ha.Api.Hosting;
 using Ha.Api.Storage;
 
 namespace Ha.Api.Webhooks;

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Ha.Api.Agent;
+using Ha.Api.Hosting;
 
 namespace Ha.Api.Webhooks;
 

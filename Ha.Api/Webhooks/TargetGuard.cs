@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using Ha.Api.Hosting;
 
 namespace Ha.Api.Webhooks;
 

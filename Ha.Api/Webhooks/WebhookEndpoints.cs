@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Ha.Api.Agent;
 using Ha.Api.Operations;
-using Ha.Api.People;
 using Ha.Api.Problems;
 using Ha.Api.Storage;
+using Ha.Api.Users;
 using Ha.Api.Webhooks.Services;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;

@@ -1,5 +1,7 @@
 using Ha.Api.Agent;
 using Ha.Api.AlertSettings;
+using Ha.Api.Audit;
+using Ha.Api.Hosting;
 using Ha.Api.Journal;
 using Ha.Api.Storage;
 
@@ -10,6 +12,7 @@ internal static class WebhookParts
     public static void AddTo(IServiceCollection parts)
     {
         parts.AddSingleton(provider => provider.GetRequiredService<ApiOptions>().Webhooks);
+        parts.AddSingleton<ReceiverLookup>(AuditReceivers.Find);
         parts.AddSingleton(provider => new SqliteFile<WebhooksContext>(
             provider.GetRequiredService<ApiOptions>().OwnFile("webhooks.db"), options => new WebhooksContext(options),
             provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<ILogger<WebhooksContext>>()));

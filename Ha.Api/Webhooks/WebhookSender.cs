@@ -1,3 +1,4 @@
+using Ha.Api.Hosting;
 using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 using Polly;

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Ha.Api.Hosting;
 using Ha.Api.Webhooks;
 using static Ha.Api.Tests.AlertPair;
 

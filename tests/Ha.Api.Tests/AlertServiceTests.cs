@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Ha.Api.Hosting;
 using Ha.Api.Webhooks;
 
 namespace Ha.Api.Tests;

@@ -1,4 +1,4 @@
-using Ha.Api.People;
+using Ha.Api.Audit;
 using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,5 +1,5 @@
 using System.Net;
-using Ha.Api.People;
+using Ha.Api.Audit;
 using Ha.Api.Storage;
 using Microsoft.Extensions.DependencyInjection;
 

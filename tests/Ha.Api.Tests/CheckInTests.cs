@@ -1,5 +1,6 @@
 using Ha.Api.Agent;
 using Ha.Api.CheckIns;
+using Ha.Api.Hosting;
 using Ha.Api.Webhooks;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,4 +1,5 @@
 using Ha.Api.Agent;
+using Ha.Api.Hosting;
 using Ha.Api.Webhooks;
 using Microsoft.Extensions.Logging.Abstractions;
 

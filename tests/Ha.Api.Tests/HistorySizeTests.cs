@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Net;
 using Ha.Api.History;
+using Ha.Api.Hosting;
 using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;

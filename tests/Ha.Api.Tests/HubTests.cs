@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.WebSockets;
 using System.Text.Json;
+using Ha.Api.Hosting;
 using Ha.Api.Live;
 
 namespace Ha.Api.Tests;
@@ -107,7 +108,7 @@ public sealed class HubTests
         var following = new List<HubClient>();
         while (following.Count < LiveClients.Most) following.Add(await HubClient.ConnectAsync(api));
 
-        using var request = new HttpRequestMessage(HttpMethod.Get, ClusterHub.Path);
+        using var request = new HttpRequestMessage(HttpMethod.Get, ApiOptions.HubPath);
         foreach (var (name, value) in new[]
         {
             ("Connection", "Upgrade"), ("Upgrade", "websocket"), ("Sec-WebSocket-Version", "13"),

@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
+using Ha.Api.Hosting;
 using Ha.Api.Storage;
 using Ha.Api.Webhooks;
 using Microsoft.EntityFrameworkCore;

@@ -4,6 +4,7 @@ using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
+using Ha.Api.Hosting;
 using Ha.Api.Storage;
 using Ha.Api.Webhooks;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,7 +1,7 @@
+using Ha.Api.Audit;
 using Ha.Api.History;
 using Ha.Api.Incidents;
 using Ha.Api.Operations;
-using Ha.Api.People;
 using Ha.Api.Storage;
 using Ha.Api.Webhooks;
 using Microsoft.Data.Sqlite;

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Ha.Api.Hosting;
 using Ha.Api.Live;
 using Ha.Api.Problems;
 using Ha.Api.Tests.LoadBalancer;
@@ -36,7 +37,7 @@ public sealed partial class ReleasedInterfaceTests(SharedApi shared)
 
         ReleasedInterface.AssertKept("hub", typeof(IClusterClient).GetMethods().SelectMany(method =>
             method.GetParameters().SelectMany(argument => JsonShape.OfType(
-                json.GetTypeInfo(argument.ParameterType), $"{ClusterHub.Path} {method.Name} ${argument.Position}"))));
+                json.GetTypeInfo(argument.ParameterType), $"{ApiOptions.HubPath} {method.Name} ${argument.Position}"))));
     }
 
     [Fact]

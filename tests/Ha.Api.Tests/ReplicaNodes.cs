@@ -1,7 +1,8 @@
 using System.Text.Json;
 using Ha.Api.Agent;
-using Ha.Api.People;
+using Ha.Api.Hosting;
 using Ha.Api.Storage;
+using Ha.Api.Users;
 using Ha.Api.Webhooks;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging.Abstractions;

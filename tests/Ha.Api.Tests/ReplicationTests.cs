@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ha.Api.People;
+using Ha.Api.Users;
 using Ha.Api.Webhooks;
 
 namespace Ha.Api.Tests;

@@ -1,5 +1,6 @@
 using System.Net;
 using Ha.Api.Configuration;
+using Ha.Api.Hosting;
 using Ha.Api.Live;
 using Ha.Api.Requests;
 using Ha.Api.Security;
@@ -39,7 +40,7 @@ public sealed class SecurityDocumentTests(SharedApi shared)
             $"| {Startup.DefaultUrls.Split(':')[^1]}/tcp | ha-api |",
             $"| {DocumentTurns.Most} at a time, 30 s each |",
             $"| {RequestLimits.MaxBodyBytes / 1024} KiB; path and query {LargeRequests.LongestTarget / 1024} KiB |",
-            $"| {ConnectionPlaces.Most}; {options.ConnectionsPerAddress} per address",
+            $"| {ApiOptions.MaxConnections}; {options.ConnectionsPerAddress} per address",
             $"| SignalR clients | {LiveClients.Most}",
             $"| event search | {options.SearchSeconds} s",
             $"| closed after {options.AnonymousIdleSeconds} s without a request",

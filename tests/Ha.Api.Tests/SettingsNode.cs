@@ -1,5 +1,6 @@
 using Ha.Api.Agent;
 using Ha.Api.AlertSettings;
+using Ha.Api.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.Tests;

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.NetworkInformation;
+using Ha.Api.Hosting;
 using Ha.Api.Webhooks;
 
 namespace Ha.Api.Tests;

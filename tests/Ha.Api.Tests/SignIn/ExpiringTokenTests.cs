@@ -1,4 +1,4 @@
-using Ha.Api.People;
+using Ha.Api.Users;
 
 namespace Ha.Api.Tests.SignIn;
 

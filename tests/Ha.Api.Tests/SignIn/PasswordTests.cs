@@ -1,6 +1,7 @@
 using System.Net;
-using Ha.Api.People;
+using Ha.Api.Audit;
 using Ha.Api.SignIn;
+using Ha.Api.Users;
 using Ha.Tests;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,4 @@
-using Ha.Api.People;
+using Ha.Api.Users;
 using Ha.Tests;
 using static Ha.Api.Tests.SignIn.SignInSteps;
 

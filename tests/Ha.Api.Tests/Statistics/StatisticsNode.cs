@@ -1,3 +1,4 @@
+using Ha.Api.Hosting;
 using Ha.Api.Statistics;
 using Microsoft.Extensions.Logging.Abstractions;
 

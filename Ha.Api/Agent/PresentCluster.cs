@@ -1,0 +1,60 @@
+using System.Text;
+using Ha.Core.ClusterConfiguration;
+using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Transitions;
+using Ha.Core.WhatIf;
+
+namespace Ha.Api.Agent;
+
+/// <summary>What decisions are made from now, as the agent of this node tells it.</summary>
+/// <param name="Situation">What is.</param>
+/// <param name="Facts">What a document must fit.</param>
+/// <param name="Text">The document that holds, with its secrets.</param>
+/// <param name="Document">The same, read.</param>
+/// <param name="Active">What the engine runs of it.</param>
+internal sealed record PresentCluster(ClusterSituation Situation, ClusterFacts Facts, ReadOnlyMemory<byte> Text,
+    ConfigurationDocument Document, ActiveConfiguration Active)
+{
+    /// <summary>Asks the agent.</summary>
+    public static async Task<PresentCluster> AskAsync(AgentClient agent, CancellationToken cancel)
+    {
+        var reply = await agent.AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.Situation }, cancel);
+        var situation = reply.Situation
+            ?? throw new AgentUnavailableException(AgentFault.Refused,
+                "The agent's response contains no cluster state.");
+        var facts = new ClusterFacts([.. situation.State.Nodes.Select(node => node.Name)],
+            TimeSpan.FromMilliseconds(situation.DeadtimeMs), TimeSpan.FromMilliseconds(situation.KeepaliveMs));
+        var text = Encoding.UTF8.GetBytes(situation.Configuration.GetRawText());
+        var reading = ConfigurationReader.Read(text, facts with { HeldBefore = true });
+        return reading is { Document: { } document, Active: { } active }
+            ? new PresentCluster(situation, facts, text, document, active)
+            : throw new AgentUnavailableException(
+                AgentFault.Refused, "The agent's configuration is from an incompatible version.");
+    }
+
+    /// <summary>What the cluster would do from a state.</summary>
+    public Simulation Simulate(
+        ActiveConfiguration configuration, ClusterState supposed, ImmutableArray<string> suppositions)
+    {
+        var walk = SimulatedWalk.Run(configuration, OtherConfiguration.Adopt(Active, configuration, Situation.State),
+            OtherConfiguration.Adopt(Active, configuration, supposed));
+        var first = walk.Transitions[0];
+        return new Simulation
+        {
+            Suppositions = suppositions,
+            Groups = [.. walk.Groups.Select(group => new SimulatedFate(
+                group.Group, group.Effect, group.Before, group.After,
+                first.Placements.First(one => one.Group == group.Group).Reason,
+                NodeVerdicts.Of(configuration.Groups.First(one => one.Id == group.Group), first.Decided.Plan)))],
+            Steps = [.. Turns(walk).Index().SelectMany(turn => turn.Item.Select(action =>
+                new SimulatedStep(turn.Index + 1, action.Node, action.Resource, action.Kind)))],
+            Remarks = first.Decided.Plan.Remarks,
+            Settles = walk.Settles,
+        };
+    }
+
+    private static IEnumerable<IEnumerable<TransitionAction>> Turns(SimulatedWalk walk) =>
+        walk.Transitions.SelectMany(transition => transition.Waves.Select(wave => wave.Select(number =>
+            transition.Decided.Graph.Actions.First(action => action.Number == number))));
+}

@@ -1,0 +1,17 @@
+using System.Buffers.Text;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Ha.Api.Storage;
+
+/// <summary>Generates tokens, and the hashes that are stored in their place.</summary>
+internal static class Secrets
+{
+    private const string Prefix = "ha_";
+    private const int RandomBytes = 32;
+
+    public static string NewToken() => Prefix + Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(RandomBytes));
+
+    public static string HashOf(string token) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
+}
