@@ -1,47 +1,22 @@
 using System.Reflection;
 using System.Reflection.Emit;
-using Ha.Core.Engine;
 
-namespace Ha.Core.Tests;
+namespace Ha.Tests;
 
-/// <summary>
-/// No two folders of Ha.Core depend on each other, directly or by way of others: each can be read without those above
-/// it. A namespace is a folder; what a folder uses is read from the compiled assembly, so comments do not count.
-/// </summary>
-public sealed class FolderTests
+/// <summary>Reads from compiled code which types use which. Constants are inlined, so their use is not found.</summary>
+internal static class TypeReferences
 {
     private const BindingFlags Declared = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance
         | BindingFlags.Static | BindingFlags.DeclaredOnly;
 
-    private static readonly Assembly Core = typeof(ClusterEngine).Assembly;
-
     private static readonly Dictionary<short, OpCode> Codes = typeof(OpCodes).GetFields()
         .Select(field => (OpCode)field.GetValue(null)!).ToDictionary(code => code.Value);
 
-    [Fact]
-    public void Folders_DependOnLowerOnesOnly()
-    {
-        var uses = new Dictionary<(string From, string To), string>();
-        foreach (var type in Core.GetTypes())
-        {
-            foreach (var used in UsedBy(type).SelectMany(Parts))
-            {
-                if (Folder(type) is { } from && Folder(used) is { } to && from != to)
-                    uses.TryAdd((from, to), $"{from} uses {to}: {Outermost(type).Name} uses {Outermost(used).Name}");
-            }
-        }
-
-        Assert.True(uses.Count > 100, $"only {uses.Count} uses were found");
-        // What uses nothing that is left, or is used by nothing that is left, is in no circle.
-        while (uses.Keys.FirstOrDefault(one => uses.Keys.All(other => other.From != one.To)
-            || uses.Keys.All(other => other.To != one.From)) is { From: not null } free) uses.Remove(free);
-        Assert.True(uses.Count == 0, "Folders depend on each other in a circle. Move a type to the lowest folder that "
-            + "needs it:\n" + string.Join('\n', uses.Values.Order(StringComparer.Ordinal)));
-    }
-
-    private static string? Folder(Type type) =>
-        Outermost(type) is { Namespace: { } name } && name.StartsWith("Ha.Core", StringComparison.Ordinal)
-            ? name : null;
+    /// <summary>The references within an assembly. A nested type counts as its outermost type.</summary>
+    public static IEnumerable<(Type From, Type To)> In(Assembly assembly) => assembly.GetTypes()
+        .SelectMany(type => UsedBy(type).SelectMany(Parts).Where(used => used.Assembly == assembly)
+            .Select(used => (Outermost(type), Outermost(used))))
+        .Distinct();
 
     private static Type Outermost(Type type) => type.DeclaringType is { } outer ? Outermost(outer) : type;
 

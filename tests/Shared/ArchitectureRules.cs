@@ -1,0 +1,61 @@
+using System.Reflection;
+
+namespace Ha.Tests;
+
+/// <summary>The structure that each of the four projects keeps. A namespace is a folder.</summary>
+/// <param name="assembly">The project.</param>
+/// <param name="root">Its root namespace, which may use every folder.</param>
+public abstract class ArchitectureRules(Assembly assembly, string root)
+{
+    private const int MaxCollaborators = 8;
+
+    /// <summary>The top-level folders. Each may use only those before it.</summary>
+    protected abstract IReadOnlyList<string> Layers { get; }
+
+    /// <summary>Types that every folder may use.</summary>
+    protected virtual IReadOnlyList<string> SharedTypes => [];
+
+    /// <summary>The types that exceed the limit of collaborators. An outdated entry fails the test too.</summary>
+    protected virtual IReadOnlyList<string> WideConstructors => [];
+
+    protected IEnumerable<(Type From, Type To)> References => TypeReferences.In(assembly)
+        .Where(use => IsOwn(use.From) && IsOwn(use.To) && !SharedTypes.Contains(use.To.Name));
+
+    private IEnumerable<Type> Types => assembly.GetTypes().Where(IsOwn);
+
+    [Fact]
+    public void EveryFolder_HasALayer() => Assert.Equal(
+        Layers.Order(StringComparer.Ordinal), Types.Select(FolderOf).Except([""]).Order(StringComparer.Ordinal));
+
+    [Fact]
+    public void Folders_UseOnlyLowerLayers()
+    {
+        List<string> layers = [.. Layers, ""];
+
+        var uses = References.ToLookup(use => layers.IndexOf(FolderOf(use.To)) > layers.IndexOf(FolderOf(use.From)));
+
+        Assert.NotEmpty(uses[false]);
+        Assert.True(!uses[true].Any(), "Move each type to the lowest folder that needs it:\n"
+            + string.Join('\n', uses[true].Select(static use => $"{use.From} uses {use.To}")));
+    }
+
+    [Fact]
+    public void Project_ReferencesNoOtherProgram() => Assert.DoesNotContain(
+        assembly.GetReferencedAssemblies(), static other => other.Name is "ha-agent" or "ha-api" or "ha-web");
+
+    [Fact]
+    public void Constructors_TakeAtMostEightCollaborators()
+    {
+        // Records are data.
+        var wide = Types.Where(static type => type.IsClass && type.GetMethod("<Clone>$") is null
+            && type.GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+                .Any(static constructor => constructor.GetParameters().Length > MaxCollaborators));
+
+        Assert.Equal(WideConstructors.Order(StringComparer.Ordinal),
+            wide.Select(static type => type.Name).Order(StringComparer.Ordinal));
+    }
+
+    private bool IsOwn(Type type) => $"{type.Namespace}.".StartsWith($"{root}.", StringComparison.Ordinal);
+
+    private string FolderOf(Type type) => type.Namespace![root.Length..].TrimStart('.').Split('.')[0];
+}
