@@ -46,10 +46,10 @@ internal static class Program
         RequestLimits.AddTo(builder, options);
         TlsCertificate.AddTo(builder, options);
         BearerAuthentication.AddTo(parts);
-        PeopleParts.AddTo(parts);
+        UserParts.AddTo(parts);
         SignInEndpoints.AddTo(parts);
         parts.AddRunning<AgentClient>();
-        parts.AddSingleton<DocumentTurns>().AddSingleton<KnownSecrets>();
+        parts.AddSingleton<DocumentLimiter>().AddSingleton<KnownSecrets>();
         HistoryProjection.AddTo(parts);
         MetricsEndpoint.AddTo(parts);
         parts.AddRunning<IncidentFeed>();

@@ -18,13 +18,13 @@ internal sealed class ArbiterCalls : IDisposable
     /// <summary>A client that leaves so many questions unanswered hangs.</summary>
     private const int MaxMissed = 3;
 
-    /// <summary>Its reply comes before the engine's patience ends: it can say then what it waited for.</summary>
+    /// <summary>The reply precedes the engine's timeout, so that it can name what it waited for.</summary>
     private const double PartForClient = 0.9;
 
-    private static readonly TimeSpan LongestQuestion = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxQuestion = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan LongestEnd = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxEnd = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Idle = TimeSpan.FromMinutes(1);
 
     private readonly ArbiterPlace place;
@@ -84,7 +84,7 @@ internal sealed class ArbiterCalls : IDisposable
         closing = true;
         LoopCalls.Signal(wake);
         // A thread that still waits has the descriptor open.
-        if (thread.Join(LongestEnd)) wake.Dispose();
+        if (thread.Join(MaxEnd)) wake.Dispose();
     }
 
     private void Run()
@@ -97,7 +97,7 @@ internal sealed class ArbiterCalls : IDisposable
             waits[1] = new PollEntry { Descriptor = client?.Dialog.Descriptor ?? -1, Events = Libc.PollIn };
             LoopCalls.Poll(waits, UntilNext(ends));
             if (waits[0].Returned != 0) LoopCalls.Clear(wake);
-            if (closing && ends == MonotonicTime.Never) ends = LoopClocks.Monotonic + (LongestEnd / 2);
+            if (closing && ends == MonotonicTime.Never) ends = LoopClocks.Monotonic + (MaxEnd / 2);
             if (waits[1].Returned != 0) Hear();
             if (LoopClocks.Monotonic >= deadline) Miss();
             Obey();
@@ -152,7 +152,7 @@ internal sealed class ArbiterCalls : IDisposable
             return;
         }
 
-        var limit = question.Timeout < LongestQuestion ? question.Timeout : LongestQuestion;
+        var limit = question.Timeout < MaxQuestion ? question.Timeout : MaxQuestion;
         deadline = LoopClocks.Monotonic + limit;
         var verb = question.Want ? ArbiterVerb.Take : ArbiterVerb.GiveBack;
         // A client that has not read the last ones is about to be missed.

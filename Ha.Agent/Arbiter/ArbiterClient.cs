@@ -14,8 +14,8 @@ internal static class ArbiterClient
     /// <summary>The verb of <c>ha-agent</c>.</summary>
     public const string Verb = "arbiter-client";
 
-    private const int LongestSettings = 64 * 1024;
-    private const int MostRounds = 8;
+    private const int MaxSettingsLength = 64 * 1024;
+    private const int MaxRounds = 8;
 
     // What an answer needs on its way after a wait for the end of somebody's lease.
     private static readonly TimeSpan Reserve = TimeSpan.FromMilliseconds(200);
@@ -53,7 +53,7 @@ internal static class ArbiterClient
             // Whoever has the grant renews it without looking first: somebody else's write would keep its own out.
             var found = question.Verb == ArbiterVerb.Take && register.IsMine(grant.Known)
                 ? grant.Known : grant.Read(until);
-            for (var round = 0; round < MostRounds; round++)
+            for (var round = 0; round < MaxRounds; round++)
             {
                 var step = register.Decide(
                     found, question.Verb, LoopClocks.Monotonic, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
@@ -103,7 +103,7 @@ internal static class ArbiterClient
 
     private static ArbiterSettings? ReadSettings()
     {
-        var buffer = new byte[LongestSettings];
+        var buffer = new byte[MaxSettingsLength];
         try
         {
             using var input = Console.OpenStandardInput();

@@ -12,7 +12,7 @@ internal sealed unsafe class ArbiterDialog(int descriptor) : IDisposable
     /// <summary>The client's end: its standard output.</summary>
     public const int ClientEnd = 1;
 
-    private const int LongestMessage = 4096;
+    private const int MaxMessageLength = 4096;
 
     private int socket = descriptor;
 
@@ -23,7 +23,7 @@ internal sealed unsafe class ArbiterDialog(int descriptor) : IDisposable
     public bool Send<T>(T message, JsonTypeInfo<T> shape)
     {
         var text = JsonSerializer.SerializeToUtf8Bytes(message, shape);
-        if (text.Length > LongestMessage) return false;
+        if (text.Length > MaxMessageLength) return false;
         fixed (byte* first = text)
         {
             return Libc.SendTo(socket, first, (nuint)text.Length, Libc.MessageDontWait | Libc.MessageNoSignal, null, 0)
@@ -35,12 +35,12 @@ internal sealed unsafe class ArbiterDialog(int descriptor) : IDisposable
     public T? Receive<T>(JsonTypeInfo<T> shape)
         where T : class
     {
-        var buffer = stackalloc byte[LongestMessage];
+        var buffer = stackalloc byte[MaxMessageLength];
         nint length;
         int errno;
         do
         {
-            length = Libc.Read(socket, buffer, LongestMessage);
+            length = Libc.Read(socket, buffer, MaxMessageLength);
             errno = length < 0 ? Marshal.GetLastPInvokeError() : Errno.None;
         }
         while (errno == Errno.Interrupted);

@@ -21,7 +21,7 @@ internal sealed unsafe class ArbiterProcess : IDisposable
     /// <summary>An etcd client needs a tenth of it; one that grows is ended by its own want of memory.</summary>
     private const long MostMemory = 512L * 1024 * 1024;
 
-    private const int LongestComplaint = 500;
+    private const int MaxComplaintLength = 500;
 
     private static readonly string[] Variables = ["PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LANG=C", "HOME=/root"];
 
@@ -79,12 +79,12 @@ internal sealed unsafe class ArbiterProcess : IDisposable
         {
         }
 
-        var buffer = stackalloc byte[LongestComplaint];
-        var length = Libc.Read(errors, buffer, LongestComplaint);
+        var buffer = stackalloc byte[MaxComplaintLength];
+        var length = Libc.Read(errors, buffer, MaxComplaintLength);
         _ = Libc.Close(errors);
         errors = -1;
         Dialog.Dispose();
-        return length <= 0 ? "" : DeviceWords.OneLine(Encoding.UTF8.GetString(buffer, (int)length));
+        return length <= 0 ? "" : OutputText.OneLine(Encoding.UTF8.GetString(buffer, (int)length));
     }
 
     /// <inheritdoc/>

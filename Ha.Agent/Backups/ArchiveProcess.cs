@@ -85,7 +85,7 @@ internal sealed class ArchiveProcess(AgentPaths paths)
             {
                 { End: ChildEnd.Exited, Code: ExitCode.Done } => path,
                 { End: ChildEnd.TimedOut } => throw new BackupException(
-                    $"the archive was not written within {Words.Duration(BackupRequest.TimeLimit)}"),
+                    $"the archive was not written within {ValueText.Duration(BackupRequest.TimeLimit)}"),
                 _ => throw new BackupException(exit.Output.Length > 0 ? exit.Output : $"{Program} was killed"),
             };
         }

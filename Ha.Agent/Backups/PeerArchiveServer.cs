@@ -39,7 +39,7 @@ internal sealed class PeerArchiveServer(Func<string, Stream> write, Func<PeerMes
     private int queued;
 
     /// <summary>Called by the loop. A request is dropped while too many are queued; the requester repeats it.</summary>
-    public void Receive(PeerTold message)
+    public void Receive(SideMessageReceived message)
     {
         if (Interlocked.Increment(ref queued) > MaxQueued) Interlocked.Decrement(ref queued);
         else _ = Task.Run(() => Respond(message));
@@ -80,7 +80,7 @@ internal sealed class PeerArchiveServer(Func<string, Stream> write, Func<PeerMes
         archives.Add((request.Id, Task.Run(() => write(request.Kind))));
     }
 
-    private void Respond(PeerTold message)
+    private void Respond(SideMessageReceived message)
     {
         try
         {

@@ -62,7 +62,7 @@ internal static class PeerArchives
             return content;
         }
 
-        throw new BackupException($"its files did not arrive within {Words.Duration(TransferTimeout)}");
+        throw new BackupException($"its files did not arrive within {ValueText.Duration(TransferTimeout)}");
     }
 
     private static MemoryStream Download(AgentPaths paths, string node, string kind)

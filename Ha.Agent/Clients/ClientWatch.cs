@@ -21,7 +21,7 @@ namespace Ha.Agent.Clients;
 /// <param name="post">Hands an input to the engine; false when it has to wait.</param>
 internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bool> post) : IDisposable
 {
-    private const int MostWaiting = 1024;
+    private const int MaxWaiting = 1024;
 
     // Followed by an address: the sender cannot forward its packets. Older versions ignore the message.
     private const string Abandoned = "abandoned ";
@@ -35,20 +35,20 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
 
     // A handshake behind DNAT changes no counter when it completes, so listings continue for so long after its SYN.
     private static readonly TimeSpan SlowHandshakeTime = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan LongestSleep = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxSleep = TimeSpan.FromMinutes(1);
 
     // Messages leave one by one, so that no heartbeat waits for a row of them.
     private static readonly TimeSpan SayPause = TimeSpan.FromMilliseconds(5);
 
     // The death that brought an address here is in the next snapshot.
     private static readonly TimeSpan NewsPause = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan NewsPatience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan UpdateTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly ConcurrentQueue<PeerTold> heard = new();
+    private readonly ConcurrentQueue<SideMessageReceived> heard = new();
     private readonly ConcurrentQueue<(UInt128 Address, int InterfaceIndex)> expected = new();
     private readonly ConcurrentQueue<(string Peer, IPAddress Address)> abandoned = new();
     private readonly Microsoft.Win32.SafeHandles.SafeFileHandle wake = LoopCalls.NewEvent();
-    private readonly ToldClients own = new();
+    private readonly ConnectionPublisher own = new();
     private readonly PeersClients peers = new();
     private readonly Arrivals arrivals = new();
     private readonly Queue<string> sayings = new();
@@ -65,7 +65,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     // Addresses to which nobody was connected at the last look; none when somebody was.
     private HashSet<UInt128> unused = [];
     private ConnectionTable? table;
-    private Tickling? tickling;
+    private TickleSender? tickling;
     private Thread? thread;
     private string toldIn = "";
     private string problem = "";
@@ -90,9 +90,9 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     }
 
     /// <summary>Loop: another node tells of its clients.</summary>
-    public void Hear(PeerTold told)
+    public void Hear(SideMessageReceived told)
     {
-        if (heard.Count >= MostWaiting) return;
+        if (heard.Count >= MaxWaiting) return;
         heard.Enqueue(told);
         Changed();
     }
@@ -100,7 +100,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     /// <summary>Any thread: a virtual IP is about to come to an interface, from a node that still serves it.</summary>
     public void Expect(IPAddress address, int interfaceIndex)
     {
-        if (expected.Count >= MostWaiting) return;
+        if (expected.Count >= MaxWaiting) return;
         expected.Enqueue((RawSocketAddress.AddressOf(address), interfaceIndex));
         Changed();
     }
@@ -108,7 +108,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     /// <summary>Any thread: packets cannot be forwarded to a node that drains, so its clients are reset.</summary>
     public void Abandon(string peer, IPAddress address)
     {
-        if (abandoned.Count >= MostWaiting) return;
+        if (abandoned.Count >= MaxWaiting) return;
         abandoned.Enqueue((peer, address));
         Changed();
     }
@@ -140,7 +140,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
             var isAsleep = quickLookAt == MonotonicTime.Never && served.Count > 0;
             waits[1] = new PollEntry { Descriptor = isAsleep ? alarm!.Four : -1, Events = Libc.PollIn };
             waits[2] = new PollEntry { Descriptor = isAsleep ? alarm!.Six : -1, Events = Libc.PollIn };
-            var due = MonotonicTime.Min(Next(now), now + LongestSleep);
+            var due = MonotonicTime.Min(Next(now), now + MaxSleep);
             LoopCalls.Poll(waits, MonotonicTime.Min(due, quickLookAt) - now);
             if (waits[0].Returned != 0) LoopCalls.Clear(wake);
             now = LoopClocks.Monotonic;
@@ -173,7 +173,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     {
         while (heard.TryDequeue(out var told))
         {
-            if (ClientNews.Read(told.Text) is { } news) peers.Hear(told.Peer, news, now);
+            if (ConnectionUpdate.Read(told.Text) is { } news) peers.Hear(told.Peer, news, now);
             else if (told.Text.StartsWith(Abandoned, StringComparison.Ordinal)) EndDrain(told);
         }
 
@@ -184,7 +184,8 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         }
 
         while (expected.TryDequeue(out var next))
-            WaysBack.Prepare(peers.ClientsOf(next.Address).Select(ClientConnection.AddressOf), next.InterfaceIndex);
+            NeighbourPreloader.Prepare(peers.ClientsOf(next.Address).Select(ClientConnection.AddressOf),
+                next.InterfaceIndex);
 
         NoteAddresses(now);
         if (publication.Current?.Snapshot is { View: { } view } cluster)
@@ -192,7 +193,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
             foreach (var (peer, connections) in peers.Take(held.ContainsKey, peer => IsGone(cluster, view, peer), now))
             {
                 TryQuery(kernel => kernel.ForgetPredecessors(connections));
-                tickling ??= new Tickling();
+                tickling ??= new TickleSender();
                 if (peer == cluster.Node) tickling.AddLocal(connections, now);
                 else tickling.Add(peer, connections, now);
             }
@@ -220,10 +221,10 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
             added.Add(RawSocketAddress.AddressOf(vip.Settings.Address));
         }
 
-        if (added.Count > 0) TryQuery(connections => connections.ForgetAttempts(added, PeersClients.MostConnections));
+        if (added.Count > 0) TryQuery(connections => connections.ForgetAttempts(added, PeersClients.MaxConnections));
     }
 
-    private void EndDrain(PeerTold told)
+    private void EndDrain(SideMessageReceived told)
     {
         if (!IPAddress.TryParse(told.Text.AsSpan(Abandoned.Length), out var address)) return;
         foreach (var vip in addresses())
@@ -243,13 +244,13 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         if (servedBefore.Count > 0 || heldBefore.Keys.Any(address => !held.ContainsKey(address))) lookAt = now;
         HashSet<UInt128> arrived = [.. held.Keys.Where(address => !heldBefore.ContainsKey(address))];
         if (arrived.Count == 0) return;
-        newsUntil = now + NewsPatience;
+        newsUntil = now + UpdateTimeout;
         lookAt = MonotonicTime.Min(lookAt, now + LookInterval);
         quickLookAt = MonotonicTime.Min(quickLookAt, now + QuickLookInterval);
         // For programs on this node the address is local from here on: the former owner's packets are dropped.
         var local = new HashSet<ClientConnection>();
-        if (TryQuery(connections => connections.AbortLocalClients(arrived, local, ToldClients.MostConnections))
-            && local.Count > 0) (tickling ??= new Tickling()).AddLocal(local, now);
+        if (TryQuery(connections => connections.AbortLocalClients(arrived, local, ConnectionPublisher.MaxConnections))
+            && local.Count > 0) (tickling ??= new TickleSender()).AddLocal(local, now);
     }
 
     private Dictionary<UInt128, HeldAddress> Held()
@@ -297,7 +298,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     }
 
     // This node remembers the clients that it has cut off too: the address may return before another node resets them.
-    private void Send(string node, IEnumerable<ClientNews> changes, MonotonicTime now)
+    private void Send(string node, IEnumerable<ConnectionUpdate> changes, MonotonicTime now)
     {
         foreach (var news in changes)
         {
@@ -316,14 +317,14 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         HashSet<UInt128> taken = [.. departed.Where(address =>
             absent[address].All(static vip => vip.Told is { IsOwn: false, Hardware.Length: > 0 }))];
         departed.ExceptWith(taken);
-        if (taken.Count > 0) TryQuery(connections => connections.Forget(taken, PeersClients.MostConnections));
+        if (taken.Count > 0) TryQuery(connections => connections.Forget(taken, PeersClients.MaxConnections));
     }
 
     private bool TryRead(IReadOnlySet<UInt128> wanted, MonotonicTime now)
     {
         if (anyArrived |= arrivals.AnyNew()) readUntil = now + SlowHandshakeTime;
         if (now >= readUntil && unused.SetEquals(wanted)) return true;
-        var isRead = TryQuery(connections => connections.Read(wanted, open, 2 * ToldClients.MostConnections));
+        var isRead = TryQuery(connections => connections.Read(wanted, open, 2 * ConnectionPublisher.MaxConnections));
         unused = isRead && open.Count == 0 ? [.. wanted] : [];
         return isRead;
     }
@@ -357,7 +358,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private void Say(MonotonicTime now)
     {
         if (now < sayAt || !sayings.TryPeek(out var text)) return;
-        if (post(new TellPeer(peer: null, ClientNews.Topic, text))) sayings.Dequeue();
+        if (post(new SendSideMessage(peer: null, ConnectionUpdate.Topic, text))) sayings.Dequeue();
         sayAt = now + SayPause;
     }
 

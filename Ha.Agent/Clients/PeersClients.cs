@@ -10,7 +10,7 @@ namespace Ha.Agent.Clients;
 internal sealed class PeersClients
 {
     /// <summary>So many connections are remembered in all; more are left alone.</summary>
-    public const int MostConnections = 2 * ToldClients.MostConnections;
+    public const int MaxConnections = 2 * ConnectionPublisher.MaxConnections;
 
     /// <summary>
     /// So long it is remembered what a node had that is gone, and what it has cut off: nobody took the address over.
@@ -21,7 +21,7 @@ internal sealed class PeersClients
     private int count;
 
     /// <summary>Takes a message of another node.</summary>
-    public void Hear(string peer, ClientNews news, MonotonicTime now)
+    public void Hear(string peer, ConnectionUpdate news, MonotonicTime now)
     {
         if (!peers.TryGetValue(peer, out var known)) peers.Add(peer, known = new Known());
         if (news.Series < known.Series) return;
@@ -37,7 +37,7 @@ internal sealed class PeersClients
         {
             if (news.Change == ClientChange.Closed) count -= known.Connections.Remove(one) ? 1 : 0;
             else if (known.Connections.ContainsKey(one)) known.Connections[one] = news.Change == ClientChange.Cut;
-            else if (count < MostConnections)
+            else if (count < MaxConnections)
             {
                 known.Connections.Add(one, news.Change == ClientChange.Cut);
                 count++;

@@ -45,7 +45,7 @@ internal sealed class CertificateCommand(RolloutClient client)
             throw new CommandException($"the order of {name} failed and will be retried: {problem}", ExitCode.Failed);
         if (certificate.IsOrdering || certificate.State == CertificateState.Pending)
             throw new CommandException($"the order of {name} has not finished yet; {progress}", ExitCode.Failed);
-        Note($"{name}: issued by {certificate.Issuer} for {Words.Some(certificate.Names)}, "
+        Note($"{name}: issued by {certificate.Issuer} for {ValueText.Some(certificate.Names)}, "
             + $"valid until {Time(certificate.NotAfter)}");
         return code;
     }
@@ -89,8 +89,8 @@ internal sealed class CertificateCommand(RolloutClient client)
             .AppendTable(["CERTIFICATE", "STATE", "EXPIRES", "NAMES", "ISSUER", "USED BY"],
                 certificates.Select(static certificate => new[]
                 {
-                    certificate.Name, State(certificate), Time(certificate.NotAfter), Words.Some(certificate.Names),
-                    certificate.Issuer, Words.Some(Users(certificate)),
+                    certificate.Name, State(certificate), Time(certificate.NotAfter), ValueText.Some(certificate.Names),
+                    certificate.Issuer, ValueText.Some(Users(certificate)),
                 }))
             .AppendSection("Failed orders", certificates.Where(static certificate => certificate.Problem is not null)
                 .Select(static certificate => $"{certificate.Name}: {certificate.Problem}")).ToString();
@@ -100,13 +100,14 @@ internal sealed class CertificateCommand(RolloutClient client)
         var acme = certificate.Acme;
         (string Label, string? Value)[] rows =
         [
-            ("Certificate", certificate.Name), ("State", State(certificate)), ("Source", Words.Of(certificate.Source)),
+            ("Certificate", certificate.Name), ("State", State(certificate)),
+            ("Source", ValueText.Of(certificate.Source)),
             ("Names", string.Join(' ', certificate.Names)), ("Issuer", certificate.Issuer),
             ("Valid", $"{Time(certificate.NotBefore)} to {Time(certificate.NotAfter)}"),
             ("SHA-256", certificate.Fingerprint), ("File", certificate.Path),
             ("Used by", string.Join(' ', Users(certificate).DefaultIfEmpty("-"))),
             ("Authority", acme is null ? null : acme.Directory ?? "Let's Encrypt"), ("Contact", acme?.Email),
-            ("Challenge", acme is null ? null : Words.Of(acme.Challenge)), ("DNS provider", acme?.DnsProvider),
+            ("Challenge", acme is null ? null : ValueText.Of(acme.Challenge)), ("DNS provider", acme?.DnsProvider),
             ("Next order", certificate.NextOrder is { } next ? Time(next) : null), ("Problem", certificate.Problem),
         ];
         return string.Concat(
@@ -114,7 +115,7 @@ internal sealed class CertificateCommand(RolloutClient client)
     }
 
     private static string State(ManagedCertificate certificate) =>
-        Words.Of(certificate.State).ToUpperInvariant() + (certificate.IsOrdering ? ", ordering" : "");
+        ValueText.Of(certificate.State).ToUpperInvariant() + (certificate.IsOrdering ? ", ordering" : "");
 
     private static ImmutableArray<string> Users(ManagedCertificate certificate) =>
         certificate.IsDashboard ? certificate.Services.Insert(0, "(dashboard)") : certificate.Services;

@@ -32,10 +32,10 @@ internal static class ChecksText
 
     private static string State(CheckOnNode on, DateTimeOffset now)
     {
-        var word = Words.Of(on.State);
+        var word = ValueText.Of(on.State);
         var loud = on.State is CheckState.Unhealthy or CheckState.Flapping or CheckState.Recovering
             ? word.ToUpperInvariant() : word;
-        var since = on.Since is { } at ? $" for {Words.Duration(now - at)}" : "";
+        var since = on.Since is { } at ? $" for {ValueText.Duration(now - at)}" : "";
         return on.Detail.Length > 0 ? $"{loud}{since}: {on.Detail}" : $"{loud}{since}";
     }
 }

@@ -59,7 +59,7 @@ internal static class ConfigurationCommands
 
         foreach (var one in history)
             Console.Out.WriteLine(
-                $"{one.Version,-8} {Words.LocalTime(one.At)}  {one.Hash[..8]}  {one.Actor}: {one.Reason}");
+                $"{one.Version,-8} {ValueText.LocalTime(one.At)}  {one.Hash[..8]}  {one.Actor}: {one.Reason}");
         return ExitCode.Done;
     }
 

@@ -12,7 +12,7 @@ internal static class DrillCommand
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(300);
 
     // Covers the longest drill and the time until its last event reaches this node.
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(10);
 
     /// <summary>Runs it.</summary>
     /// <param name="paths">Whose agent.</param>
@@ -29,7 +29,7 @@ internal static class DrillCommand
             var reply = agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Drill, Drill = request });
             if (reply.Answer?.Rejection is { } rejection)
             {
-                Console.Error.WriteLine($"rejected ({Words.Of(rejection.Code)}): {rejection.Detail}");
+                Console.Error.WriteLine($"rejected ({ValueText.Of(rejection.Code)}): {rejection.Detail}");
                 return ExitCode.Refused;
             }
 
@@ -39,7 +39,7 @@ internal static class DrillCommand
         if (!json)
             Console.Out.WriteLine($"Group {begun.Group} runs on {begun.On}; probing {begun.Address} from {begun.From}");
         var clock = Stopwatch.StartNew();
-        while (clock.Elapsed < Longest)
+        while (clock.Elapsed < MaxWait)
         {
             Thread.Sleep(Look);
             if (End(paths, begun.Id, ref newest) is not { } over) continue;
@@ -49,7 +49,7 @@ internal static class DrillCommand
             return report.Problem is null ? ExitCode.Done : ExitCode.Failed;
         }
 
-        Console.Error.WriteLine($"drill {begun.Id} did not finish within {Words.Duration(Longest)}. See "
+        Console.Error.WriteLine($"drill {begun.Id} did not finish within {ValueText.Duration(MaxWait)}. See "
             + "'ha-agent status'");
         return ExitCode.Failed;
     }

@@ -95,8 +95,8 @@ internal sealed class EventsCommand(bool json, bool verbose)
     private void Print(FoldedEvent line)
     {
         printed = line.First.Event;
-        var count = line.Count > 1 ? $" ({line.Count} times, last at {Words.LocalTime(line.LastAt)})" : "";
+        var count = line.Count > 1 ? $" ({line.Count} times, last at {ValueText.LocalTime(line.LastAt)})" : "";
         if (json) Console.Out.WriteLine(JsonSerializer.Serialize(line.First, HaJson.Default.JournalEntry));
-        else TerminalText.Write($"{Words.Line(line.First)}{count}\n");
+        else TerminalText.Write($"{ValueText.Line(line.First)}{count}\n");
     }
 }

@@ -49,9 +49,9 @@ internal static class FenceCommand
             return null;
         }
 
-        var state = lost.State == NodeState.Dead ? "unreachable" : Words.Of(lost.State);
+        var state = lost.State == NodeState.Dead ? "unreachable" : ValueText.Of(lost.State);
         var lastSeen = lost.LastHeardAt is { } at
-            ? $"last seen {Words.Duration(DateTimeOffset.UtcNow - at)} ago" : "never seen";
+            ? $"last seen {ValueText.Duration(DateTimeOffset.UtcNow - at)} ago" : "never seen";
         var summary = lost.MayStillServe ? lost.Reason
             : $"{node} is {state}{(lost.Reason.Length > 0 ? $": {lost.Reason}" : "")}";
         Console.Error.WriteLine($"{summary}; {lastSeen}, generation {lost.Generation}");

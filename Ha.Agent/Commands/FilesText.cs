@@ -26,8 +26,8 @@ internal static class FilesText
         : new StringBuilder().AppendTable(["VERSION", "TIME", "AUTHOR", "CHANGED", "REASON"],
             history.Select(static entry => new[]
             {
-                $"{entry.Version}", Words.LocalTime(entry.At), entry.Author,
-                Words.Some([.. entry.Changed.Select(static path => Path.GetFileName(path))]), entry.Reason,
+                $"{entry.Version}", ValueText.LocalTime(entry.At), entry.Author,
+                ValueText.Some([.. entry.Changed.Select(static path => Path.GetFileName(path))]), entry.Reason,
             })).ToString();
 
     /// <summary>The differences in the unified format.</summary>
@@ -78,7 +78,7 @@ internal static class FilesText
         {
             text.AppendTable(["NODE", "STATE", "VERSION", "DETAILS"], set.Nodes.Select(static node => new[]
             {
-                node.Node, Words.Of(node.State).ToUpperInvariant(), $"{node.Version}", node.Problem ?? "",
+                node.Node, ValueText.Of(node.State).ToUpperInvariant(), $"{node.Version}", node.Problem ?? "",
             }));
         }
 
@@ -87,7 +87,7 @@ internal static class FilesText
         {
             text.AppendTable(["FILE", "BYTES", "ORIGIN", "DETAILS"], shown.Select(static file => new[]
             {
-                file.Path, $"{file.Size}", Words.Of(file.Origin), file.IsSecret ? "write-only" : "",
+                file.Path, $"{file.Size}", ValueText.Of(file.Origin), file.IsSecret ? "write-only" : "",
             }));
         }
 
@@ -98,14 +98,15 @@ internal static class FilesText
         text.AppendSection("Loaded but not managed ('ha-agent files add PATH' adds one)", set.Unmanaged);
         if (set.Conflict is { } lost)
         {
-            text.AppendSection($"Conflict: version {lost.Version} of {lost.Author} ({Words.LocalTime(lost.At)}) was "
+            text.AppendSection(
+                $"Conflict: version {lost.Version} of {lost.Author} ({ValueText.LocalTime(lost.At)}) was "
                 + "superseded after a network partition. It changed", lost.Changed.DefaultIfEmpty("no file"));
         }
 
         if (set.Rollout is { State: not RolloutState.Succeeded } rollout)
         {
-            text.AppendSection($"Latest rollout ({Words.Of(rollout.State)})", rollout.Steps
-                .Select(static step => $"{Words.Of(step.Action)} on {step.Node}  {Words.Of(step.State)}")
+            text.AppendSection($"Latest rollout ({ValueText.Of(rollout.State)})", rollout.Steps
+                .Select(static step => $"{ValueText.Of(step.Action)} on {step.Node}  {ValueText.Of(step.State)}")
                 .Concat(rollout.Errors.Select(Error)).DefaultIfEmpty("queued"));
         }
 

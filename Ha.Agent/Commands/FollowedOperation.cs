@@ -41,7 +41,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset a
                     break;
                 case CommandState.Succeeded:
                     if (seen.Kind is CommandKind.Configure or CommandKind.RollBack) PrintOutcome(agent, seen, snapshot);
-                    else Console.Out.WriteLine($"{seen.Title}: done in {Words.Duration(Duration(seen))}");
+                    else Console.Out.WriteLine($"{seen.Title}: done in {ValueText.Duration(Duration(seen))}");
                     return ExitCode.Done;
                 case CommandState.Failed:
                     Console.Error.WriteLine($"{seen.Title}: failed: {seen.Detail}");
@@ -49,7 +49,8 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset a
             }
         }
 
-        Console.Error.WriteLine($"operation {id} did not finish within {Words.Duration(limit)} and is still running; " +
+        Console.Error.WriteLine(
+            $"operation {id} did not finish within {ValueText.Duration(limit)} and is still running; " +
             "'ha-agent status' shows its progress");
         return ExitCode.Failed;
     }
@@ -66,7 +67,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset a
         }
 
         Console.Out.WriteLine(snapshot.Groups.All(static group => group.State == GroupState.Active)
-            ? $"{ended.Title}: done in {Words.Duration(Duration(ended))}"
+            ? $"{ended.Title}: done in {ValueText.Duration(Duration(ended))}"
             : $"{ended.Title}: version {snapshot.ConfigurationVersion} is active, but some groups are not running");
         foreach (var group in snapshot.Groups)
         {
@@ -74,7 +75,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset a
                 Console.Out.WriteLine($"{group.Id} runs on {string.Join(", ", group.ActiveOn)}");
             else
                 Console.Error.WriteLine(
-                    $"warning: {group.Id} does not run as configured ({Words.Of(group.State)}): {group.Reason}");
+                    $"warning: {group.Id} does not run as configured ({ValueText.Of(group.State)}): {group.Reason}");
         }
     }
 
@@ -103,8 +104,8 @@ internal sealed class StepPrinter(TextWriter output)
         {
             if (step.FinishedAt is not { } end || !shown.Add((step.Title, step.StartedAt))) continue;
             var detail = step.Detail.Length > 0 ? $": {step.Detail}" : "";
-            var time = Words.Duration(end - step.StartedAt);
-            output.WriteLine($"  {step.Title}  {Words.Of(step.State)} in {time}{detail}");
+            var time = ValueText.Duration(end - step.StartedAt);
+            output.WriteLine($"  {step.Title}  {ValueText.Of(step.State)} in {time}{detail}");
         }
     }
 }

@@ -43,7 +43,7 @@ internal static class HaproxyText
             var hash = known is { Hash.Length: > 0 } ? known.Hash[..Math.Min(ShortHash, known.Hash.Length)] : "unknown";
             var verdict = known is null ? "" : known.Problem.Length > 0 ? $", invalid: {known.Problem}"
                 : ", valid";
-            text.AppendLine($"  {on.Node}  {Words.Of(on.State)}, configuration {hash}{verdict}");
+            text.AppendLine($"  {on.Node}  {ValueText.Of(on.State)}, configuration {hash}{verdict}");
         }
 
         if (resource.ConfigurationDrift is { } drift)
@@ -67,7 +67,7 @@ internal static class HaproxyText
                 text.AppendLine($"  on {node}: {problem}");
                 break;
             case { Process: { } process }:
-                text.AppendLine($"  on {node}: version {process.Version}, up {Words.Duration(
+                text.AppendLine($"  on {node}: version {process.Version}, up {ValueText.Duration(
                     TimeSpan.FromSeconds(process.UptimeSeconds))}, {process.Connections} connections, "
                     + $"{process.ConnectionRate} new/s, {process.IdlePercent} % idle");
                 break;
@@ -132,9 +132,9 @@ internal static class HaproxyText
         var weight = intent.Weight is { } value ? $"weight {value}{Until(intent.WeightUntil)}" : null;
         var what = string.Join(", ", new[] { state is null ? null : state + Until(intent.Until), weight }
             .Where(static one => one is not null));
-        return $"{what}, by {intent.Actor} at {Words.LocalTime(intent.At)}"
+        return $"{what}, by {intent.Actor} at {ValueText.LocalTime(intent.At)}"
             + (intent.Reason.Length > 0 ? $": {intent.Reason}" : "");
     }
 
-    private static string Until(DateTimeOffset? end) => end is { } at ? $" until {Words.LocalTime(at)}" : "";
+    private static string Until(DateTimeOffset? end) => end is { } at ? $" until {ValueText.LocalTime(at)}" : "";
 }

@@ -27,10 +27,10 @@ internal static class IncidentText
     {
         (string Label, string? Value)[] fields =
         [
-            ("Severity", Words.Of(incident.Severity)),
+            ("Severity", ValueText.Of(incident.Severity)),
             ("State", State(incident)),
-            ("Started", Words.LocalTime(incident.StartedAt)),
-            ("Ended", incident.EndedAt is { } end ? Words.LocalTime(end) : null),
+            ("Started", ValueText.LocalTime(incident.StartedAt)),
+            ("Ended", incident.EndedAt is { } end ? ValueText.LocalTime(end) : null),
             ("Duration", Duration(incident.StartedAt, incident.EndedAt, now)),
             ("Nodes", string.Join(", ", incident.Nodes)),
             ("Virtual IPs", string.Join(", ", incident.Addresses)),
@@ -48,12 +48,13 @@ internal static class IncidentText
     private static string[] Row(Incident incident, DateTimeOffset now) =>
     [
         incident.Id, $"{incident.StartedAt.ToLocalTime():MM-dd HH:mm:ss}",
-        Duration(incident.StartedAt, incident.EndedAt, now), Words.Of(incident.Severity), State(incident),
+        Duration(incident.StartedAt, incident.EndedAt, now), ValueText.Of(incident.Severity), State(incident),
         Title(incident),
     ];
 
     private static string Title(Incident incident) =>
-        (incident.Kind == IncidentKind.Failure ? "" : $"[{Words.Of(incident.Kind)}] ") + Printable.Line(incident.Title);
+        (incident.Kind == IncidentKind.Failure ? "" : $"[{ValueText.Of(incident.Kind)}] ")
+            + Printable.Line(incident.Title);
 
     private static string State(Incident incident) => incident.EndedAt is null ? "open" : "resolved";
 
@@ -77,7 +78,8 @@ internal static class IncidentText
     private static string Planned(bool isPlanned) => isPlanned ? "[planned] " : "";
 
     private static string Period(DateTimeOffset start, DateTimeOffset? end) => end is { } ended
-        ? $"{Words.LocalTime(start)} to {Words.LocalTime(ended)}" : $"ongoing since {Words.LocalTime(start)}";
+        ? $"{ValueText.LocalTime(start)} to {ValueText.LocalTime(ended)}"
+        : $"ongoing since {ValueText.LocalTime(start)}";
 
     private static string Duration(DateTimeOffset start, DateTimeOffset? end, DateTimeOffset now) =>
         ElapsedText.Of((end ?? now) - start);

@@ -15,7 +15,7 @@ internal static class JitterText
     public static string Of(JitterReport report)
     {
         var text = new StringBuilder();
-        var measured = Words.Duration(TimeSpan.FromSeconds(report.MeasuredSeconds));
+        var measured = ValueText.Duration(TimeSpan.FromSeconds(report.MeasuredSeconds));
         text.AppendLine($"{report.Node} has measured for {measured}: keepalive {report.KeepaliveMs} ms, "
             + $"deadtime {report.DeadtimeMs} ms");
         if (report.Gaps.IsEmpty) text.AppendLine("No heartbeats have been received yet");
@@ -69,7 +69,7 @@ internal static class JitterText
         }
 
         text.AppendLine(CultureInfo.InvariantCulture,
-            $"  longest {histogram.LongestMs:0.0} ms, {Words.LocalTime(histogram.LongestAt ?? default)}");
+            $"  longest {histogram.LongestMs:0.0} ms, {ValueText.LocalTime(histogram.LongestAt ?? default)}");
         if (histogram.Outages > 0)
             text.AppendLine($"  excluded: {histogram.Outages} long enough to justify a failover");
     }

@@ -31,16 +31,16 @@ internal static class LookCommand
         {
             Id = "look", Kind = CheckKind.Http, Parameters = parameters.ToImmutable(), Timeout = within,
         };
-        var finding = Look(new CheckLook(check, static _ => { }));
+        var finding = Look(new CheckAttempt(check, static _ => { }));
         output.WriteLine(finding.Text);
         return finding.IsGood ? ExitCode.Done : ExitCode.Failed;
     }
 
-    private static CheckFinding Look(CheckLook look)
+    private static CheckFinding Look(CheckAttempt look)
     {
         try
         {
-            return new TlsLook(look, DateTimeOffset.UtcNow).Look();
+            return new TlsProbe(look, DateTimeOffset.UtcNow).Look();
         }
         catch (TimeoutException)
         {

@@ -21,7 +21,7 @@ internal static class OperatorCommands
         switch (reply.Answer)
         {
             case { Rejection: { } rejection }:
-                Console.Error.WriteLine($"rejected ({Words.Of(rejection.Code)}): {rejection.Detail}");
+                Console.Error.WriteLine($"rejected ({ValueText.Of(rejection.Code)}): {rejection.Detail}");
                 foreach (var error in rejection.Errors)
                     Console.Error.WriteLine(
                         $"error: {(error.Pointer.Length > 0 ? error.Pointer : "configuration")}: {error.Detail}");

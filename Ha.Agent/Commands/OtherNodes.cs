@@ -15,7 +15,7 @@ namespace Ha.Agent.Commands;
 internal sealed class OtherNodes(Action<string> tell)
 {
     /// <summary>A node gives its agents three seconds to answer.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>What each of them found.</summary>
     public ImmutableArray<(string Node, DocumentFinding Finding)> Ask(AgentPaths paths, ConfigurationDocument document)
@@ -51,7 +51,7 @@ internal sealed class OtherNodes(Action<string> tell)
             asking.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Tell, Message = question });
         }
 
-        while (nodes.Count > 0 && Patience - clock.Elapsed is { Ticks: > 0 } left)
+        while (nodes.Count > 0 && WaitTimeout - clock.Elapsed is { Ticks: > 0 } left)
         {
             if (agent.Next(left)?.Message is not { Topic: DocumentQuestions.AnswerTopic, Node: { } node } message
                 || JsonSerializer.Deserialize(message.Text, DocumentAnswerJson.Default.DocumentAnswer) is not { } answer
@@ -59,13 +59,14 @@ internal sealed class OtherNodes(Action<string> tell)
             findings.AddRange(answer.Findings.Select(finding => (node, finding)));
         }
 
-        foreach (var node in nodes) tell($"{node} did not report its prerequisites within {Patience.TotalSeconds} s");
+        foreach (var node in nodes)
+            tell($"{node} did not report its prerequisites within {WaitTimeout.TotalSeconds} s");
         return findings.ToImmutable();
     }
 
     private static string WhyNot(NodeSnapshot node) => node.Product == NodeProduct.Heartbeat
         ? "it runs Linux-HA Heartbeat"
-        : node.State == NodeState.Dead ? "it is unreachable" : $"it is not online ({Words.Of(node.State)})";
+        : node.State == NodeState.Dead ? "it is unreachable" : $"it is not online ({ValueText.Of(node.State)})";
 
     private static (List<string> Heard, IEnumerable<NodeSnapshot> Silent) Split(ClusterSnapshot snapshot)
     {

@@ -15,7 +15,7 @@ namespace Ha.Agent.Commands;
 internal static class RestartCommand
 {
     // Beside the initdead, for which a node may have to wait for others that it has never heard.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan Unexplained = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
     private const string Unit = "ha-agent.service";
@@ -51,19 +51,19 @@ internal static class RestartCommand
             var began = Stopwatch.GetTimestamp();
             var before = Look(paths);
             if (before?.Nodes.Any(static one => !one.IsLocal && one.State == NodeState.Online) == true
-                && HeardBy.Refusal(paths.RuntimeDirectory, configuration) is { } alone)
+                && ActiveMediaFile.Refusal(paths.RuntimeDirectory, configuration) is { } alone)
             {
                 Console.Error.WriteLine($"{alone}; the agent was not restarted");
                 return ExitCode.Configuration;
             }
 
-            var unnoticed = configuration.HaCf.Deadtime >= Reload.ShortestDeadtime;
+            var unnoticed = configuration.HaCf.Deadtime >= Reload.MinDeadtime;
             // Killed, it cannot hand anything over, and systemd starts it again at once.
             if (unnoticed) Kill(paths);
             else HostServices.Control("restart", Unit);
             Await(now => now is not null && now.Generation != before?.Generation,
                 $"{Unit} did not restart; see: journalctl -u ha-agent");
-            Console.Out.WriteLine($"ha-agent was restarted within {Words.Duration(Stopwatch.GetElapsedTime(began))}"
+            Console.Out.WriteLine($"ha-agent was restarted within {ValueText.Duration(Stopwatch.GetElapsedTime(began))}"
                 + (unnoticed ? "; its resources kept running"
                     : "; its groups were switched over, because deadtime is too short to keep them"));
             var told = "";
@@ -84,7 +84,7 @@ internal static class RestartCommand
             {
                 while (!condition(Look(paths)))
                 {
-                    if (Stopwatch.GetElapsedTime(began) > Patience + configuration.HaCf.Initdead)
+                    if (Stopwatch.GetElapsedTime(began) > WaitTimeout + configuration.HaCf.Initdead)
                         throw new SetupException(otherwise);
                     Thread.Sleep(Pause);
                 }

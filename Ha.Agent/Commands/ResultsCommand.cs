@@ -63,11 +63,12 @@ internal static class ResultsCommand
     private static string Line(ResourceResult result)
     {
         var every = result.IntervalMs > 0
-            ? $" every {Words.Duration(TimeSpan.FromMilliseconds(result.IntervalMs))}" : "";
+            ? $" every {ValueText.Duration(TimeSpan.FromMilliseconds(result.IntervalMs))}" : "";
         var code = result.ExitCode is { } exit
             ? string.Create(CultureInfo.InvariantCulture, $", exit code {exit}") : "";
-        var took = Words.Duration(TimeSpan.FromMilliseconds(result.DurationMs));
-        return $"{Words.LocalTime(result.At)}  {Words.Of(result.Operation)}{every}: {Words.Of(result.Outcome)} "
+        var took = ValueText.Duration(TimeSpan.FromMilliseconds(result.DurationMs));
+        return $"{ValueText.LocalTime(result.At)}  {ValueText.Of(result.Operation)}{every}: "
+            + $"{ValueText.Of(result.Outcome)} "
             + $"in {took}{code}";
     }
 

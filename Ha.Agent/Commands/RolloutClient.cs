@@ -70,7 +70,7 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
             foreach (var step in Wait && !Json ? rollout.Steps : [])
             {
                 if (step.State is StepState.Succeeded or StepState.Failed && printed.Add(step))
-                    Output.WriteLine($"  {Words.Of(step.Action)} on {step.Node}  {Words.Of(step.State)}");
+                    Output.WriteLine($"  {ValueText.Of(step.Action)} on {step.Node}  {ValueText.Of(step.State)}");
             }
 
             if (rollout.State != RolloutState.Running || IsAccepted(rollout) || clock.Elapsed >= Timeout)
@@ -90,7 +90,7 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
     {
         var reply = Exchange(request);
         return reply.Rejection is not { } rejection ? reply : throw new CommandException(
-            $"rejected ({Words.Of(rejection.Kind)}): {rejection.Detail}"
+            $"rejected ({ValueText.Of(rejection.Kind)}): {rejection.Detail}"
                 + string.Concat(rejection.Errors.Select(static error =>
                     $"\nerror: {(error.Pointer.Length > 0 ? $"{error.Pointer}: " : "")}{error.Detail}")),
             rejection.Kind == ChangeRejectionKind.Invalid ? ExitCode.Configuration : ExitCode.Refused);
@@ -128,14 +128,14 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
         var (code, outcome) = rollout.State switch
         {
             RolloutState.Succeeded => (ExitCode.Done,
-                $"version {rollout.Version} is live on all online nodes ({Words.Duration(elapsed)})"),
+                $"version {rollout.Version} is live on all online nodes ({ValueText.Duration(elapsed)})"),
             RolloutState.Rejected => (FailedValidation(rollout) ? ExitCode.Configuration : ExitCode.Failed,
                 "the change was rejected, and no node was changed"),
             RolloutState.RolledBack => (ExitCode.Failed, "the change failed and was rolled back"),
             RolloutState.Running when IsAccepted(rollout) => (ExitCode.Done,
                 $"the change is valid on all online nodes and is being applied; {Progress}"),
             RolloutState.Running => (ExitCode.Failed,
-                $"rollout {rollout.Id} is still running after {Words.Duration(elapsed)}; {Progress}"),
+                $"rollout {rollout.Id} is still running after {ValueText.Duration(elapsed)}; {Progress}"),
         };
         Report(rollout.Errors);
         if (Json) Output.WriteLine(JsonSerializer.Serialize(rollout, HaJson.Default.Rollout));

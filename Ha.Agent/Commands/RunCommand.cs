@@ -47,8 +47,8 @@ internal static class RunCommand
             if (stateLock is null) return Refuse(holder!);
             if (runtimeLock.Warning is { } unsigned) problems.Add(unsigned);
             if (stateLock.Warning is { } unlocked) problems.Add(unlocked);
-            HeardBy.Note(paths.RuntimeDirectory, configuration);
-            return AgentLife.Run(paths, reading.LocalNode, configuration, start, access, problems, foreground);
+            ActiveMediaFile.Note(paths.RuntimeDirectory, configuration);
+            return AgentDaemon.Run(paths, reading.LocalNode, configuration, start, access, problems, foreground);
         }
         catch (Exception e) when (e is StateException or NetlinkException or IOException or UnauthorizedAccessException)
         {

@@ -86,9 +86,9 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
             services.Select(static status => status.Service).Select(static service => new[]
             {
                 service.Id + (service.Maintenance == true ? " (maintenance)" : ""),
-                Words.Of(service.Mode ?? ServiceMode.Http), Words.Some(service.Listen),
-                Words.Some([.. service.Hosts, .. service.Paths]),
-                Words.Some([.. service.Servers.Select(static server => server.Address)]),
-                Words.Some(service.Certificates),
+                ValueText.Of(service.Mode ?? ServiceMode.Http), ValueText.Some(service.Listen),
+                ValueText.Some([.. service.Hosts, .. service.Paths]),
+                ValueText.Some([.. service.Servers.Select(static server => server.Address)]),
+                ValueText.Some(service.Certificates),
             })).ToString();
 }

@@ -133,7 +133,7 @@ internal sealed class ServiceOptions
     private void AddChoice<T>(string name, string description, Func<ServiceDefinition, T?, ServiceDefinition> set)
         where T : struct, Enum
     {
-        string[] words = [.. Enum.GetValues<T>().Select(Words.Of)];
+        string[] words = [.. Enum.GetValues<T>().Select(ValueText.Of)];
         AddValue(name, "TYPE", $"{description}. Values: {string.Join(", ", words)}",
                 (service, word) => set(service, word is null ? null : Enum.Parse<T>(word, ignoreCase: true)))
             .AcceptOnlyFromAmong(words);

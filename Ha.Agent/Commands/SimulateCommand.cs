@@ -82,7 +82,7 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
         var from = options.State is { } file ? $"From {file}: state" : "State";
         var who = situation.Node == coordinator ? $"{coordinator} (coordinator)"
             : $"{situation.Node} (the coordinator, {coordinator}, uses the same reports)";
-        return $"{from} on {who} at {Words.LocalTime(situation.State.At)}";
+        return $"{from} on {who} at {ValueText.LocalTime(situation.State.At)}";
     }
 
     private ClusterSituation? Begin(AgentPaths paths)

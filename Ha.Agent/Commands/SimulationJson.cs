@@ -56,7 +56,7 @@ internal static class SimulationJson
         var placement = first.Placements.First(one => one.Group == group.Group);
         json.WriteStartObject();
         json.WriteString("group", group.Group);
-        json.WriteString("service", Words.Of(group.Effect));
+        json.WriteString("service", ValueText.Of(group.Effect));
         Names(json, "before", group.Before);
         Names(json, "after", group.After);
         Names(json, "chosen", placement.Nodes);
@@ -85,7 +85,7 @@ internal static class SimulationJson
         {
             json.WriteStartObject();
             json.WriteNumber("number", action.Number);
-            json.WriteString("operation", Words.Of(action.Kind));
+            json.WriteString("operation", ValueText.Of(action.Kind));
             json.WriteString("resource", action.Resource);
             json.WriteString("node", action.Node);
             json.WriteNumber("intervalMs", action.IntervalMs);

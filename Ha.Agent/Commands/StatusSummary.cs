@@ -60,7 +60,7 @@ internal static class StatusSummary
     private static string[] GroupRow(GroupSnapshot group, DateTimeOffset now) =>
     [
         group.Id, StatusText.State(group), group.ActiveOn.IsEmpty ? "-" : string.Join(' ', group.ActiveOn),
-        Words.Duration(now - group.Since),
+        ValueText.Duration(now - group.Since),
         string.Join(", ", group.Resources.Select(static resource => resource.Vip?.Address ?? resource.Id)),
     ];
 
@@ -97,7 +97,7 @@ internal static class StatusSummary
         {
             yield return $"Transition: {transition.Why}";
             foreach (var step in transition.Actions.Where(static step => step.State == StepState.Running))
-                yield return $"  {Words.Of(step.Operation)} {step.Resource} on {step.Node}";
+                yield return $"  {ValueText.Of(step.Operation)} {step.Resource} on {step.Node}";
         }
 
         foreach (var (resource, on) in Instances(cluster.Groups))

@@ -21,9 +21,10 @@ internal static class StatusText
         foreach (var problem in verdict.Problems)
             if (problem.Remedy is { } remedy) text.AppendLine($"  {problem.Subject}: {remedy}");
         var age = now - cluster.TakenAt;
-        text.AppendLine($"Cluster {cluster.Cluster} as seen by {cluster.Node} {Words.Duration(age)} ago");
+        text.AppendLine($"Cluster {cluster.Cluster} as seen by {cluster.Node} {ValueText.Duration(age)} ago");
         if (age > VerdictRules.Stale)
-            text.AppendLine($"STALE: the heartbeat loop of {cluster.Node} has not responded for {Words.Duration(age)}");
+            text.AppendLine(
+                $"STALE: the heartbeat loop of {cluster.Node} has not responded for {ValueText.Duration(age)}");
         text.Append(Groups(cluster, now)).AppendLine();
         text.Append(Nodes(cluster, now));
         text.AppendSection("Problems", verdict.Problems.Select(problem => Describe(problem, now)));
@@ -33,7 +34,7 @@ internal static class StatusText
             text.AppendLine($"Arbiter: {arbiter.Holder ?? "no node"} holds the grant");
         foreach (var warning in cluster.Warnings) text.AppendLine($"Configuration: {warning}");
         if (warnings.Count > 0) text.AppendLine().AppendLine("Active warnings and errors");
-        foreach (var entry in warnings) text.AppendLine($"  {Words.Line(entry)}");
+        foreach (var entry in warnings) text.AppendLine($"  {ValueText.Line(entry)}");
         return text.ToString();
     }
 
@@ -49,7 +50,7 @@ internal static class StatusText
         foreach (var group in cluster.Groups)
         {
             var where = group.ActiveOn.IsEmpty ? "on no node" : $"on {string.Join(" and ", group.ActiveOn)}";
-            text.AppendLine($"{Name(group)}  {State(group)} {where}, for {Words.Duration(now - group.Since)}");
+            text.AppendLine($"{Name(group)}  {State(group)} {where}, for {ValueText.Duration(now - group.Since)}");
             if (group.Reason.Length > 0) text.AppendLine($"  {group.Reason}");
             foreach (var resource in group.Resources)
             {
@@ -85,7 +86,7 @@ internal static class StatusText
     /// <summary>The state of a group, in capitals.</summary>
     public static string State(GroupSnapshot group) =>
         group is { State: GroupState.Moving, PlacedOn: { } place } && group.ActiveOn.Contains(place)
-            ? "STARTING OR STOPPING" : Words.Of(group.State).ToUpperInvariant();
+            ? "STARTING OR STOPPING" : ValueText.Of(group.State).ToUpperInvariant();
 
     /// <summary>The state of a node, in capitals, with the cause of a loss.</summary>
     public static string State(NodeSnapshot node) =>
@@ -103,7 +104,7 @@ internal static class StatusText
 
     /// <summary>The age of the last heartbeat.</summary>
     public static string LastSeen(DateTimeOffset? last, DateTimeOffset now) =>
-        last is { } at ? $"last seen {Words.Duration(now - at)} ago" : "never seen";
+        last is { } at ? $"last seen {ValueText.Duration(now - at)} ago" : "never seen";
 
     /// <summary>Whether an operation has yet to end.</summary>
     public static bool IsInProgress(CommandSnapshot operation) =>
@@ -111,8 +112,8 @@ internal static class StatusText
 
     /// <summary>An operation in one line.</summary>
     public static string Describe(CommandSnapshot operation, DateTimeOffset now) =>
-        $"Command: {operation.Title}  {Words.Of(operation.State)}, requested by {operation.Actor} "
-            + $"{Words.Duration(now - operation.RequestedAt)} ago{Because(operation.Reason)}";
+        $"Command: {operation.Title}  {ValueText.Of(operation.State)}, requested by {operation.Actor} "
+            + $"{ValueText.Duration(now - operation.RequestedAt)} ago{Because(operation.Reason)}";
 
     /// <summary>A problem in one line, with its duration and its incident if they are known.</summary>
     public static string Describe(VerdictProblem problem, DateTimeOffset now) => problem switch
@@ -127,7 +128,7 @@ internal static class StatusText
     {
         LinkState.Dead => "down",
         LinkState.OneWay => "one-way",
-        LinkState.Unknown or LinkState.Up or LinkState.Late => Words.Of(state),
+        LinkState.Unknown or LinkState.Up or LinkState.Late => ValueText.Of(state),
     };
 
     private static string PingResult(PingOnNode on) => on.State switch
@@ -146,7 +147,8 @@ internal static class StatusText
         {
             text.AppendLine().AppendLine($"Transition {transition.Id}: {transition.Why}");
             foreach (var step in transition.Actions)
-                text.AppendLine($"  {Words.Of(step.Operation)} {step.Resource} on {step.Node}  {Words.Of(step.State)}");
+                text.AppendLine(
+                    $"  {ValueText.Of(step.Operation)} {step.Resource} on {step.Node}  {ValueText.Of(step.State)}");
         }
 
         foreach (var target in cluster.Fencing?.Nodes ?? [])
@@ -157,7 +159,7 @@ internal static class StatusText
         foreach (var operation in cluster.Operations.Where(IsInProgress))
         {
             text.AppendLine().AppendLine(Describe(operation, now));
-            foreach (var step in operation.Steps) text.AppendLine($"  {step.Title}  {Words.Of(step.State)}");
+            foreach (var step in operation.Steps) text.AppendLine($"  {step.Title}  {ValueText.Of(step.State)}");
         }
     }
 
@@ -165,7 +167,7 @@ internal static class StatusText
     {
         var what = on.Drain?.Describe(now) ?? (on.WaitsFor is { } missing ? $"waiting for {missing}" : on.Detail);
         var detail = what.Length > 0 ? $" ({what.ReplaceLineEndings(" / ")})" : "";
-        return $"{on.Node} {Words.Of(on.State)}{detail}";
+        return $"{on.Node} {ValueText.Of(on.State)}{detail}";
     }
 
     private static string Because(string reason) => reason.Length > 0 ? $": {reason}" : "";

@@ -44,7 +44,7 @@ internal static class SwitchoverCommand
     }
 
     private static string Place(GroupSnapshot group) => group.ActiveOn.IsEmpty ? $"{group.Id} is not running"
-        : $"{group.Id} is {Words.Of(group.State)} on {string.Join(" and ", group.ActiveOn)}";
+        : $"{group.Id} is {ValueText.Of(group.State)} on {string.Join(" and ", group.ActiveOn)}";
 
     private static ClusterSnapshot Snapshot(AgentPaths paths)
     {

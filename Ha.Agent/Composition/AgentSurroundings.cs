@@ -8,7 +8,7 @@ using Ha.Core.HeartbeatFiles;
 namespace Ha.Agent.Composition;
 
 /// <summary>
-/// What the parts of one life of the agent have in common. <see cref="Daemon.AgentLife"/> makes it and ends it.
+/// What the parts of one life of the agent have in common. <see cref="Daemon.AgentDaemon"/> makes it and ends it.
 /// </summary>
 internal sealed record AgentSurroundings
 {

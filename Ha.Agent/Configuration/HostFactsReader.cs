@@ -108,10 +108,10 @@ internal static partial class HostFactsReader
     private static string? Resolve(string name, AddressFamily family, TimeSpan limit)
     {
         if (limit <= TimeSpan.Zero) return null;
-        using var patience = new CancellationTokenSource(limit);
+        using var timeout = new CancellationTokenSource(limit);
         try
         {
-            var addresses = Dns.GetHostAddressesAsync(name, family, patience.Token).WaitAsync(patience.Token);
+            var addresses = Dns.GetHostAddressesAsync(name, family, timeout.Token).WaitAsync(timeout.Token);
             return addresses.GetAwaiter().GetResult().FirstOrDefault()?.ToString();
         }
         catch (Exception e) when (e is SocketException or OperationCanceledException or ArgumentException)

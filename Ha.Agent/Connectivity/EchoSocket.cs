@@ -14,7 +14,7 @@ internal sealed unsafe class EchoSocket : IDisposable
     private const int HeaderLength = 8;
     private const int MarkLength = 8;
     private const int RequestLength = HeaderLength + MarkLength;
-    private const int LongestDatagram = 256;
+    private const int MaxDatagramLength = 256;
     private const int Icmp = 1;
     private const int Icmp6 = 58;
     private const int RawLevel = 255;
@@ -25,7 +25,7 @@ internal sealed unsafe class EchoSocket : IDisposable
     private const byte AnswerV6 = 129;
 
     private readonly byte[] request = new byte[RequestLength];
-    private readonly byte[] buffer = new byte[LongestDatagram];
+    private readonly byte[] buffer = new byte[MaxDatagramLength];
     private readonly bool isV6;
 
     private EchoSocket(int descriptor, bool isV6)

@@ -25,7 +25,7 @@ internal sealed class PingNodes : IDisposable
     /// <summary>Whoever does not answer is asked so much more often, until it is certain: a line may lose a third.
     /// </summary>
     private const int Haste = 4;
-    private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan CalmPause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan AddressesEvery = TimeSpan.FromSeconds(5);
 
@@ -74,7 +74,7 @@ internal sealed class PingNodes : IDisposable
         return Shortest(calm < often ? calm : often);
     }
 
-    private static TimeSpan Shortest(TimeSpan wanted) => wanted > ShortestPause ? wanted : ShortestPause;
+    private static TimeSpan Shortest(TimeSpan wanted) => wanted > MinPause ? wanted : MinPause;
 
     private bool IsInDoubt()
     {

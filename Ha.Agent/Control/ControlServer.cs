@@ -10,9 +10,9 @@ namespace Ha.Agent.Control;
 internal sealed class ControlServer : IAsyncDisposable
 {
     /// <summary>Clients that are being told that there is no place for them; more are cut off without a word.</summary>
-    private const int MostRefused = 64;
+    private const int MaxRefused = 64;
 
-    private const int LongestPath = 107;
+    private const int MaxPathLength = 107;
     private static readonly TimeSpan ListenPause = TimeSpan.FromSeconds(2);
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     private const UnixFileMode OwnerAndGroup = OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.GroupWrite;
@@ -23,7 +23,7 @@ internal sealed class ControlServer : IAsyncDisposable
     private readonly CancellationTokenSource ending = new();
     private readonly Lock gate = new();
     private readonly List<Task> connections = [];
-    private readonly ControlPlaces places = new();
+    private readonly ControlConnectionLimiter places = new();
     private readonly Task accepting;
     private Socket? listener;
 
@@ -59,7 +59,7 @@ internal sealed class ControlServer : IAsyncDisposable
             socket.Bind(new UnixDomainSocketEndPoint(path));
             // Before it listens nobody can connect, so there is no moment with a wider mode.
             access.Protect(path, OwnerAndGroup, OwnerOnly);
-            socket.Listen(ControlPlaces.Most);
+            socket.Listen(ControlConnectionLimiter.MaxConnections);
             problem = null;
             return socket;
         }
@@ -72,8 +72,8 @@ internal sealed class ControlServer : IAsyncDisposable
     }
 
     /// <summary>What is wrong with a socket path; null when nothing.</summary>
-    public static string? PathProblem(string path) => Encoding.UTF8.GetByteCount(path) > LongestPath
-        ? $"the socket path {path} is longer than {LongestPath} bytes; choose a shorter --runtime-dir"
+    public static string? PathProblem(string path) => Encoding.UTF8.GetByteCount(path) > MaxPathLength
+        ? $"the socket path {path} is longer than {MaxPathLength} bytes; choose a shorter --runtime-dir"
         : null;
 
     /// <summary>Ends all connections and removes the socket.</summary>
@@ -112,7 +112,8 @@ internal sealed class ControlServer : IAsyncDisposable
                 lock (gate)
                 {
                     connections.RemoveAll(static task => task.IsCompleted);
-                    if (connections.Count < ControlPlaces.Most + MostRefused) connections.Add(ServeAsync(client));
+                    if (connections.Count < ControlConnectionLimiter.MaxConnections + MaxRefused)
+                        connections.Add(ServeAsync(client));
                     else client.Dispose();
                 }
             }

@@ -10,7 +10,7 @@ internal sealed class ControlSources
     public static readonly TimeSpan DefaultSendLimit = TimeSpan.FromSeconds(10);
 
     /// <summary>What the parts of this node answer.</summary>
-    public required INodeAnswers Node { get; init; }
+    public required INodeQueries Node { get; init; }
 
     /// <summary>The latest snapshot.</summary>
     public required Publication Publication { get; init; }

@@ -26,18 +26,18 @@ internal sealed class DocumentQuestions(DocumentReader reader, DocumentCheck che
     /// <summary>An answer: its text is a <see cref="DocumentAnswer"/>.</summary>
     public const string AnswerTopic = "documentFindings";
 
-    private const int MostWaiting = 8;
-    private const int MostFindings = 100;
+    private const int MaxWaiting = 8;
+    private const int MaxFindings = 100;
     private int waiting;
 
     /// <summary>Loop: another node asks. It gets no answer when too many wait already.</summary>
-    public void Hear(PeerTold told)
+    public void Hear(SideMessageReceived told)
     {
-        if (Interlocked.Increment(ref waiting) > MostWaiting) Interlocked.Decrement(ref waiting);
+        if (Interlocked.Increment(ref waiting) > MaxWaiting) Interlocked.Decrement(ref waiting);
         else _ = Task.Run(() => AnswerAsync(told));
     }
 
-    private async Task AnswerAsync(PeerTold told)
+    private async Task AnswerAsync(SideMessageReceived told)
     {
         try
         {
@@ -45,7 +45,7 @@ internal sealed class DocumentQuestions(DocumentReader reader, DocumentCheck che
             var reading = (await reader.ReadAsync(text, CancellationToken.None)).Reading;
             var findings = reading.Document is { } document ? await check.FindAllAsync(document)
                 : reading.Findings.Where(static one => one.Severity == FindingSeverity.Error);
-            var answer = new DocumentAnswer(ConfigurationText.Hash(text), [.. findings.Take(MostFindings)]);
+            var answer = new DocumentAnswer(ConfigurationText.Hash(text), [.. findings.Take(MaxFindings)]);
             tell(new PeerMessage(
                 AnswerTopic, JsonSerializer.Serialize(answer, DocumentAnswerJson.Default.DocumentAnswer))
             {

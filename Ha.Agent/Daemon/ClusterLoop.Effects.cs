@@ -80,7 +80,7 @@ internal sealed partial class ClusterLoop
             case ApplyServerIntents apply:
                 outlets.Apply(apply);
                 break;
-            case PeerTold told:
+            case SideMessageReceived told:
                 outlets.Hear(told);
                 break;
             case Halt last:

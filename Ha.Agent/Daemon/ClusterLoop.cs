@@ -37,10 +37,10 @@ internal sealed partial class ClusterLoop
     private readonly LoopMedia media;
     private readonly InputQueue inputs;
     private readonly ILoopOutlets outlets;
-    private readonly SnapshotTurn snapshots;
+    private readonly SnapshotScheduler snapshots;
     private readonly Lateness lateness;
     private readonly StallWatch stall;
-    private readonly GarbageTurn garbage = new();
+    private readonly CollectionScheduler garbage = new();
     private readonly bool announcesPauses;
     private readonly TimeSpan maxSleep;
     private readonly PollEntry[] waits;
@@ -63,10 +63,10 @@ internal sealed partial class ClusterLoop
         this.media = media;
         this.inputs = inputs;
         this.outlets = outlets;
-        snapshots = new SnapshotTurn(engine, clocks, publication);
+        snapshots = new SnapshotScheduler(engine, clocks, publication);
         this.lateness = lateness;
         stall = new StallWatch(keepalive, deadtime, engine.IsExcused);
-        announcesPauses = deadtime < PauseComes.Longest;
+        announcesPauses = deadtime < PauseExpected.MaxDuration;
         // Waking four times per heartbeat dates a pause of this process well (docs/architecture.md).
         maxSleep = TimeSpan.FromTicks(Math.Max(keepalive.Ticks / 4, TimeSpan.FromMilliseconds(10).Ticks));
         waits = new PollEntry[media.Count + 1];
@@ -118,7 +118,7 @@ internal sealed partial class ClusterLoop
     private void CollectGarbage()
     {
         if (!garbage.IsDue(clocks.Now().Monotonic, engine.NextDeadline(), engine.SnapshotVersion())) return;
-        if (announcesPauses) Step(Ready(), PauseComes.Instance);
+        if (announcesPauses) Step(Ready(), PauseExpected.Instance);
         garbage.Take();
     }
 

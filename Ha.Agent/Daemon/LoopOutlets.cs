@@ -69,7 +69,7 @@ internal sealed class LoopOutlets(
     public void Read(ReadDocument asked) => DocumentReader.Read(asked, inputs.TryPost);
 
     /// <inheritdoc/>
-    public void Hear(PeerTold told)
+    public void Hear(SideMessageReceived told)
     {
         switch (told.Topic)
         {
@@ -79,7 +79,7 @@ internal sealed class LoopOutlets(
             case DocumentQuestions.Topic:
                 questions.Hear(told);
                 break;
-            case ClientNews.Topic:
+            case ConnectionUpdate.Topic:
                 services.Clients.Hear(told);
                 break;
             case NodeDrills.Topic:

@@ -26,7 +26,7 @@ internal sealed class DrillRun(DrillRequest request, DrillParts parts, DrillRepo
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(3);
 
     private readonly TaskCompletionSource<string?> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -77,7 +77,7 @@ internal sealed class DrillRun(DrillRequest request, DrillParts parts, DrillRepo
         var left = await UntilAsync(
                 cluster => failure is null ? DrillRules.IsOver(cluster, parts) : cluster.Transition is null, end)
             ? await GiveBackAsync(end)
-            : DrillMessages.DrillRecoveryTimedOut((int)Longest.TotalMinutes).Text;
+            : DrillMessages.DrillRecoveryTimedOut((int)MaxDuration.TotalMinutes).Text;
         await Task.Delay(Calm, end);
         return failure is not null && left is not null ? $"{failure}; {left}" : failure ?? left;
     }
@@ -138,7 +138,7 @@ internal sealed class DrillRun(DrillRequest request, DrillParts parts, DrillRepo
         var begin = Stopwatch.GetTimestamp();
         while (!condition(outlets.Cluster()))
         {
-            if (Stopwatch.GetElapsedTime(begin) > Longest) return false;
+            if (Stopwatch.GetElapsedTime(begin) > MaxDuration) return false;
             await Task.Delay(Look, end);
         }
 

@@ -12,7 +12,7 @@ namespace Ha.Agent.Drills;
 
 /// <summary>
 /// Drills in which this node takes part. Any node can be asked for one (<see cref="Begin"/>); the node that would take
-/// over leads it (<see cref="DrillRun"/>), and the one that serves suffers it (<see cref="DrillDeeds"/>). They speak
+/// over leads it (<see cref="DrillRun"/>), and the one that serves suffers it (<see cref="DrillActions"/>). They speak
 /// through the cluster (<see cref="Hear"/>). A node leads one at a time.
 /// </summary>
 internal sealed class NodeDrills : IDisposable
@@ -21,12 +21,12 @@ internal sealed class NodeDrills : IDisposable
     public const string Topic = "drill";
 
     private const int HttpPort = 80;
-    private static readonly TimeSpan Least = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(5);
 
     private readonly AgentSurroundings agent;
     private readonly PendingCommands commands;
     private readonly ClientRequests entrances;
-    private readonly DrillDeeds deeds;
+    private readonly DrillActions deeds;
     private readonly CancellationTokenSource end = new();
     private readonly Lock gate = new();
     private DrillRun? leading;
@@ -40,7 +40,7 @@ internal sealed class NodeDrills : IDisposable
     {
         (this.agent, this.commands) = (agent, commands);
         entrances = services.NewClientRequests();
-        deeds = new DrillDeeds(agent, services, hasWatchdog);
+        deeds = new DrillActions(agent, services, hasWatchdog);
         deeds.CleanUp();
     }
 
@@ -53,7 +53,7 @@ internal sealed class NodeDrills : IDisposable
         Begin(request, actor, $"{agent.Node}-{Guid.NewGuid():N}", out refusal);
 
     /// <summary>Loop: another node says something about a drill.</summary>
-    public void Hear(PeerTold told) => ThreadPool.UnsafeQueueUserWorkItem(
+    public void Hear(SideMessageReceived told) => ThreadPool.UnsafeQueueUserWorkItem(
         static heard => heard.Drills.Take(heard.Told), (Drills: this, Told: told), preferLocal: false);
 
     /// <inheritdoc/>
@@ -103,14 +103,15 @@ internal sealed class NodeDrills : IDisposable
 
     private async Task LeadAsync(DrillRun run, DrillReport begun)
     {
-        var least = Least + (begun.Kind == DrillKind.Cut ? DrillDeeds.CutTime(agent.Settings.Deadtime) : TimeSpan.Zero);
+        var least = MinDuration
+            + (begun.Kind == DrillKind.Cut ? DrillActions.CutTime(agent.Settings.Deadtime) : TimeSpan.Zero);
         var report = await run.GoAsync(least, end.Token);
         // A client may request the next drill as soon as it sees the end.
         lock (gate) leading = null;
         ReportEnd(report, run.HasActed);
     }
 
-    private void Take(PeerTold told)
+    private void Take(SideMessageReceived told)
     {
         DrillMessage? message;
         try

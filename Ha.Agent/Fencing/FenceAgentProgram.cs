@@ -30,9 +30,9 @@ internal sealed class FenceAgentProgram(FenceAgents agents, DeviceProcess proces
         if (Lines(device, verb, node) is not { } input)
             return new(FenceOutcome.Failed, "a device parameter contains a line break; remove it");
         var end = process.Run(path, [], input, limit);
-        var said = DeviceWords.OneLine(SecretParameters.Hide(end.Output, device.Parameters));
+        var said = OutputText.OneLine(SecretParameters.Hide(end.Output, device.Parameters));
         if (end.Failure is { } failure)
-            return failure with { Said = DeviceWords.OneLine(SecretParameters.Hide(failure.Said, device.Parameters)) };
+            return failure with { Said = OutputText.OneLine(SecretParameters.Hide(failure.Said, device.Parameters)) };
         var power = verb != DeviceVerb.Status ? DevicePower.Unknown
             : end.Code == 0 ? DevicePower.On : end.Code == IsOff ? DevicePower.Off : DevicePower.Unknown;
         return end.Code == 0 || power == DevicePower.Off

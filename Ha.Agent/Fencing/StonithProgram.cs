@@ -54,7 +54,7 @@ internal sealed class StonithProgram(DeviceProcess process, string path = Stonit
             DeviceVerb.On => ["-T", "on", plug],
         });
         return Failure(device, plug, end)
-            ?? new(FenceOutcome.Succeeded, Hide(DeviceWords.OneLine(end.Output), device, plug));
+            ?? new(FenceOutcome.Succeeded, Hide(OutputText.OneLine(end.Output), device, plug));
     }
 
     private DeviceProcessEnd Run(FenceDevice device, TimeSpan limit, params string[] what) => process.Run(path,
@@ -67,7 +67,7 @@ internal sealed class StonithProgram(DeviceProcess process, string path = Stonit
     private static DeviceAnswer? Failure(FenceDevice device, string plug, DeviceProcessEnd end)
     {
         if (end is { Failure: null, Code: 0 }) return null;
-        var said = Hide(DeviceWords.OneLine(end.Failure?.Said ?? end.Output), device, plug);
+        var said = Hide(OutputText.OneLine(end.Failure?.Said ?? end.Output), device, plug);
         return new(end.Failure?.Outcome ?? FenceOutcome.Failed, said.Length > 0 ? said
             : $"stonith exited with {end.Code}; see the system log for details, and run "
                 + $"'stonith -t {device.Parameters.GetValueOrDefault(StonithDevices.Plugin, "")} -n' to list the "

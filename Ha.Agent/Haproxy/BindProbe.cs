@@ -46,7 +46,7 @@ internal static class BindProbe
     private static IEnumerable<(IPEndPoint Place, List<string> Options)> Binds(
         string config, IReadOnlyList<string> environment)
     {
-        var language = new ConfigurationWords(environment);
+        var language = new ConfigurationTokenizer(environment);
         var (binds, section) = (new List<List<string>>(), new List<List<string>>());
         var (kind, depth, disabled, disabledByDefault) = ("", 0, false, false);
         foreach (var words in HaproxyFiles.Lines(HaproxyFiles.Parsed(config)).Select(language.Cut).Append(["global"]))

@@ -12,7 +12,7 @@ internal sealed class CertificateEnds
 {
     private static readonly TimeSpan Soon = TimeSpan.FromDays(14);
 
-    private const int LongestFile = 1024 * 1024;
+    private const int MaxFileLength = 1024 * 1024;
 
     private readonly HashSet<(HaproxyCertificate Certificate, bool HasEnded)> reported = [];
 
@@ -42,7 +42,7 @@ internal sealed class CertificateEnds
         byte[] text = [];
         try
         {
-            if (new FileInfo(path).Length > LongestFile) return null;
+            if (new FileInfo(path).Length > MaxFileLength) return null;
             text = File.ReadAllBytes(path);
             var rest = text.AsSpan();
             while (PemEncoding.TryFindUtf8(rest, out var found))

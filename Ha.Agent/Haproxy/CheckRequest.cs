@@ -9,7 +9,7 @@ namespace Ha.Agent.Haproxy;
 internal static class CheckRequest
 {
     /// <summary>The status line is in there.</summary>
-    private const int LongestAnswer = 64 * 1024;
+    private const int MaxAnswerLength = 64 * 1024;
 
     /// <summary>Sends the request.</summary>
     /// <returns>Its problem is null for a 2xx or 3xx response.</returns>
@@ -21,7 +21,7 @@ internal static class CheckRequest
         using var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         var answer = RuntimeSocket.Exchange(socket, new IPEndPoint(address, url.Port),
             Text($"{host}:{url.Port}", url.Path),
-            limit, name, static read => read.Span.Contains((byte)'\n'), LongestAnswer);
+            limit, name, static read => read.Span.Contains((byte)'\n'), MaxAnswerLength);
         return answer.Problem is null
             ? answer with { Problem = Evaluate(name, answer.Text), IsReached = true }
             : answer with { IsReached = answer.IsReached || socket.Connected };

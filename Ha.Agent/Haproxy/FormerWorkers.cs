@@ -39,7 +39,7 @@ internal static class FormerWorkers
     {
         using var found = HaproxyProcesses.Find(settings);
         return found.Workers.Count() >= Many && !HaproxyFiles.Lines(HaproxyFiles.Parsed(settings.Config))
-            .Select(new ConfigurationWords(environment).Cut)
+            .Select(new ConfigurationTokenizer(environment).Cut)
             .Any(static words => words is ["mworker-max-reloads", var text]
                 && int.TryParse(text, CultureInfo.InvariantCulture, out var limit) && limit < Many);
     }

@@ -63,7 +63,7 @@ internal sealed partial class HaproxyControl
                 return Bad($"HAProxy process {found.All[0].Id} remains, but its master or worker has exited", 0);
             // One that has lost the other ends itself at once,
             // and a reload by hand is between two workers for a moment.
-            Thread.Sleep(ShortestPause);
+            Thread.Sleep(MinPause);
         }
     }
 
@@ -77,7 +77,7 @@ internal sealed partial class HaproxyControl
     {
         var begin = Stopwatch.GetTimestamp();
         var work = all.Select(static one => one.Work).ToList();
-        var pause = ShortestPause;
+        var pause = MinPause;
         var reloads = master.IsReloading;
         while (true)
         {
@@ -94,7 +94,7 @@ internal sealed partial class HaproxyControl
                 return look with { IsLate = look.IsLate && all.Where((one, i) => one.IsBusySince(work[i])).Any() };
             }
 
-            pause = Least(pause * 2, LongestPause);
+            pause = Least(pause * 2, MaxPause);
         }
     }
 

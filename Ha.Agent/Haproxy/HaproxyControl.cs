@@ -19,10 +19,10 @@ namespace Ha.Agent.Haproxy;
 internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRun programs,
     IReadOnlyList<string> environment, WorkerLine line, HaproxyUnit? unit = null)
 {
-    private static readonly TimeSpan LongestOrderlyStop = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxOrderlyStop = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan ReloadSettleTime = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(1);
-    private static readonly TimeSpan LongestPause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Starts it. A daemon that runs is kept; a unit that runs is restarted with the current files.</summary>
     /// <param name="call">The operation.</param>
@@ -79,7 +79,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
             if (hears && settings.StopGrace > TimeSpan.Zero && found.Master is { } master)
             {
                 master.Signal(Libc.SignalUser1);
-                found.AwaitEnd(Least(settings.StopGrace, Left() - LongestOrderlyStop));
+                found.AwaitEnd(Least(settings.StopGrace, Left() - MaxOrderlyStop));
             }
 
             if (hears)
@@ -87,7 +87,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
                 // The master tells its workers; those that have lost theirs are told here.
                 foreach (var one in found.All.Where(one => one.Parent != found.Master?.Id))
                     one.Signal(Libc.SignalTerminate);
-                found.AwaitEnd(Least(LongestOrderlyStop, Left() / 2));
+                found.AwaitEnd(Least(MaxOrderlyStop, Left() / 2));
             }
         }
 
@@ -169,7 +169,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
     private HaproxyLook AwaitAnswer(ProgramCall call, int workerBefore, string what)
     {
         long? unchangedSince = null;
-        var pause = ShortestPause;
+        var pause = MinPause;
         while (true)
         {
             var answer = line.Ask(settings.Socket, Least(settings.CheckTimeout, call.Left), "show info");
@@ -198,7 +198,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
             if (call.Left <= TimeSpan.Zero)
                 return Bad($"{what}, but {answer.Problem ?? $"no new worker replaced worker {workerBefore}"}", 0);
             Thread.Sleep(pause);
-            pause = Least(pause * 2, LongestPause);
+            pause = Least(pause * 2, MaxPause);
         }
     }
 

@@ -66,7 +66,7 @@ internal sealed class HaproxyEntrances(string config, IReadOnlyList<string> envi
 
     private (ImmutableArray<Bind> Binds, bool HasSections) Read(IEnumerable<string> lines)
     {
-        var language = new ConfigurationWords(environment);
+        var language = new ConfigurationTokenizer(environment);
         var found = ImmutableArray.CreateBuilder<Bind>();
         var section = new Section("", defaults: null);
         var namedDefaults = new Dictionary<string, Section>(StringComparer.Ordinal);

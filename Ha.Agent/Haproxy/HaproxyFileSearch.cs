@@ -14,9 +14,9 @@ namespace Ha.Agent.Haproxy;
 internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
 {
     /// <summary>How many files are followed at most.</summary>
-    private const int Most = 10_000;
+    private const int MaxCount = 10_000;
 
-    private const int LongestConfig = 8 * 1024 * 1024;
+    private const int MaxConfigLength = 8 * 1024 * 1024;
 
     // What these words name is written while HAProxy runs, by itself or for it, or is listened on or executed.
     // Answers of certificate authorities (OCSP) are fetched by each node for itself, every few days.
@@ -35,7 +35,7 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
     private static readonly ImmutableArray<string> Beside = [".key", ".issuer", ".sctl"];
     private static readonly ImmutableArray<string> Bundled = [".rsa", ".dsa", ".ecdsa"];
 
-    private readonly ConfigurationWords language = new(environment);
+    private readonly ConfigurationTokenizer language = new(environment);
     private readonly SortedDictionary<string, FileStatus?> found = new(StringComparer.Ordinal);
     private readonly SortedSet<string> certificates = new(StringComparer.Ordinal);
     private readonly HashSet<string> read = new(StringComparer.Ordinal);
@@ -58,7 +58,7 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
         found.Remove(main.Path);
         foreach (var path in written) found.Remove(path);
         return new HaproxyFiles(
-            [main, .. found.Take(Most).Select(static one => new SeenFile(one.Key, one.Value))],
+            [main, .. found.Take(MaxCount).Select(static one => new SeenFile(one.Key, one.Value))],
             [.. certificates.Where(found.ContainsKey)]);
     }
 
@@ -178,7 +178,7 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
     {
         if (found.ContainsKey(path)) return true;
         if (path.StartsWith("/dev/", StringComparison.Ordinal) || path.StartsWith("/proc/", StringComparison.Ordinal)
-            || found.Count > Most || FileStatus.Of(path) is not { IsFile: true } status) return false;
+            || found.Count > MaxCount || FileStatus.Of(path) is not { IsFile: true } status) return false;
         found.Add(path, status);
         return true;
     }
@@ -253,7 +253,7 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
     {
         try
         {
-            return [.. Directory.EnumerateFileSystemEntries(directory).Order(StringComparer.Ordinal).Take(Most)];
+            return [.. Directory.EnumerateFileSystemEntries(directory).Order(StringComparer.Ordinal).Take(MaxCount)];
         }
         catch (Exception unreadable) when (HaproxyFiles.IsUnreadable(unreadable))
         {
@@ -264,7 +264,7 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
     // Each file once: a configuration may name itself.
     private string[] Lines(string path)
     {
-        if (!read.Add(path) || !TakeFile(path) || found[path] is { Length: > LongestConfig }) return [];
+        if (!read.Add(path) || !TakeFile(path) || found[path] is { Length: > MaxConfigLength }) return [];
         try
         {
             return File.ReadAllLines(path);

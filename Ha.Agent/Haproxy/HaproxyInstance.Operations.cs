@@ -11,13 +11,13 @@ namespace Ha.Agent.Haproxy;
 /// <summary>What is done with it: by the engine's order, or by an operator's.</summary>
 internal sealed partial class HaproxyInstance
 {
-    private static readonly TimeSpan LongestReload = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxReload = TimeSpan.FromSeconds(30);
 
     /// <summary>How long a process that works, or is being traced, may leave its runtime socket unanswered.</summary>
-    public static readonly TimeSpan LongestLateness = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan MaxLateness = TimeSpan.FromSeconds(10);
 
     /// <summary>The same while its master loads the configuration, for a reload that the agent did not order.</summary>
-    private static readonly TimeSpan LongestReloadByHand = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MaxReloadByHand = TimeSpan.FromMinutes(2);
 
     private readonly ServerIntents servers = new();
     private ImmutableArray<ServerIntent> wanted = [];
@@ -81,11 +81,11 @@ internal sealed partial class HaproxyInstance
         {
             if (check is not { StillGood: true })
             {
-                check = control.Check(OwnCall(LongestReload));
+                check = control.Check(OwnCall(MaxReload));
                 Checked(now, check);
             }
 
-            var look = control.Reload(OwnCall(LongestReload), check);
+            var look = control.Reload(OwnCall(MaxReload), check);
             if (!look.IsHealthy) return look;
             Enter(now, look, check);
             ApplyIntents(now, isNew: true);
@@ -165,7 +165,7 @@ internal sealed partial class HaproxyInstance
 
             var now = LoopClocks.Monotonic;
             if (lateSince == MonotonicTime.Never) lateSince = now;
-            if (now - lateSince >= (look.IsReloading ? LongestReloadByHand : LongestLateness)) return look;
+            if (now - lateSince >= (look.IsReloading ? MaxReloadByHand : MaxLateness)) return look;
         }
 
         var late = HaproxyMessages.HaproxyRespondsLate(look.Result.Output);

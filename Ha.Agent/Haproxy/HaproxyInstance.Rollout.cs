@@ -36,7 +36,7 @@ internal sealed partial class HaproxyInstance : IFileService
     public ImmutableArray<FileError> Validate()
     {
         var of = RefreshCommand(Settings) ?? Settings;
-        var check = Control(of).Check(OwnCall(LongestCheck));
+        var check = Control(of).Check(OwnCall(MaxCheck));
         if (check.Problem is not null) return ErrorsOf(check);
         validatedHash = check.Hash;
         Life now;
@@ -92,7 +92,7 @@ internal sealed partial class HaproxyInstance : IFileService
         var files = FindFiles(of);
         var check = files.Hash() is { } hash && hash == validatedHash
             ? new HaproxyFilesCheck(files, hash, Problem: null, DateTimeOffset.UtcNow)
-            : Control(of).Check(OwnCall(LongestCheck));
+            : Control(of).Check(OwnCall(MaxCheck));
         if (check.Problem is not null) return ErrorsOf(check);
         Checked(of, check);
         lock (gate)
@@ -124,7 +124,7 @@ internal sealed partial class HaproxyInstance : IFileService
         var of = RefreshCommand(Settings) ?? Settings;
         using var found = HaproxyProcesses.Find(of);
         if (found.All.IsEmpty) return null;
-        var result = Looked(OwnCall(LongestCheck), of, Control(of).Look(of.CheckTimeout, through: false));
+        var result = Looked(OwnCall(MaxCheck), of, Control(of).Look(of.CheckTimeout, through: false));
         return IsRunning ? null : result.Output;
     }
 
@@ -141,7 +141,7 @@ internal sealed partial class HaproxyInstance : IFileService
 
     private ImmutableArray<FileError> Restart()
     {
-        var call = OwnCall(LongestReload);
+        var call = OwnCall(MaxReload);
         var stopped = Stop(call, Settings);
         if (stopped.Outcome != OperationOutcome.Succeeded) return ErrorsOf(stopped.Output);
         return Verify(ReadUnit(call, Settings, out var problem) is { } of ? Start(call, of, Control(of)) : problem);

@@ -11,7 +11,7 @@ namespace Ha.Agent.Haproxy;
 internal sealed partial class HaproxyInstance
 {
     /// <summary>Clients are refused during a restart, so a longer one counts as a failure.</summary>
-    private static readonly TimeSpan LongestRestart = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxRestart = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan BetweenUnitReads = TimeSpan.FromSeconds(5);
 
@@ -49,7 +49,7 @@ internal sealed partial class HaproxyInstance
     {
         if (of.Unit is null || IsRunning) return of;
         if (of.Command is null && LoopClocks.Monotonic < nextUnitRead) return null;
-        if (ReadUnit(OwnCall(LongestCheck), of, out _) is { } resolved)
+        if (ReadUnit(OwnCall(MaxCheck), of, out _) is { } resolved)
         {
             KeepCommand(resolved);
             return resolved;
@@ -87,7 +87,7 @@ internal sealed partial class HaproxyInstance
         lock (gate)
         {
             if (life == known && restartDeadline == MonotonicTime.Never)
-                restartDeadline = LoopClocks.Monotonic + LongestRestart;
+                restartDeadline = LoopClocks.Monotonic + MaxRestart;
         }
 
         return state;
@@ -97,9 +97,9 @@ internal sealed partial class HaproxyInstance
     private bool FollowRestart(Life now, HaproxySettings of)
     {
         if (of.Unit is null) return false;
-        while (!closed && IsCurrent(now) && FindRestart(OwnCall(LongestRestart), of) is { } state)
+        while (!closed && IsCurrent(now) && FindRestart(OwnCall(MaxRestart), of) is { } state)
         {
-            if (state.IsRunning && ReadUnit(OwnCall(LongestRestart), of, out _) is { } next
+            if (state.IsRunning && ReadUnit(OwnCall(MaxRestart), of, out _) is { } next
                 && Control(next).Look(next.CheckTimeout, through: false) is { IsHealthy: true } look)
             {
                 Renew(now, next, look);

@@ -10,7 +10,7 @@ namespace Ha.Agent.Haproxy;
 /// <summary>The monitoring thread: detects an exit, probes the processes and validates the configuration.</summary>
 internal sealed partial class HaproxyInstance
 {
-    private static readonly TimeSpan LongestCheck = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxCheck = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan BetweenChecks = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan BetweenLooksAtFiles = TimeSpan.FromSeconds(1);
 
@@ -147,7 +147,7 @@ internal sealed partial class HaproxyInstance
     private HaproxyLook? FindSuccessor(RunningProcess master, Life now, HaproxySettings of)
     {
         var until = LoopClocks.Monotonic + of.CheckTimeout;
-        var latest = until + LongestReloadByHand;
+        var latest = until + MaxReloadByHand;
         while (!closed && LoopClocks.Monotonic < MonotonicTime.Min(until, latest))
         {
             if (master.EndsWithin(BetweenQuestions)) return null;
@@ -231,7 +231,7 @@ internal sealed partial class HaproxyInstance
         }
 
         changedFiles = null;
-        if (RefreshCommand(of) is { } now) Checked(now, Control(now).Check(OwnCall(LongestCheck)));
+        if (RefreshCommand(of) is { } now) Checked(now, Control(now).Check(OwnCall(MaxCheck)));
         ownProgram = null;
     }
 

@@ -17,7 +17,7 @@ internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int s
     private const int KillRounds = 10;
 
     /// <summary>A killed process gets so long at least, however late it is.</summary>
-    private static readonly TimeSpan ShortestKill = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MinKill = TimeSpan.FromSeconds(1);
 
     /// <summary>Masters, workers and former workers.</summary>
     public ImmutableArray<RunningProcess> All { get; } = all;
@@ -69,7 +69,7 @@ internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int s
             if (found.All.IsEmpty) return null;
             foreach (var one in found.All) one.Signal(Libc.SignalKill);
             var left = limit - Stopwatch.GetElapsedTime(begin);
-            if (found.AwaitEnd(left > ShortestKill ? left : ShortestKill) is not { } hangs) continue;
+            if (found.AwaitEnd(left > MinKill ? left : MinKill) is not { } hangs) continue;
             return $"HAProxy process {hangs.Id} did not exit after SIGKILL: it is blocked in the kernel";
         }
 

@@ -112,9 +112,9 @@ internal sealed record HaproxySettings
             !HaproxyParameters.IsPath(path)) is { } bad) problem = $"'{bad}' is not an absolute path";
         if (settings.Unit is { } unit && !HaproxyParameters.IsUnit(unit))
             problem = $"'{unit}' is not the name of a systemd service";
-        if (socket.Length > HaproxyParameters.LongestSocket)
+        if (socket.Length > HaproxyParameters.MaxSocketLength)
         {
-            problem = $"the socket path {socket} is longer than {HaproxyParameters.LongestSocket} characters; "
+            problem = $"the socket path {socket} is longer than {HaproxyParameters.MaxSocketLength} characters; "
                 + "set the parameter socket to a shorter path";
         }
 

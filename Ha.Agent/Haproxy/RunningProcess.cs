@@ -12,7 +12,7 @@ namespace Ha.Agent.Haproxy;
 internal sealed unsafe class RunningProcess : IDisposable
 {
     private const int ReadAtOnce = 16 * 1024;
-    private const int LongestExec = 1000;
+    private const int MaxExecLength = 1000;
     private const int UserTime = 11, BeginTime = 19;
 
     private RunningProcess(int id, int descriptor, int parent)
@@ -138,7 +138,7 @@ internal sealed unsafe class RunningProcess : IDisposable
             if (length > 0) return Encoding.UTF8.GetString(buffer[..length]).TrimEnd('\0').Split('\0');
             // A master executes its program anew after each start and reload: for a moment it has memory, but no name,
             // and on a busy machine it may wait for its turn in that moment. Nobody else is without a name.
-            if (round == LongestExec || !HasMemory(id)) return [];
+            if (round == MaxExecLength || !HasMemory(id)) return [];
             Thread.Sleep(1);
         }
     }

@@ -19,7 +19,7 @@ internal readonly record struct SocketAnswer(string Text, string? Problem, bool 
 internal static class RuntimeSocket
 {
     /// <summary>Longest answer that is read: some ten thousand servers.</summary>
-    public const int LongestAnswer = 16 * 1024 * 1024;
+    public const int MaxAnswerLength = 16 * 1024 * 1024;
 
     private const int Buffer = 64 * 1024;
 
@@ -44,7 +44,7 @@ internal static class RuntimeSocket
     {
         var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         var answer = Exchange(socket, new UnixDomainSocketEndPoint(path), line + "\n", limit, path,
-            static _ => false, LongestAnswer);
+            static _ => false, MaxAnswerLength);
         if (answer.IsLate) late(socket);
         else socket.Dispose();
         return answer;

@@ -14,9 +14,9 @@ internal static class StatusText
     /// <summary>The commands whose answers are read here, in this order.</summary>
     public static readonly ImmutableArray<string> Commands = ["show info", "show stat", "show servers state"];
 
-    private const int MostRaw = 200;
-    private const int LongestText = 200;
-    private const int MostRows = 20_000;
+    private const int MaxRaw = 200;
+    private const int MaxTextLength = 200;
+    private const int MaxRows = 20_000;
 
     /// <summary>Reads the answer to <see cref="Commands"/>.</summary>
     /// <param name="answer">All answers, one after the other.</param>
@@ -48,10 +48,10 @@ internal static class StatusText
             var line = answer.AsMemory(range).TrimEnd('\r');
             if (line.Span.StartsWith("# pxname,", StringComparison.Ordinal)) statistics = new(line[2..], ',');
             else if (line.Span.StartsWith("# be_id ", StringComparison.Ordinal)) states = new(line[2..], ' ');
-            else if (line.Length == 0 || rows++ > MostRows) continue;
+            else if (line.Length == 0 || rows++ > MaxRows) continue;
             else if (states is not null) proxies.TakeState(states.MoveTo(line));
             else if (statistics is not null) proxies.Take(statistics.MoveTo(line));
-            else if (line.Span.IndexOf(": ", StringComparison.Ordinal) is > 0 and var colon && info.Count < MostRaw)
+            else if (line.Span.IndexOf(": ", StringComparison.Ordinal) is > 0 and var colon && info.Count < MaxRaw)
                 info[Shortened(line[..colon].ToString())] = Shortened(line[(colon + 2)..].ToString());
         }
 
@@ -66,7 +66,7 @@ internal static class StatusText
     public static int Small(long number) => (int)Math.Clamp(number, int.MinValue, int.MaxValue);
 
     /// <summary>A text of bounded length.</summary>
-    public static string Shortened(string text) => text.Length <= LongestText ? text : text[..LongestText];
+    public static string Shortened(string text) => text.Length <= MaxTextLength ? text : text[..MaxTextLength];
 
     private static HaproxyProcess Process(SortedDictionary<string, string> info, int master)
     {

@@ -28,7 +28,7 @@ internal sealed class UnreadFiles
 
     private static readonly TimeSpan ReportDelay = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(5);
 
     private MonotonicTime since = MonotonicTime.Never, lastWaiting = new(0), lastTry = new(0), next = new(0);
     private TimeSpan pause = FirstPause;
@@ -77,7 +77,7 @@ internal sealed class UnreadFiles
     /// <summary>It was had to read them. Files that change all the time are read less and less often.</summary>
     public void Tried(MonotonicTime now)
     {
-        pause = now - lastTry > LongestPause * 2 ? FirstPause : pause * 2 < LongestPause ? pause * 2 : LongestPause;
+        pause = now - lastTry > MaxPause * 2 ? FirstPause : pause * 2 < MaxPause ? pause * 2 : MaxPause;
         lastTry = now;
         next = now + pause;
     }

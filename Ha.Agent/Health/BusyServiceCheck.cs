@@ -13,7 +13,7 @@ namespace Ha.Agent.Health;
 internal sealed class BusyServiceCheck(ICheckKind inner, Func<string?> findBusy) : ICheckKind
 {
     /// <inheritdoc/>
-    public CheckFinding Look(CheckLook look)
+    public CheckFinding Look(CheckAttempt look)
     {
         CheckFinding found;
         try
@@ -26,11 +26,11 @@ internal sealed class BusyServiceCheck(ICheckKind inner, Func<string?> findBusy)
         }
 
         if (!found.IsTimeout || !IsOfThisNode(look)) return found;
-        return findBusy() is { } busy ? throw new NotLookedException(busy) : found;
+        return findBusy() is { } busy ? throw new ProbeNotRunException(busy) : found;
     }
 
     // The kernel speaks to an address of its own as that address; nothing is sent for it.
-    private static bool IsOfThisNode(CheckLook look)
+    private static bool IsOfThisNode(CheckAttempt look)
     {
         var text = look.Parameter(CheckParameters.Address);
         if (text.Length == 0 && Uri.TryCreate(look.Parameter(CheckParameters.Url), UriKind.Absolute, out var url))

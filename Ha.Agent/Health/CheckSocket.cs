@@ -12,10 +12,10 @@ internal sealed class CheckSocket : IDisposable
     private const int SocketLevel = 1;
     private const int BindToDevice = 25;
 
-    private readonly CheckLook look;
+    private readonly CheckAttempt look;
     private readonly Socket socket;
 
-    private CheckSocket(CheckLook look, Socket socket)
+    private CheckSocket(CheckAttempt look, Socket socket)
     {
         this.look = look;
         this.socket = socket;
@@ -24,7 +24,7 @@ internal sealed class CheckSocket : IDisposable
     /// <summary>Opens one to talk with an address.</summary>
     /// <exception cref="SocketException">The source address is not there.</exception>
     /// <exception cref="IOException">The interface is not there.</exception>
-    public static CheckSocket Open(CheckLook look, IPAddress address, SocketType type, ProtocolType protocol)
+    public static CheckSocket Open(CheckAttempt look, IPAddress address, SocketType type, ProtocolType protocol)
     {
         var opened = new Socket(address.AddressFamily, type, protocol) { Blocking = false };
         try

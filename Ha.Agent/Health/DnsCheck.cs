@@ -15,10 +15,10 @@ namespace Ha.Agent.Health;
 internal sealed class DnsCheck : ICheckKind
 {
     private const int Requests = 3;
-    private const int LongestAnswer = 4096;
+    private const int MaxAnswerLength = 4096;
 
     /// <inheritdoc/>
-    public CheckFinding Look(CheckLook look)
+    public CheckFinding Look(CheckAttempt look)
     {
         var server = IPAddress.Parse(look.Parameter(CheckParameters.Server));
         var port = int.Parse(look.Parameter(CheckParameters.Port, "53"), CultureInfo.InvariantCulture);
@@ -28,7 +28,7 @@ internal sealed class DnsCheck : ICheckKind
         using var socket = CheckSocket.Open(look, server, SocketType.Dgram, ProtocolType.Udp);
         // Connected, only this server's answers come in, and a port that nobody listens on is heard of.
         socket.Connect(new IPEndPoint(server, port));
-        var buffer = new byte[LongestAnswer];
+        var buffer = new byte[MaxAnswerLength];
         for (var sent = 0; sent < Requests; sent++)
         {
             socket.Send(question);
@@ -46,7 +46,7 @@ internal sealed class DnsCheck : ICheckKind
     }
 
     // Null when it cannot be had: what has come says enough then, or that it was cut.
-    private static DnsAnswer? AskWhole(CheckLook look, IPEndPoint server, byte[] question)
+    private static DnsAnswer? AskWhole(CheckAttempt look, IPEndPoint server, byte[] question)
     {
         try
         {
@@ -74,7 +74,7 @@ internal sealed class DnsCheck : ICheckKind
         return bytes;
     }
 
-    private static CheckFinding Evaluate(CheckLook look, DnsAnswer answer, ushort type)
+    private static CheckFinding Evaluate(CheckAttempt look, DnsAnswer answer, ushort type)
     {
         var name = look.Parameter(CheckParameters.Name);
         if (answer.Code != 0)

@@ -20,8 +20,8 @@ internal sealed record DnsAnswer(int Code, bool IsTruncated, ImmutableArray<DnsR
 internal static class DnsMessage
 {
     private const int HeaderLength = 12;
-    private const int MostRecords = 64;
-    private const int MostLabels = 128;
+    private const int MaxRecords = 64;
+    private const int MaxLabels = 128;
     private const ushort Internet = 1;
     private const ushort RecursionDesired = 0x0100;
     private const ushort IsResponse = 0x8000;
@@ -75,7 +75,7 @@ internal static class DnsMessage
         if (repeated == 0 && code != 0) return new DnsAnswer(code, false, []);
         if (repeated != 1 || !Ascii.EqualsIgnoreCase(message[HeaderLength..question.Length], question[HeaderLength..]))
             return null;
-        var count = Math.Min((int)BinaryPrimitives.ReadUInt16BigEndian(message[6..]), MostRecords);
+        var count = Math.Min((int)BinaryPrimitives.ReadUInt16BigEndian(message[6..]), MaxRecords);
         var records = ImmutableArray.CreateBuilder<DnsRecord>();
         var at = question.Length;
         for (var i = 0; i < count; i++)
@@ -103,7 +103,7 @@ internal static class DnsMessage
     // A pointer ends a name: where it leads is of no interest, so it can lead into no circle.
     private static bool SkipName(ReadOnlySpan<byte> message, ref int at)
     {
-        for (var labels = 0; labels < MostLabels && at < message.Length; labels++)
+        for (var labels = 0; labels < MaxLabels && at < message.Length; labels++)
         {
             var length = message[at];
             if (length == 0)

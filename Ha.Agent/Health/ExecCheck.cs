@@ -11,14 +11,14 @@ namespace Ha.Agent.Health;
 internal sealed class ExecCheck(ScriptEnvironment environment, ProgramRun programs) : ICheckKind
 {
     /// <inheritdoc/>
-    public CheckFinding Look(CheckLook look)
+    public CheckFinding Look(CheckAttempt look)
     {
         var path = look.Parameter(CheckParameters.Path);
         var end = programs.Run(Call(look), path, look.Check.Arguments,
             [.. environment.Variables, $"HA_CHECK={look.Check.Id}"], "check");
         if (end.Failure is { } failure)
         {
-            NotLookedException.ThrowIfWaiting(failure.WaitsFor);
+            ProbeNotRunException.ThrowIfWaiting(failure.WaitsFor);
             return CheckFinding.Bad(failure.Output);
         }
 
@@ -29,5 +29,5 @@ internal sealed class ExecCheck(ScriptEnvironment environment, ProgramRun progra
     /// <summary>
     /// A look as programs are called: it asks anew each time, so a program that is not run is a finding.
     /// </summary>
-    internal static ProgramCall Call(CheckLook look) => new(OperationKind.Probe, look.Check.Timeout, look.Started);
+    internal static ProgramCall Call(CheckAttempt look) => new(OperationKind.Probe, look.Check.Timeout, look.Started);
 }

@@ -15,12 +15,12 @@ namespace Ha.Agent.Health;
 /// <param name="time">Judges the age.</param>
 internal sealed class FileCheck(TimeProvider time) : ICheckKind
 {
-    private const int LongestContent = 64 * 1024;
+    private const int MaxContentLength = 64 * 1024;
 
     private readonly ConcurrentDictionary<string, Thread> hanging = new(StringComparer.Ordinal);
 
     /// <inheritdoc/>
-    public CheckFinding Look(CheckLook look)
+    public CheckFinding Look(CheckAttempt look)
     {
         var path = look.Parameter(CheckParameters.Path);
         if (hanging.TryGetValue(look.Check.Id, out var last))
@@ -49,7 +49,8 @@ internal sealed class FileCheck(TimeProvider time) : ICheckKind
             return Hangs(path);
         }
 
-        if (thrown is not null && Shortage.Of(thrown) is not null) throw new NotLookedException(thrown.Message, thrown);
+        if (thrown is not null && Shortage.Of(thrown) is not null)
+            throw new ProbeNotRunException(thrown.Message, thrown);
         return found ?? CheckFinding.Bad(thrown!.Message);
     }
 
@@ -58,7 +59,7 @@ internal sealed class FileCheck(TimeProvider time) : ICheckKind
     private static CheckFinding Existence(string path, bool exists, bool mustExist) =>
         new(exists == mustExist, CheckResultMessages.FileCheckExistence(path, exists).Text);
 
-    private CheckFinding Evaluate(CheckLook look, string path)
+    private CheckFinding Evaluate(CheckAttempt look, string path)
     {
         var file = new FileInfo(path);
         if (look.Parameter(CheckParameters.State) == CheckParameters.Absent)
@@ -83,7 +84,7 @@ internal sealed class FileCheck(TimeProvider time) : ICheckKind
     private static CheckFinding Search(string path, string wanted)
     {
         using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-        var content = new byte[LongestContent];
+        var content = new byte[MaxContentLength];
         var length = file.ReadAtLeast(content, content.Length, throwOnEndOfStream: false);
         return content.AsSpan(0, length).IndexOf(Encoding.UTF8.GetBytes(wanted)) >= 0
             ? CheckFinding.Good(CheckResultMessages.FileCheckTextFound(path))

@@ -74,7 +74,7 @@ internal sealed class HealthChecks : IDisposable
     {
         var begin = Stopwatch.GetTimestamp();
         ChildProcess? child = null;
-        var look = new CheckLook(asked.Check, started =>
+        var look = new CheckAttempt(asked.Check, started =>
         {
             Forget(child);
             child = started;
@@ -85,7 +85,7 @@ internal sealed class HealthChecks : IDisposable
         {
             finding = Look(look);
         }
-        catch (Exception thrown) when (!closed && (thrown is NotLookedException || Shortage.Of(thrown) is not null))
+        catch (Exception thrown) when (!closed && (thrown is ProbeNotRunException || Shortage.Of(thrown) is not null))
         {
             // This is no result: the check keeps its state until a probe can run.
             if (Shortage.Of(thrown) is { } lack)
@@ -105,7 +105,7 @@ internal sealed class HealthChecks : IDisposable
         });
     }
 
-    private CheckFinding Look(CheckLook look)
+    private CheckFinding Look(CheckAttempt look)
     {
         try
         {

@@ -13,11 +13,11 @@ internal sealed class HttpAnswer
     public const int MaxHeaderLength = 16 * 1024;
 
     /// <summary>Most bytes of the body that are looked at.</summary>
-    public const int LongestBody = 64 * 1024;
+    public const int MaxBodyLength = 64 * 1024;
 
     private const int MaxInterim = 5;
-    private const int LongestReason = 60;
-    private const int LongestChunkLine = 200;
+    private const int MaxReasonLength = 60;
+    private const int MaxChunkLineLength = 200;
 
     private HttpAnswer(Message problem) => Problem = problem;
 
@@ -77,32 +77,32 @@ internal sealed class HttpAnswer
     }
 
     private static string Printable(string text) =>
-        string.Concat(text.Take(LongestReason).Select(c => c is >= ' ' and <= '~' ? c : '?'));
+        string.Concat(text.Take(MaxReasonLength).Select(c => c is >= ' ' and <= '~' ? c : '?'));
 
     // Null when it breaks its own rules.
     private static byte[]? ReadBody(Source source, List<string> head)
     {
         if (Field(head, "transfer-encoding") is { } coding)
             return coding.Equals("chunked", StringComparison.OrdinalIgnoreCase) ? ReadChunks(source) : null;
-        if (Field(head, "content-length") is not { } text) return source.Read(LongestBody, exactly: false);
+        if (Field(head, "content-length") is not { } text) return source.Read(MaxBodyLength, exactly: false);
         if (!long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var length)) return null;
-        return length > LongestBody ? source.Read(LongestBody, exactly: false)
+        return length > MaxBodyLength ? source.Read(MaxBodyLength, exactly: false)
             : source.Read((int)length, exactly: true);
     }
 
     private static byte[]? ReadChunks(Source source)
     {
         using var body = new MemoryStream();
-        while (body.Length < LongestBody)
+        while (body.Length < MaxBodyLength)
         {
-            if (source.ReadLine(LongestChunkLine) is not { } line
+            if (source.ReadLine(MaxChunkLineLength) is not { } line
                 || !int.TryParse(line.Split(';')[0].Trim(), NumberStyles.AllowHexSpecifier,
                     CultureInfo.InvariantCulture, out var length) || length < 0) return null;
             if (length == 0) return body.ToArray();
-            var part = Math.Min(length, LongestBody - (int)body.Length);
+            var part = Math.Min(length, MaxBodyLength - (int)body.Length);
             if (source.Read(part, exactly: true) is not { } chunk) return null;
             body.Write(chunk);
-            if (part == length && source.ReadLine(LongestChunkLine) is not { Length: 0 }) return null;
+            if (part == length && source.ReadLine(MaxChunkLineLength) is not { Length: 0 }) return null;
         }
 
         return body.ToArray();

@@ -11,7 +11,7 @@ namespace Ha.Agent.Health;
 
 /// <summary>
 /// Whether an HTTP server gives the right answer. TLS is never spoken in the agent itself: an https URL is looked at
-/// by a short-lived process of the same program (<see cref="TlsLook"/>, docs/health.md).
+/// by a short-lived process of the same program (<see cref="TlsProbe"/>, docs/health.md).
 /// </summary>
 /// <param name="environment">What that process gets.</param>
 /// <param name="programs">Runs it.</param>
@@ -19,7 +19,7 @@ namespace Ha.Agent.Health;
 internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun programs, string agent) : ICheckKind
 {
     /// <inheritdoc/>
-    public CheckFinding Look(CheckLook look)
+    public CheckFinding Look(CheckAttempt look)
     {
         var url = new Uri(look.Parameter(CheckParameters.Url));
         return url.Scheme == Uri.UriSchemeHttps ? LookApart(look)
@@ -30,7 +30,7 @@ internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun progra
     /// <param name="look">The look.</param>
     /// <param name="url">What is asked for.</param>
     /// <param name="wrap">How bytes are sent and received.</param>
-    public static CheckFinding Look(CheckLook look, Uri url, Func<CheckSocket, HttpPipe> wrap)
+    public static CheckFinding Look(CheckAttempt look, Uri url, Func<CheckSocket, HttpPipe> wrap)
     {
         var address = IPAddress.Parse(look.Parameter(CheckParameters.Address, url.IdnHost));
         using var socket = CheckSocket.Open(look, address, SocketType.Stream, ProtocolType.Tcp);
@@ -54,7 +54,7 @@ internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun progra
         return url.IsDefaultPort ? host : $"{host}:{url.Port.ToString(CultureInfo.InvariantCulture)}";
     }
 
-    private CheckFinding LookApart(CheckLook look)
+    private CheckFinding LookApart(CheckAttempt look)
     {
         string[] parameters =
             [.. look.Check.Parameters.SelectMany(static one => (string[])["--set", $"{one.Key}={one.Value}"])];
@@ -67,7 +67,7 @@ internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun progra
         ];
         var end = programs.Run(ExecCheck.Call(look), agent, ["look", .. timeout, .. parameters], variables, "look");
         if (end.Failure is not { } failure) return new CheckFinding(end.Code == 0, end.Output);
-        NotLookedException.ThrowIfWaiting(failure.WaitsFor);
+        ProbeNotRunException.ThrowIfWaiting(failure.WaitsFor);
         return failure.Outcome == OperationOutcome.TimedOut ? look.TimedOut : CheckFinding.Bad(failure.Output);
     }
 }

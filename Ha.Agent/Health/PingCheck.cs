@@ -16,7 +16,7 @@ internal sealed class PingCheck : ICheckKind
     private const int Requests = 3;
     private const int HeaderLength = 8;
     private const int MarkLength = 16;
-    private const int LongestDatagram = 2048;
+    private const int MaxDatagramLength = 2048;
     private const byte EchoRequestV4 = 8;
     private const byte EchoReplyV4 = 0;
     private const byte UnreachableV4 = 3;
@@ -24,14 +24,14 @@ internal sealed class PingCheck : ICheckKind
     private const byte EchoReplyV6 = 129;
 
     /// <inheritdoc/>
-    public CheckFinding Look(CheckLook look)
+    public CheckFinding Look(CheckAttempt look)
     {
         var address = IPAddress.Parse(look.Parameter(CheckParameters.Address));
         var isV4 = address.AddressFamily == AddressFamily.InterNetwork;
         using var socket = CheckSocket.Open(look, address, SocketType.Raw,
             isV4 ? ProtocolType.Icmp : ProtocolType.IcmpV6);
         var request = Request(isV4);
-        var buffer = new byte[LongestDatagram];
+        var buffer = new byte[MaxDatagramLength];
         for (var sent = 0; sent < Requests; sent++)
         {
             socket.SendTo(request, new IPEndPoint(address, 0));

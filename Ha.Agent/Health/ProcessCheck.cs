@@ -9,20 +9,20 @@ namespace Ha.Agent.Health;
 /// <summary>Whether processes run, from /proc.</summary>
 internal sealed class ProcessCheck : ICheckKind
 {
-    private const int LongestPidFile = 64;
+    private const int MaxPidFileLength = 64;
 
     /// <summary>The kernel keeps so many bytes of a process's name.</summary>
-    private const int LongestName = 15;
+    private const int MaxNameLength = 15;
 
     /// <inheritdoc/>
-    public CheckFinding Look(CheckLook look) =>
+    public CheckFinding Look(CheckAttempt look) =>
         look.Check.Parameters.TryGetValue(CheckParameters.PidFile, out var file) ? ByFile(file) : ByName(look);
 
     private static CheckFinding ByFile(string path)
     {
         using var file = File.OpenRead(path);
-        Span<byte> text = stackalloc byte[LongestPidFile];
-        var length = file.ReadAtLeast(text, LongestPidFile, throwOnEndOfStream: false);
+        Span<byte> text = stackalloc byte[MaxPidFileLength];
+        var length = file.ReadAtLeast(text, MaxPidFileLength, throwOnEndOfStream: false);
         if (!int.TryParse(Encoding.ASCII.GetString(text[..length]).Trim(), NumberStyles.None,
             CultureInfo.InvariantCulture, out var process) || process <= 0)
             return CheckFinding.Bad(CheckResultMessages.ProcessCheckPidFileInvalid(path));
@@ -35,7 +35,7 @@ internal sealed class ProcessCheck : ICheckKind
         };
     }
 
-    private static CheckFinding ByName(CheckLook look)
+    private static CheckFinding ByName(CheckAttempt look)
     {
         var name = look.Parameter(CheckParameters.Name);
         var least = int.Parse(look.Parameter(CheckParameters.LeastProcesses, "1"), CultureInfo.InvariantCulture);
@@ -58,7 +58,7 @@ internal sealed class ProcessCheck : ICheckKind
     {
         if (known == wanted) return true;
         // Longer names are cut off, and a program may have given itself another.
-        if (!wanted.StartsWith(known, StringComparison.Ordinal) && known.Length < LongestName
+        if (!wanted.StartsWith(known, StringComparison.Ordinal) && known.Length < MaxNameLength
             && !known.Contains(wanted, StringComparison.Ordinal)) return false;
         try
         {

@@ -21,7 +21,7 @@ internal sealed class ServiceCheck(
     private readonly Dictionary<string, GroupHistory> byGroup = new(StringComparer.Ordinal);
 
     /// <inheritdoc/>
-    public CheckFinding Look(CheckLook look) =>
+    public CheckFinding Look(CheckAttempt look) =>
         FindFault(look.Check.Group!) is var (fault, history) && !IsOverloaded(history)
             ? CheckFinding.Bad(fault) : CheckFinding.Good(ServiceCheckMessages.ServiceCheckPassed());
 

@@ -10,11 +10,11 @@ namespace Ha.Agent.Health;
 internal sealed class SystemdCheck(SystemdUnit units) : ICheckKind
 {
     /// <inheritdoc/>
-    public CheckFinding Look(CheckLook look)
+    public CheckFinding Look(CheckAttempt look)
     {
         var result = units.Ask(
             new ProgramCall(OperationKind.Monitor, look.Left, look.Started), look.Parameter(CheckParameters.Unit));
-        NotLookedException.ThrowIfWaiting(result.WaitsFor);
+        ProbeNotRunException.ThrowIfWaiting(result.WaitsFor);
         return new CheckFinding(result.Outcome == OperationOutcome.Succeeded, result.Output);
     }
 }

@@ -10,7 +10,7 @@ namespace Ha.Agent.Health;
 internal sealed class TcpCheck : ICheckKind
 {
     /// <inheritdoc/>
-    public CheckFinding Look(CheckLook look)
+    public CheckFinding Look(CheckAttempt look)
     {
         var address = IPAddress.Parse(look.Parameter(CheckParameters.Address));
         var port = int.Parse(look.Parameter(CheckParameters.Port), CultureInfo.InvariantCulture);

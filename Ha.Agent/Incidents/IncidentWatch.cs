@@ -68,7 +68,7 @@ internal sealed class IncidentWatch : IDisposable
     }
 
     /// <summary>Loop: takes a message of another node's tracker.</summary>
-    public void Receive(PeerTold message) => Enqueue(message);
+    public void Receive(SideMessageReceived message) => Enqueue(message);
 
     /// <inheritdoc/>
     public void Dispose()
@@ -136,7 +136,7 @@ internal sealed class IncidentWatch : IDisposable
             case Arrival(var happened, var at):
                 tracker.Observe(happened, at);
                 break;
-            case PeerTold message when Parse(message.Text) is { } state:
+            case SideMessageReceived message when Parse(message.Text) is { } state:
                 tracker.Receive(message.Peer, state);
                 break;
         }
@@ -171,7 +171,8 @@ internal sealed class IncidentWatch : IDisposable
         while (sendingDebt < MaxCharactersPerRound && unsent.TryPeek(out var next))
         {
             var text = JsonSerializer.Serialize(next, IncidentJson.Default.IncidentState);
-            if (text.Length <= TellPeer.LongestText && !post(new TellPeer(peer: null, Topic, text))) return;
+            if (text.Length <= SendSideMessage.MaxTextLength && !post(new SendSideMessage(peer: null, Topic, text)))
+                return;
             sendingDebt += text.Length;
             unsent.Dequeue();
         }

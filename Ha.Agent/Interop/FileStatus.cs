@@ -14,7 +14,7 @@ internal readonly record struct FileStatus(
     int Mode, long Device, long Number, long Length, long Written, long Changed)
 {
     private const int Kind = 0xF000, RegularFile = 0x8000, Directory = 0x4000, Link = 0xA000;
-    private const int MostLinks = 40;
+    private const int MaxLinks = 40;
 
     /// <summary>User id of its owner.</summary>
     public uint Owner { get; init; }
@@ -63,7 +63,7 @@ internal readonly record struct FileStatus(
             var next = name == ".." ? Path.GetDirectoryName(way) ?? "/" : Path.Join(way, name);
             if (Of(next, follow: false) is not { } status) yield break;
             if (name != "..") yield return (next, status);
-            if (status.IsLink && links++ < MostLinks && new FileInfo(next).LinkTarget is { } target)
+            if (status.IsLink && links++ < MaxLinks && new FileInfo(next).LinkTarget is { } target)
             {
                 foreach (var part in target.Split('/', StringSplitOptions.RemoveEmptyEntries).Reverse())
                     rest.Push(part);

@@ -9,7 +9,7 @@ namespace Ha.Agent.Journal;
 /// </summary>
 internal sealed class KnownEvents
 {
-    private const int MostRanges = 64;
+    private const int MaxRanges = 64;
     private readonly Dictionary<string, SortedSet<long>> lives = new(StringComparer.Ordinal);
 
     /// <summary>Notes an event; false when it was noted before, or has no number.</summary>
@@ -23,7 +23,7 @@ internal sealed class KnownEvents
     /// <summary>The numbers of each life as ranges, <c>1-40,57-60</c>; of very many gaps the newest.</summary>
     public Dictionary<string, string> Describe() =>
         lives.ToDictionary(static life => life.Key,
-            static life => string.Join(',', Ranges(life.Value).TakeLast(MostRanges)), StringComparer.Ordinal);
+            static life => string.Join(',', Ranges(life.Value).TakeLast(MaxRanges)), StringComparer.Ordinal);
 
     /// <summary>Whether a description of another journal has an event.</summary>
     public static bool Has(IReadOnlyDictionary<string, string> described, ClusterEvent happened) =>

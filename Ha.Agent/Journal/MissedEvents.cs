@@ -29,8 +29,8 @@ internal sealed class MissedEvents(
     private const int Window = 3000;
 
     private const int Page = 100;
-    private const int MostPages = Window / Page;
-    private const int MostWaiting = 64;
+    private const int MaxPages = Window / Page;
+    private const int MaxWaiting = 64;
 
     // What was said just before the view was agreed on is still on its way then.
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
@@ -40,7 +40,7 @@ internal sealed class MissedEvents(
 
     // Each page is compared with all of them: they are read from the disk once, not while groups move for each page.
     private readonly List<JournalEntry> newest = [];
-    private readonly ConcurrentQueue<PeerTold> heard = new();
+    private readonly ConcurrentQueue<SideMessageReceived> heard = new();
     private readonly AutoResetEvent work = new(initialState: false);
     private readonly ConcurrentDictionary<string, bool> fetched = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> pages = new(StringComparer.Ordinal);
@@ -68,9 +68,9 @@ internal sealed class MissedEvents(
     }
 
     /// <summary>Loop: another node asks, or answers.</summary>
-    public void Hear(PeerTold told)
+    public void Hear(SideMessageReceived told)
     {
-        if (heard.Count >= MostWaiting) return;
+        if (heard.Count >= MaxWaiting) return;
         heard.Enqueue(told);
         work.Set();
     }
@@ -108,7 +108,7 @@ internal sealed class MissedEvents(
         }
     }
 
-    private void Take(PeerTold told)
+    private void Take(SideMessageReceived told)
     {
         MissedEventsMessage? message;
         try
@@ -153,7 +153,7 @@ internal sealed class MissedEvents(
 
         var asked = pages.GetValueOrDefault(peer) + 1;
         pages[peer] = asked;
-        if (kept > 0 && asked < MostPages) Ask(peer);
+        if (kept > 0 && asked < MaxPages) Ask(peer);
     }
 
     // What is older than the oldest that was looked at may be there or not: it is not asked for.
@@ -173,7 +173,7 @@ internal sealed class MissedEvents(
         return newest;
     }
 
-    private void Say(string peer, MissedEventsMessage message) => post(new TellPeer(peer, Topic,
+    private void Say(string peer, MissedEventsMessage message) => post(new SendSideMessage(peer, Topic,
         JsonSerializer.Serialize(message, MissedEventsJson.Default.MissedEventsMessage)));
 }
 

@@ -30,7 +30,7 @@ internal sealed class PeerDirectory(
     private int pending;
 
     /// <summary>Loop: queues a peer's request or response.</summary>
-    public void Receive(PeerTold message)
+    public void Receive(SideMessageReceived message)
     {
         if (Interlocked.Increment(ref pending) > MaxPending) Interlocked.Decrement(ref pending);
         else ThreadPool.QueueUserWorkItem(Handle, message, preferLocal: false);
@@ -71,7 +71,7 @@ internal sealed class PeerDirectory(
         }
     }
 
-    private void Handle(PeerTold message)
+    private void Handle(SideMessageReceived message)
     {
         try
         {

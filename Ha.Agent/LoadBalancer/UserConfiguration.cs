@@ -33,7 +33,7 @@ internal sealed class UserConfiguration
             .ToDictionary(static file => file.Path, static file => file.Hash, StringComparer.Ordinal);
         var added = hashes.Keys.Where(path => path.EndsWith(".cfg", StringComparison.Ordinal)
             && haproxy.Settings.ConfigPaths.Contains(Path.GetDirectoryName(path)));
-        var language = new ConfigurationWords(haproxy.Environment);
+        var language = new ConfigurationTokenizer(haproxy.Environment);
         var result = new UserConfiguration();
         foreach (var path in HaproxyFiles.Parsed(haproxy.Settings.Config).Union(added)
             .Where(path => !haproxy.Layout.Contains(path)))

@@ -5,7 +5,7 @@ namespace Ha.Agent.Logging;
 /// <summary>Heartbeat's line formats (docs/configuration.md).</summary>
 internal static class LogFormat
 {
-    private const int LongestLine = 4000;
+    private const int MaxLineLength = 4000;
 
     /// <summary>A line of a log file, without its end.</summary>
     /// <param name="line">The line.</param>
@@ -36,7 +36,7 @@ internal static class LogFormat
     /// <summary>Text as one line of bounded length: a message must not forge the next line.</summary>
     public static string OneLine(string text)
     {
-        if (text.Length > LongestLine) text = string.Concat(text.AsSpan(0, LongestLine), " …");
+        if (text.Length > MaxLineLength) text = string.Concat(text.AsSpan(0, MaxLineLength), " …");
         return text.AsSpan().ContainsAnyInRange('\0', '\x1F')
             ? string.Create(text.Length, text, static (line, source) =>
             {

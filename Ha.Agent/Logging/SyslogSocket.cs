@@ -14,8 +14,8 @@ internal sealed class SyslogSocket(string path) : IDisposable
 
     /// <summary>Sends one message; null when it was taken, else why not.</summary>
     /// <param name="message">The message, with its priority.</param>
-    /// <param name="patience">How long a full queue is waited for: the kernel holds ten messages or so.</param>
-    public string? Send(string message, TimeSpan patience)
+    /// <param name="timeout">How long a full queue is waited for: the kernel holds ten messages or so.</param>
+    public string? Send(string message, TimeSpan timeout)
     {
         var begin = Stopwatch.GetTimestamp();
         for (var attempt = 1; ;)
@@ -28,7 +28,7 @@ internal sealed class SyslogSocket(string path) : IDisposable
             }
             catch (SocketException full) when (full.SocketErrorCode == SocketError.WouldBlock)
             {
-                var left = patience - Stopwatch.GetElapsedTime(begin);
+                var left = timeout - Stopwatch.GetElapsedTime(begin);
                 if (left <= TimeSpan.Zero) return "its queue is full";
                 socket!.Poll(left, SelectMode.SelectWrite);
             }

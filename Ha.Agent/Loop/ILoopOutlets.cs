@@ -35,7 +35,7 @@ internal interface ILoopOutlets
     void Read(ReadDocument asked);
 
     /// <summary>A program beside the engine of another node says something to its like here.</summary>
-    void Hear(PeerTold told);
+    void Hear(SideMessageReceived told);
 
     /// <summary>These virtual IPs must not be here unless they were started.</summary>
     void Guard(ImmutableArray<string> resources);

@@ -44,8 +44,9 @@ internal sealed class InputQueue : IDisposable
 
     /// <summary>Hands a message to other nodes; answers what is wrong with it, or null.</summary>
     public string? Tell(PeerMessage message) =>
-        message.Text.Length > TellPeer.LongestText ? $"the message exceeds {TellPeer.LongestText} characters"
-            : TryPost(new TellPeer(message.Node, message.Topic, message.Text)) ? null
+        message.Text.Length > SendSideMessage.MaxTextLength
+            ? $"the message exceeds {SendSideMessage.MaxTextLength} characters"
+            : TryPost(new SendSideMessage(message.Node, message.Topic, message.Text)) ? null
             : "too many messages are queued; retry later";
 
     /// <summary>Wakes the loop without an input.</summary>
@@ -64,7 +65,7 @@ internal sealed class InputQueue : IDisposable
             case ShellReported: Interlocked.Decrement(ref reports); break;
             case LoadSampled: Interlocked.Decrement(ref loads); break;
             case PingHeard: Interlocked.Decrement(ref pings); break;
-            case TellPeer: Interlocked.Decrement(ref tellings); break;
+            case SendSideMessage: Interlocked.Decrement(ref tellings); break;
         }
 
         return true;
@@ -79,7 +80,7 @@ internal sealed class InputQueue : IDisposable
         ShellReported => Admit(ref reports, MaxReports),
         LoadSampled => Admit(ref loads, 1),
         PingHeard => Admit(ref pings, MaxPings),
-        TellPeer => Admit(ref tellings, MaxReports),
+        SendSideMessage => Admit(ref tellings, MaxReports),
         _ => true,
     };
 

@@ -8,7 +8,7 @@ namespace Ha.Agent.Loop;
 internal static class RuntimeThreads
 {
     private const string Setting = "System.Threading.ThreadPool.MaxThreads";
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns when they are there. Does nothing in a process without the setting.</summary>
     public static void Make()
@@ -18,13 +18,13 @@ internal static class RuntimeThreads
         var missing = new CountdownEvent(workers);
         // Each holds its thread until all are there, so none of them does the work of two.
         for (var i = 0; i < workers; i++) ThreadPool.UnsafeQueueUserWorkItem(Meet, missing, preferLocal: false);
-        missing.Wait(Longest);
+        missing.Wait(MaxWait);
         using var timer = new Timer(static _ => { }, null, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
     }
 
     private static void Meet(CountdownEvent missing)
     {
         missing.Signal();
-        missing.Wait(Longest);
+        missing.Wait(MaxWait);
     }
 }

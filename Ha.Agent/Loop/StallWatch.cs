@@ -13,7 +13,7 @@ namespace Ha.Agent.Loop;
 /// <param name="isExcused">Whether the other nodes expect a pause: then it says nothing about the deadtime.</param>
 internal sealed class StallWatch(TimeSpan keepalive, TimeSpan deadtime, Func<bool> isExcused)
 {
-    private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan MinDuration = TimeSpan.FromMilliseconds(1);
 
     private readonly TimeSpan threshold = Threshold(keepalive, deadtime);
     private MonotonicTime expected = MonotonicTime.Never;
@@ -37,7 +37,7 @@ internal sealed class StallWatch(TimeSpan keepalive, TimeSpan deadtime, Func<boo
     {
         var late = expected == MonotonicTime.Never ? TimeSpan.Zero : now.Monotonic - expected;
         expected = now.Monotonic;
-        if (late >= Shortest && !isExcused()) Pauses.Record(now, late);
+        if (late >= MinDuration && !isExcused()) Pauses.Record(now, late);
         return late > threshold ? late : TimeSpan.Zero;
     }
 

@@ -18,7 +18,7 @@ internal sealed unsafe class SerialLine : IMedium
     private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(50);
 
     // After so long without a byte that leaves, what waits in the driver is too old to be sent.
-    private static readonly TimeSpan LongestBlock = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxBlock = TimeSpan.FromSeconds(2);
 
     private readonly SerialMedium definition;
     private readonly string name;
@@ -192,7 +192,7 @@ internal sealed unsafe class SerialLine : IMedium
     private void Wait(SerialPort open, MonotonicTime now)
     {
         lookAt = now + LookAgain;
-        if (now - movedAt <= queue.TimeOf(length) + LongestBlock) return;
+        if (now - movedAt <= queue.TimeOf(length) + MaxBlock) return;
         Libc.FlushTerminal(open.Descriptor);
         (written, isInDriver, isStuck) = (length, false, true);
     }

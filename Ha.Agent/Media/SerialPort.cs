@@ -12,7 +12,7 @@ internal sealed unsafe class SerialPort : IDisposable
 {
     private const uint IgnoreBreak = 1, IgnoreCarriageReturn = 0x80;
     private const uint EightBits = 0x30, Receiver = 0x80, IgnoreCarrier = 0x800, RequestToSend = 0x80000000;
-    private const int LeastBytes = 6, Patience = 5; // VMIN, VTIME
+    private const int MinBytes = 6, WaitTimeout = 5; // VMIN, VTIME
 
     private readonly SerialLock held;
 
@@ -56,8 +56,8 @@ internal sealed unsafe class SerialPort : IDisposable
         line.Local = 0;
         line.Control = Speed(baud) | EightBits | Receiver | IgnoreCarrier | RequestToSend;
         line.Discipline = 0;
-        line.Characters[LeastBytes] = 1;
-        line.Characters[Patience] = 0;
+        line.Characters[MinBytes] = 1;
+        line.Characters[WaitTimeout] = 0;
         errno = Libc.WriteAttributes(descriptor, line);
         if (errno == Errno.None) Libc.FlushTerminal(descriptor);
         return errno;

@@ -13,7 +13,7 @@ namespace Ha.Agent.Netlink;
 internal sealed class AwaitedNeighbours(RouteSocket routes, FrameSocket frames)
 {
     /// <summary>How many hosts are asked for together.</summary>
-    public const int Most = 64;
+    public const int MaxCount = 64;
 
     // After the first question: a switch may not yet forward when it gives the carrier.
     private static readonly TimeSpan[] Pauses =
@@ -57,7 +57,7 @@ internal sealed class AwaitedNeighbours(RouteSocket routes, FrameSocket frames)
     private void Ask(int index)
     {
         if (routes.FindInterface(index) is not { HardwareAddress.IsEmpty: false } link) return;
-        foreach (var address in routes.ListAwaitedNeighbours(index).Take(Most))
+        foreach (var address in routes.ListAwaitedNeighbours(index).Take(MaxCount))
         {
             // What cannot be sent is asked by the kernel a little later.
             if (routes.FindNextHop(address, index) is { } hop)

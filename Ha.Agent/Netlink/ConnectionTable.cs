@@ -43,7 +43,7 @@ internal sealed class ConnectionTable : IDisposable
     private const int JumpBytes = 4;
 
     /// <summary>With more addresses the kernel tells all connections, and they are chosen here.</summary>
-    private const int MostFiltered = 64;
+    private const int MaxFiltered = 64;
 
     private readonly NetlinkSocket socket = new(NetlinkSocket.SocketDiagnosis);
     private readonly NatTable translated = new();
@@ -182,9 +182,9 @@ internal sealed class ConnectionTable : IDisposable
         question[1] = Tcp;
         MemoryMarshal.Write(question[4..], states);
         var message = socket.Begin(ByFamily, NetlinkSocket.Dump, question);
-        if (addresses.Count <= MostFiltered)
+        if (addresses.Count <= MaxFiltered)
         {
-            Span<byte> filter = stackalloc byte[MostFiltered * (ConditionBytes + 16 + JumpBytes)];
+            Span<byte> filter = stackalloc byte[MaxFiltered * (ConditionBytes + 16 + JumpBytes)];
             message.Add(FilterAttribute, filter[..WriteFilter(filter, addresses, side)]);
         }
 

@@ -21,7 +21,7 @@ internal static class NeighbourFrames
     /// <summary>Where an ARP packet begins in its frame, and an IPv6 header.</summary>
     public const int EthernetHeader = 14;
 
-    private const int ShortestFrame = 60;
+    private const int MinFrameLength = 60;
     private const int Ip6Header = 40;
     private const byte Icmp6 = 58;
     private const byte OverrideFlag = 0x20;
@@ -89,7 +89,7 @@ internal static class NeighbourFrames
 
     private static byte[] Arp(ReadOnlySpan<byte> mac, ushort operation, IPAddress source, IPAddress target)
     {
-        var frame = new byte[ShortestFrame];
+        var frame = new byte[MinFrameLength];
         var span = frame.AsSpan();
         span[..6].Fill(0xFF);
         mac.CopyTo(span[6..]);

@@ -25,14 +25,14 @@ internal sealed class PeerSolicitor : IDisposable
     /// </summary>
     public static readonly TimeSpan Fresh = TimeSpan.FromSeconds(60);
 
-    private static readonly TimeSpan ShortestInterval = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan LongestInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MinInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MaxInterval = TimeSpan.FromSeconds(1);
 
     private readonly RouteSocket routes;
     private readonly FrameSocket socket = new("ARP requests");
     private readonly ImmutableArray<PeerOnMedium?> peers;
     private readonly TimeSpan interval;
-    private readonly TimeSpan patience;
+    private readonly TimeSpan timeout;
 
     /// <param name="media">The media in the order of ha.cf; only the unicast ones have a peer to ask for.</param>
     /// <param name="keepalive">Time between two heartbeats.</param>
@@ -41,9 +41,9 @@ internal sealed class PeerSolicitor : IDisposable
     public PeerSolicitor(ImmutableArray<MediumDefinition> media, TimeSpan keepalive, RouteSocket routes)
     {
         this.routes = routes;
-        interval = keepalive < ShortestInterval ? ShortestInterval
-            : keepalive > LongestInterval ? LongestInterval : keepalive;
-        patience = keepalive * 2;
+        interval = keepalive < MinInterval ? MinInterval
+            : keepalive > MaxInterval ? MaxInterval : keepalive;
+        timeout = keepalive * 2;
         peers =
         [
             .. media.Select(medium => medium is UnicastMedium unicast && IPAddress.TryParse(unicast.Peer, out var peer)
@@ -67,7 +67,7 @@ internal sealed class PeerSolicitor : IDisposable
     {
         foreach (var peer in peers)
         {
-            if (peer is null || now - peer.LastHeard < patience) continue;
+            if (peer is null || now - peer.LastHeard < timeout) continue;
             if (!peer.Silent)
             {
                 peer.Silent = true;

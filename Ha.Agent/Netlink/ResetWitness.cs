@@ -11,11 +11,11 @@ namespace Ha.Agent.Netlink;
 internal sealed unsafe class ResetWitness : IDisposable
 {
     /// <summary>So many connections are looked at.</summary>
-    public const int MostConnections = 8;
+    public const int MaxConnections = 8;
 
     private const ushort AllProtocols = 0x0300; // ETH_P_ALL in network order
     private const int SeenBytes = 96;
-    private const int MostPackets = 256;
+    private const int MaxPackets = 256;
     private const int SixHeaderBytes = 40;
     private const byte Outgoing = 4;
     private const byte Tcp = 6;
@@ -27,10 +27,10 @@ internal sealed unsafe class ResetWitness : IDisposable
     private readonly int descriptor;
     private bool anyReset;
 
-    /// <param name="connections">The connections, at most <see cref="MostConnections"/>.</param>
+    /// <param name="connections">The connections, at most <see cref="MaxConnections"/>.</param>
     public ResetWitness(IEnumerable<ClientConnection> connections)
     {
-        this.connections = [.. connections.Take(MostConnections)];
+        this.connections = [.. connections.Take(MaxConnections)];
         // Without network headers, whatever the link is; protocol 0: nothing is heard before the filter is there.
         descriptor = Libc.Socket(Libc.Packet, Libc.Datagram | Libc.NonBlocking | Libc.SocketCloseOnExec, 0);
         if (descriptor < 0) return;
@@ -45,7 +45,7 @@ internal sealed unsafe class ResetWitness : IDisposable
     public bool SeesNoReset()
     {
         Span<byte> packet = stackalloc byte[SeenBytes];
-        for (var i = 0; i < MostPackets && TryTake(packet, out var length, out var isOutgoing); i++)
+        for (var i = 0; i < MaxPackets && TryTake(packet, out var length, out var isOutgoing); i++)
             Judge(packet[..length], isOutgoing);
         return answered.Count > 0 && !anyReset;
     }

@@ -7,9 +7,9 @@ namespace Ha.Agent.Netlink;
 internal sealed unsafe partial class RouteSocket
 {
     /// <summary>Orders in one call: their answers fit into what a socket holds by default.</summary>
-    public const int MostTogether = 64;
+    public const int MaxTogether = 64;
 
-    private readonly byte[] orders = new byte[MostTogether * RequestBytes];
+    private readonly byte[] orders = new byte[MaxTogether * RequestBytes];
 
     /// <summary>Puts addresses on interfaces, in their order.</summary>
     /// <returns>Of each: 0, also when it is there already; else the error number.</returns>
@@ -29,9 +29,9 @@ internal sealed unsafe partial class RouteSocket
     private int[] Change(ushort type, ushort flags, IReadOnlyList<VipClaim> claims, int forgiven)
     {
         var errors = new int[claims.Count];
-        for (var begin = 0; begin < claims.Count; begin += MostTogether)
+        for (var begin = 0; begin < claims.Count; begin += MaxTogether)
         {
-            var count = Math.Min(MostTogether, claims.Count - begin);
+            var count = Math.Min(MaxTogether, claims.Count - begin);
             var first = sequence + 1;
             var length = 0;
             for (var i = 0; i < count; i++)

@@ -115,7 +115,7 @@ internal static class HaproxyAgent
         while (true)
         {
             var look = control.Look(settings.CheckTimeout, through: true);
-            if (!look.IsLate || call.Limit - call.Left >= HaproxyInstance.LongestLateness
+            if (!look.IsLate || call.Limit - call.Left >= HaproxyInstance.MaxLateness
                 || call.Left <= settings.CheckTimeout * 2) return look.Result;
         }
     }

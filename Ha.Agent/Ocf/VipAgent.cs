@@ -63,7 +63,7 @@ internal static class VipAgent
         </resource-agent>
         """;
 
-    private const int LongestLabel = 15;
+    private const int MaxLabelLength = 15;
 
     /// <summary>
     /// The process that would repeat the announcement ends with the start: so it is repeated while it lasts.
@@ -124,7 +124,7 @@ internal static class VipAgent
 
         if (label.Length > 0 && (nic.Length == 0 || !isV4)) return "iflabel requires nic and an IPv4 address";
         var full = label.Length > 0 ? $"{nic}:{label}" : null;
-        if (full?.Length > LongestLabel) return $"the label '{full}' is longer than {LongestLabel} characters";
+        if (full?.Length > MaxLabelLength) return $"the label '{full}' is longer than {MaxLabelLength} characters";
         if (broadcast.Length > 0 && (!IPAddress.TryParse(broadcast, out var highest)
             || highest.AddressFamily != AddressFamily.InterNetwork))
         {

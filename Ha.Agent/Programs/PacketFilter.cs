@@ -8,7 +8,7 @@ namespace Ha.Agent.Programs;
 internal static class PacketFilter
 {
     private const string Program = "/usr/sbin/nft";
-    private const int MostListed = 64 * 1024;
+    private const int MaxListed = 64 * 1024;
     private static readonly string[] Variables = ["PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LANG=C"];
 
     /// <summary>Why it cannot be run; null: it can.</summary>
@@ -25,7 +25,7 @@ internal static class PacketFilter
         {
             using var input = ProgramInput.Of(script);
             var errno = ChildProcess.Start(Program, ["-f", "-"], Variables, out var child,
-                excerpt: new OutputExcerpt(MostListed), input: input);
+                excerpt: new OutputExcerpt(MaxListed), input: input);
             if (child is null) return $"{Program} could not be started: {Errno.Text(errno)}";
             using (child)
             {

@@ -21,7 +21,7 @@ internal sealed class RunningScripts(string path) : IDisposable
     /// <summary>Length of a line with its end; a longer command is cut.</summary>
     internal const int LineBytes = 256;
 
-    private static readonly TimeSpan LongestEnd = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxEnd = TimeSpan.FromSeconds(2);
     private static readonly byte[] NoLine = Line("");
 
     private readonly Lock gate = new();
@@ -143,7 +143,7 @@ internal sealed class RunningScripts(string path) : IDisposable
     private static unsafe void AwaitEnd(int exit)
     {
         var entry = new PollEntry { Descriptor = exit, Events = Libc.PollIn };
-        _ = Libc.Poll(&entry, 1, (int)LongestEnd.TotalMilliseconds);
+        _ = Libc.Poll(&entry, 1, (int)MaxEnd.TotalMilliseconds);
         _ = Libc.Close(exit);
     }
 

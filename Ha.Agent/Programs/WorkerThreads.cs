@@ -11,7 +11,7 @@ namespace Ha.Agent.Programs;
 /// </summary>
 internal sealed class WorkerThreads : IDisposable
 {
-    private static readonly TimeSpan LongestEnd = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan MaxEnd = TimeSpan.FromSeconds(3);
 
     private readonly string name;
     private readonly int most;
@@ -61,7 +61,7 @@ internal sealed class WorkerThreads : IDisposable
         lock (gate) begun = [.. threads];
         foreach (var thread in begun)
         {
-            var left = LongestEnd - Stopwatch.GetElapsedTime(begin);
+            var left = MaxEnd - Stopwatch.GetElapsedTime(begin);
             thread.Join(left > TimeSpan.Zero ? left : TimeSpan.Zero);
         }
     }

@@ -60,7 +60,7 @@ internal sealed record HaproxySetup(string Config, ImmutableArray<string> Enviro
 
     private IEnumerable<List<string>> Lines()
     {
-        var language = new ConfigurationWords(Environment);
+        var language = new ConfigurationTokenizer(Environment);
         return HaproxyFiles.Lines(HaproxyFiles.Parsed(Config)).Select(language.Cut)
             .Where(words => words.Count > 0 && !language.Change(words));
     }

@@ -10,7 +10,7 @@ internal static class HostServices
     /// <summary>The services of this product, in the order in which they start.</summary>
     public static readonly string[] Own = ["ha-agent.service", "ha-api.service", "ha-web.service"];
 
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan CommandTimeout = TimeSpan.FromMinutes(3);
 
     /// <summary>Whether systemd runs this host.</summary>
     public static bool HasSystemd => Directory.Exists("/run/systemd/system");
@@ -50,9 +50,9 @@ internal static class HostServices
             using var process = Process.Start(start)!;
             var output = process.StandardOutput.ReadToEndAsync();
             var error = process.StandardError.ReadToEndAsync();
-            if (process.WaitForExit(Longest)) return (process.ExitCode, output.Result + error.Result);
+            if (process.WaitForExit(CommandTimeout)) return (process.ExitCode, output.Result + error.Result);
             process.Kill(entireProcessTree: true);
-            throw new SetupException($"{program} timed out after {Words.Duration(Longest)} and was killed");
+            throw new SetupException($"{program} timed out after {ValueText.Duration(CommandTimeout)} and was killed");
         }
         catch (System.ComponentModel.Win32Exception e)
         {

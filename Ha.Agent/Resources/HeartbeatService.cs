@@ -20,15 +20,15 @@ internal sealed class HeartbeatService(
     : IAgentClass
 {
     /// <summary>How often a script is asked after a start until it is taken for one that cannot tell.</summary>
-    internal const int MostQuestions = 3;
+    internal const int MaxQuestions = 3;
 
     /// <summary>
     /// Heartbeat's rule for a stop that fails: after so many the status decides, whatever it is worth.
     /// </summary>
-    internal const int MostFailedStops = 3;
+    internal const int MaxFailedStops = 3;
 
     /// <summary>A status that takes longer before a start is passed over.</summary>
-    private static readonly TimeSpan LongestQuestion = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan MaxQuestion = TimeSpan.FromSeconds(20);
 
     /// <summary>What to write so that a script's service is watched.</summary>
     public const string Advice = "make its `status` action print `running` or `stopped`";
@@ -70,7 +70,7 @@ internal sealed class HeartbeatService(
 
         // It was asked often enough since its start.
         private bool HasNoStatus =>
-            !IsTrusted && !Service.HasToldRunning && Service.Unanswered >= MostQuestions;
+            !IsTrusted && !Service.HasToldRunning && Service.Unanswered >= MaxQuestions;
 
         private bool KnowsStatus
         {
@@ -148,7 +148,7 @@ internal sealed class HeartbeatService(
             // What needed a while after its first start needs it after the next one, too.
             if (Service.HasToldRunning && (Service.HasToldSinceStart || Service.Age / 2 >= Service.ReadyAfter))
                 return answer;
-            if (!Service.HasToldRunning && ++Service.Unanswered == MostQuestions) Owner.Started.Keep();
+            if (!Service.HasToldRunning && ++Service.Unanswered == MaxQuestions) Owner.Started.Keep();
             return HasNoStatus ? Unwatched()
                 : OperationResult.Succeeded($"The script does not report `running` yet; output: {answer.Output}");
         }
@@ -163,7 +163,7 @@ internal sealed class HeartbeatService(
 
             var result = Owner.Scripts.Run(Call);
             if (result.Outcome == OperationOutcome.Failed && result.WaitsFor.IsNone
-                && ++Service.FailedStops >= MostFailedStops
+                && ++Service.FailedStops >= MaxFailedStops
                 && !IsTrusted && Ask().Outcome == OperationOutcome.NotRunning)
             {
                 result = OperationResult.Succeeded($"{result.Output} The script does not report `running`, "
@@ -178,7 +178,7 @@ internal sealed class HeartbeatService(
 
         private OperationResult Ask()
         {
-            var question = Call.Part(OperationKind.Probe, LongestQuestion);
+            var question = Call.Part(OperationKind.Probe, MaxQuestion);
             var answer = Owner.Scripts.Run(question);
             if (question.Program is { } program) Call.Ran(program);
             return answer;

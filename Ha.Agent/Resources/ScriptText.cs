@@ -9,11 +9,11 @@ namespace Ha.Agent.Resources;
 /// </summary>
 internal static partial class ScriptText
 {
-    private const int MostBytes = 256 * 1024;
+    private const int MaxBytes = 256 * 1024;
     private const int DeepestInclude = 2;
 
     /// <summary>Milliseconds for one look at one line.</summary>
-    private const int Patience = 1000;
+    private const int WaitTimeout = 1000;
 
     private static readonly string[] Talkers =
         ["echo", "printf", "print", "logger", "log", "ha_log", "ha_debug", "test", "[", "[[", "case", "if", "elif",
@@ -69,7 +69,7 @@ internal static partial class ScriptText
     {
         try
         {
-            if (FileKind.Of(path) != FileKind.Regular || new FileInfo(path).Length > MostBytes) return null;
+            if (FileKind.Of(path) != FileKind.Regular || new FileInfo(path).Length > MaxBytes) return null;
             var text = File.ReadAllText(path);
             return text.Contains('\0', StringComparison.Ordinal) ? null : text;
         }
@@ -79,31 +79,31 @@ internal static partial class ScriptText
         }
     }
 
-    [GeneratedRegex(@"(^|\s)#.*$", RegexOptions.ExplicitCapture, Patience)]
+    [GeneratedRegex(@"(^|\s)#.*$", RegexOptions.ExplicitCapture, WaitTimeout)]
     private static partial Regex Comment();
 
-    [GeneratedRegex(@"\bstatus\b", RegexOptions.ExplicitCapture, Patience)]
+    [GeneratedRegex(@"\bstatus\b", RegexOptions.ExplicitCapture, WaitTimeout)]
     private static partial Regex Word();
 
     // What a script says of its usage is no branch.
-    [GeneratedRegex(@"\b(echo|printf|print|[Uu]sage|USAGE)\b.*$", RegexOptions.ExplicitCapture, Patience)]
+    [GeneratedRegex(@"\b(echo|printf|print|[Uu]sage|USAGE)\b.*$", RegexOptions.ExplicitCapture, WaitTimeout)]
     private static partial Regex Speech();
 
-    [GeneratedRegex(@"(^|[\s|(:;""'*])(status\*?|stat\*)[""']?\s*(\||\))", RegexOptions.ExplicitCapture, Patience)]
+    [GeneratedRegex(@"(^|[\s|(:;""'*])(status\*?|stat\*)[""']?\s*(\||\))", RegexOptions.ExplicitCapture, WaitTimeout)]
     private static partial Regex Branch();
 
-    [GeneratedRegex(@"(=|==|=~|\beq)\s*[""']?x?status\b", RegexOptions.ExplicitCapture, Patience)]
+    [GeneratedRegex(@"(=|==|=~|\beq)\s*[""']?x?status\b", RegexOptions.ExplicitCapture, WaitTimeout)]
     private static partial Regex Comparison();
 
-    [GeneratedRegex(@"^\s*(\.|source)\s+[""']?(?<file>/[^\s;""'$]+)", RegexOptions.ExplicitCapture, Patience)]
+    [GeneratedRegex(@"^\s*(\.|source)\s+[""']?(?<file>/[^\s;""'$]+)", RegexOptions.ExplicitCapture, WaitTimeout)]
     private static partial Regex Include();
 
-    [GeneratedRegex(@"\b(?<name>[A-Za-z_]\w*)=[""']?\$\{?[1-9@*]", RegexOptions.ExplicitCapture, Patience)]
+    [GeneratedRegex(@"\b(?<name>[A-Za-z_]\w*)=[""']?\$\{?[1-9@*]", RegexOptions.ExplicitCapture, WaitTimeout)]
     private static partial Regex Assignment();
 
-    [GeneratedRegex(@";|&&|\|\||\||\bthen\b|\bdo\b|\belse\b|\)", RegexOptions.ExplicitCapture, Patience)]
+    [GeneratedRegex(@";|&&|\|\||\||\bthen\b|\bdo\b|\belse\b|\)", RegexOptions.ExplicitCapture, WaitTimeout)]
     private static partial Regex Statement();
 
-    [GeneratedRegex(@"\$\{?(?<name>\w+|@|\*)", RegexOptions.ExplicitCapture, Patience)]
+    [GeneratedRegex(@"\$\{?(?<name>\w+|@|\*)", RegexOptions.ExplicitCapture, WaitTimeout)]
     private static partial Regex Use();
 }

@@ -21,7 +21,7 @@ namespace Ha.Agent.Resources;
 /// <param name="boot">Id of this boot of the machine: after another one nothing of it is true.</param>
 internal sealed class StartedScripts(string? path = null, string boot = "")
 {
-    private const int MostBytes = 1024 * 1024;
+    private const int MaxBytes = 1024 * 1024;
     private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     private readonly Lock gate = new();
@@ -92,7 +92,7 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
         if (path is null) return found;
         try
         {
-            if (DurableFile.Read(path, MostBytes) is not { } content
+            if (DurableFile.Read(path, MaxBytes) is not { } content
                 || JsonSerializer.Deserialize(content, StartedJson.Default.StartedScriptsFile) is not { } file
                 || file.Boot != boot) return found;
             foreach (var one in file.Scripts)

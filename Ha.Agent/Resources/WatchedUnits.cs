@@ -18,7 +18,7 @@ namespace Ha.Agent.Resources;
 internal sealed class WatchedUnits : IAgentClass, IDisposable
 {
     /// <summary>How long a restart or stop by an administrator may take before the cluster runs a monitor.</summary>
-    private static readonly TimeSpan LongestJob = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxJob = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan BetweenQueries = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Idle = TimeSpan.FromHours(1);
@@ -71,7 +71,7 @@ internal sealed class WatchedUnits : IAgentClass, IDisposable
             LoopCalls.Signal(wake);
         }
 
-        if (thread.Join(LongestJob)) wake.Dispose();
+        if (thread.Join(MaxJob)) wake.Dispose();
     }
 
     private void Want(string resource, UnitState[] units)
@@ -139,11 +139,11 @@ internal sealed class WatchedUnits : IAgentClass, IDisposable
     // systemd may not have seen the end yet, and a restart or an upgrade in place brings a new main process.
     private void Judge(MainProcess process, MonotonicTime since)
     {
-        var call = new ProgramCall(OperationKind.Probe, LongestJob, static _ => { });
+        var call = new ProgramCall(OperationKind.Probe, MaxJob, static _ => { });
         var unit = systemd.Show(call, [process.Unit], out var states) is null ? states[0] : null;
         var goesOn = unit is { IsRunning: true, HasJob: false } && unit.MainProcess != process.Id;
         if (!goesOn && unit is null or { IsRunning: true } or { HasJob: true }
-            && LoopClocks.Monotonic - since < LongestJob) return;
+            && LoopClocks.Monotonic - since < MaxJob) return;
         ended.Remove(process);
         lock (gate)
         {

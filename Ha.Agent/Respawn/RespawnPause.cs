@@ -11,10 +11,10 @@ internal sealed class RespawnPause
     /// <summary>Exit code that says: do not start me again.</summary>
     public const int Enough = 100;
 
-    private const int MostDoublings = 9;
+    private const int MaxDoublings = 9;
     private static readonly TimeSpan ShortLife = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan First = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(5);
 
     private int shortLives;
 
@@ -24,9 +24,9 @@ internal sealed class RespawnPause
     public TimeSpan? After(ChildExit? exit, TimeSpan life)
     {
         if (exit is { End: ChildEnd.Exited, Code: Enough }) return null;
-        shortLives = life < ShortLife ? Math.Min(shortLives + 1, MostDoublings + 1) : 0;
+        shortLives = life < ShortLife ? Math.Min(shortLives + 1, MaxDoublings + 1) : 0;
         var pause = First * (1 << Math.Max(0, shortLives - 1));
-        return pause < Longest ? pause : Longest;
+        return pause < MaxPause ? pause : MaxPause;
     }
 
     /// <summary>Whether a failfast program has died: by a signal or with a failure.</summary>

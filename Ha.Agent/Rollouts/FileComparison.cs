@@ -41,7 +41,7 @@ internal static class FileComparison
             return difference with
             {
                 Lines = shown,
-                Remark = shown.Length < all.Length || all.Length == LineDifference.Most ? "the diff is truncated"
+                Remark = shown.Length < all.Length || all.Length == LineDifference.MaxLines ? "the diff is truncated"
                     : !all.IsEmpty ? null
                     : old is null || next is null ? "the file is empty" : "only the final line break differs",
             };

@@ -35,7 +35,7 @@ internal sealed class FileSets : IDisposable
     private readonly RolloutContext _context;
     private readonly RolloutNode _node;
     private readonly RolloutThreads _threads = new();
-    private readonly Inbox<PeerTold> _inbox = new();
+    private readonly Inbox<SideMessageReceived> _inbox = new();
     private volatile ClusterSnapshot? _snapshot;
     private int _inboxCount;
 
@@ -56,7 +56,7 @@ internal sealed class FileSets : IDisposable
         _node = new RolloutNode(_context, warn);
 
         void Send(string peer, Packet packet) =>
-            post(new TellPeer(peer, Topic, JsonSerializer.Serialize(packet, RolloutJson.Default.Packet))
+            post(new SendSideMessage(peer, Topic, JsonSerializer.Serialize(packet, RolloutJson.Default.Packet))
             {
                 IsConfidential = true,
             });
@@ -115,7 +115,7 @@ internal sealed class FileSets : IDisposable
     }
 
     /// <summary>Loop: takes a peer's message. It is dropped while too many are queued; the peer repeats it.</summary>
-    public void Receive(PeerTold message)
+    public void Receive(SideMessageReceived message)
     {
         if (Volatile.Read(ref _inboxCount) >= MaxInbox) return;
         Interlocked.Increment(ref _inboxCount);

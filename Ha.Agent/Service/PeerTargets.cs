@@ -24,7 +24,7 @@ internal sealed class PeerTargets(Func<ClusterInput, bool> post) : IDisposable
     public void Dispose() => network.Dispose();
 
     /// <summary>Stores a peer's announcement. Ignores other topics.</summary>
-    public void Receive(PeerTold message) => announcements.Receive(message);
+    public void Receive(SideMessageReceived message) => announcements.Receive(message);
 
     /// <summary>Announces the ports that this node serves on any address.</summary>
     public void Announce(ClusterSnapshot cluster, IEnumerable<ProbeTarget> wildcards)

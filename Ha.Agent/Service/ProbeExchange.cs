@@ -31,7 +31,7 @@ internal sealed class ProbeExchange
     {
         MonotonicTime Now() => new(clock().UtcTicks / TimeSpan.TicksPerMicrosecond);
         probes = new(ProbesTopic, ServiceJson.Default.ImmutableArrayServiceProbe, static probe => probe.From,
-            message => post(WithTime((TellPeer)message, clock())), ProbeTarget.Max) { Clock = Now };
+            message => post(WithTime((SendSideMessage)message, clock())), ProbeTarget.Max) { Clock = Now };
         looks = new(LooksTopic, HaJson.Default.ImmutableArrayClientLook, static look => look.From, post)
         {
             Clock = Now,
@@ -42,7 +42,7 @@ internal sealed class ProbeExchange
     public ImmutableArray<ServiceProbe> Own => probes.Own;
 
     /// <summary>Stores a peer's results. Ignores other topics and invalid messages.</summary>
-    public void Receive(PeerTold message, DateTimeOffset receivedAt)
+    public void Receive(SideMessageReceived message, DateTimeOffset receivedAt)
     {
         looks.Receive(message);
         if (message.Topic != ProbesTopic) return;
@@ -51,7 +51,7 @@ internal sealed class ProbeExchange
             if (JsonSerializer.Deserialize(message.Text, ServiceJson.Default.ProbeMessage)
                 is not { Probes.ValueKind: JsonValueKind.Array } body) return;
             offsets[message.Peer] = Settle(offsets.GetValueOrDefault(message.Peer), receivedAt - body.SentAt);
-            probes.Receive(new PeerTold(message.Peer, message.Topic, body.Probes.GetRawText()));
+            probes.Receive(new SideMessageReceived(message.Peer, message.Topic, body.Probes.GetRawText()));
         }
         catch (JsonException)
         {
@@ -93,10 +93,10 @@ internal sealed class ProbeExchange
     /// <summary>One result for each group and probing member, in the format of older nodes.</summary>
     public ImmutableArray<ClientLook> Looks(ClusterSnapshot cluster) => looks.All(cluster);
 
-    private static TellPeer WithTime(TellPeer message, DateTimeOffset now)
+    private static SendSideMessage WithTime(SendSideMessage message, DateTimeOffset now)
     {
         using var list = JsonDocument.Parse(message.Text);
-        return new TellPeer(message.Peer, message.Topic,
+        return new SendSideMessage(message.Peer, message.Topic,
             JsonSerializer.Serialize(new ProbeMessage(now, list.RootElement), ServiceJson.Default.ProbeMessage));
     }
 

@@ -32,7 +32,7 @@ internal sealed class ProbePlanner(
     private Dictionary<string, ExpectedPorts> expected = [];
 
     /// <summary>Stores a peer's announcement. Ignores other topics.</summary>
-    public void Receive(PeerTold message)
+    public void Receive(SideMessageReceived message)
     {
         announcements.Receive(message);
         peers.Receive(message);

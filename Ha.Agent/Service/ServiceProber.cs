@@ -21,7 +21,7 @@ internal sealed class ServiceProber : IDisposable
 
     private readonly DateTimeOffset startedAt = DateTimeOffset.UtcNow;
     private readonly long startedTimestamp = Stopwatch.GetTimestamp();
-    private readonly ConcurrentQueue<(PeerTold Message, DateTimeOffset At)> inbox = new();
+    private readonly ConcurrentQueue<(SideMessageReceived Message, DateTimeOffset At)> inbox = new();
     private readonly Publication publication;
     private readonly Shortages shortages;
     private readonly ProbeExchange exchange;
@@ -53,7 +53,7 @@ internal sealed class ServiceProber : IDisposable
     public void Probe(ImmutableArray<ProbeTarget> targets) => plan = new Plan(targets);
 
     /// <summary>Loop: queues a peer's results; false if the message has another topic.</summary>
-    public bool Takes(PeerTold message)
+    public bool Takes(SideMessageReceived message)
     {
         if (message.Topic is not (ProbeExchange.ProbesTopic or ProbeExchange.LooksTopic)) return false;
         if (inbox.Count < MaxInbox) inbox.Enqueue((message, Now()));

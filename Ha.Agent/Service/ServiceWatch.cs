@@ -47,7 +47,7 @@ internal sealed class ServiceWatch : IDisposable
     private readonly SharedList<ServiceFinding> findings;
     private readonly SharedList<EmptyBackend> backends;
     private readonly SharedList<DownServer> servers;
-    private readonly ConcurrentQueue<PeerTold> inbox = new();
+    private readonly ConcurrentQueue<SideMessageReceived> inbox = new();
     private readonly ManualResetEvent closed = new(initialState: false);
     private readonly TimeSpan interval;
     private readonly DefectGuard guard;
@@ -83,7 +83,7 @@ internal sealed class ServiceWatch : IDisposable
     public void AddSource(Func<IEnumerable<ServiceFinding>> source) => furtherSources = [.. furtherSources, source];
 
     /// <summary>Loop: queues a peer's observations; false if the message has another topic.</summary>
-    public bool Takes(PeerTold message)
+    public bool Takes(SideMessageReceived message)
     {
         if (message.Topic is not (EmptyBackends or DownServers or ServiceFindings or ProbePlanner.Topic
             or PeerTargets.Topic))

@@ -36,7 +36,7 @@ internal sealed class SharedList<T>(string topic, JsonTypeInfo<ImmutableArray<T>
     public ImmutableArray<T> Own { get; private set; } = [];
 
     /// <summary>Stores a peer's list. Ignores other topics and invalid messages.</summary>
-    public void Receive(PeerTold message)
+    public void Receive(SideMessageReceived message)
     {
         if (message.Topic != topic) return;
         try
@@ -64,7 +64,7 @@ internal sealed class SharedList<T>(string topic, JsonTypeInfo<ImmutableArray<T>
             || !view.Members.SequenceEqual(lastView.Members);
         (Own, byNode[cluster.Node], lastView) = (items, items, view);
         if (!isChangeUnsent && now < dueAt) return;
-        if (!post(new TellPeer(peer: null, topic, JsonSerializer.Serialize(items, json)))) return;
+        if (!post(new SendSideMessage(peer: null, topic, JsonSerializer.Serialize(items, json)))) return;
         dueAt = isChangeUnsent ? now + RepeatDelay : items.IsEmpty ? MonotonicTime.Never : now + ResendInterval;
         isChangeUnsent = false;
     }

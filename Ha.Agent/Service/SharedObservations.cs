@@ -32,7 +32,7 @@ internal sealed class SharedObservations : IDisposable
     private readonly Func<ClusterInput, bool> post;
     private readonly SharedList<DuplicateAddress> duplicates;
     private readonly SharedList<AlertSender> senders;
-    private readonly ConcurrentQueue<PeerTold> received = new();
+    private readonly ConcurrentQueue<SideMessageReceived> received = new();
     private readonly DefectGuard guard;
     private readonly Lock gate = new();
     private readonly Timer timer;
@@ -71,7 +71,7 @@ internal sealed class SharedObservations : IDisposable
     public void Start() => timer.Change(Interval, Interval);
 
     /// <summary>Loop: takes a peer's message; false if it has another topic.</summary>
-    public bool Takes(PeerTold message)
+    public bool Takes(SideMessageReceived message)
     {
         if (message.Topic == ForeignClaimTopic) detector.RequestSweep();
         else if (message.Topic is not (DuplicatesTopic or SendersTopic)) return false;
@@ -117,7 +117,7 @@ internal sealed class SharedObservations : IDisposable
         senders.Publish(cluster, LocalSender.Advance(cluster.Node) is { } sender ? [sender] : []);
         if (tick < nextForeignClaim || !detector.TakeForeignClaim()) return;
         nextForeignClaim = tick + TicksBetweenForeignClaims;
-        post(new TellPeer(peer: null, ForeignClaimTopic, ""));
+        post(new SendSideMessage(peer: null, ForeignClaimTopic, ""));
     }
 
     private sealed record Lists(ImmutableArray<DuplicateAddress> Duplicates, ImmutableArray<AlertSender> Senders)

@@ -11,7 +11,7 @@ namespace Ha.Agent.State;
 internal sealed class ConfigurationStore : IDisposable
 {
     private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan LongestFlush = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxFlush = TimeSpan.FromSeconds(2);
 
     private readonly string directory;
     private readonly Action<StorageReport> report;
@@ -67,7 +67,7 @@ internal sealed class ConfigurationStore : IDisposable
     {
         ended = true;
         news.Release();
-        if (thread.Join(LongestFlush)) news.Dispose();
+        if (thread.Join(MaxFlush)) news.Dispose();
     }
 
     private void Write()

@@ -10,13 +10,13 @@ namespace Ha.Agent.State;
 /// <param name="bootId">Id of this boot of the machine.</param>
 internal sealed class FullViewFile(string path, string bootId)
 {
-    private const int Longest = 64;
+    private const int MaxBytes = 64;
     private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>The file of this agent, and this boot.</summary>
     /// <param name="runtimeDirectory">The agent's runtime directory.</param>
     public static FullViewFile Of(string runtimeDirectory) => new(Path.Combine(runtimeDirectory, "full-view"),
-        Encoding.ASCII.GetString(DurableFile.Read("/proc/sys/kernel/random/boot_id", Longest) ?? []).Trim());
+        Encoding.ASCII.GetString(DurableFile.Read("/proc/sys/kernel/random/boot_id", MaxBytes) ?? []).Trim());
 
     /// <summary>
     /// Whether an earlier life of the agent has met all others since the boot; not, when the file cannot be read.
@@ -25,7 +25,7 @@ internal sealed class FullViewFile(string path, string bootId)
     {
         try
         {
-            return bootId.Length > 0 && DurableFile.Read(path, Longest) is { } content
+            return bootId.Length > 0 && DurableFile.Read(path, MaxBytes) is { } content
                 && Encoding.ASCII.GetString(content).Trim() == bootId;
         }
         catch (StateException)

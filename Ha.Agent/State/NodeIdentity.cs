@@ -43,7 +43,7 @@ internal sealed class NodeIdentity
         BitConverter.ToUInt64(Uuid.ToByteArray(), 8) ^ BitConverter.ToUInt64(Uuid.ToByteArray()) ^ Generation;
 
     /// <summary>Has it written to the state directory as soon as that can be.</summary>
-    public void Keep(LateFiles files)
+    public void Keep(BackgroundFileWriter files)
     {
         foreach (var (name, content) in unwritten) files.Write(name, content);
     }

@@ -15,7 +15,7 @@ internal static class Reload
     /// With a shorter deadtime the peers may notice: the groups are handed over first. A start takes a tenth of a
     /// second; on a busy disk it may be many times that.
     /// </summary>
-    public static readonly TimeSpan ShortestDeadtime = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan MinDeadtime = TimeSpan.FromSeconds(2);
 
     /// <summary>Why it cannot be done, as a sentence with what to do; null when it can.</summary>
     /// <param name="paths">Where the files are.</param>
@@ -40,9 +40,9 @@ internal static class Reload
 
         if (CheckConfig.Foreign(node, paths.ConfigDirectory, paths.StateDirectory, configuration) is [var foreign, ..])
             return $"not reloaded, because a restarted agent would leave a service unmanaged; {foreign}";
-        if (HeardBy.Refusal(paths.RuntimeDirectory, configuration) is { } alone)
+        if (ActiveMediaFile.Refusal(paths.RuntimeDirectory, configuration) is { } alone)
             return $"not reloaded; {alone}. If no other node is running, use: systemctl restart ha-agent";
-        isUnnoticed = configuration.HaCf.Deadtime >= ShortestDeadtime;
+        isUnnoticed = configuration.HaCf.Deadtime >= MinDeadtime;
         return null;
     }
 }

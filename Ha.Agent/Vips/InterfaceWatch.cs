@@ -18,7 +18,7 @@ namespace Ha.Agent.Vips;
 internal sealed class InterfaceWatch
 {
     /// <summary>Changes of one interface that are told one by one within <see cref="Calm"/>.</summary>
-    public const int MostChanges = 4;
+    public const int MaxChanges = 4;
 
     /// <summary>So long without a change is rest.</summary>
     public static readonly TimeSpan Calm = TimeSpan.FromSeconds(10);
@@ -139,7 +139,7 @@ internal sealed class InterfaceWatch
         if (now - one.ChangedAt > Calm) one.Changes = 0;
         one.ChangedAt = now;
         if (one.Flapping) return;
-        if (++one.Changes <= MostChanges)
+        if (++one.Changes <= MaxChanges)
         {
             ReportState(one);
             return;

@@ -145,7 +145,7 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     public NetworkInterface? ToldLink { get; set; }
 
     /// <summary>Keeper: clients that the address has left behind here; null: none.</summary>
-    public LeftClients? Left { get; set; }
+    public DrainingClients? Left { get; set; }
 
     /// <summary>Keeper: where packets of clients go that were left behind on another node; null: nowhere.</summary>
     public PassedOn? PassedOn { get; set; }

@@ -102,7 +102,7 @@ internal sealed partial class VirtualIpKeeper
                 return resource.Run(vip, OperationKind.Stop);
             resource.LeaveBehind(vip);
             vip.IsDrainAbandoned = false;
-            vip.Left = new LeftClients(to, now, now + vip.Settings.Drain)
+            vip.Left = new DrainingClients(to, now, now + vip.Settings.Drain)
             {
                 Count = count, HadAny = count > 0, NextCount = now + CountPause, NextLook = now + ObstacleCheckInterval,
             };
@@ -138,7 +138,7 @@ internal sealed partial class VirtualIpKeeper
         if (vip.PassedOn is { } passed && now >= passed.NextLook) AdvanceForwarding(vip, passed, now);
     }
 
-    private void Drain(ManagedAddress vip, LeftClients left, MonotonicTime now)
+    private void Drain(ManagedAddress vip, DrainingClients left, MonotonicTime now)
     {
         left.NextLook = now + ObstacleCheckInterval;
         left.EndedBecause ??= FindObstacle(vip, left);
@@ -175,10 +175,10 @@ internal sealed partial class VirtualIpKeeper
     }
 
     // After two moves in a row the new owner forwards to this node, and this node to the first one.
-    private static bool ForwardsToThirdNode(ManagedAddress vip, LeftClients left) =>
+    private static bool ForwardsToThirdNode(ManagedAddress vip, DrainingClients left) =>
         vip.PassedOn is { } passed && passed.Node != left.To;
 
-    private Message? FindObstacle(ManagedAddress vip, LeftClients left) => vip.IsDrainAbandoned
+    private Message? FindObstacle(ManagedAddress vip, DrainingClients left) => vip.IsDrainAbandoned
         ? DrainMessages.DrainPeerCannotForward(left.To)
         : outlets.FindObstacle(vip.Resource) switch
         {
@@ -187,7 +187,7 @@ internal sealed partial class VirtualIpKeeper
             null => null,
         };
 
-    private void EndLeaving(ManagedAddress vip, LeftClients left, MonotonicTime now)
+    private void EndLeaving(ManagedAddress vip, DrainingClients left, MonotonicTime now)
     {
         vip.Left = null;
         RemoveRules(left);
@@ -252,7 +252,7 @@ internal sealed partial class VirtualIpKeeper
     private static HashSet<UInt128> Numbers(IEnumerable<IPAddress> addresses) =>
         [.. addresses.Select(static address => RawSocketAddress.AddressOf(address))];
 
-    private void PostDrainProgress(ManagedAddress vip, LeftClients left, MonotonicTime now)
+    private void PostDrainProgress(ManagedAddress vip, DrainingClients left, MonotonicTime now)
     {
         left.Told = (left.Count, now);
         outlets.Post(new ClientsDraining(

@@ -15,7 +15,7 @@ internal sealed partial class VirtualIpKeeper
     /// <summary>Questions before it is believed that nobody has an address.</summary>
     private const int Questions = 3;
 
-    private static readonly TimeSpan AnswerPatience = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan ResponseTimeout = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan AskPause = TimeSpan.FromSeconds(15);
 
     // Somebody waits for the address.
@@ -79,7 +79,7 @@ internal sealed partial class VirtualIpKeeper
             ? NeighbourFrames.Question(link.HardwareAddress.Span, hop.Source, address)
             : NeighbourFrames.Probe(link.HardwareAddress.Span, address));
         vip.Asked++;
-        vip.AskAt = now + AnswerPatience;
+        vip.AskAt = now + ResponseTimeout;
     }
 
     private void NoteHolder(NeighbourClaim claim)

@@ -17,7 +17,7 @@ internal sealed partial class VirtualIpKeeper
 
     private MonotonicTime ruleCheckAt = MonotonicTime.Never;
 
-    private void Silence(ManagedAddress vip, LeftClients left)
+    private void Silence(ManagedAddress vip, DrainingClients left)
     {
         var linkLocal = OwnAddresses(vip).Find(static own => own.Address.IsIPv6LinkLocal);
         var table = new DrainRules(vip.Settings.Address).Silence(linkLocal?.Address);
@@ -30,7 +30,7 @@ internal sealed partial class VirtualIpKeeper
     }
 
     // Without this, programs on this node would open new connections to the old service for as long as the drain lasts.
-    private void RedirectLocalClients(ManagedAddress vip, LeftClients left)
+    private void RedirectLocalClients(ManagedAddress vip, DrainingClients left)
     {
         if (!left.IsSilent || left.RedirectedTo == left.To || vip.Link is not { } link) return;
         // A drain without clients is about to end, unless it forwards those of another node.
@@ -58,7 +58,7 @@ internal sealed partial class VirtualIpKeeper
         found.InterfaceIndex == vip.Link?.Index && found.Address.AddressFamily == vip.Settings.Address.AddressFamily
         && IsOwn(found.Address));
 
-    private void RemoveRules(LeftClients left)
+    private void RemoveRules(DrainingClients left)
     {
         if (left.Tables.Count > 0) paths.Remove(left.Tables);
         if (left.RedirectedTo is not null && !Array.Exists(managed, static vip => vip.Left?.RedirectedTo is not null))

@@ -17,8 +17,8 @@ namespace Ha.Agent.Vips;
 /// </summary>
 internal sealed partial class VirtualIpKeeper : IDisposable
 {
-    private static readonly TimeSpan LongestSleep = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan StrayPatience = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan MaxSleep = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StrayTimeout = TimeSpan.FromMilliseconds(300);
 
     private readonly KeeperOutlets outlets;
     private readonly RouteSocket routes = new();
@@ -138,7 +138,7 @@ internal sealed partial class VirtualIpKeeper : IDisposable
             waits[2] = new PollEntry { Descriptor = neighbours.Arp, Events = Libc.PollIn };
             waits[3] = new PollEntry { Descriptor = neighbours.Discovery, Events = Libc.PollIn };
             var now = LoopClocks.Monotonic;
-            LoopCalls.Poll(waits, MonotonicTime.Min(NextDeadline(), now + LongestSleep) - now);
+            LoopCalls.Poll(waits, MonotonicTime.Min(NextDeadline(), now + MaxSleep) - now);
             if (waits[0].Returned != 0) LoopCalls.Clear(wake);
             try
             {
@@ -170,7 +170,7 @@ internal sealed partial class VirtualIpKeeper : IDisposable
         foreach (var vip in managed)
         {
             // What has come meanwhile is judged by what holds now.
-            if (look && vip.StrayCheckAt == MonotonicTime.Never) vip.StrayCheckAt = now + StrayPatience;
+            if (look && vip.StrayCheckAt == MonotonicTime.Never) vip.StrayCheckAt = now + StrayTimeout;
             JudgePlace(vip, now);
             Renew(vip, now);
             if (now >= vip.StrayCheckAt) RemoveStray(vip);
@@ -245,7 +245,7 @@ internal sealed partial class VirtualIpKeeper : IDisposable
                 break;
             case NetworkChangeKind.Address when change.Address!.Equals(vip.Settings.Address):
                 if (vip.Phase == AddressPhase.Absent && vip.StrayCheckAt == MonotonicTime.Never)
-                    vip.StrayCheckAt = LoopClocks.Monotonic + StrayPatience;
+                    vip.StrayCheckAt = LoopClocks.Monotonic + StrayTimeout;
                 break;
             case NetworkChangeKind.AddressGone when change.Address!.Equals(vip.Settings.Address):
                 NoteLoss(vip, change.InterfaceIndex);

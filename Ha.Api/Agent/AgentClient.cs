@@ -11,11 +11,11 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
 {
     public static readonly TimeSpan CommandTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan FirstRetry = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan LongestRetry = TimeSpan.FromSeconds(2);
-    private const int MostQuestionsAtOnce = 16;
+    private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(2);
+    private const int MaxQuestionsAtOnce = 16;
 
     private readonly string path = Path.Combine(options.RuntimeDirectory, ControlProtocol.SocketName);
-    private readonly SemaphoreSlim questions = new(MostQuestionsAtOnce);
+    private readonly SemaphoreSlim questions = new(MaxQuestionsAtOnce);
     private readonly Lock gate = new();
     private ImmutableArray<AgentListener> listeners = [];
     private volatile AgentState state = AgentState.Nothing;
@@ -152,7 +152,7 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
             }
             SetState(static now => now with { Connected = false });
             await Task.Delay(retry, clock, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            retry = TimeSpan.FromTicks(Math.Min(retry.Ticks * 2, LongestRetry.Ticks));
+            retry = TimeSpan.FromTicks(Math.Min(retry.Ticks * 2, MaxRetry.Ticks));
         }
     }
 

@@ -7,7 +7,7 @@ namespace Ha.Api.Agent;
 internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDisposable
 {
     private readonly Lock gate = new();
-    private const int MostMessages = 64;
+    private const int MaxMessages = 64;
     private readonly Queue<JournalEntry> entries = new();
     private readonly Queue<PeerMessage> messages = new();
     private readonly SemaphoreSlim signal = new(0, 1);
@@ -56,7 +56,7 @@ internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDis
         lock (gate)
         {
             messages.Enqueue(message);
-            if (messages.Count > MostMessages) messages.Dequeue();
+            if (messages.Count > MaxMessages) messages.Dequeue();
             Wake();
         }
     }

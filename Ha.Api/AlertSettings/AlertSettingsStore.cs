@@ -8,7 +8,7 @@ using static Ha.Api.AlertSettings.SettingRecord;
 namespace Ha.Api.AlertSettings;
 
 /// <summary>Stores and replicates the cluster-wide alert settings. For each setting the later change wins.</summary>
-internal sealed class AlertSettingsStore : SharedAmongNodes<SettingRecord>
+internal sealed class AlertSettingsStore : RecordReplicator<SettingRecord>
 {
     private readonly Lock gate = new();
     private readonly string path;

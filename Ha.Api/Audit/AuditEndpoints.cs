@@ -50,7 +50,7 @@ internal static class AuditEndpoints
         TimeProvider clock)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
-        var most = QueryWords.Limit(limit, DefaultLimit, MaxLimit, errors);
+        var most = QueryValues.Limit(limit, DefaultLimit, MaxLimit, errors);
         if (order is not (null or "arrival" or "time")) errors.Add(new("?order", "Must be 'arrival' or 'time'."));
         if (errors.Count > 0) return ProblemResult.Malformed(errors.ToImmutable());
         var filter = new AuditFilter(LocalNode(agent), actor, node);

@@ -18,7 +18,7 @@ internal sealed class AuditLog(
     /// <summary>The address of the browser, as a dashboard tells it.</summary>
     public const string ForHeader = "X-Asked-For";
 
-    private const int LongestFor = 64;
+    private const int MaxClientLength = 64;
     private const int MaxText = 1024;
     private const int MaxValue = 256;
     private const int MaxChanges = 20;
@@ -81,7 +81,7 @@ internal sealed class AuditLog(
             Node = agent.State.Snapshot?.Node,
             Actor = actor,
             From = AddressOf(context),
-            For = asked.Length is 0 or > LongestFor ? null : asked,
+            For = asked.Length is 0 or > MaxClientLength ? null : asked,
             What = Shorten(note.What ?? summary, MaxText),
             TargetKind = target.Kind,
             TargetName = Shorten(target.Name, MaxValue),

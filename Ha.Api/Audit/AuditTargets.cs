@@ -39,7 +39,7 @@ internal static class AuditTargets
         var id = Value("id");
         return CollectionOf(context) switch
         {
-            "users" or "people" => User(context.RequestServices.GetRequiredService<PeopleStore>().All.Records
+            "users" or "people" => User(context.RequestServices.GetRequiredService<UserStore>().All.Records
                 .FirstOrDefault(user => user.Id == id)?.Name, id),
             "accounts" => User(context.RequestServices.GetRequiredService<AccountStore>().Find(id ?? "")?.Name, id),
             "sign-outs" or "account" => User(context.User.Identity?.Name, null),

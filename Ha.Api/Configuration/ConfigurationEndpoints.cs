@@ -98,7 +98,7 @@ internal static class ConfigurationEndpoints
     }
 
     private static async Task<Results<AcceptedOperation, ProblemResult>> Replace(
-        string? reason, string? force, CommandSender commands, AgentClient agent, DocumentTurns turns,
+        string? reason, string? force, CommandSender commands, AgentClient agent, DocumentLimiter turns,
         HttpContext context)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
@@ -120,7 +120,7 @@ internal static class ConfigurationEndpoints
                 + "Send the request to the node that the ETag names.");
         }
 
-        if (!turns.TryBegin()) return DocumentTurns.Busy;
+        if (!turns.TryBegin()) return DocumentLimiter.Busy;
         try
         {
             return await ReplaceAsync(reason, force, tag.Version, commands, agent, context);
@@ -135,7 +135,7 @@ internal static class ConfigurationEndpoints
         string expected, CommandSender commands, AgentClient agent, HttpContext context)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
-        var document = await DocumentTurns.ReadAsync(context.Request);
+        var document = await DocumentLimiter.ReadAsync(context.Request);
         var fingerprint =
             $"configure {expected} {force} {reason} {Convert.ToHexString(SHA256.HashData(document.Span))}";
         if (HiddenSecrets.MayHide(document.Span))

@@ -16,10 +16,10 @@ internal static class DrillEndpoints
 {
     private const string Path = "/api/v1/drills";
     private const int Usual = 20;
-    private const int Most = 100;
+    private const int MaxDrills = 100;
     private const int HighestPort = 65535;
 
-    private static readonly KnownQuery Known = new([KnownParameter.Limit(Usual, Most)]);
+    private static readonly KnownQuery Known = new([KnownParameter.Limit(Usual, MaxDrills)]);
 
     public static void MapDrills(this RouteGroupBuilder api)
     {
@@ -68,15 +68,15 @@ internal static class DrillEndpoints
     private static Results<Ok<Page<DrillReport>>, ProblemResult> List(string? limit, SqliteFile<HistoryContext> file)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
-        var most = QueryWords.Limit(limit, Usual, Most, errors);
+        var most = QueryValues.Limit(limit, Usual, MaxDrills, errors);
         if (errors.Count > 0) return ProblemResult.Malformed(errors.ToImmutable());
         return TypedResults.Ok(new Page<DrillReport>([.. Read(file, most)], null));
     }
 
     private static Results<Ok<DrillReport>, ProblemResult> Find(string id, SqliteFile<HistoryContext> file) =>
-        Read(file, Most).FirstOrDefault(one => one.Id == id) is { } found ? TypedResults.Ok(found)
+        Read(file, MaxDrills).FirstOrDefault(one => one.Id == id) is { } found ? TypedResults.Ok(found)
             : new ProblemResult(ProblemType.NotFound,
-                $"Drill '{id}' is not among the last {Most} drills on this node.");
+                $"Drill '{id}' is not among the last {MaxDrills} drills on this node.");
 
     // Each has an event at its beginning and, unless its node has died, one at its end.
     private static IEnumerable<DrillReport> Read(SqliteFile<HistoryContext> file, int most) => file.Use(history =>

@@ -12,17 +12,17 @@ namespace Ha.Api.Groups;
 /// <summary>How long the last moves of a group took, by the history: so long will the next one take.</summary>
 internal static class GroupMoves
 {
-    private const int Most = 10;
+    private const int MaxMoves = 10;
 
     // Two plans may have one name when the whole cluster was restarted between them.
-    private static readonly long Longest = (long)TimeSpan.FromHours(1).TotalMicroseconds;
+    private static readonly long MaxMicroseconds = (long)TimeSpan.FromHours(1).TotalMicroseconds;
 
     public static void MapMoves(this RouteGroupBuilder groups) =>
         groups.MapGet("/{id}/moves", List).WithName("listGroupMoves")
             .WithSummary("List a group's recent starts and moves")
             .WithDescription(
-                $"Returns up to {Most} durations, newest first, each from the first action until all resources were " +
-                "running and checked. Client downtime is shorter. Slashes in the id must be percent-encoded.")
+                $"Returns up to {MaxMoves} durations, newest first, each from the first action until all resources " +
+                "were running and checked. Client downtime is shorter. Slashes in the id must be percent-encoded.")
             .WithProblems(ProblemType.UnknownGroup, ProblemType.StorageUnavailable);
 
     private static Results<Ok<Page<GroupMove>>, ProblemResult> List(
@@ -39,7 +39,7 @@ internal static class GroupMoves
     {
         var ends = history.Events.AsNoTracking()
             .Where(row => row.Kind == EventKind.GroupActive && row.Subject == group && row.TransitionId != null)
-            .OrderByDescending(static row => row.AtMicroseconds).Take(Most).ToList();
+            .OrderByDescending(static row => row.AtMicroseconds).Take(MaxMoves).ToList();
         return [.. ends.Select(end => (End: end, Begin: BeginOf(history, end)))
             .Where(static one => one.Begin is not null)
             .Select(static one => new GroupMove(UnixTime.FromMicroseconds(one.End.AtMicroseconds),
@@ -49,7 +49,7 @@ internal static class GroupMoves
     // Told by the node that decided, in the same life: its monotonic clock measures.
     private static EventRow? BeginOf(HistoryContext history, EventRow end) => history.Events.AsNoTracking()
         .Where(row => row.Kind == EventKind.TransitionStarted && row.TransitionId == end.TransitionId
-            && row.Node == end.Node && row.AtMicroseconds > end.AtMicroseconds - Longest
+            && row.Node == end.Node && row.AtMicroseconds > end.AtMicroseconds - MaxMicroseconds
             && row.AtMicroseconds <= end.AtMicroseconds && row.MonotonicMicroseconds <= end.MonotonicMicroseconds)
         .OrderByDescending(static row => row.AtMicroseconds).FirstOrDefault();
 }

@@ -8,19 +8,19 @@ namespace Ha.Api.Haproxy;
 /// <param name="Problem">Why there are none, one sentence; null when there are.</param>
 internal sealed record ConfigurationText(ImmutableArray<ConfigurationFile> Files, string? Problem)
 {
-    private const int MostFiles = 100;
-    private const int MostBytes = 1024 * 1024;
+    private const int MaxFiles = 100;
+    private const int MaxBytes = 1024 * 1024;
 
     /// <param name="path">The parameter <c>config</c>: files and directories of files.</param>
     public static ConfigurationText Read(string path)
     {
         try
         {
-            var names = HaproxyParameters.ConfigPaths(path).SelectMany(FilesAt).Take(MostFiles).ToArray();
-            if (names.Sum(name => new FileInfo(name).Length) > MostBytes)
-                return new([], $"{path} is larger than {MostBytes >> 20} MiB. Compare it on the nodes with diff.");
+            var names = HaproxyParameters.ConfigPaths(path).SelectMany(FilesAt).Take(MaxFiles).ToArray();
+            if (names.Sum(name => new FileInfo(name).Length) > MaxBytes)
+                return new([], $"{path} is larger than {MaxBytes >> 20} MiB. Compare it on the nodes with diff.");
             return new([.. names.Select(name =>
-                new ConfigurationFile(name, [.. HiddenWords.HideInFile(File.ReadLines(name))]))], null);
+                new ConfigurationFile(name, [.. LineRedaction.HideInFile(File.ReadLines(name))]))], null);
         }
         catch (UnauthorizedAccessException)
         {

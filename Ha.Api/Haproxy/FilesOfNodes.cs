@@ -9,9 +9,9 @@ namespace Ha.Api.Haproxy;
 internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProvider clock) : BackgroundService
 {
     private const string Topic = "haproxy-files";
-    private const int MostPacked = 180_000; // in base64 it fits into one message
-    private const int MostUnpacked = 8 * 1024 * 1024;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private const int MaxPacked = 180_000; // in base64 it fits into one message
+    private const int MaxUnpacked = 8 * 1024 * 1024;
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<string, Question> open = new(StringComparer.Ordinal);
@@ -28,7 +28,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
         try
         {
             await SayAsync(null, new FilesMessage(id, null), cancel);
-            await question.Done.Task.WaitAsync(Patience, clock, cancel);
+            await question.Done.Task.WaitAsync(WaitTimeout, clock, cancel);
         }
         catch (Exception error) when (error is TimeoutException or AgentUnavailableException)
         {
@@ -85,7 +85,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     private static byte[] Pack(ImmutableArray<FilesOfNode> files)
     {
         var packed = Compressed(files);
-        return packed.Length <= MostPacked ? packed : Compressed([.. files.Select(static one => one with
+        return packed.Length <= MaxPacked ? packed : Compressed([.. files.Select(static one => one with
         {
             Text = new([], $"{one.Path} on {one.Node} is too large to transfer. Compare it on the nodes with diff."),
             Unread = [],
@@ -103,7 +103,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     private static ImmutableArray<FilesOfNode> Unpack(byte[] packed)
     {
         using var stream = new BrotliStream(new MemoryStream(packed), CompressionMode.Decompress);
-        var text = new byte[MostUnpacked];
+        var text = new byte[MaxUnpacked];
         var length = stream.ReadAtLeast(text, text.Length, throwOnEndOfStream: false);
         return length == text.Length ? throw new InvalidDataException("The message exceeds the size limit.")
             : JsonSerializer.Deserialize(text.AsSpan(0, length), ApiJson.Shared.ImmutableArrayFilesOfNode);

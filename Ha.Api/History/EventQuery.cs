@@ -12,8 +12,8 @@ internal sealed record EventQueryText
 {
     public static readonly KnownQuery Known = new(
     [
-        new("kind", "Filter by event kind.", QueryWords.Of<EventKind>()),
-        new("severity", "Filter by severity.", QueryWords.Of<EventSeverity>()),
+        new("kind", "Filter by event kind.", QueryValues.Of<EventKind>()),
+        new("severity", "Filter by severity.", QueryValues.Of<EventSeverity>()),
         new("node", "Filter by the node that reported the event."),
         new("subject", "Filter by subject: a node, link, group or resource."),
         new("from", "Return events at or after this time (RFC 3339)."),
@@ -60,16 +60,16 @@ internal sealed record EventQuery
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
         var query = new EventQuery
         {
-            Kinds = QueryWords.Parse<EventKind>(text.Kind, "?kind", errors),
-            Severities = QueryWords.Parse<EventSeverity>(text.Severity, "?severity", errors),
+            Kinds = QueryValues.Parse<EventKind>(text.Kind, "?kind", errors),
+            Severities = QueryValues.Parse<EventSeverity>(text.Severity, "?severity", errors),
             Nodes = Words(text.Node, "?node", errors),
             Subjects = Words(text.Subject, "?subject", errors),
-            From = QueryWords.Time(text.From, "?from", errors),
-            To = QueryWords.Time(text.To, "?to", errors),
+            From = QueryValues.Time(text.From, "?from", errors),
+            To = QueryValues.Time(text.To, "?to", errors),
             Search = text.Q is { Length: > 0 } ? text.Q : null,
             OldestFirst = text.Order == "oldest",
             Cursor = EventCursor.Parse(text.Cursor, errors),
-            Limit = QueryWords.Limit(text.Limit, DefaultLimit, MaxLimit, errors),
+            Limit = QueryValues.Limit(text.Limit, DefaultLimit, MaxLimit, errors),
         };
         if (text.Q is { Length: > Text.MaxId }) errors.Add(new("?q", $"Must be at most {Text.MaxId} characters."));
         if (text.Order is not (null or "newest" or "oldest")) errors.Add(new("?order", "One of: newest, oldest."));

@@ -9,8 +9,8 @@ internal sealed record IncidentQueryText
 {
     public static readonly KnownQuery Known = new(
     [
-        new("state", "Filter by state. An incident is open until it has 'endedAt'.", QueryWords.Of<IncidentState>()),
-        new("kind", "Filter by kind. Default: every kind but switchover.", QueryWords.Of<IncidentKind>()),
+        new("state", "Filter by state. An incident is open until it has 'endedAt'.", QueryValues.Of<IncidentState>()),
+        new("kind", "Filter by kind. Default: every kind but switchover.", QueryValues.Of<IncidentKind>()),
         new("from", "Return incidents that are open, or ended at or after this time (RFC 3339)."),
         new("to", "Return incidents that started before this time (RFC 3339)."),
         KnownParameter.Cursor,
@@ -44,10 +44,10 @@ internal sealed record IncidentQuery(
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
         var query = new IncidentQuery(
-            QueryWords.Parse<IncidentState>(text.State, "?state", errors),
-            QueryWords.Parse<IncidentKind>(text.Kind, "?kind", errors),
-            QueryWords.Time(text.From, "?from", errors), QueryWords.Time(text.To, "?to", errors),
-            IncidentCursor.Parse(text.Cursor, errors), QueryWords.Limit(text.Limit, DefaultLimit, MaxLimit, errors));
+            QueryValues.Parse<IncidentState>(text.State, "?state", errors),
+            QueryValues.Parse<IncidentKind>(text.Kind, "?kind", errors),
+            QueryValues.Time(text.From, "?from", errors), QueryValues.Time(text.To, "?to", errors),
+            IncidentCursor.Parse(text.Cursor, errors), QueryValues.Limit(text.Limit, DefaultLimit, MaxLimit, errors));
         return errors.Count == 0 ? (query, []) : (null, errors.ToImmutable());
     }
 

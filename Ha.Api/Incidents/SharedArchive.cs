@@ -8,7 +8,7 @@ namespace Ha.Api.Incidents;
 /// because the other nodes get the same incidents from their own agents.
 /// </summary>
 internal abstract class SharedArchive<T>(IncidentArchive archive, AgentClient agent, string topic, TimeProvider clock)
-    : SharedAmongNodes<T>(agent, topic, clock) where T : class, IReplicated
+    : RecordReplicator<T>(agent, topic, clock) where T : class, IReplicated
 {
     private (ImmutableDictionary<string, T>? Table, Replica<T> Replica) last = (null, new([], []));
 

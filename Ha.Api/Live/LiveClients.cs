@@ -16,7 +16,7 @@ internal sealed class LiveClients(
     : IAsyncDisposable
 {
     /// <summary>Clients at a time.</summary>
-    public const int Most = 200;
+    public const int MaxClients = 200;
 
     private readonly ConcurrentDictionary<string, (CancellationTokenSource Stop, Task Pump)> pumps = new();
     private int following;
@@ -40,14 +40,15 @@ internal sealed class LiveClients(
     {
         try
         {
-            if (Interlocked.Increment(ref following) <= Most)
+            if (Interlocked.Increment(ref following) <= MaxClients)
             {
                 await next(context);
                 return;
             }
 
             await new ProblemResult(ProblemType.TooManyRequests,
-                $"This node has reached its limit of {Most} SignalR clients. Connect to another node, or retry later.")
+                $"This node has reached its limit of {MaxClients} SignalR clients. "
+                + "Connect to another node, or retry later.")
             {
                 RetryAfter = TimeSpan.FromSeconds(10),
             }.ExecuteAsync(context);

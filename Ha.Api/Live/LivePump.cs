@@ -6,7 +6,7 @@ namespace Ha.Api.Live;
 /// <summary>Pushes to one client: states coalesced, events in order, a sign of life each second.</summary>
 internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSecrets secrets, TimeProvider clock)
 {
-    private const int MostEventsWaiting = 1000;
+    private const int MaxEventsWaiting = 1000;
     private static readonly TimeSpan BetweenSnapshots = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan BetweenSigns = TimeSpan.FromSeconds(1);
 
@@ -21,7 +21,7 @@ internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSe
     /// <param name="stop">Ends the pump.</param>
     public async Task RunAsync(Func<ImmutableArray<Right>?> permissions, CancellationToken stop)
     {
-        using var news = agent.Listen(MostEventsWaiting);
+        using var news = agent.Listen(MaxEventsWaiting);
         while (true)
         {
             var taken = news.Take();

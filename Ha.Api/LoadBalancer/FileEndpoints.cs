@@ -128,9 +128,9 @@ internal static class FileEndpoints
     }
 
     private static async Task<IResult> CheckAsync(
-        string? path, string? set, AgentQueues agent, DocumentTurns uploads, HttpContext context)
+        string? path, string? set, AgentQueues agent, DocumentLimiter uploads, HttpContext context)
     {
-        if (await ReceiveAsync(uploads, context.Request) is not { } content) return DocumentTurns.Busy;
+        if (await ReceiveAsync(uploads, context.Request) is not { } content) return DocumentLimiter.Busy;
         var request = new FileRequest { Action = FileAction.Validate, Set = set, Path = path, Content = content };
         var reply = await agent.DryRunAsync(AgentQueues.Request(request), context.RequestAborted);
         return reply.Files is not { } result ? AgentQueues.ProblemOf(reply)
@@ -138,9 +138,9 @@ internal static class FileEndpoints
     }
 
     private static async Task<IResult> PutAsync(string? path, string? set, [AsParameters] ChangeQuery query,
-        ChangeSender changes, DocumentTurns uploads, HttpContext context)
+        ChangeSender changes, DocumentLimiter uploads, HttpContext context)
     {
-        if (await ReceiveAsync(uploads, context.Request) is not { } content) return DocumentTurns.Busy;
+        if (await ReceiveAsync(uploads, context.Request) is not { } content) return DocumentLimiter.Busy;
         return await SendAsync(new()
         {
             Action = FileAction.Put, Set = set, Path = path, Content = content,
@@ -198,12 +198,12 @@ internal static class FileEndpoints
     }
 
     /// <summary>The request's body; null if too many uploads are in progress.</summary>
-    private static async Task<byte[]?> ReceiveAsync(DocumentTurns uploads, HttpRequest request)
+    private static async Task<byte[]?> ReceiveAsync(DocumentLimiter uploads, HttpRequest request)
     {
         if (!uploads.TryBegin()) return null;
         try
         {
-            return (await DocumentTurns.ReadAsync(request)).ToArray();
+            return (await DocumentLimiter.ReadAsync(request)).ToArray();
         }
         finally
         {

@@ -3,8 +3,8 @@ using Ha.Api.Agent;
 namespace Ha.Api.Metrics;
 
 /// <summary>
-/// Reads the agent's journal into the counters. Unlike a <see cref="Journal.JournalFollower"/> it starts near the end, because
-/// counters begin at zero with the process.
+/// Reads the agent's journal into the counters. Unlike a <see cref="Journal.JournalFollower"/> it starts near the end,
+/// because counters begin at zero with the process.
 /// </summary>
 internal sealed class EventFeed(AgentClient agent, EventCounters counters, TimeProvider clock) : BackgroundService
 {

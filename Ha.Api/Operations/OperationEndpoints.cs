@@ -43,7 +43,7 @@ internal static class OperationEndpoints
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
         var before = Cursor(cursor, errors);
-        var most = QueryWords.Limit(limit, DefaultLimit, MaxLimit, errors);
+        var most = QueryValues.Limit(limit, DefaultLimit, MaxLimit, errors);
         if (errors.Count > 0) return ProblemResult.Malformed(errors.ToImmutable());
         var found = log.List(before, most + 1);
         if (found.Count <= most) return TypedResults.Ok(new Page<CommandSnapshot>([.. found], null));

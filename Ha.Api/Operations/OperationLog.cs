@@ -15,7 +15,7 @@ internal sealed class OperationLog(
     ILogger<OperationLog> log)
     : BackgroundService
 {
-    private const int MostInMemory = 256;
+    private const int MaxInMemory = 256;
     private const int RemovedAtOnce = 1000;
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(5);
 
@@ -125,7 +125,7 @@ internal sealed class OperationLog(
     private void LoadUnfinished(OperationsContext kept)
     {
         var rows = kept.Operations.AsNoTracking().Where(row => !row.Final)
-            .OrderByDescending(row => row.RequestedAtMicroseconds).Take(MostInMemory).ToList();
+            .OrderByDescending(row => row.RequestedAtMicroseconds).Take(MaxInMemory).ToList();
         lock (gate)
             foreach (var row in rows) known.TryAdd(row.Id, new TrackedOperation(row.ToOperation(), row.Generation));
     }
@@ -148,7 +148,7 @@ internal sealed class OperationLog(
         if (known.TryGetValue(id, out var before) && IsSame(before, tracked)) return;
         known[id] = tracked;
         unsaved.Add(id);
-        if (known.Count <= MostInMemory) return;
+        if (known.Count <= MaxInMemory) return;
         var oldest = known.Values
             .OrderByDescending(other => other.IsFinal).ThenBy(other => other.Operation.RequestedAt).First();
         known.Remove(oldest.Operation.Id);

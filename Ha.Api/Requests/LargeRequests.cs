@@ -10,21 +10,21 @@ namespace Ha.Api.Requests;
 internal static class LargeRequests
 {
     /// <summary>Longest path with its query, bytes.</summary>
-    public const int LongestTarget = 8 * 1024;
+    public const int MaxTargetLength = 8 * 1024;
 
-    private const long MostSkipped = 64 * 1024 * 1024;
+    private const long MaxSkipped = 64 * 1024 * 1024;
     private static readonly TimeSpan SkipLimit = TimeSpan.FromSeconds(10);
 
     public static void UseLargeRequests(this WebApplication app) => app.Use(static async (context, next) =>
     {
-        if (context.Request.Path.Value!.Length + context.Request.QueryString.Value!.Length > LongestTarget)
+        if (context.Request.Path.Value!.Length + context.Request.QueryString.Value!.Length > MaxTargetLength)
         {
             await ProblemMapping.ForStatus(StatusCodes.Status414UriTooLong).ExecuteAsync(context);
         }
         else if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } body
             && context.Request.ContentLength > body.MaxRequestBodySize)
         {
-            body.MaxRequestBodySize = MostSkipped;
+            body.MaxRequestBodySize = MaxSkipped;
             await ProblemMapping.ForStatus(StatusCodes.Status413PayloadTooLarge).ExecuteAsync(context);
             await context.Response.CompleteAsync();
             // Who waits to be told to go on sends nothing after this answer.

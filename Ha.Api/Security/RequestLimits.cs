@@ -15,7 +15,7 @@ internal static class RequestLimits
     /// <summary>The routes for signing in, which have a request rate of their own.</summary>
     public const string SignInPath = "/auth/v1";
 
-    // So many are refused by ConnectionPlaces, who knows whom to let in; more by the server, who does not.
+    // So many are refused by ConnectionLimiter, who knows whom to let in; more by the server, who does not.
     private const int MaxConnections = ApiOptions.MaxConnections + 200;
     private const int PeriodsPerSecond = 10;
 
@@ -28,12 +28,12 @@ internal static class RequestLimits
             kestrel.Limits.MaxConcurrentConnections = MaxConnections;
             kestrel.Limits.RequestHeadersTimeout = TimeSpan.FromSeconds(10);
             // What is longer than allowed is refused with a problem document; only the utterly long by the server.
-            kestrel.Limits.MaxRequestLineSize = 2 * LargeRequests.LongestTarget;
-            var places = kestrel.ApplicationServices.GetRequiredService<ConnectionPlaces>();
+            kestrel.Limits.MaxRequestLineSize = 2 * LargeRequests.MaxTargetLength;
+            var places = kestrel.ApplicationServices.GetRequiredService<ConnectionLimiter>();
             kestrel.ConfigureEndpointDefaults(listen =>
                 listen.Use(next => connection => places.ServeAsync(connection, next)));
         });
-        builder.Services.AddSingleton<ConnectionPlaces>();
+        builder.Services.AddSingleton<ConnectionLimiter>();
         AddRate(builder.Services, options);
     }
 

@@ -5,7 +5,7 @@ using Ha.Api.Users;
 namespace Ha.Api.Security;
 
 /// <summary>Finds the holder of a bearer token: a session, a named API token or one of the cluster's own.</summary>
-internal sealed class TokenHolders(TokenStore tokens, PeopleStore people, Sessions sessions, TimeProvider clock)
+internal sealed class TokenHolders(TokenStore tokens, UserStore people, Sessions sessions, TimeProvider clock)
 {
     /// <summary>The holder at this moment; null if the token is not valid.</summary>
     public TokenHolder? Of(string token) => Find(token, tokens.ScopeOf);

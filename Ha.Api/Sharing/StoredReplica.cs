@@ -13,7 +13,7 @@ internal interface IMergeable<T> : IReplicated
 }
 
 /// <summary>Replicated records, held in memory and stored in one private file. A deletion always wins.</summary>
-internal abstract class StoredReplica<T> : SharedAmongNodes<T> where T : class, IMergeable<T>
+internal abstract class StoredReplica<T> : RecordReplicator<T> where T : class, IMergeable<T>
 {
     private static readonly JsonTypeInfo<Replica<T>> Shape =
         (JsonTypeInfo<Replica<T>>)ApiJson.Shared.GetTypeInfo(typeof(Replica<T>))!;

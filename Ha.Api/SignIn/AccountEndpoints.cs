@@ -40,7 +40,7 @@ internal static class AccountEndpoints
     }
 
     private static Results<Created<UserAccount>, ProblemResult> Create(
-        NewAccount request, AccountStore store, PeopleStore tokens, HttpContext context)
+        NewAccount request, AccountStore store, UserStore tokens, HttpContext context)
     {
         if (!UserNames.IsValid(request.Name)) return ProblemResult.Malformed(new ProblemError("/name", UserNames.Rule));
         var note = AuditNote.Of(context);

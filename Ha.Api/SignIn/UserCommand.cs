@@ -106,7 +106,7 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
         if (Action == Add)
         {
             var problem = !UserNames.IsValid(Name) ? $"The name is invalid. {UserNames.Rule}"
-                : AccountStore.Conflict(Name!, accounts, new(options, NullLogger<PeopleStore>.Instance));
+                : AccountStore.Conflict(Name!, accounts, new(options, NullLogger<UserStore>.Instance));
             return problem is not null ? throw new InvalidDataException(problem)
                 : AccountRecord.Create(Name!.Trim(), passwordHash(), Role!.Value, fencing: true, Now());
         }

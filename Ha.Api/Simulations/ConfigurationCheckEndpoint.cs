@@ -28,14 +28,14 @@ internal static class ConfigurationCheckEndpoint
                 ProblemType.AgentRefused, ProblemType.AgentNotRunning, ProblemType.AgentNoAnswer);
 
     private static async Task<Results<Ok<ConfigurationCheck>, ProblemResult>> CheckAsync(
-        AgentClient agent, DocumentTurns turns, HttpContext context)
+        AgentClient agent, DocumentLimiter turns, HttpContext context)
     {
         if (!context.Request.HasJsonContentType())
             return new ProblemResult(ProblemType.UnsupportedMediaType, ProblemType.UnsupportedMediaType.Help);
-        if (!turns.TryBegin()) return DocumentTurns.Busy;
+        if (!turns.TryBegin()) return DocumentLimiter.Busy;
         try
         {
-            var text = await DocumentTurns.ReadAsync(context.Request);
+            var text = await DocumentLimiter.ReadAsync(context.Request);
             var cluster = await PresentCluster.AskAsync(agent, context.RequestAborted);
             return TypedResults.Ok(
                 MaskFilter.MaskOf(context) is null ? Check(text, cluster) : CheckWithoutSecrets(text, cluster));

@@ -11,7 +11,7 @@ namespace Ha.Api.Simulations;
 /// <summary>What the cluster would do if something happened. Decided here, from what the agent knows.</summary>
 internal static class SimulationEndpoints
 {
-    private const int MostSuppositions = 64;
+    private const int MaxSuppositions = 64;
 
     public static void MapSimulations(this RouteGroupBuilder api) =>
         api.MapPost("/simulations", SimulateAsync).WithName("simulate").WithTags("Simulations")
@@ -26,11 +26,11 @@ internal static class SimulationEndpoints
                 ProblemType.AgentNoAnswer);
 
     private static async Task<Results<Ok<Simulation>, ProblemResult>> SimulateAsync(
-        SimulationRequest request, AgentClient agent, DocumentTurns turns, CancellationToken cancel)
+        SimulationRequest request, AgentClient agent, DocumentLimiter turns, CancellationToken cancel)
     {
         var errors = Check(request);
         if (!errors.IsEmpty) return ProblemResult.Malformed(errors);
-        if (!turns.TryBegin()) return DocumentTurns.Busy;
+        if (!turns.TryBegin()) return DocumentLimiter.Busy;
         try
         {
             var cluster = await PresentCluster.AskAsync(agent, cancel);
@@ -55,9 +55,9 @@ internal static class SimulationEndpoints
         ];
         return
         [
-            .. all.Where(one => one.Names is { Length: > MostSuppositions })
-                .Select(one => new ProblemError(one.Pointer, $"Must be at most {MostSuppositions} names.")),
-            .. all.SelectMany(one => (one.Names ?? []).Take(MostSuppositions).Select((name, at) =>
+            .. all.Where(one => one.Names is { Length: > MaxSuppositions })
+                .Select(one => new ProblemError(one.Pointer, $"Must be at most {MaxSuppositions} names.")),
+            .. all.SelectMany(one => (one.Names ?? []).Take(MaxSuppositions).Select((name, at) =>
                 Text.CheckId(name ?? "", $"{one.Pointer}/{at}"))).OfType<ProblemError>(),
         ];
     }

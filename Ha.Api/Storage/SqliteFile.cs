@@ -14,7 +14,7 @@ internal sealed class SqliteFile<TContext>(
     : IDisposable where TContext : DbContext
 {
     private const int BusyTimeoutSeconds = 2;
-    private const int MostIdle = 8;
+    private const int MaxIdle = 8;
 
     private const string ForgetFrameworkLock =
         """
@@ -54,7 +54,7 @@ internal sealed class SqliteFile<TContext>(
             context = Take(file);
             var result = work(context);
             context.ChangeTracker.Clear();
-            if (idle.Count < MostIdle) idle.Enqueue((file, context));
+            if (idle.Count < MaxIdle) idle.Enqueue((file, context));
             else context.Dispose();
             return result;
         }

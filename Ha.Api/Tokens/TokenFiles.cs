@@ -9,7 +9,7 @@ namespace Ha.Api.Tokens;
 /// <summary>Reads and writes the files that hold this node's tokens and their hashes.</summary>
 internal sealed class TokenFiles(ApiOptions options)
 {
-    private const int ShortestToken = 20;
+    private const int MinTokenLength = 20;
     private const UnixFileMode Others = UnixFileMode.OtherRead | UnixFileMode.OtherWrite | UnixFileMode.GroupWrite;
 
     /// <summary>The file of <see cref="TokenState"/>. Only the service writes it.</summary>
@@ -51,10 +51,10 @@ internal sealed class TokenFiles(ApiOptions options)
         }
 
         var token = ReadPrivate(path).Trim();
-        return token.Length >= ShortestToken && token.All(static c => c is > ' ' and <= '~')
+        return token.Length >= MinTokenLength && token.All(static c => c is > ' ' and <= '~')
             ? Secrets.HashOf(token)
             : throw new InvalidDataException(
-                $"{path} must contain exactly one token of at least {ShortestToken} visible ASCII characters.");
+                $"{path} must contain exactly one token of at least {MinTokenLength} visible ASCII characters.");
     }
 
     /// <summary>Stores a new token. If this throws, the previous token is still in place.</summary>

@@ -12,7 +12,7 @@ namespace Ha.Api.Tokens;
 /// Owns the <see cref="TokenState"/> of the API token and the fencing token: applies changes of this node's files,
 /// stores the result and replicates it.
 /// </summary>
-internal sealed class TokenStore : SharedAmongNodes<TokenRecord>
+internal sealed class TokenStore : RecordReplicator<TokenRecord>
 {
     private readonly Lock gate = new();
     private readonly TokenFiles files;

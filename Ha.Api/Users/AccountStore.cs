@@ -15,7 +15,7 @@ internal sealed class AccountStore(ApiOptions options, AgentClient agent, TimePr
         .FirstOrDefault(account => account.Name.Equals(name.Trim(), StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Why no user with this name can be added; null if one can.</summary>
-    public static string? Conflict(string name, Replica<AccountRecord> accounts, PeopleStore tokens) =>
+    public static string? Conflict(string name, Replica<AccountRecord> accounts, UserStore tokens) =>
         accounts.Records.Length >= MaxAccounts ? $"The limit of {MaxAccounts} users is reached. Delete a user first."
         : UserNames.Conflict(name, accounts.Records.Select(static account => account.Name)
             .Concat(tokens.People.Select(static token => token.Name)));

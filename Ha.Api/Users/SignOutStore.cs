@@ -13,7 +13,7 @@ namespace Ha.Api.Users;
 internal sealed record SignOutRecord(string Id, string Actor, long KeptUntil) : IReplicated;
 
 /// <summary>Stores and replicates sign-outs, so that the dashboards of all nodes reject the session.</summary>
-internal sealed class SignOutStore : SharedAmongNodes<SignOutRecord>
+internal sealed class SignOutStore : RecordReplicator<SignOutRecord>
 {
     /// <summary>The limit is for each name, so that one token cannot crowd out the sign-outs of another.</summary>
     public const int MaxPerActor = 2000;

@@ -25,7 +25,7 @@ internal static class DeliveryEndpoints
                 "first.")
             .WithMetadata(new KnownQuery(
             [
-                new("state", "Filter by delivery state.", QueryWords.Of<DeliveryState>()),
+                new("state", "Filter by delivery state.", QueryValues.Of<DeliveryState>()),
                 KnownParameter.Cursor, KnownParameter.Limit(DefaultLimit, MaxLimit),
             ]))
             .WithProblems(ProblemType.MalformedRequest);
@@ -39,8 +39,8 @@ internal static class DeliveryEndpoints
         string id, string[]? state, string? cursor, string? limit, SqliteFile<WebhooksContext> file)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
-        var states = QueryWords.Parse<DeliveryState>(state, "?state", errors);
-        var most = QueryWords.Limit(limit, DefaultLimit, MaxLimit, errors);
+        var states = QueryValues.Parse<DeliveryState>(state, "?state", errors);
+        var most = QueryValues.Limit(limit, DefaultLimit, MaxLimit, errors);
         var before = long.MaxValue;
         if (cursor is not null && !long.TryParse(cursor, NumberStyles.None, CultureInfo.InvariantCulture, out before))
             errors.Add(new("?cursor", "Invalid cursor. Use the cursor from a page's 'nextLink'."));

@@ -11,7 +11,7 @@ namespace Ha.Api.Webhooks;
 /// Replicates what each receiver has been sent, so that the next sender neither repeats nor omits an alert. It works
 /// from memory if its file cannot be written.
 /// </summary>
-internal sealed class DeliveryLedger : SharedAmongNodes<LedgerEntry>
+internal sealed class DeliveryLedger : RecordReplicator<LedgerEntry>
 {
     public const int MaxEntries = 4096;
 

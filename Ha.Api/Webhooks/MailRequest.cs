@@ -17,7 +17,7 @@ namespace Ha.Api.Webhooks;
 internal sealed class MailRequest(WebhookOptions options, AlertSettingsStore settings, TargetGuard guard)
 {
     public const string Scheme = "mailto:";
-    private const int LongestSubject = 150;
+    private const int MaxSubjectLength = 150;
     private const int MaxReply = 300;
 
     /// <exception cref="MailException">The attempt failed without a reply code.</exception>
@@ -112,7 +112,7 @@ internal sealed class MailRequest(WebhookOptions options, AlertSettingsStore set
         {
             From = { Mailbox(from ?? $"ha-appliance@{Environment.MachineName}") },
             To = { Mailbox(to[Scheme.Length..]) },
-            Subject = line.Length > LongestSubject ? line[..LongestSubject] + "…" : line,
+            Subject = line.Length > MaxSubjectLength ? line[..MaxSubjectLength] + "…" : line,
             MessageId = $"{messageId.Replace('/', '.')}@ha-appliance",
             Body = new TextPart("plain") { Text = text },
         };

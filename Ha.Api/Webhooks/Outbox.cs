@@ -18,8 +18,8 @@ internal sealed class Outbox(
     KnownSecrets secrets, TimeProvider clock)
     : IJournalSink
 {
-    private const int MostHeldBack = 10_000;
-    private const int MostPending = 10_000;
+    private const int MaxHeldBack = 10_000;
+    private const int MaxPending = 10_000;
 
     private readonly Queue<Held> held = new();
     private volatile JournalMark? taken; // ahead of the stored mark by what is held back
@@ -50,7 +50,7 @@ internal sealed class Outbox(
     private void Release()
     {
         var sends = SenderElection.SendsEvents(agent.State);
-        var count = sends ? held.Count : held.TakeWhile((one, at) => held.Count - at > MostHeldBack
+        var count = sends ? held.Count : held.TakeWhile((one, at) => held.Count - at > MaxHeldBack
             || clock.GetElapsedTime(one.ArrivedTimestamp).TotalSeconds > options.OverlapSeconds).Count();
         if (count == 0) return;
         var released = held.Take(count).ToList();
@@ -80,7 +80,7 @@ internal sealed class Outbox(
             var since = Math.Max(webhook.CreatedAtMicroseconds, webhook.ContentAt);
             var known = outbox.Deliveries.Where(row => row.WebhookId == webhook.Id && ids.Contains(row.MessageId))
                 .Select(row => row.MessageId).ToHashSet();
-            var room = MostPending - outbox.Deliveries.Count(row =>
+            var room = MaxPending - outbox.Deliveries.Count(row =>
                 row.WebhookId == webhook.Id && row.State == DeliveryState.Pending);
             foreach (var one in recent.Where(one => one.ArrivedAt.ToMicroseconds() >= since
                 && Recovery.Wants(webhook, one.Event, kinds) && sends))
@@ -104,7 +104,7 @@ internal sealed class Outbox(
             now.AddSeconds(options.GiveUpAfterSeconds));
         if (fits) return row;
         row.State = DeliveryState.Dead;
-        row.LastError = $"The outbox was full: more than {MostPending} messages were pending for this receiver.";
+        row.LastError = $"The outbox was full: more than {MaxPending} messages were pending for this receiver.";
         return row;
     }
 

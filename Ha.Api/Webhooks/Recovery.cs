@@ -6,7 +6,7 @@ namespace Ha.Api.Webhooks;
 /// </summary>
 internal static class Recovery
 {
-    private const int MostOpen = 50;
+    private const int MaxOpen = 50;
 
     // Starts the stored line that names the transition whose recovery was delivered. No subject starts with a tab.
     private const char EndingMark = '\t';
@@ -39,7 +39,7 @@ internal static class Recovery
         else if (isWanted && happened.Severity >= EventSeverity.Error)
         {
             ending = null;
-            if (!open.Contains(happened.Subject)) open = [.. open.Append(happened.Subject).TakeLast(MostOpen)];
+            if (!open.Contains(happened.Subject)) open = [.. open.Append(happened.Subject).TakeLast(MaxOpen)];
         }
 
         if (ending is not null && open.Count > 0) open.Add(ending);

@@ -11,7 +11,7 @@ namespace Ha.Api.Webhooks;
 /// <summary>Webhooks belong to the cluster: each node stores all of them, so that any node can send.</summary>
 internal sealed class SharedWebhooks(
     SqliteFile<WebhooksContext> file, AgentClient agent, OutboxSignal outbox, TimeProvider clock,
-    ILogger<SharedWebhooks> log) : SharedAmongNodes<WebhookRecord>(agent, "webhook-records", clock)
+    ILogger<SharedWebhooks> log) : RecordReplicator<WebhookRecord>(agent, "webhook-records", clock)
 {
     private const string Placeholder = "wh-request";
 

@@ -68,7 +68,7 @@ internal sealed class TargetGuard(WebhookOptions options, Func<IEnumerable<strin
                 : $"{host} resolves to {addresses[0]}: {WhyRefused(addresses[0])}");
         // Before the whole attempt ends, so that the reason says which addresses were tried.
         var limit = TimeSpan.FromSeconds(options.AttemptSeconds * 0.75);
-        return new NetworkStream(await FirstToAnswer.ConnectAsync(allowed, port, limit, cancel), ownsSocket: true);
+        return new NetworkStream(await HappyEyeballs.ConnectAsync(allowed, port, limit, cancel), ownsSocket: true);
     }
 
     private bool IsThisMachine(IPAddress address) => IPAddress.IsLoopback(address)

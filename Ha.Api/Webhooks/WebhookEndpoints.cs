@@ -13,7 +13,7 @@ namespace Ha.Api.Webhooks;
 internal static class WebhookEndpoints
 {
     private const string Path = "/api/v1/webhooks/";
-    private const int MostWebhooks = 50;
+    private const int MaxWebhooks = 50;
 
     public static void MapWebhooks(this RouteGroupBuilder api)
     {
@@ -77,7 +77,7 @@ internal static class WebhookEndpoints
         if (made is null)
         {
             return new ProblemResult(
-                ProblemType.Conflict, $"The limit of {MostWebhooks} webhooks is reached. Delete a webhook first.");
+                ProblemType.Conflict, $"The limit of {MaxWebhooks} webhooks is reached. Delete a webhook first.");
         }
         if (key.Hash is not null) keys.Complete(key.Hash, made.Id);
         shared.Announce();
@@ -90,7 +90,7 @@ internal static class WebhookEndpoints
 
     private static Webhook? Make(WebhooksContext outbox, WebhookSettings settings, TimeProvider clock)
     {
-        if (outbox.Webhooks.Count() >= MostWebhooks) return null;
+        if (outbox.Webhooks.Count() >= MaxWebhooks) return null;
         var generated = settings.Secret is null && AlertService.Of(settings.Format) is null
             ? WebhookRequest.NewSecret() : null;
         var now = clock.GetUtcNow().ToMicroseconds();

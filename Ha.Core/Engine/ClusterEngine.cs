@@ -37,16 +37,16 @@ public sealed class ClusterEngine
     private readonly Pauses pauses;
     private readonly Authority authority;
     private readonly Coordinator coordinator;
-    private readonly GivingWay yielding;
+    private readonly StepDown yielding;
     private readonly ServiceFiles files;
     private readonly FencingDriver fencing;
     private readonly ConfigurationReplication replication;
     private readonly ViewChanges membership;
     private readonly HeartbeatMoves moves;
     private readonly Commands commands;
-    private readonly SideTalk side;
+    private readonly SideChannel side;
     private readonly ReportWriter reportWriter;
-    private readonly NodeLife life;
+    private readonly NodeLifecycle life;
     private readonly PacketReceiver packets;
     private readonly EngineTimers timers;
     private readonly ClusterInvariants invariants;
@@ -72,9 +72,9 @@ public sealed class ClusterEngine
         var joining = new Joining(options, step, peers, fencer, work);
         views = new ViewAgreement(options, step, peers, sender, reader, local, joining);
         var quorum = new QuorumWatch(options, step, peers, events, running, fencer, views);
-        var hearing = new OwnHearing();
+        var hearing = new ReceptionMonitor();
         beat = new StatusBeat(options, step, peers, sender, hearing, views, work);
-        var intents = new IntentBook(options, step, events, running, local, views);
+        var intents = new IntentStore(options, step, events, running, local, views);
         claims = new AddressClaims(options, step, peers, events, local);
         var pace = new PlanningPace(options, step, peers, work, views);
         var walk = new TransitionWalk(options, step, peers, sender, events, local, views);
@@ -94,7 +94,7 @@ public sealed class ClusterEngine
             reach, checks, sharing, quorum, files);
         var orderedFencings = new OrderedFencings();
         var handover = new AddressHandover(options, running, cluster, walk);
-        var book = new CommandBook(step, peers, events, running, views, intents, sharing, cluster, orderedFencings);
+        var book = new CommandTracker(step, peers, events, running, views, intents, sharing, cluster, orderedFencings);
         var orders = new Orders(options, step, departure, peers, reader, running, local, views, walk, pauses, authority,
             book, handover);
         var lost = new Retransmission(options, step, sender, events, views);
@@ -108,7 +108,7 @@ public sealed class ClusterEngine
             book, orders, guard, reporter);
         coordinator = new Coordinator(options, step, peers, running, local, views, intents, reach, sharing, pace, walk,
             pauses, authority, cluster, book, guard, reporter, driver, handover);
-        yielding = new GivingWay(options, step, peers, events, running, local, hearing, views, sharing, own, pauses,
+        yielding = new StepDown(options, step, peers, events, running, local, hearing, views, sharing, own, pauses,
             authority, coordinator);
         var keys = new KeyChange(options, step, peers, events);
         fencing = new FencingDriver(options, step, departure, peers, events, running, local, fencer, views, walk,
@@ -130,13 +130,13 @@ public sealed class ClusterEngine
             conflicts);
         commands = new Commands(options, step, departure, peers, sender, events, reader, running, views, intents,
             refusals, drift, sharing, moves, quorum, cluster, book, fencing, replication, submissions);
-        side = new SideTalk(step, peers, sender, reader);
+        side = new SideChannel(step, peers, sender, reader);
         var series = new ReportSeries(step, peers, sender, work);
         reportWriter = new ReportWriter(options, step, departure, peers, series, events, running, local, views, intents,
             arbiter, reach, checks, claims, files, beat, walk, quorum, book, orders, fencing, coordinator, replication,
             choice);
-        life = new NodeLife(options, step, departure, peers, sender, events, running, local, joining, views, intents,
-            arbiter, checks, beat, sharing, walk, own, cluster, fencing, conflicts);
+        life = new NodeLifecycle(options, step, departure, peers, sender, events, running, local, joining, views,
+            intents, arbiter, checks, beat, sharing, walk, own, cluster, fencing, conflicts);
         var strangers = new UnknownSenders(options, step, events);
         var nodeLists = new NodeLists(options, step, peers, sender, views);
         packets = new PacketReceiver(options, step, peers, sender, events, reader, keys, hearing, strangers, identity,
@@ -219,7 +219,7 @@ public sealed class ClusterEngine
             case ArbiterAnswered answer:
                 arbiter.Hear(answer);
                 break;
-            case PauseComes pause:
+            case PauseExpected pause:
                 pauses.Expect(pause);
                 break;
             case LoopStalled stall:
@@ -265,7 +265,7 @@ public sealed class ClusterEngine
             case ClientTrafficSeen seen:
                 reach.Split.Note(seen);
                 break;
-            case TellPeer told:
+            case SendSideMessage told:
                 side.Tell(told);
                 break;
             case ShellReported report:

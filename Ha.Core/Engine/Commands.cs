@@ -25,8 +25,8 @@ namespace Ha.Core.Engine;
 /// </summary>
 internal sealed class Commands(EngineOptions options, EngineStep step, Departure departure, PeerTable peers,
     MessageSender sender, EventLog events, MessageReader reader, RunningConfiguration running, ViewAgreement views,
-    IntentBook intents, RefusedCommands refusals, DriftGuard drift, HeartbeatSharing sharing, HeartbeatMoves moves,
-    QuorumWatch quorum, KnownCluster cluster, CommandBook book, FencingDriver fencing,
+    IntentStore intents, RefusedCommands refusals, DriftGuard drift, HeartbeatSharing sharing, HeartbeatMoves moves,
+    QuorumWatch quorum, KnownCluster cluster, CommandTracker book, FencingDriver fencing,
     ConfigurationReplication replication, Submissions submissions)
 {
     private const int MaxForwarded = 8;
@@ -47,7 +47,7 @@ internal sealed class Commands(EngineOptions options, EngineStep step, Departure
     public void Begin(string id, OperatorCommand command, DateTimeOffset requestedAt)
     {
         if (book.All.Any(one => one.Id == id && one.State != CommandState.Queued)) return;
-        book.Remember(CommandBook.Describe(new CommandMessage(id, command, requestedAt), CommandState.Running));
+        book.Remember(CommandTracker.Describe(new CommandMessage(id, command, requestedAt), CommandState.Running));
         if (command.Kind == CommandKind.Fence)
         {
             fencing.Begin(id, command);
@@ -101,14 +101,14 @@ internal sealed class Commands(EngineOptions options, EngineStep step, Departure
         if ((Refuse(body.Command) ?? drift.Refuse(body.Command)) is { } rejection)
         {
             refusals.Report(body.Command, rejection);
-            book.Remember(CommandBook.Describe(body, CommandState.Failed) with
+            book.Remember(CommandTracker.Describe(body, CommandState.Failed) with
             {
                 Detail = rejection.Detail, FinishedAt = step.Now.Wall,
             });
         }
         else if (body.Command.Kind == CommandKind.Configure || body.DocumentHash is not null)
         {
-            book.Remember(CommandBook.Describe(body, CommandState.Queued));
+            book.Remember(CommandTracker.Describe(body, CommandState.Queued));
             submissions.Fetch(from, body);
         }
         else
@@ -183,7 +183,7 @@ internal sealed class Commands(EngineOptions options, EngineStep step, Departure
         var message = new CommandMessage(
             id, command, step.Now.Wall, given ? replication.Given!.Hash : null);
         book.Forwarded.Add(new ForwardedCommand(id, message, step.At + ForwardTimeout));
-        book.Remember(CommandBook.Describe(message, CommandState.Queued));
+        book.Remember(CommandTracker.Describe(message, CommandState.Queued));
         Forward(message);
         return new CommandAnswer(id, null);
     }
@@ -195,7 +195,7 @@ internal sealed class Commands(EngineOptions options, EngineStep step, Departure
             return new(RejectionCode.NotReady,
                 $"{options.LocalNode} is {(departure.IsLeaving ? "leaving" : "not a member of")} "
                 + "the cluster; use another node, or retry when it has joined");
-        if (book.Forwarded.Count >= MaxForwarded || book.All.Count(one => !CommandBook.IsFinal(one)) >= MaxForwarded)
+        if (book.Forwarded.Count >= MaxForwarded || book.All.Count(one => !CommandTracker.IsFinal(one)) >= MaxForwarded)
             return new(RejectionCode.Busy, $"{MaxForwarded} commands are in progress; retry when one has finished");
         var node = command.Node!;
         if (sharing.Peer is { } heartbeat && HeartbeatMoves.MovesGroups(command.Kind))

@@ -15,7 +15,7 @@ namespace Ha.Core.Engine;
 
 /// <summary>What is done by the clock, and when the next of it is due.</summary>
 internal sealed class EngineTimers(EngineStep step, Departure departure, PeerTable peers, LocalResourceSet local,
-    Fencer fencer, Joining joining, ViewAgreement views, IntentBook intents, ArbiterGrants arbiter, NodeChecks checks,
+    Fencer fencer, Joining joining, ViewAgreement views, IntentStore intents, ArbiterGrants arbiter, NodeChecks checks,
     AddressClaims claims, StatusBeat beat, Retransmission lost, NodeLists nodeLists, HeartbeatSharing sharing,
     TransitionWalk walk, Authority authority, Orders orders, PeerWatch watch, Coordinator coordinator,
     ConfigurationReplication replication, Submissions submissions, ReportWriter reportWriter, Commands commands)

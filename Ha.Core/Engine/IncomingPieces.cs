@@ -17,10 +17,10 @@ namespace Ha.Core.Engine;
 internal sealed class IncomingPieces
 {
     /// <summary>Messages of one peer that are under way at once.</summary>
-    public const int MostMessages = 16;
+    public const int MaxMessages = 16;
 
     /// <summary>Bytes of them.</summary>
-    public const int MostBytes = 256 * 1024;
+    public const int MaxBytes = 256 * 1024;
 
     private const int MaxPieces = 512;
 
@@ -52,7 +52,7 @@ internal sealed class IncomingPieces
         if (!message.TryAdd((int)index, (int)count, data)) return false;
         if (!message.IsWhole)
         {
-            while (messages.Count > 1 && (messages.Count > MostMessages || messages.Sum(one => one.Bytes) > MostBytes))
+            while (messages.Count > 1 && (messages.Count > MaxMessages || messages.Sum(one => one.Bytes) > MaxBytes))
                 messages.Remove(messages.MinBy(one => one.First)!);
             return false;
         }

@@ -15,10 +15,10 @@ namespace Ha.Core.Engine;
 
 /// <summary>What comes in: authenticated, checked against replay, then handed to the part it concerns.</summary>
 internal sealed class PacketReceiver(EngineOptions options, EngineStep step, PeerTable peers, MessageSender sender,
-    EventLog events, MessageReader reader, KeyChange keys, OwnHearing hearing, UnknownSenders strangers,
+    EventLog events, MessageReader reader, KeyChange keys, ReceptionMonitor hearing, UnknownSenders strangers,
     NodeIdentity identity, LinkWatch links, PeerWatch watch, Retransmission lost, NodeLists nodeLists,
     HeartbeatSharing sharing, Orders orders, ReportReader reports, ViewChanges membership,
-    ConfigurationReplication replication, Commands commands, SideTalk side, Workload work)
+    ConfigurationReplication replication, Commands commands, SideChannel side, Workload work)
 {
     private readonly IncomingPieces incoming = new();
     private readonly MessageEncryption encryption = new(options.Keys);

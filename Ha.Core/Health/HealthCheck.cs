@@ -20,7 +20,7 @@ public sealed class HealthCheck
     public const int MaxLevel = 5;
 
     /// <summary>Most bytes of a look's output that are kept, as JSON writes them.</summary>
-    public const int LongestDetail = 160;
+    public const int MaxDetailLength = 160;
 
     private const string Plain = " .,:;-_/()[]{}=%#@!*?|~$^";
     private const int EscapedLength = 6;
@@ -215,7 +215,7 @@ public sealed class HealthCheck
     private static string Cut(string output)
     {
         var shown = new StringBuilder();
-        var left = LongestDetail;
+        var left = MaxDetailLength;
         foreach (var c in output.Trim())
         {
             var one = char.IsControl(c) || char.IsSurrogate(c) ? ' ' : c;

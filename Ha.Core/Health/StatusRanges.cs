@@ -6,15 +6,15 @@ namespace Ha.Core.Health;
 /// <param name="Ranges">First and last code of each range.</param>
 public sealed record StatusRanges(ImmutableArray<(int First, int Last)> Ranges)
 {
-    private const int Least = 100;
-    private const int Most = 599;
-    private const int MostRanges = 20;
+    private const int MinStatus = 100;
+    private const int MaxStatus = 599;
+    private const int MaxRanges = 20;
 
     /// <summary>Reads them; null when they are none.</summary>
     public static StatusRanges? TryParse(string text)
     {
         var parts = text.Split(',');
-        if (parts.Length > MostRanges) return null;
+        if (parts.Length > MaxRanges) return null;
         var ranges = ImmutableArray.CreateBuilder<(int, int)>(parts.Length);
         foreach (var part in parts)
         {
@@ -39,5 +39,6 @@ public sealed record StatusRanges(ImmutableArray<(int First, int Last)> Ranges)
     }
 
     private static bool TryParseCode(string text, out int code) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out code) && code is >= Least and <= Most;
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out code)
+            && code is >= MinStatus and <= MaxStatus;
 }

@@ -19,7 +19,7 @@ public sealed class LineQueue
     private const int BitsPerByte = 10; // with start and stop bit
     private const int SecondsPerMessage = 2;
     private const int SecondsWaiting = 2;
-    private const int MostWaiting = 64;
+    private const int MaxWaiting = 64;
     private const int Remembered = 32;
 
     // A repetition that was asked for before the first one can have arrived is none.
@@ -31,7 +31,7 @@ public sealed class LineQueue
     private readonly byte[] request;
     private readonly byte[] taken;
     private readonly byte[] others;
-    private readonly (int Length, ulong Sequence)[] waiting = new (int, ulong)[MostWaiting];
+    private readonly (int Length, ulong Sequence)[] waiting = new (int, ulong)[MaxWaiting];
     private readonly (ulong Sequence, MonotonicTime Until)[] left = new (ulong, MonotonicTime)[Remembered];
     private int statusLength;
     private int requestLength;
@@ -90,7 +90,7 @@ public sealed class LineQueue
         }
 
         if (IsOnItsWay(sequence, now)) return true;
-        if (count == MostWaiting || message.Length > others.Length - othersLength) return false;
+        if (count == MaxWaiting || message.Length > others.Length - othersLength) return false;
         message.CopyTo(others.AsSpan(othersLength));
         othersLength += message.Length;
         waiting[count++] = (message.Length, sequence);

@@ -10,7 +10,7 @@ internal sealed class MissingSequences
 
     // What does not come although it was asked for so often is asked for ever more rarely, up to 32 times.
     private const int AskedEvenly = 4;
-    private const int MostDoublings = 5;
+    private const int MaxDoublings = 5;
 
     private readonly ulong[] sequences = new ulong[Capacity];
     private readonly byte[] asked = new byte[Capacity];
@@ -63,7 +63,7 @@ internal sealed class MissingSequences
         var index = 0;
         while (requestAt[index] != NextRequest) index++;
         sequence = sequences[index];
-        var doublings = Math.Clamp(asked[index] - AskedEvenly, 0, MostDoublings);
+        var doublings = Math.Clamp(asked[index] - AskedEvenly, 0, MaxDoublings);
         requestAt[index] = now + ((again - now) * (1 << doublings));
         if (asked[index] < byte.MaxValue) asked[index]++;
         FindNextRequest();

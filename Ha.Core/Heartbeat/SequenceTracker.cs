@@ -26,9 +26,9 @@ public sealed class SequenceTracker
     private const ulong Window = MissingSequences.Capacity;
     private const ulong SenderHistory = 2 * Window;
 
-    private const int ShortestFirstDelay = 50;
+    private const int MinFirstDelayMs = 50;
     private const int ShortDelay = 100;
-    private static readonly TimeSpan ShortestDelay = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan MinDelay = TimeSpan.FromMilliseconds(10);
 
     private readonly MissingSequences missing = new();
     private readonly SplitMix64 random;
@@ -47,7 +47,7 @@ public sealed class SequenceTracker
     public SequenceTracker(TimeSpan maxRetransmitDelay, ulong seed)
     {
         random = new(seed);
-        delay = maxRetransmitDelay < ShortestDelay ? ShortestDelay : maxRetransmitDelay;
+        delay = maxRetransmitDelay < MinDelay ? MinDelay : maxRetransmitDelay;
         acknowledgeAt = (ulong)random.Next(0, AcknowledgeEvery);
     }
 
@@ -218,7 +218,7 @@ public sealed class SequenceTracker
     private TimeSpan FirstDelay()
     {
         var longest = (int)Math.Min(delay.TotalMilliseconds, int.MaxValue - 1);
-        var shortest = longest < ShortDelay ? 0 : ShortestFirstDelay;
+        var shortest = longest < ShortDelay ? 0 : MinFirstDelayMs;
         return TimeSpan.FromMilliseconds(random.Next(shortest, longest + 1));
     }
 }

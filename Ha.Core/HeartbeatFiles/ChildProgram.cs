@@ -9,7 +9,7 @@ namespace Ha.Core.HeartbeatFiles;
 public sealed record ChildProgram(string User, string Path, ImmutableArray<string> Arguments, bool IsFailfast)
 {
     /// <summary>Longest list of them.</summary>
-    public const int Most = 32;
+    public const int MaxCount = 32;
 
     /// <summary>The words of a command line, with quotes and backslashes as a shell reads them, and nothing else of
     /// one.</summary>

@@ -7,7 +7,7 @@ namespace Ha.Core.HeartbeatFiles;
 internal static class HeartbeatTime
 {
     /// <summary>Longest time that any directive takes.</summary>
-    public static readonly TimeSpan Longest = TimeSpan.FromDays(30);
+    public static readonly TimeSpan Max = TimeSpan.FromDays(30);
 
     /// <summary>Reads a time.</summary>
     /// <param name="text">The argument, without white space.</param>
@@ -34,10 +34,10 @@ internal static class HeartbeatTime
             return null;
         }
 
-        if (number > (decimal)Longest.TotalSeconds * 1_000_000
-            || number * perMillisecond.Value > (decimal)Longest.TotalMilliseconds)
+        if (number > (decimal)Max.TotalSeconds * 1_000_000
+            || number * perMillisecond.Value > (decimal)Max.TotalMilliseconds)
         {
-            problem = $"{Quote(text)} is longer than {Longest.TotalDays:0} days";
+            problem = $"{Quote(text)} is longer than {Max.TotalDays:0} days";
             return null;
         }
 

@@ -43,8 +43,8 @@ internal sealed class ProgramsDraft(HostFacts host, PingDraft ping, ValueCheck c
         }
 
         programs.Add(new ChildProgram(words[0], words[1], words[2..], isFailfast));
-        if (programs.Count == ChildProgram.Most + 1)
-            check.Error(value, $"more than {ChildProgram.Most} programs are configured",
+        if (programs.Count == ChildProgram.MaxCount + 1)
+            check.Error(value, $"more than {ChildProgram.MaxCount} programs are configured",
                 "start them from a single script, or run them as systemd units");
     }
 

@@ -7,7 +7,7 @@ namespace Ha.Core.HeartbeatFiles;
 internal sealed class TimingDraft(ValueCheck check, FileFindings findings)
 {
     private static readonly TimeSpan ShortInitdead = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan ShortestDeadping = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MinDeadping = TimeSpan.FromSeconds(2);
 
     private TimeSpan? warntime;
     private TimeSpan? initdead;
@@ -65,7 +65,7 @@ internal sealed class TimingDraft(ValueCheck check, FileFindings findings)
 
     // Heartbeat uses deadtime. A router that briefly ignores echo requests is not down.
     public static TimeSpan DefaultDeadping(TimeSpan deadtime) =>
-        deadtime > ShortestDeadping ? deadtime : ShortestDeadping;
+        deadtime > MinDeadping ? deadtime : MinDeadping;
 
     private void CheckDeadtime()
     {

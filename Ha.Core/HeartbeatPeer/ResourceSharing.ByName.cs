@@ -28,17 +28,17 @@ internal sealed partial class ResourceSharing
     private void BeginLifeByName()
     {
         named.Begin(seen.OwnGroups, seen.TheirGroups);
-        named.NextGrant = seen.Now + LongestWait;
+        named.NextGrant = seen.Now + MaxWait;
         // Its machine may have kept what an earlier life ran: it gives that up when it is asked.
         if (!seen.Complete.HasFlag(HeldSets.Local)) phase = Phase.Asking;
     }
 
     private void AdvanceByName()
     {
-        if (!wasActive && seen.PeerIsActive) named.NextGrant = seen.Now + LongestWait;
+        if (!wasActive && seen.PeerIsActive) named.NextGrant = seen.Now + MaxWait;
         wasActive = seen.PeerIsActive;
         if (phase == Phase.Asking && seen.PeerIsActive && seen.MayTake) AskByName();
-        var isAlone = !seen.PeerIsActive && seen.Now - waitsSince >= LongestWait;
+        var isAlone = !seen.PeerIsActive && seen.Now - waitsSince >= MaxWait;
         if (phase == Phase.Asking && (named.Awaited.Count == 0 || isAlone))
         {
             Hold(Ours, Ours.HasFlag(HeldSets.Foreign) ? HeldSets.None : HeldSets.Foreign);
@@ -65,7 +65,7 @@ internal sealed partial class ResourceSharing
     private void AskByName()
     {
         if (seen.Now < nextQuestion) return;
-        nextQuestion = seen.Now + LongestWait;
+        nextQuestion = seen.Now + MaxWait;
         foreach (var group in seen.OwnGroups)
         {
             if (named.Awaited.Contains(group)) Say(new(ResourceMessageKind.Requests, HeldSets.None) { Group = group });

@@ -63,7 +63,7 @@ internal sealed partial class ResourceSharing
             return;
         }
 
-        unserved ??= new Unserved(seen.Now + LongestWait, LongestWait);
+        unserved ??= new Unserved(seen.Now + MaxWait, MaxWait);
         if (seen.Now < unserved.GiveAt || !(IsByName || IsAtRest)) return;
         unserved = new Unserved(seen.Now + (2 * unserved.Pause), 2 * unserved.Pause);
         Note(HandoverMessages.HandoverOfUnservedGroups(peer, Describe(idle)));

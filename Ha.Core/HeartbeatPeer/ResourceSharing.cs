@@ -24,7 +24,7 @@ namespace Ha.Core.HeartbeatPeer;
 internal sealed partial class ResourceSharing
 {
     /// <summary>So long a Heartbeat waits for one that waits as well.</summary>
-    public static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan QuestionPause = TimeSpan.FromSeconds(1);
 
@@ -84,7 +84,7 @@ internal sealed partial class ResourceSharing
 
     /// <summary>It is active, and does not say what it holds.</summary>
     public bool IsUnanswered => !IsByName &&
-        phase == Phase.Asking && seen.PeerIsActive && !reported.HasSpoken && seen.Now - waitsSince >= LongestWait;
+        phase == Phase.Asking && seen.PeerIsActive && !reported.HasSpoken && seen.Now - waitsSince >= MaxWait;
 
     /// <summary>Grows when operators would see something new.</summary>
     public long Version { get; private set; }
@@ -213,7 +213,7 @@ internal sealed partial class ResourceSharing
     }
 
     private bool MaySettle() => reported.IsStable
-        || (!reported.IsLeaving && seen.Now - waitsSince >= LongestWait && (reported.HasSpoken || !seen.PeerIsActive));
+        || (!reported.IsLeaving && seen.Now - waitsSince >= MaxWait && (reported.HasSpoken || !seen.PeerIsActive));
 
     private void Settle()
     {
@@ -236,8 +236,8 @@ internal sealed partial class ResourceSharing
         var next = exchange?.Until ?? MonotonicTime.Never;
         var asks = IsByName ? phase == Phase.Asking : !reported.HasSpoken;
         if (seen.PeerIsActive && asks) next = MonotonicTime.Min(next, nextQuestion);
-        if (phase == Phase.Asking && seen.Now < waitsSince + LongestWait)
-            next = MonotonicTime.Min(next, waitsSince + LongestWait);
+        if (phase == Phase.Asking && seen.Now < waitsSince + MaxWait)
+            next = MonotonicTime.Min(next, waitsSince + MaxWait);
         if (named.Ungranted.Count > 0 && seen.Now < named.NextGrant) next = MonotonicTime.Min(next, named.NextGrant);
         if (unserved is { } idle && seen.Now < idle.GiveAt) next = MonotonicTime.Min(next, idle.GiveAt);
         if (missedSince is { } since) next = MonotonicTime.Min(next, since + takeoverDelay);

@@ -51,6 +51,6 @@ public sealed class IncidentOutbox
     }
 
     private static bool HasChanged(NodeTimeline before, NodeTimeline now) =>
-        !IncidentBook.AreEqual(before.Gaps, now.Gaps) || !before.Drills.SequenceEqual(now.Drills)
+        !IncidentStore.AreEqual(before.Gaps, now.Gaps) || !before.Drills.SequenceEqual(now.Drills)
         || before.Term?.From != now.Term?.From || before.Generation != now.Generation;
 }

@@ -55,7 +55,7 @@ internal sealed class IncidentRevision(
         {
             ImmutableArray<ServiceOutage> current =
                 [.. incidents[at].Outages.Where(outage => outage.To <= horizon), .. byHost[at]];
-            if (!IncidentBook.AreEqual(current, incidents[at].Outages))
+            if (!IncidentStore.AreEqual(current, incidents[at].Outages))
                 Change(at, incidents[at] with { Outages = current });
         }
 

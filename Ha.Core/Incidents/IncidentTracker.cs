@@ -31,7 +31,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     private readonly TimelineRecorder recorder = new(localNode, new OutageCauses(deadping));
     private readonly Leadership leadership = new(localNode);
     private readonly ActiveProblems problems = new();
-    private readonly IncidentBook book = new();
+    private readonly IncidentStore book = new();
     private readonly Dictionary<string, NodeTimeline> others = new(StringComparer.Ordinal);
     private List<ActiveProblem> active = [];
     private HashSet<string> critical = [];

@@ -92,5 +92,5 @@ public sealed record EngineOptions
     /// Plans and reports are rationed as if there were at least so many resources: the simulator tries the ways of
     /// large clusters on small ones, of which it can run thousands.
     /// </summary>
-    public int LeastResources { get; init; }
+    public int MinResources { get; init; }
 }

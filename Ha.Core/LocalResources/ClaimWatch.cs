@@ -27,7 +27,7 @@ internal enum ClaimVerdict
 internal sealed class ClaimWatch(TimeSpan bound)
 {
     /// <summary>How often a claim is announced again, at most; then its usual refresh is left.</summary>
-    public const int MostAnnouncements = 3;
+    public const int MaxAnnouncements = 3;
 
     /// <summary>Time between two announcements of an unconfirmed claim.</summary>
     public static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
@@ -59,7 +59,7 @@ internal sealed class ClaimWatch(TimeSpan bound)
 
         if (now < known.Due) return ClaimVerdict.Fine;
         var announced = known.Announced + 1;
-        Remember(resource, new Claim(announced < MostAnnouncements ? now + Pause : MonotonicTime.Never, announced));
+        Remember(resource, new Claim(announced < MaxAnnouncements ? now + Pause : MonotonicTime.Never, announced));
         return announced == 1 ? ClaimVerdict.Unconfirmed : ClaimVerdict.StillUnconfirmed;
     }
 

@@ -170,7 +170,7 @@ internal sealed record OrderedAction(
 internal sealed record CommandMessage(
     string OperationId, OperatorCommand Command, DateTimeOffset RequestedAt, string? DocumentHash = null);
 
-/// <summary>What a <see cref="Engine.Shared.TellPeer"/> says.</summary>
+/// <summary>The content of a <see cref="Engine.Shared.SendSideMessage"/>.</summary>
 internal sealed record SideMessage(string Topic, string Text);
 
 /// <summary>Which piece of a configuration the message carries.</summary>

@@ -16,7 +16,7 @@ internal static class MessageBody
     private const int CompressFrom = 8 * 1024;
 
     /// <summary>No body is read that would be larger.</summary>
-    private const int LongestBody = 1024 * 1024;
+    private const int MaxBodyLength = 1024 * 1024;
 
     private const int Quality = 1;
     private const int Window = 18;
@@ -62,14 +62,14 @@ internal static class MessageBody
             return false;
         for (var size = Math.Max(4 * CompressFrom, length * 4); ; size *= 4)
         {
-            var unpacked = new byte[Math.Min(size, LongestBody)];
+            var unpacked = new byte[Math.Min(size, MaxBodyLength)];
             if (BrotliDecoder.TryDecompress(packed.AsSpan(0, length), unpacked, out var written))
             {
                 json = unpacked.AsSpan(0, written);
                 return true;
             }
 
-            if (unpacked.Length == LongestBody) return false;
+            if (unpacked.Length == MaxBodyLength) return false;
         }
     }
 }

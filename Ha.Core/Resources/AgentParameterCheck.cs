@@ -19,7 +19,7 @@ public sealed record ParameterFinding(FindingSeverity Severity, string Parameter
 public static class AgentParameterCheck
 {
     /// <summary>A name that differs in more letters is another name.</summary>
-    private const int MostDifferences = 2;
+    private const int MaxDifferences = 2;
 
     /// <summary>Parameters that every OCF agent of Debian takes from the shell functions they share.</summary>
     private static readonly ImmutableArray<string> Everywhere =
@@ -90,7 +90,7 @@ public static class AgentParameterCheck
         }
 
         var near = agent.Parameters.Select(static p => p.Name)
-            .Where(known => Differences(known, name) <= MostDifferences)
+            .Where(known => Differences(known, name) <= MaxDifferences)
             .OrderBy(known => Differences(known, name)).ThenBy(static known => known, StringComparer.Ordinal)
             .FirstOrDefault();
         var advice = near is not null ? $"did you mean {near}?"
@@ -132,7 +132,7 @@ public static class AgentParameterCheck
     {
         const int farApart = int.MaxValue;
         const int longestName = 64;
-        if (Math.Abs(left.Length - right.Length) > MostDifferences || left.Length > longestName) return farApart;
+        if (Math.Abs(left.Length - right.Length) > MaxDifferences || left.Length > longestName) return farApart;
         var above = Enumerable.Range(0, right.Length + 1).ToArray();
         for (var i = 0; i < left.Length; i++)
         {

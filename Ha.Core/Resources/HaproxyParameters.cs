@@ -32,7 +32,7 @@ public static class HaproxyParameters
     /// <summary>
     /// Longest path of the socket: HAProxy makes it under a longer name first, and the kernel allows 107 bytes.
     /// </summary>
-    public const int LongestSocket = 90;
+    public const int MaxSocketLength = 90;
 
     /// <summary>What is asked for through it; left out: nothing, only its socket is asked.</summary>
     public const string CheckUrl = "check_url";

@@ -7,7 +7,7 @@ public static class SecretParameters
     public const string Hidden = "***";
 
     /// <summary>Shorter values are found as whole words only: otherwise they would blot out half of a text.</summary>
-    private const int ShortestPart = 4;
+    private const int MinPartLength = 4;
 
     private static readonly string[] Words = ["pass", "secret", "token", "key"];
 
@@ -29,7 +29,7 @@ public static class SecretParameters
         foreach (var value in parameters.Where(static one => IsSecret(one.Key)).Select(static one => one.Value)
             .OrderByDescending(static value => value.Length).ThenBy(static value => value, StringComparer.Ordinal))
         {
-            if (value.Length >= ShortestPart) text = text.Replace(value, Hidden, StringComparison.Ordinal);
+            if (value.Length >= MinPartLength) text = text.Replace(value, Hidden, StringComparison.Ordinal);
             else if (value.Length > 0) text = HideWord(text, value);
         }
 

@@ -8,10 +8,10 @@ namespace Ha.Core.Safety;
 public static class HangWatchdog
 {
     /// <summary>The maximum: a hung node serves no clients.</summary>
-    public static readonly TimeSpan Longest = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan MaxTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Shortest that a busy machine survives.</summary>
-    public static readonly TimeSpan Shortest = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan MinTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>What is asked for where no timeout is short enough.</summary>
     public static readonly TimeSpan Unprotected = TimeSpan.FromSeconds(5);
@@ -25,7 +25,8 @@ public static class HangWatchdog
     public static WatchdogSettings Settings(TimeSpan deadtime, TimeSpan keepalive, out bool isInTime)
     {
         var longest = SelfFencing.LongestWatchdog(deadtime, keepalive, ResetLatency);
-        isInTime = longest >= Shortest;
-        return new WatchdogSettings(!isInTime ? Unprotected : longest < Longest ? longest : Longest, ResetLatency);
+        isInTime = longest >= MinTimeout;
+        return new WatchdogSettings(
+            !isInTime ? Unprotected : longest < MaxTimeout ? longest : MaxTimeout, ResetLatency);
     }
 }

@@ -29,7 +29,7 @@ public static class SelfFencing
     /// <summary>
     /// An arbiter's lease must leave at least that much for acting on it: time for three attempts to renew it.
     /// </summary>
-    public static readonly TimeSpan LeastLeaseValidity = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan MinLeaseValidity = TimeSpan.FromSeconds(1);
 
     /// <summary>Whether the inequality holds.</summary>
     /// <param name="takeoverDelay">D, of the node that would take over.</param>
@@ -160,18 +160,18 @@ public static class SelfFencing
     private static void CheckLease(SafetySettings safety, ImmutableArray<SafetyFinding>.Builder findings)
     {
         var validity = LeaseValidity(safety.ArbiterLease, safety.Watchdog);
-        if (validity >= LeastLeaseValidity) return;
+        if (validity >= MinLeaseValidity) return;
         findings.Add(new("/fencing/arbiter/lease",
             $"a lease of {Exact(safety.ArbiterLease)} leaves its holder only {Exact(validity)} to serve, because the "
                 + "holder must have stopped or been reset before the lease expires",
             $"set it to at least {Exact(LeastLease(safety.Watchdog))}"));
     }
 
-    /// <summary>The shortest lease that leaves <see cref="LeastLeaseValidity"/>.</summary>
+    /// <summary>The shortest lease that leaves <see cref="MinLeaseValidity"/>.</summary>
     /// <param name="watchdog">W and epsilon; null when nodes do not fence themselves.</param>
     public static TimeSpan LeastLease(WatchdogSettings? watchdog)
     {
-        var used = Micros(LeastLeaseValidity) + Micros(KickJitter)
+        var used = Micros(MinLeaseValidity) + Micros(KickJitter)
             + (watchdog is null ? 0 : Micros(watchdog.Timeout) + Micros(watchdog.ResetLatency));
         return FromMicros(DivideUp(
             ((Int128)used * (Million + DriftPpm)) + ((Int128)Micros(Margin) * Million), Million - DriftPpm));

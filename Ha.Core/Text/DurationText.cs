@@ -10,7 +10,7 @@ public static class DurationText
     public const string Pattern = "^(0|[1-9][0-9]{0,8})(ms|s|min|h)$";
 
     /// <summary>Longest duration.</summary>
-    public static readonly TimeSpan Longest = TimeSpan.FromDays(365);
+    public static readonly TimeSpan Max = TimeSpan.FromDays(365);
 
     /// <summary>Reads one; null when it is none, or too long.</summary>
     public static TimeSpan? TryParse(string text)
@@ -27,7 +27,7 @@ public static class DurationText
             "h" => TimeSpan.TicksPerHour,
             _ => null,
         };
-        return unit is null || number > Longest.Ticks / unit.Value ? null : TimeSpan.FromTicks(number * unit.Value);
+        return unit is null || number > Max.Ticks / unit.Value ? null : TimeSpan.FromTicks(number * unit.Value);
     }
 
     /// <summary>Writes one with the greatest unit that leaves no rest; single minutes in seconds.</summary>

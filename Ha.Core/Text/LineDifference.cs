@@ -6,12 +6,12 @@ namespace Ha.Core.Text;
 public static class LineDifference
 {
     /// <summary>The most lines that are returned; a diff may have more.</summary>
-    public const int Most = 500;
+    public const int MaxLines = 500;
 
     private const int Around = 3;
 
     // What a table of this size costs is some milliseconds and 8 MB.
-    private const int MostCells = 2_000_000;
+    private const int MaxCells = 2_000_000;
 
     /// <summary>What differs, with three lines around it; nothing when both say the same.</summary>
     public static ImmutableArray<ComparedLine> Of(ImmutableArray<string> before, ImmutableArray<string> after)
@@ -28,7 +28,7 @@ public static class LineDifference
         Compare(before[begin..endBefore], after[begin..endAfter], begin, all);
         for (var i = 0; i < Around && endBefore + i < before.Length; i++)
             all.Add(new(endBefore + i + 1, endAfter + i + 1, before[endBefore + i]));
-        return [.. all.Where((_, at) => IsNear(all, at)).Take(Most)];
+        return [.. all.Where((_, at) => IsNear(all, at)).Take(MaxLines)];
     }
 
     private static bool IsNear(List<ComparedLine> all, int at)
@@ -43,7 +43,7 @@ public static class LineDifference
         ImmutableArray<string> before, ImmutableArray<string> after, int offset, List<ComparedLine> all)
     {
         var width = after.Length + 1;
-        var isSmall = (before.Length + 1L) * width <= MostCells;
+        var isSmall = (before.Length + 1L) * width <= MaxCells;
         var common = isSmall ? CommonParts(before, after) : [];
         var (i, j) = (0, 0);
         while (i < before.Length || j < after.Length)

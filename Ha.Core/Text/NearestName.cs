@@ -6,26 +6,26 @@ namespace Ha.Core.Text;
 /// </summary>
 public sealed class NearestName
 {
-    private const int LongestCompared = 64;
+    private const int MaxComparedLength = 64;
 
     /// <summary>Most letters that are compared with each other for one document: some ten milliseconds.</summary>
-    private const int MostCompared = 4_000_000;
+    private const int MaxCompared = 4_000_000;
 
     private int compared;
 
     /// <summary>The nearest of the known names; null when none is near, or too much was looked for.</summary>
     public string? Find(string name, IEnumerable<string> known)
     {
-        if (name.Length > 2 * LongestCompared || compared > MostCompared) return null;
+        if (name.Length > 2 * MaxComparedLength || compared > MaxCompared) return null;
         var plain = Plain(name);
-        if (plain.Length is 0 or > LongestCompared) return null;
+        if (plain.Length is 0 or > MaxComparedLength) return null;
         string? best = null;
         var least = int.MaxValue;
         foreach (var candidate in known)
         {
-            if (candidate.Length > 2 * LongestCompared) continue;
+            if (candidate.Length > 2 * MaxComparedLength) continue;
             compared += (plain.Length + 1) * (candidate.Length + 1);
-            if (compared > MostCompared) break;
+            if (compared > MaxCompared) break;
             var other = Plain(candidate);
             var distance = other == plain ? 0
                 // resource-stickiness, with-rsc: Pacemaker's longer and shorter words for the same.

@@ -23,7 +23,7 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
     public static readonly TimeSpan HealthyAfter = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(2);
 
     private readonly ImmutableArray<ApiEndpoint> apis;
     private readonly Func<ApiEndpoint, CancellationToken, IAsyncEnumerable<ApiMessage>> follow;
@@ -224,7 +224,7 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
     private async Task PauseAsync(int round, CancellationToken stop)
     {
         var pause = FirstPause * Math.Pow(2, Math.Min(round - 1, 10));
-        await Task.Delay(pause < LongestPause ? pause : LongestPause, time, stop)
+        await Task.Delay(pause < MaxPause ? pause : MaxPause, time, stop)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 

@@ -11,7 +11,7 @@ public sealed record LastDay(DateTimeOffset Now, ImmutableArray<ClusterEvent> Ev
     /// <summary>How many parts the day of a health check is shown in.</summary>
     public const int Slots = 48;
 
-    private const int MostEvents = 500;
+    private const int MaxEvents = 500;
     private static readonly TimeSpan Length = TimeSpan.FromDays(1);
     private static readonly string[] Kinds =
         ["operationFailed", "resourceDisturbed", "packetsLost", "checkFailed", "checkFlapping", "checkRecovered"];
@@ -25,7 +25,7 @@ public sealed record LastDay(DateTimeOffset Now, ImmutableArray<ClusterEvent> Ev
         {
             ["kind"] = Kinds,
             ["from"] = (now.Minute - Length).UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm'Z'"),
-            ["limit"] = $"{MostEvents}",
+            ["limit"] = $"{MaxEvents}",
         });
 
     /// <summary>How often something failed with a resource on a node.</summary>

@@ -12,7 +12,7 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
     public const int MaxTokenLength = 512;
     public const int TriesPerMinute = 10;
     private const int ChecksAtOnce = 8;
-    private const int MostRounds = 3;
+    private const int MaxRounds = 3;
 
     private readonly SemaphoreSlim checks = new(ChecksAtOnce);
 
@@ -68,7 +68,7 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
             }
 
             // Operators sign in when their machines are in trouble, and there a first handshake takes seconds.
-            if (round == MostRounds || !faults.Exists(fault => fault.IsLate)
+            if (round == MaxRounds || !faults.Exists(fault => fault.IsLate)
                 || faults.Exists(fault => fault.Kind != ApiFaultKind.Unreachable))
             {
                 return Explain(faults);

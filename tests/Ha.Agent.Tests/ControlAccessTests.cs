@@ -71,7 +71,7 @@ public sealed class ControlAccessTests
     {
         await using var agent = new ControlFixture();
         var clients = new List<RawClient>();
-        for (var i = 0; i < ControlPlaces.Most; i++)
+        for (var i = 0; i < ControlConnectionLimiter.MaxConnections; i++)
         {
             var client = new RawClient(agent.SocketPath);
             clients.Add(client);
@@ -98,14 +98,14 @@ public sealed class ControlAccessTests
     [Fact]
     public void PlacesOfTheSocket_AreNeverAllTakenByOthersThanRoot()
     {
-        var places = new ControlPlaces();
+        var places = new ControlConnectionLimiter();
         const uint one = 50_001, other = 50_002, third = 50_003;
 
-        for (var i = 0; i < ControlPlaces.MostOfOneUser; i++) Assert.Null(places.Take(one));
+        for (var i = 0; i < ControlConnectionLimiter.MaxOfOneUser; i++) Assert.Null(places.Take(one));
         Assert.Contains("32 connections per user", places.Take(one), StringComparison.Ordinal);
         for (var i = 0; i < 16; i++) Assert.Null(places.Take(other));
         Assert.Contains("for root", places.Take(third), StringComparison.Ordinal);
-        for (var i = 0; i < ControlPlaces.KeptForRoot; i++) Assert.Null(places.Take(0));
+        for (var i = 0; i < ControlConnectionLimiter.KeptForRoot; i++) Assert.Null(places.Take(0));
         Assert.Contains("64 connections", places.Take(0), StringComparison.Ordinal);
 
         places.Leave(one);

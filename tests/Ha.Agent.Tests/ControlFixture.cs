@@ -19,7 +19,7 @@ namespace Ha.Agent.Tests;
 /// A real control socket over a list of events and a loop that the test plays: it takes a snapshot when one is wanted
 /// and answers commands as <see cref="OnCommand"/> says.
 /// </summary>
-internal sealed class ControlFixture : IAsyncDisposable, INodeAnswers
+internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
 {
     private static readonly ClusterFacts Facts =
         new(["s1", "s2"], TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(2));
@@ -154,50 +154,50 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeAnswers
         Directory.Delete(RuntimeDirectory, recursive: true);
     }
 
-    long INodeAnswers.NewestEvent => events.Length;
+    long INodeQueries.NewestEvent => events.Length;
 
-    ConfigurationHistory INodeAnswers.Configurations => ConfigurationHistory.Empty;
+    ConfigurationHistory INodeQueries.Configurations => ConfigurationHistory.Empty;
 
-    ImmutableArray<JournalEntry> INodeAnswers.ReadEvents(long after, int most) =>
+    ImmutableArray<JournalEntry> INodeQueries.ReadEvents(long after, int most) =>
         [.. events.Skip((int)after).Take(most)];
 
-    ClusterSituation INodeAnswers.Describe(PublishedState published) => ExampleCluster.Situation(published);
+    ClusterSituation INodeQueries.Describe(PublishedState published) => ExampleCluster.Situation(published);
 
-    ImmutableArray<HaproxyStatus> INodeAnswers.ReadHaproxy() => Haproxies;
+    ImmutableArray<HaproxyStatus> INodeQueries.ReadHaproxy() => Haproxies;
 
-    string? INodeAnswers.ReloadHaproxy(string resource, string actor) => "there is no HAProxy here";
+    string? INodeQueries.ReloadHaproxy(string resource, string actor) => "there is no HAProxy here";
 
-    ImmutableArray<ResourceResults> INodeAnswers.ResultsOf(string? resource)
+    ImmutableArray<ResourceResults> INodeQueries.ResultsOf(string? resource)
     {
         ResultsAsked = resource;
         return Results;
     }
 
-    ImmutableArray<FenceDeviceState> INodeAnswers.AskFenceDevices(string node) => [];
+    ImmutableArray<FenceDeviceState> INodeQueries.AskFenceDevices(string node) => [];
 
-    JitterReport INodeAnswers.ReadJitter() => Jitter!;
+    JitterReport INodeQueries.ReadJitter() => Jitter!;
 
-    Task<NodeCounters> INodeAnswers.ReadCountersAsync(CancellationToken cancellation) =>
+    Task<NodeCounters> INodeQueries.ReadCountersAsync(CancellationToken cancellation) =>
         Task.FromResult(new NodeCounters([], []));
 
-    DrillReport? INodeAnswers.BeginDrill(DrillRequest request, string actor, out CommandRejection? refusal)
+    DrillReport? INodeQueries.BeginDrill(DrillRequest request, string actor, out CommandRejection? refusal)
     {
         refusal = Drill is null ? new(RejectionCode.NoOtherNode, "no other node could take over web") : null;
         return Drill;
     }
 
-    Task<ImmutableArray<DocumentFinding>> INodeAnswers.CheckAsync(ConfigurationDocument document) =>
+    Task<ImmutableArray<DocumentFinding>> INodeQueries.CheckAsync(ConfigurationDocument document) =>
         Task.FromResult(DocumentFindings);
 
-    Task<CommandRejection?> INodeAnswers.RefuseStopAsync(
+    Task<CommandRejection?> INodeQueries.RefuseStopAsync(
         OperatorCommand command, ConfigurationDocument? document, CancellationToken cancellation) =>
         Task.FromResult<CommandRejection?>(null);
 
-    string? INodeAnswers.Tell(PeerMessage message) => "this agent has no other nodes";
+    string? INodeQueries.Tell(PeerMessage message) => "this agent has no other nodes";
 
-    void INodeAnswers.WarnOfDocument(Message message) => ((INodeAnswers)this).Log(message.Text);
+    void INodeQueries.WarnOfDocument(Message message) => ((INodeQueries)this).Log(message.Text);
 
-    void INodeAnswers.Log(string line)
+    void INodeQueries.Log(string line)
     {
         lock (gate) log.Add(line);
     }

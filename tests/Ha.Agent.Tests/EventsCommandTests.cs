@@ -45,8 +45,8 @@ public sealed class EventsCommandTests
         agent.Add([.. Enumerable.Repeat(last with { At = last.At.AddMinutes(-1) }, 599), last]);
         agent.Add([.. Enumerable.Repeat(Monitor with { At = last.At }, 700)]);
 
-        Assert.EndsWith($"(600 times, last at {Words.LocalTime(last.At)})", Assert.Single(Lines(agent, "--limit", "1")),
-            StringComparison.Ordinal);
+        Assert.EndsWith($"(600 times, last at {ValueText.LocalTime(last.At)})",
+            Assert.Single(Lines(agent, "--limit", "1")), StringComparison.Ordinal);
         Assert.Equal(3, Lines(agent, "--limit", "3").Length);
         Assert.Equal(4, Lines(agent).Length);
         Assert.Empty(Lines(agent, "--limit", "0"));

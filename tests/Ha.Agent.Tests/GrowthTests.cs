@@ -54,7 +54,7 @@ public sealed class GrowthTests
         var (memory, time) = Growth.Of(Readers[input]);
 
         Assert.InRange(memory, 0, Growth.MostMemory);
-        Assert.InRange(time, 0, Growth.MostTime);
+        Assert.InRange(time, 0, Growth.MaxTime);
     }
 
     // As they come from a socket: some bytes at a time.

@@ -51,7 +51,8 @@ public sealed class IncidentsCommandTests
         var text = IncidentText.Details(Failover, Start.AddMinutes(8));
 
         Assert.Matches("(?s)the effect.*the remedy.*192.168.1.100.* 429 ms\n.*a cause", text);
-        Assert.Matches($"ended problem\n.*{Words.LocalTime(Start)}.*{Words.LocalTime(Start.AddSeconds(42))}", text);
+        Assert.Matches($"ended problem\n.*{ValueText.LocalTime(Start)}.*{ValueText.LocalTime(Start.AddSeconds(42))}",
+            text);
         Assert.Matches("active problem\n.*7 min", text);
         Assert.DoesNotContain('\e', text);
     }

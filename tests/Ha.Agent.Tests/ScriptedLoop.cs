@@ -136,7 +136,7 @@ internal sealed class ScriptedLoop : IDisposable, ILoopOutlets
 
     void ILoopOutlets.Read(ReadDocument asked) => Inputs.Add("read document");
 
-    void ILoopOutlets.Hear(PeerTold told) => Inputs.Add($"heard {told.Text}");
+    void ILoopOutlets.Hear(SideMessageReceived told) => Inputs.Add($"heard {told.Text}");
 
     void ILoopOutlets.Guard(ImmutableArray<string> resources)
     {

@@ -18,8 +18,8 @@ public sealed class SecurityDocumentTests
             $"`/run/ha-appliance/{ControlProtocol.SocketName}`",
             $"| a member of group `{ControlAccess.GroupName}`, ",
             $"| {ConfigurationReader.MaxBytes >> 20} MiB, ",
-            $"| {ControlPlaces.Most}; {ControlPlaces.MostOfOneUser} per user, "
-                + $"and {ControlPlaces.KeptForRoot} are reserved",
+            $"| {ControlConnectionLimiter.MaxConnections}; {ControlConnectionLimiter.MaxOfOneUser} per user, "
+                + $"and {ControlConnectionLimiter.KeptForRoot} are reserved",
         })
         {
             Assert.Contains(stated, text, StringComparison.Ordinal);

@@ -201,7 +201,7 @@ public sealed class ServiceWatchTests : IDisposable
         private bool Post(ClusterInput input)
         {
             ObjectDisposedException.ThrowIf(IsQueueClosed, this);
-            if (input is TellPeer told) Other?.watch.Takes(new PeerTold(name, told.Topic, told.Text));
+            if (input is SendSideMessage told) Other?.watch.Takes(new SideMessageReceived(name, told.Topic, told.Text));
             return true;
         }
 

@@ -178,7 +178,7 @@ public sealed class SharedObservationsTests : IDisposable
 
         public ManagedAddress Vip { get; } = DuplicateDetectorTests.Held(100);
 
-        public List<PeerTold> Sent { get; } = [];
+        public List<SideMessageReceived> Sent { get; } = [];
 
         public List<string> Warnings { get; } = [];
 
@@ -220,8 +220,8 @@ public sealed class SharedObservationsTests : IDisposable
         private bool Post(ClusterInput input)
         {
             ObjectDisposedException.ThrowIf(IsQueueClosed, this);
-            var message = Assert.IsType<TellPeer>(input);
-            Sent.Add(new PeerTold(cluster.Node, message.Topic, message.Text));
+            var message = Assert.IsType<SendSideMessage>(input);
+            Sent.Add(new SideMessageReceived(cluster.Node, message.Topic, message.Text));
             return Peer?.Observations.Takes(Sent[^1]) ?? true;
         }
     }

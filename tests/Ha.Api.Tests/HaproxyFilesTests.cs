@@ -118,7 +118,7 @@ public sealed class HaproxyFilesTests : IDisposable
     [InlineData("    bind *:443 ssl crt /etc/ssl/www.pem ca-sign-pass hunter2",
         "    bind *:443 ssl crt /etc/ssl/www.pem ca-sign-pass ***")]
     [InlineData("    server web1 10.0.0.1:80 check", "    server web1 10.0.0.1:80 check")]
-    public void Secrets_AreHidden(string line, string shown) => Assert.Equal(shown, HiddenWords.Hide(line));
+    public void Secrets_AreHidden(string line, string shown) => Assert.Equal(shown, LineRedaction.Hide(line));
 
     [Fact]
     public void Difference_HasTheLinesAroundIt_AndLeavesOutTheRest()
@@ -143,7 +143,7 @@ public sealed class HaproxyFilesTests : IDisposable
 
         var lines = LineDifference.Of(before, after);
 
-        Assert.Equal(LineDifference.Most, lines.Length);
+        Assert.Equal(LineDifference.MaxLines, lines.Length);
         Assert.All(lines, line => Assert.Null(line.After));
     }
 

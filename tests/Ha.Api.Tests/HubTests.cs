@@ -106,7 +106,7 @@ public sealed class HubTests
     {
         await using var api = await ApiApplication.StartAsync();
         var following = new List<HubClient>();
-        while (following.Count < LiveClients.Most) following.Add(await HubClient.ConnectAsync(api));
+        while (following.Count < LiveClients.MaxClients) following.Add(await HubClient.ConnectAsync(api));
 
         using var request = new HttpRequestMessage(HttpMethod.Get, ApiOptions.HubPath);
         foreach (var (name, value) in new[]

@@ -35,8 +35,8 @@ public sealed class LimitTests
     [Fact]
     public async Task ConnectionsOfOneAddress_LeavePlacesForOthers_AndTheLastOnesAreKept()
     {
-        var places = new ConnectionPlaces(
-            new ApiOptions { ConnectionsPerAddress = 300 }, TimeProvider.System, NullLogger<ConnectionPlaces>.Instance);
+        var places = new ConnectionLimiter(new ApiOptions { ConnectionsPerAddress = 300 }, TimeProvider.System,
+            NullLogger<ConnectionLimiter>.Instance);
         using var end = new CancellationTokenSource();
         var open = new List<Task>();
         async Task<int> OpenAsync(string address, int count)
@@ -101,7 +101,7 @@ public sealed class LimitTests
                 + "Content-Type: application/json\r\nContent-Length: 4000000\r\n\r\n{"));
             return (await PutAsync(api)).StatusCode == HttpStatusCode.TooManyRequests;
         }, "another document is refused");
-        Assert.True(unfinished.Count >= DocumentTurns.Most, $"{unfinished.Count} had all turns");
+        Assert.True(unfinished.Count >= DocumentLimiter.MaxConcurrent, $"{unfinished.Count} had all turns");
         await ApiApplication.ProblemAsync(await PutAsync(api), HttpStatusCode.TooManyRequests, "busy");
 
         foreach (var client in unfinished) client.Dispose();

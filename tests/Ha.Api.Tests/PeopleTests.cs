@@ -78,7 +78,7 @@ public sealed class PeopleTests
         var user = await AddAsync(one.Client, """{"name":"user1","rights":["operate","configure"]}""");
         using var here = one.NewClient(user.Token);
         using var there = two.NewClient(user.Token);
-        await Until.TrueAsync(() => two.Parts.GetRequiredService<PeopleStore>().People.Any(), "s2 has the user");
+        await Until.TrueAsync(() => two.Parts.GetRequiredService<UserStore>().People.Any(), "s2 has the user");
 
         one.Agent.Partition();
         two.Agent.Partition();
@@ -88,7 +88,7 @@ public sealed class PeopleTests
         Assert.Equal((HttpStatusCode.NoContent, HttpStatusCode.OK), (deleted.StatusCode, lowered.StatusCode));
         Heal(one, two, view: 3);
 
-        await Until.TrueAsync(() => !one.Parts.GetRequiredService<PeopleStore>().People.Any(), "s1 removes the user");
+        await Until.TrueAsync(() => !one.Parts.GetRequiredService<UserStore>().People.Any(), "s1 removes the user");
         Assert.Equal(HttpStatusCode.Unauthorized, (await here.GetAsync("/api/v1/session")).StatusCode);
         Assert.Equal(HttpStatusCode.Unauthorized, (await there.GetAsync("/api/v1/session")).StatusCode);
     }

@@ -37,7 +37,8 @@ public sealed partial class ReleasedInterfaceTests(SharedApi shared)
 
         ReleasedInterface.AssertKept("hub", typeof(IClusterClient).GetMethods().SelectMany(method =>
             method.GetParameters().SelectMany(argument => JsonShape.OfType(
-                json.GetTypeInfo(argument.ParameterType), $"{ApiOptions.HubPath} {method.Name} ${argument.Position}"))));
+                json.GetTypeInfo(argument.ParameterType),
+                $"{ApiOptions.HubPath} {method.Name} ${argument.Position}"))));
     }
 
     [Fact]

@@ -46,7 +46,7 @@ internal sealed class CurrentNode : ReplicaNode, IDisposable
     private readonly OutboxSignal signal = new();
     private readonly AgentClient agent;
     private readonly SqliteFile<WebhooksContext> file;
-    private SharedPeople people;
+    private UserReplicator people;
     private SharedWebhooks webhooks;
 
     public CurrentNode(string name) : base(name)
@@ -58,7 +58,7 @@ internal sealed class CurrentNode : ReplicaNode, IDisposable
 
     public ApiOptions Options { get; } = new() { StateDirectory = Directory.CreateTempSubdirectory("ha-").FullName };
 
-    public PeopleStore Store { get; private set; }
+    public UserStore Store { get; private set; }
 
     public override List<LegacyUser> Users => [.. Store.All.Records.Select(static user => user.ToLegacy())];
 
@@ -109,10 +109,10 @@ internal sealed class CurrentNode : ReplicaNode, IDisposable
         Directory.Delete(Options.StateDirectory, recursive: true);
     }
 
-    private (PeopleStore, SharedPeople, SharedWebhooks) Open()
+    private (UserStore, UserReplicator, SharedWebhooks) Open()
     {
-        var store = new PeopleStore(Options, NullLogger<PeopleStore>.Instance);
-        return (store, new(store, agent, TimeProvider.System, NullLogger<SharedPeople>.Instance),
+        var store = new UserStore(Options, NullLogger<UserStore>.Instance);
+        return (store, new(store, agent, TimeProvider.System, NullLogger<UserReplicator>.Instance),
             new(file, agent, signal, TimeProvider.System, NullLogger<SharedWebhooks>.Instance));
     }
 }

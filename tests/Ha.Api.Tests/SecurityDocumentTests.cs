@@ -38,10 +38,10 @@ public sealed class SecurityDocumentTests(SharedApi shared)
         foreach (var stated in new[]
         {
             $"| {Startup.DefaultUrls.Split(':')[^1]}/tcp | ha-api |",
-            $"| {DocumentTurns.Most} at a time, 30 s each |",
-            $"| {RequestLimits.MaxBodyBytes / 1024} KiB; path and query {LargeRequests.LongestTarget / 1024} KiB |",
+            $"| {DocumentLimiter.MaxConcurrent} at a time, 30 s each |",
+            $"| {RequestLimits.MaxBodyBytes / 1024} KiB; path and query {LargeRequests.MaxTargetLength / 1024} KiB |",
             $"| {ApiOptions.MaxConnections}; {options.ConnectionsPerAddress} per address",
-            $"| SignalR clients | {LiveClients.Most}",
+            $"| SignalR clients | {LiveClients.MaxClients}",
             $"| event search | {options.SearchSeconds} s",
             $"| closed after {options.AnonymousIdleSeconds} s without a request",
             $"| {options.RequestsPerSecond} per second with a burst of {options.RequestBurst},",

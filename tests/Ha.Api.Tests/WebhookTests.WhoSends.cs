@@ -88,11 +88,11 @@ public sealed partial class WebhookTests
         using var second = new TcpClient();
         _ = second.ConnectAsync(IPAddress.Parse("127.0.0.77"), port);
 
-        using var socket = await FirstToAnswer.ConnectAsync([IPAddress.Parse("127.0.0.77"), IPAddress.Loopback], port,
+        using var socket = await HappyEyeballs.ConnectAsync([IPAddress.Parse("127.0.0.77"), IPAddress.Loopback], port,
             TimeSpan.FromMinutes(2), CancellationToken.None);
         Assert.Equal(IPAddress.Loopback, ((IPEndPoint)socket.RemoteEndPoint!).Address);
 
-        var error = await Assert.ThrowsAsync<HttpRequestException>(() => FirstToAnswer.ConnectAsync(
+        var error = await Assert.ThrowsAsync<HttpRequestException>(() => HappyEyeballs.ConnectAsync(
             [IPAddress.Parse("127.0.0.77")], port, TimeSpan.FromMilliseconds(100), CancellationToken.None));
         Assert.Contains(
             $"No connection to 127.0.0.77:{port}: timed out after 0.1 s", error.Message, StringComparison.Ordinal);

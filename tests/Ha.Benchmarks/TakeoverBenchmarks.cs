@@ -12,7 +12,7 @@ public class TakeoverBenchmarks
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
-    private StoryCluster cluster = null!;
+    private ScenarioCluster cluster = null!;
     private int before;
     private TimeSpan untilFirstOrder;
 
@@ -39,9 +39,9 @@ public class TakeoverBenchmarks
 
     private void LosePeer()
     {
-        cluster = new StoryCluster();
+        cluster = new ScenarioCluster();
         cluster.StartAll();
-        cluster.RunUntil(() => cluster.HoldersOf(StoryCluster.Group).SequenceEqual(["s1"])
+        cluster.RunUntil(() => cluster.HoldersOf(ScenarioCluster.Group).SequenceEqual(["s1"])
             && cluster["s2"].Snapshot.Transition is null, Second);
         cluster.Run(Second);
         cluster["s1"].PowerOff();

@@ -19,9 +19,9 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("Ha.Co
         "EngineTimers", "ReportWriter", "ReportReader", "SnapshotReader", "PacketReceiver", "Commands",
         "KnownCluster",
         // These reference the engine's parts one by one, because no component groups them.
-        "NodeLife", "PeerWatch", "Coordinator", "ConfigurationReplication", "FencingDriver", "ViewChanges",
-        "TransitionDriver", "Authority", "Orders", "GivingWay", "Reachability", "Pauses", "NodeIdentity",
-        "HeartbeatSharing", "Submissions", "CommandBook",
+        "NodeLifecycle", "PeerWatch", "Coordinator", "ConfigurationReplication", "FencingDriver", "ViewChanges",
+        "TransitionDriver", "Authority", "Orders", "StepDown", "Reachability", "Pauses", "NodeIdentity",
+        "HeartbeatSharing", "Submissions", "CommandTracker",
     ];
 
     [Fact]

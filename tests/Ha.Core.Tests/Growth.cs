@@ -7,7 +7,7 @@ internal static class Growth
     public const double MostMemory = 13;
 
     /// <summary>Times the time, at most: what grows with the square takes a hundred times as much.</summary>
-    public const double MostTime = 30;
+    public const double MaxTime = 30;
 
     private const int Passes = 5;
 
@@ -18,7 +18,7 @@ internal static class Growth
 
         // One pass within the bound decides: other load slows down some passes, quadratic growth all of them.
         var time = double.MaxValue;
-        for (var pass = 0; pass < Passes && time >= MostTime; pass++)
+        for (var pass = 0; pass < Passes && time >= MaxTime; pass++)
             time = Math.Min(time, ProcessorTime(() => read(2000)) / ProcessorTime(() => read(200)));
         return (Allocated.Least(() => read(2000)) / (double)Allocated.Least(() => read(200)), time);
     }

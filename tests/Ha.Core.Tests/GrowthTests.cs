@@ -49,7 +49,7 @@ public sealed class GrowthTests
         var (memory, time) = Growth.Of(Readers[input]);
 
         Assert.InRange(memory, 0, Growth.MostMemory);
-        Assert.InRange(time, 0, Growth.MostTime);
+        Assert.InRange(time, 0, Growth.MaxTime);
     }
 
     [Fact]
@@ -61,7 +61,7 @@ public sealed class GrowthTests
         var reading = ConfigurationReader.Read(Encoding.UTF8.GetBytes(text), Documents.Facts);
 
         Assert.Null(reading.Document);
-        Assert.Contains($"at most {DocumentShapes.MostResources}", reading.Findings[0].ToString(),
+        Assert.Contains($"at most {DocumentShapes.MaxResources}", reading.Findings[0].ToString(),
             StringComparison.Ordinal);
     }
 

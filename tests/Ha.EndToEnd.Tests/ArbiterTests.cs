@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>Two nodes and a real etcd that says who of them may act when they lose sight of each other.</summary>
-public sealed class ArbiterTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class ArbiterTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     // One lab for several facts: it takes longer to build than each of them.
     [Fact]

@@ -12,7 +12,7 @@ namespace Ha.EndToEnd.Tests;
 /// <summary>
 /// What goes wrong around the address: a stranger has it, its interface fails, what it needs is gone.
 /// </summary>
-public sealed class BadDayTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class BadDayTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const string Cidr = Laboratory.VirtualAddress + "/24";
 

@@ -7,7 +7,7 @@ namespace Ha.EndToEnd.Tests;
 /// <summary>
 /// Debian's <c>fence_ipmilan</c> against board controllers that speak IPMI, as an operator sets it up.
 /// </summary>
-public sealed class BoardControllerTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class BoardControllerTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Fact]
     public void NodeIsCutOff_ItsBoardTakesItsPower_ThenTheOtherServes_AndItComesBack()

@@ -8,7 +8,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The cluster configuration between real agents, while clients are served.</summary>
-public sealed class ConfigurationTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class ConfigurationTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const string File = "/run/new.json";
 

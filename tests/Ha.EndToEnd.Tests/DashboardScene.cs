@@ -18,7 +18,7 @@ public sealed class DashboardScene : IAsyncDisposable
     private const string TokenFile = "/etc/ha.d/api-token";
     private const string KeyFolder = "/var/lib/ha-appliance/web/keys";
     private const int LimitMs = 120_000;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(120);
 
     private readonly PortForward forward;
     private readonly Uri address;
@@ -50,7 +50,7 @@ public sealed class DashboardScene : IAsyncDisposable
     /// <param name="prepare">Changes a node before its agent's first start.</param>
     public static async Task<DashboardScene> OpenAsync(TimerProfile? timers = null, Action<HaNode>? prepare = null)
     {
-        var scene = new DashboardScene(timers ?? ClusterStory.Quick, prepare ?? (static _ => { }));
+        var scene = new DashboardScene(timers ?? ClusterScenario.Quick, prepare ?? (static _ => { }));
         scene.playwright = await Playwright.CreateAsync();
         scene.browser = await Chromium.LaunchAsync(scene.playwright);
         Assertions.SetDefaultExpectTimeout(LimitMs);
@@ -107,13 +107,13 @@ public sealed class DashboardScene : IAsyncDisposable
             var keys = Cluster.S1.Node.PathOf(KeyFolder);
             LabClock.WaitUntil(
                 () => Directory.Exists(keys) && Directory.EnumerateFiles(keys, "*.xml").Any(),
-                Patience,
+                WaitTimeout,
                 () => $"the dashboard of s1 made no keys:\n{Cluster.S1.Web?.Output}");
             node.Node.CopyFolderFrom(Cluster.S1.Node, KeyFolder);
         }
 
         node.StartWeb();
-        LabClock.WaitUntil(() => Answers(node.Node), Patience,
+        LabClock.WaitUntil(() => Answers(node.Node), WaitTimeout,
             () => $"the dashboard of {node.Node.Name} does not answer:\n{node.Web?.Output}\n{node.Api?.Output}");
     }
 

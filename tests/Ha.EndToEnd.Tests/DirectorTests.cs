@@ -9,7 +9,7 @@ namespace Ha.EndToEnd.Tests;
 /// Debian's ldirectord under the cluster (docs/director.md). Where the kernel has no IPVS, a stand-in for ipvsadm keeps
 /// the table: everything but the forwarding of packets is the real thing.
 /// </summary>
-public sealed class DirectorTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class DirectorTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const string Settings = """
         checktimeout=20

@@ -8,7 +8,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>Takeovers that an operator tries on the running cluster, and what is left of them.</summary>
-public sealed class DrillTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class DrillTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Fact]
     public void EachIsTried_ItTellsWhatClientsNoticed_AndAllIsAsBefore()

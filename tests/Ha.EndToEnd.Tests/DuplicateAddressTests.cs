@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>Snapshots list a virtual IP for as long as two hosts respond for it.</summary>
-public sealed class DuplicateAddressTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class DuplicateAddressTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Theory]
     [InlineData("plain")]

@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>Without failback, the node that served the clients during a partition keeps the group.</summary>
-public sealed class FailbackTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class FailbackTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Fact]
     public void OwnerLosesItsCable_ThenEachNodeIsCutOff_TheGroupStaysWithTheClients()

@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The reference cluster on good days: it starts, moves, stops and fails over.</summary>
-public sealed class FailoverTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class FailoverTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const string Log = "/var/log/ha-log";
 

@@ -10,7 +10,7 @@ namespace Ha.EndToEnd.Tests;
 
 /// <summary>Two nodes that hang on a power unit: what a lost one had is started only when it is certainly
 /// off.</summary>
-public sealed class FencingTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class FencingTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     // One lab for several facts: it takes longer to build than each of them.
     [Fact]

@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The short version of <c>./bench.sh transitions --runs 1000</c>.</summary>
-public sealed class ForcedTransitionTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class ForcedTransitionTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Fact]
     public void TransitionsInARow_LeaveNothingBehind_AndHooksRunOnceForEachEventInOrder()

@@ -9,7 +9,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>HAProxy runs on both nodes and clients are connected: a planned move cuts nobody off.</summary>
-public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const int Count = 20;
 

@@ -13,7 +13,7 @@ namespace Ha.EndToEnd.Tests;
 /// Health, incidents and alerts of a real cluster, compared with the client's record. A cluster takes long to start,
 /// so each test runs several scenarios in turn, each of which waits until its incident is closed.
 /// </summary>
-public sealed class IncidentTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const string Certificate = "/etc/haproxy/site.pem";
 

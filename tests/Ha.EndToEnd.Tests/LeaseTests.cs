@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The kernel takes a virtual IP away that nobody renews any more.</summary>
-public sealed class LeaseTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class LeaseTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     /// <summary>
     /// The lease of 3 s, the second that the kernel may be late by, and ample room for a busy machine.

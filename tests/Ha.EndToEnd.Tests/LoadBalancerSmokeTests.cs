@@ -8,7 +8,7 @@ using static Ha.Lab.LoadBalancing.LoadBalancerClient;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The commands for services and files, on a cluster that serves the user's own frontend.</summary>
-public sealed class LoadBalancerSmokeTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class LoadBalancerSmokeTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const string NewFile = "/run/new.cfg";
 

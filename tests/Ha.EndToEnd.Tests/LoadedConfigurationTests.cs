@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>What clients get after a move is what the HAProxy there has loaded, not what lies on its disk.</summary>
-public sealed class LoadedConfigurationTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class LoadedConfigurationTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const string Config = "/etc/haproxy/haproxy.cfg";
 

@@ -13,7 +13,7 @@ public sealed class ManagedFilesTests(ITestOutputHelper output) : IDisposable
 {
     private const string NginxFile = "/etc/nginx/nginx.conf";
 
-    private readonly LoadBalancerCluster cluster = new(ClusterStory.Calm);
+    private readonly LoadBalancerCluster cluster = new(ClusterScenario.Calm);
 
     private Laboratory Lab => cluster.Lab;
 

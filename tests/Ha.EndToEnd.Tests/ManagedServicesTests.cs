@@ -9,7 +9,7 @@ namespace Ha.EndToEnd.Tests;
 /// <summary>What services and certificates keep when a node fails.</summary>
 public sealed class ManagedServicesTests(ITestOutputHelper output) : IDisposable
 {
-    private readonly LoadBalancerCluster cluster = new(ClusterStory.Calm);
+    private readonly LoadBalancerCluster cluster = new(ClusterScenario.Calm);
 
     private Laboratory Lab => cluster.Lab;
 

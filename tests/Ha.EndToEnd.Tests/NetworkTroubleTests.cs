@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The network cuts, loses, repeats or brings what nobody asked for.</summary>
-public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const int Port = 694;
 

@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The reference cluster's own ha.cf: its gateway is a ping node, and ipfail is asked for.</summary>
-public sealed class PingNodeTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class PingNodeTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Fact]
     [Trait(Category.Name, Category.Smoke)]

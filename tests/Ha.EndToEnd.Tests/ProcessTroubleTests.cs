@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The agent itself is killed, hangs, or finds its disk full.</summary>
-public sealed class ProcessTroubleTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class ProcessTroubleTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Fact]
     public void AgentKilledAndStartedAgainWithinDeadtime_NobodyNotices()

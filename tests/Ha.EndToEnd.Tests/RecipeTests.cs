@@ -10,7 +10,7 @@ namespace Ha.EndToEnd.Tests;
 /// The recipes of docs/operations.md on a cluster that runs from Heartbeat's files, while a client sends requests. The
 /// package suite runs them on the cluster that setup builds.
 /// </summary>
-public sealed class RecipeTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class RecipeTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     // A node that goes on with new files is started anew: on a busy machine that takes a while.
     private static readonly TimerProfile Unhurried = new("unhurried", "300ms", "15000ms", "10000ms", "15000ms");

@@ -8,7 +8,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The cluster steered and watched over REST and webhooks, and an API that fails while it is needed.</summary>
-public sealed class RestTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class RestTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const string Token = "ha_end-to-end-tests-0123456789";
     private const string TokenFile = "/etc/ha.d/api-token";

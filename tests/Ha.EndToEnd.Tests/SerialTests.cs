@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>Heartbeats over a serial cable beside the network.</summary>
-public sealed class SerialTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class SerialTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const string Medium = "serial " + SerialCable.Port;
 

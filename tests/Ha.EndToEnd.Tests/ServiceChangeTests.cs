@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>Changes of services that compete, fail, or create a virtual IP.</summary>
-public sealed class ServiceChangeTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class ServiceChangeTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Fact]
     public void ConcurrentChanges_AllApply_AndAFailedOneIsUndone()

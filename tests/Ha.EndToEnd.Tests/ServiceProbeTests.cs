@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The probes of every port, as the snapshots of all nodes show them.</summary>
-public sealed class ServiceProbeTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class ServiceProbeTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const string Config = "/etc/haproxy/haproxy.cfg";
 

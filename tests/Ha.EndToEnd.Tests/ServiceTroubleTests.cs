@@ -8,7 +8,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The resource itself fails: it does not start, or does not stop.</summary>
-public sealed class ServiceTroubleTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class ServiceTroubleTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const string HangingStop = """
         #!/bin/sh

@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 
-public sealed class StatisticsTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class StatisticsTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Fact]
     public void Series_ContinueAcrossAReloadAndTheDeathOfTheActiveNode()

@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary><c>ha-agent switchover</c> on a real pair with HAProxy on both nodes.</summary>
-public sealed class SwitchoverTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class SwitchoverTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Fact]
     [Trait(Category.Name, Category.Extended)]

@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The reference cluster with a third node: a majority decides.</summary>
-public sealed class ThreeNodeTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class ThreeNodeTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Fact]
     public void PreferredNodeDies_AnotherServes_AndServiceReturnsWithTheNode()

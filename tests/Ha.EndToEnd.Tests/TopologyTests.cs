@@ -10,7 +10,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>What clients see of a switchover and of a node failure, in each network topology.</summary>
-public sealed class TopologyTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class TopologyTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const int Few = 10;
     private const int Many = 200;

@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>Clients that wait for an answer while their node dies.</summary>
-public sealed class WaitingClientsTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class WaitingClientsTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     private const int Count = 50;
 

@@ -9,9 +9,9 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>HAProxy under this product's own control, running on both nodes: only the address moves.</summary>
-public sealed class WarmTests(ITestOutputHelper output) : ClusterStory(output)
+public sealed class WarmTests(ITestOutputHelper output) : ClusterScenario(output)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     // One lab for several facts: it takes longer to build than each of them.
     [Fact]
@@ -57,7 +57,7 @@ public sealed class WarmTests(ITestOutputHelper output) : ClusterStory(output)
         Eventually(() => Cluster.Lab.Vip.Ownership.Changes.Any(one => one is { Node: "s2", Holds: true }
             && one.At > killed), "the address waits for the HAProxy of s1");
         Eventually(() => Cluster.Lab.Vip.IsOnlyOn(S1.Node), "the address does not return");
-        Probe.WaitUntilServedBy(S1.Node, Patience);
+        Probe.WaitUntilServedBy(S1.Node, WaitTimeout);
         OutageMs(killed);
         AssertNeverTwoOwners(killed);
         Eventually(() => WeightOn(S1) == 5, "the HAProxy that was started anew does not know the weight");
@@ -68,7 +68,7 @@ public sealed class WarmTests(ITestOutputHelper output) : ClusterStory(output)
     {
         var haproxies = S2.Node.Processes("haproxy");
         var died = S1.Node.Die();
-        Probe.WaitUntilServedBy(S2.Node, Patience);
+        Probe.WaitUntilServedBy(S2.Node, WaitTimeout);
         OutageMs(died);
         AssertNeverTwoOwners(died);
         Assert.Equal(haproxies.Order(), S2.Node.Processes("haproxy").Order());
@@ -90,5 +90,5 @@ public sealed class WarmTests(ITestOutputHelper output) : ClusterStory(output)
     }
 
     private static void Eventually(Func<bool> condition, string otherwise) =>
-        LabClock.WaitUntil(condition, Patience, () => otherwise);
+        LabClock.WaitUntil(condition, WaitTimeout, () => otherwise);
 }

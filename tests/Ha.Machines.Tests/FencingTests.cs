@@ -10,7 +10,7 @@ namespace Ha.Machines.Tests;
 /// A file system on a disk that both machines reach: mounted on both at once, it is lost. Only the board controller of
 /// the one proves to the other that it may mount.
 /// </summary>
-public sealed class FencingTests(ITestOutputHelper output) : MachineStory(output)
+public sealed class FencingTests(ITestOutputHelper output) : MachineScenario(output)
 {
     private const string Data = "/data";
 

@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 namespace Ha.Machines.Tests;
 
 /// <summary>Heartbeats over the kernel's serial driver and an emulated UART.</summary>
-public sealed class SerialLineTests(ITestOutputHelper output) : MachineStory(output)
+public sealed class SerialLineTests(ITestOutputHelper output) : MachineScenario(output)
 {
     [Fact]
     public void BothNetworksAreCut_TheSerialLinePreventsATakeover_UntilTheOwnerLosesPower()

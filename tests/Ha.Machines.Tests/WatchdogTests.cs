@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 namespace Ha.Machines.Tests;
 
 /// <summary>A machine whose kernel has stopped cannot be asked to stop: its watchdog ends it.</summary>
-public sealed class WatchdogTests(ITestOutputHelper output) : MachineStory(output)
+public sealed class WatchdogTests(ITestOutputHelper output) : MachineScenario(output)
 {
     /// <summary>How often the machine hangs; more for a measurement.</summary>
     private static int Hangs =>

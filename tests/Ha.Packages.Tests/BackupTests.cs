@@ -5,7 +5,7 @@ using Ha.Lab.Hosts;
 namespace Ha.Packages.Tests;
 
 /// <summary>Backup, restore and support bundle on the installed package.</summary>
-public sealed class BackupTests : PackageStory
+public sealed class BackupTests : PackageScenario
 {
     private const string Passphrase = "correct horse battery";
     private const string Certificate = "/etc/ssl/private/www.example.test.pem";

@@ -10,7 +10,7 @@ namespace Ha.Packages.Tests;
 /// Servers that had a cluster before: from a released version (docs/upgrade.md),
 /// and from Heartbeat (docs/migration.md).
 /// </summary>
-public sealed class ChangeOverTests(ITestOutputHelper output) : PackageStory
+public sealed class ChangeOverTests(ITestOutputHelper output) : PackageScenario
 {
     private const string Token = "ha_dWYam0DsvjUh_9UkntRg6kyIg3__XROKm_-uC750mOk";
     private static readonly string[] Own = ["ha-agent", "ha-api", "ha-web"];

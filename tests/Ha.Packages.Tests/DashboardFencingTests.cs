@@ -7,7 +7,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Ha.Packages.Tests;
 
 /// <summary>A user with a password configures and uses fencing in the browser, with Debian's IPMI agent.</summary>
-public sealed class DashboardFencingTests(ITestOutputHelper output) : PackageStory
+public sealed class DashboardFencingTests(ITestOutputHelper output) : PackageScenario
 {
     private const string Password = "correct horse battery";
 

@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace Ha.Packages.Tests;
 
 /// <summary>Two servers in five minutes, as the README tells it, and the life of the package after that.</summary>
-public sealed class FirstStartTests(ITestOutputHelper output) : PackageStory
+public sealed class FirstStartTests(ITestOutputHelper output) : PackageScenario
 {
     [Fact]
     public void Installed_SetUp_Joined_TheyServe_ThroughUpgradeAndDeath_AndPurgeLeavesNothing()

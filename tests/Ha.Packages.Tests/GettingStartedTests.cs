@@ -11,7 +11,7 @@ namespace Ha.Packages.Tests;
 /// Follows docs/getting-started.md on the installed package. After setup, only the browser changes the cluster. If
 /// <c>HA_SCREENSHOTS</c> names a directory, the page's screenshots are saved there.
 /// </summary>
-public sealed class GettingStartedTests(ITestOutputHelper output) : PackageStory
+public sealed class GettingStartedTests(ITestOutputHelper output) : PackageScenario
 {
     private const string Name = "shop.example.test";
     private const string Site = $"https://{Name}/";

@@ -10,7 +10,7 @@ using static System.StringComparison;
 namespace Ha.Packages.Tests;
 
 /// <summary>What administrators do to Debian's <c>haproxy.service</c> works while the cluster controls it.</summary>
-public sealed class HaproxyUnitTests(ITestOutputHelper output) : PackageStory
+public sealed class HaproxyUnitTests(ITestOutputHelper output) : PackageScenario
 {
     private const string Config = "/etc/haproxy/haproxy.cfg";
 

@@ -6,7 +6,7 @@ namespace Ha.Packages.Tests;
 /// <summary>
 /// A unit of systemd, a mount and an init script in the hands of the cluster, on servers that run systemd.
 /// </summary>
-public sealed class HostServicesTests : PackageStory
+public sealed class HostServicesTests : PackageScenario
 {
     private const string Configuration = """
         {

@@ -8,7 +8,7 @@ using static Ha.Lab.LoadBalancing.LoadBalancerClient;
 namespace Ha.Packages.Tests;
 
 /// <summary>Files, services, certificates and the ACME account outlive the hosts that they were created on.</summary>
-public sealed class LoadBalancerRecoveryTests(ITestOutputHelper output) : PackageStory
+public sealed class LoadBalancerRecoveryTests(ITestOutputHelper output) : PackageScenario
 {
     private const string Name = "shop.example.test";
     private const string Archive = "/var/cluster.tar.gz";

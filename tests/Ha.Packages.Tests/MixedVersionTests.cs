@@ -5,7 +5,7 @@ using Ha.Lab.Probing;
 namespace Ha.Packages.Tests;
 
 /// <summary>A cluster of the released package db4ea691 and the package of this build.</summary>
-public sealed class MixedVersionTests : PackageStory
+public sealed class MixedVersionTests : PackageScenario
 {
     private const string Agent = "/usr/lib/ha-appliance/ha-agent";
 

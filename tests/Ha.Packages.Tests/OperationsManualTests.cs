@@ -12,7 +12,7 @@ namespace Ha.Packages.Tests;
 /// Runs every recipe of docs/operations.md on one cluster that setup has built. A client sends requests all the time,
 /// and none may fail.
 /// </summary>
-public sealed class OperationsManualTests : PackageStory
+public sealed class OperationsManualTests : PackageScenario
 {
     private const string HaproxyFile = "/etc/haproxy/haproxy.cfg";
     private const string NewAddress = "192.168.1.110";

@@ -6,7 +6,7 @@ using static System.StringComparison;
 namespace Ha.Packages.Tests;
 
 /// <summary>Commands and the cluster's health report what became of the service, on the cluster of setup.</summary>
-public sealed class OutcomeTests : PackageStory
+public sealed class OutcomeTests : PackageScenario
 {
     private const string Config = "/etc/haproxy/haproxy.cfg";
     private const string DropIns = "/etc/systemd/system/haproxy.service.d";

@@ -9,7 +9,7 @@ namespace Ha.Packages.Tests;
 /// A cluster of the released version, upgraded node by node while a client asks: as docs/upgrade.md tells it, and the
 /// other way round.
 /// </summary>
-public sealed class RollingUpgradeTests(ITestOutputHelper output) : PackageStory
+public sealed class RollingUpgradeTests(ITestOutputHelper output) : PackageScenario
 {
     private static readonly TimerProfile Calm = new("calm", "500ms", "10", "5", "15");
 

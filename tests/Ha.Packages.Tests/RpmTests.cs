@@ -1,7 +1,7 @@
 namespace Ha.Packages.Tests;
 
 /// <summary>The RPM package, with the scripts that run on the host, by rpm itself.</summary>
-public sealed class RpmTests : PackageStory
+public sealed class RpmTests : PackageScenario
 {
     [Fact]
     public void Installed_Upgraded_AndErased_LeavesTheConfigurationOnly()

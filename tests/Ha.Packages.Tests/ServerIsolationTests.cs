@@ -1,7 +1,7 @@
 namespace Ha.Packages.Tests;
 
 /// <summary>The lab's systemd hosts share a kernel, but must not affect each other.</summary>
-public sealed class ServerIsolationTests : PackageStory
+public sealed class ServerIsolationTests : PackageScenario
 {
     [Fact]
     public void UnitOfOneServer_HasNoControlGroupOnTheOther()

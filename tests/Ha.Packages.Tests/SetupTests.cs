@@ -9,7 +9,7 @@ using Xunit.Abstractions;
 namespace Ha.Packages.Tests;
 
 /// <summary>The clusters that <c>ha-agent setup</c> builds, joins and converts.</summary>
-public sealed class SetupTests(ITestOutputHelper output) : PackageStory(nodes: 3)
+public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes: 3)
 {
     private const string Config = "/etc/haproxy/haproxy.cfg";
     private const string Certificate = "/etc/ssl/site/www.pem";

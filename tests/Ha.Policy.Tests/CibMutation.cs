@@ -9,7 +9,7 @@ namespace Ha.Policy.Tests;
 /// </summary>
 internal static class CibMutation
 {
-    private const int Most = 4;
+    private const int MaxChanges = 4;
 
     private static readonly string[] Names = ["id", "uname", "name"];
 
@@ -24,7 +24,7 @@ internal static class CibMutation
     {
         var random = new SplitMix64(seed);
         var document = XDocument.Parse(cib);
-        for (var left = random.Next(1, Most + 1); left > 0; left--)
+        for (var left = random.Next(1, MaxChanges + 1); left > 0; left--)
         {
             var elements = document.Root!.Elements().SelectMany(static part => part.Descendants()).ToList();
             Change(elements[random.Next(0, elements.Count)], elements, random);

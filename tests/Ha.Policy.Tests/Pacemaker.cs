@@ -16,7 +16,7 @@ internal static partial class Pacemaker
         new([], [], ImmutableSortedDictionary<string, string>.Empty) { IsInvalid = true };
 
     // This suite runs at idle priority, so a short program can wait minutes for a processor.
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(10);
 
     /// <summary>What Pacemaker would do with a CIB.</summary>
     /// <exception cref="InvalidOperationException">crm_simulate is not there or failed.</exception>
@@ -37,7 +37,7 @@ internal static partial class Pacemaker
         process.StandardInput.Write(cib);
         process.StandardInput.Close();
         var output = process.StandardOutput.ReadToEndAsync();
-        if (!process.WaitForExit(Patience))
+        if (!process.WaitForExit(WaitTimeout))
         {
             // There are clusters for which it never ends.
             process.Kill();

@@ -17,12 +17,13 @@ public sealed class ConfigurationCheckerTests
     public void ConfigurationThatGoesBack_IsFound()
     {
         var books = Known();
-        var newer = CheckerBooks.Edited(books.Profile, Eleven);
+        var newer = CheckerRecords.Edited(books.Profile, Eleven);
         books.Checker.Configuration.Written(newer.Document);
         books.Checker.Configuration.Adopted(books.Now, 0, newer);
         books.Checker.Configuration.Runs(books.Now, 0, newer);
 
-        var broken = CheckerBooks.Broken(() => books.Checker.Configuration.Adopted(books.Now, 0, books.Profile.Kept()));
+        var broken = CheckerRecords.Broken(() =>
+            books.Checker.Configuration.Adopted(books.Now, 0, books.Profile.Kept()));
 
         Assert.Equal("S5 configuration goes back", broken.Rule);
     }
@@ -34,7 +35,7 @@ public sealed class ConfigurationCheckerTests
         var (one, other) = Divergent(books);
         books.Checker.Configuration.Runs(books.Now, 0, one);
 
-        var broken = CheckerBooks.Broken(() => books.Checker.Configuration.Adopted(books.Now, 0, other));
+        var broken = CheckerRecords.Broken(() => books.Checker.Configuration.Adopted(books.Now, 0, other));
 
         Assert.Equal("S5 configuration goes back", broken.Rule);
     }
@@ -44,8 +45,8 @@ public sealed class ConfigurationCheckerTests
     {
         var books = Known();
 
-        var broken = CheckerBooks.Broken(
-            () => books.Checker.Configuration.Adopted(books.Now, 0, CheckerBooks.Edited(books.Profile, Eleven)));
+        var broken = CheckerRecords.Broken(
+            () => books.Checker.Configuration.Adopted(books.Now, 0, CheckerRecords.Edited(books.Profile, Eleven)));
 
         Assert.Equal("S5 invented", broken.Rule);
     }
@@ -58,7 +59,7 @@ public sealed class ConfigurationCheckerTests
         books.Checker.Configuration.Runs(books.Now, 0, one);
         books.Checker.Configuration.Runs(books.Now, 1, other);
 
-        var broken = CheckerBooks.Broken(() => books.Talk(90));
+        var broken = CheckerRecords.Broken(() => books.Talk(90));
 
         Assert.Equal("S5 conflict not told", broken.Rule);
     }
@@ -74,7 +75,7 @@ public sealed class ConfigurationCheckerTests
         Tell(books);
         books.Talk(90);
 
-        var broken = CheckerBooks.Broken(() => books.Do(0, OperationKind.Start, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Do(0, OperationKind.Start, books.Vip));
 
         Assert.Equal("S5 start in conflict", broken.Rule);
         Assert.True(books.Coverage[CoverageMark.ConflictTold] > 0);
@@ -104,22 +105,22 @@ public sealed class ConfigurationCheckerTests
             Document = Core.ClusterConfiguration.Documents.ConfigurationText.Write(mistaken),
         };
 
-        var broken = CheckerBooks.Broken(() => books.Checker.Steps.StepDone(
+        var broken = CheckerRecords.Broken(() => books.Checker.Steps.StepDone(
             books.Now, 0, new OperatorCommanded(command, 1), effects, replayed: false));
 
         Assert.Equal("S5 mistaken document", broken.Rule);
     }
 
-    private static (KeptState One, KeptState Other) Divergent(CheckerBooks books)
+    private static (KeptState One, KeptState Other) Divergent(CheckerRecords books)
     {
         var (one, other) =
-            (CheckerBooks.Edited(books.Profile, Eleven), CheckerBooks.Edited(books.Profile, Twelve));
+            (CheckerRecords.Edited(books.Profile, Eleven), CheckerRecords.Edited(books.Profile, Twelve));
         books.Checker.Configuration.Written(one.Document);
         books.Checker.Configuration.Written(other.Document);
         return (one, other);
     }
 
-    private static void Tell(CheckerBooks books)
+    private static void Tell(CheckerRecords books)
     {
         var effects = new EffectList();
         effects.Add(new AppendEvent(new ClusterEvent
@@ -132,9 +133,9 @@ public sealed class ConfigurationCheckerTests
         books.Checker.Steps.StepDone(books.Now, 0, TimeAdvanced.Instance, effects, replayed: false);
     }
 
-    private static CheckerBooks Known()
+    private static CheckerRecords Known()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         for (var node = 0; node < 2; node++) books.Checker.Configuration.Runs(books.Now, node, books.Profile.Kept());
         return books;
     }

@@ -14,9 +14,9 @@ public sealed class ConfirmationCheckerTests
     [Fact]
     public void ConfirmationWithoutACommand_IsAViolation()
     {
-        var books = new CheckerBooks().Talk(1);
+        var books = new CheckerRecords().Talk(1);
 
-        var broken = CheckerBooks.Broken(() => Raise(books, Confirmed));
+        var broken = CheckerRecords.Broken(() => Raise(books, Confirmed));
 
         Assert.Equal("S14 nobody confirmed", broken.Rule);
     }
@@ -24,10 +24,10 @@ public sealed class ConfirmationCheckerTests
     [Fact]
     public void ConfirmationOfAnotherGeneration_IsAViolation()
     {
-        var books = new CheckerBooks().Talk(1);
+        var books = new CheckerRecords().Talk(1);
         books.Checker.Confirmations.ConfirmationGiven(books.Now, 1, generation: 8);
 
-        var broken = CheckerBooks.Broken(() => Raise(books, Confirmed));
+        var broken = CheckerRecords.Broken(() => Raise(books, Confirmed));
 
         Assert.Equal("S14 nobody confirmed", broken.Rule);
     }
@@ -35,10 +35,10 @@ public sealed class ConfirmationCheckerTests
     [Fact]
     public void ConfirmationWithTheWrongActor_IsAViolation()
     {
-        var books = new CheckerBooks().Talk(1);
+        var books = new CheckerRecords().Talk(1);
         books.Checker.Confirmations.ConfirmationGiven(books.Now, 1, generation: 9);
 
-        var broken = CheckerBooks.Broken(() => Raise(books, FenceMessages.FenceConfirmedManually("n2", 9, "anna")));
+        var broken = CheckerRecords.Broken(() => Raise(books, FenceMessages.FenceConfirmedManually("n2", 9, "anna")));
 
         Assert.Equal("S14 nobody confirmed", broken.Rule);
     }
@@ -46,13 +46,13 @@ public sealed class ConfirmationCheckerTests
     [Fact]
     public void ConfirmedNodeSendsHeartbeats_KeepingTheConfirmationIsAViolation()
     {
-        var books = new CheckerBooks().Talk(1);
+        var books = new CheckerRecords().Talk(1);
         books.Checker.Confirmations.ConfirmationGiven(books.Now, 1, generation: 9);
         Raise(books, Confirmed);
         books.Talk(5);
         books.Checker.Confirmations.StatusHeard(books.Now, receiver: 0, sender: 1, generation: 9);
 
-        var broken = CheckerBooks.Broken(() => books.Talk(5));
+        var broken = CheckerRecords.Broken(() => books.Talk(5));
 
         Assert.Equal("S14 confirmation not void", broken.Rule);
         Assert.Equal(1, books.Coverage[CoverageMark.ConfirmedByOperator]);
@@ -61,7 +61,7 @@ public sealed class ConfirmationCheckerTests
     [Fact]
     public void ConfirmedNodeSendsHeartbeats_RevokingTheConfirmationIsAllowed()
     {
-        var books = new CheckerBooks().Talk(1);
+        var books = new CheckerRecords().Talk(1);
         books.Checker.Confirmations.ConfirmationGiven(books.Now, 1, generation: 9);
         Raise(books, Confirmed);
         books.Checker.Confirmations.StatusHeard(books.Now, receiver: 0, sender: 1, generation: 9);
@@ -75,7 +75,7 @@ public sealed class ConfirmationCheckerTests
     [Fact]
     public void NextGenerationOfAConfirmedNode_NeedsNoRevocation()
     {
-        var books = new CheckerBooks().Talk(1);
+        var books = new CheckerRecords().Talk(1);
         books.Checker.Confirmations.ConfirmationGiven(books.Now, 1, generation: 9);
         Raise(books, Confirmed);
 
@@ -85,7 +85,7 @@ public sealed class ConfirmationCheckerTests
         Assert.Equal(1, books.Coverage[CoverageMark.ConfirmedByOperator]);
     }
 
-    private static void Raise(CheckerBooks books, Message message, int number = 1)
+    private static void Raise(CheckerRecords books, Message message, int number = 1)
     {
         var effects = new EffectList();
         effects.Add(new AppendEvent(new ClusterEvent

@@ -92,7 +92,7 @@ public sealed class FencingCheckerTests
     [Fact]
     public void NodeThatNeverMetTheOthers_MayNotFenceThem()
     {
-        var books = new CheckerBooks(Fencing).Silence(60);
+        var books = new CheckerRecords(Fencing).Silence(60);
 
         Assert.Equal("S3 fence authority",
             Broken(() => books.Checker.Fencing.FenceAsked(books.Now, 1, 0, Call(1, "n1"))).Rule);
@@ -161,7 +161,7 @@ public sealed class FencingCheckerTests
     [Fact]
     public void NodeWithoutMajority_MayNotStart()
     {
-        var books = new CheckerBooks(Quorum).Talk(3).ProbeAll().CutOff(2);
+        var books = new CheckerRecords(Quorum).Talk(3).ProbeAll().CutOff(2);
         books.Talk(30).Do(0, OperationKind.Start, books.Vip);
         books.Do(0, OperationKind.Stop, books.Vip);
 
@@ -171,7 +171,7 @@ public sealed class FencingCheckerTests
     [Fact]
     public void NodeWithoutMajority_MustBecomeQuiet()
     {
-        var books = new CheckerBooks(Quorum).Talk(3).ProbeAll();
+        var books = new CheckerRecords(Quorum).Talk(3).ProbeAll();
         books.Do(2, OperationKind.Start, books.Vip).CutOff(2).Talk(20);
 
         Assert.Equal("S1c not quiet", Broken(() => books.Talk(60)).Rule);
@@ -180,15 +180,15 @@ public sealed class FencingCheckerTests
     [Fact]
     public void NodeWithoutMajority_MayFreezeWhenThatIsThePolicy()
     {
-        var books = new CheckerBooks(Quorum with { NoQuorum = NoQuorumPolicy.Freeze }).Talk(3).ProbeAll();
+        var books = new CheckerRecords(Quorum with { NoQuorum = NoQuorumPolicy.Freeze }).Talk(3).ProbeAll();
 
         books.Do(2, OperationKind.Start, books.Vip).CutOff(2).Talk(60);
     }
 
     // A two-node cluster whose first node runs the address, both having met.
-    private static CheckerBooks Owner(SimulationProfile profile)
+    private static CheckerRecords Owner(SimulationProfile profile)
     {
-        var books = new CheckerBooks(profile).Talk(3).ProbeAll();
+        var books = new CheckerRecords(profile).Talk(3).ProbeAll();
         return books.Do(0, OperationKind.Start, books.Vip).Talk(5);
     }
 
@@ -198,11 +198,11 @@ public sealed class FencingCheckerTests
         Device = ModelTests.Device("pdu", target),
     };
 
-    private static FenceCall Ended(CheckerBooks books, FenceOutcome outcome, long number = 1) => new()
+    private static FenceCall Ended(CheckerRecords books, FenceOutcome outcome, long number = 1) => new()
     {
         Number = number, Caller = 1, Generation = 9, Target = 0, Action = FenceAction.Reboot, BeganAt = books.Now,
         EndsAt = books.Now, Outcome = outcome,
     };
 
-    private static Violation Broken(Action act) => CheckerBooks.Broken(act);
+    private static Violation Broken(Action act) => CheckerRecords.Broken(act);
 }

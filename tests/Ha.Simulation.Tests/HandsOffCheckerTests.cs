@@ -15,7 +15,7 @@ public sealed class HandsOffCheckerTests
     {
         var books = Maintained(nodes: 2).Talk(60);
 
-        var broken = CheckerBooks.Broken(() => books.Ask(0, kind, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Ask(0, kind, books.Vip));
 
         Assert.Equal("S9 hands off", broken.Rule);
     }
@@ -50,7 +50,7 @@ public sealed class HandsOffCheckerTests
         // Whoever it has not heard for long gives it no orders.
         var books = Maintained(nodes: 1).CutOff(1).Talk(60);
 
-        var broken = CheckerBooks.Broken(() => books.Ask(0, OperationKind.Start, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Ask(0, OperationKind.Start, books.Vip));
 
         Assert.Equal("S9 hands off", broken.Rule);
     }
@@ -61,7 +61,7 @@ public sealed class HandsOffCheckerTests
         var books = Edited(new DocumentEdit(EditKind.Unmanaged, 0, On: true)).Talk(60);
         books.Do(0, OperationKind.Monitor, books.Vip);
 
-        var broken = CheckerBooks.Broken(() => books.Ask(0, OperationKind.Start, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Ask(0, OperationKind.Start, books.Vip));
 
         Assert.Equal("S9 hands off", broken.Rule);
     }
@@ -72,7 +72,7 @@ public sealed class HandsOffCheckerTests
         var books = Edited(new DocumentEdit(EditKind.NodeMaintenance, 1, On: true)).Talk(60);
         books.Do(0, OperationKind.Start, books.Vip);
 
-        var broken = CheckerBooks.Broken(() => books.Ask(1, OperationKind.Monitor, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Ask(1, OperationKind.Monitor, books.Vip));
 
         Assert.Equal("S9 hands off", broken.Rule);
     }
@@ -86,7 +86,7 @@ public sealed class HandsOffCheckerTests
         books.Do(0, OperationKind.Start, books.Vip);
     }
 
-    private static CheckerBooks Maintained(int nodes)
+    private static CheckerRecords Maintained(int nodes)
     {
         var books = Known();
         var state = books.Profile.Kept() with { Intents = ClusterIntents.None with { Maintenance = true } };
@@ -94,17 +94,17 @@ public sealed class HandsOffCheckerTests
         return books;
     }
 
-    private static CheckerBooks Edited(DocumentEdit edit)
+    private static CheckerRecords Edited(DocumentEdit edit)
     {
         var books = Known();
         for (var node = 0; node < 2; node++)
-            books.Checker.Configuration.Runs(books.Now, node, CheckerBooks.Edited(books.Profile, edit));
+            books.Checker.Configuration.Runs(books.Now, node, CheckerRecords.Edited(books.Profile, edit));
         return books;
     }
 
-    private static CheckerBooks Known()
+    private static CheckerRecords Known()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         for (var node = 0; node < 2; node++) books.Checker.Configuration.Runs(books.Now, node, books.Profile.Kept());
         return books;
     }

@@ -18,7 +18,7 @@ public sealed class HealthCheckerTests
     {
         var books = Served();
 
-        var broken = CheckerBooks.Broken(() => Look(books, seconds: 40, trouble: [1000, 0]));
+        var broken = CheckerRecords.Broken(() => Look(books, seconds: 40, trouble: [1000, 0]));
 
         Assert.Equal("L1 unhealthy", broken.Rule);
     }
@@ -39,13 +39,13 @@ public sealed class HealthCheckerTests
         Look(books, seconds: 40, trouble: [1000, 0]);
     }
 
-    private static CheckerBooks Served()
+    private static CheckerRecords Served()
     {
-        var books = new CheckerBooks(Checked).Talk(2).ProbeAll();
+        var books = new CheckerRecords(Checked).Talk(2).ProbeAll();
         return books.Do(0, OperationKind.Start, books.Vip).Do(0, OperationKind.Start, books.Haproxy).Talk(60);
     }
 
-    private static void Look(CheckerBooks books, int seconds, int[] trouble)
+    private static void Look(CheckerRecords books, int seconds, int[] trouble)
     {
         for (var second = 0; second < seconds; second++)
         {

@@ -10,9 +10,9 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void StartWithoutProbe_IsFound()
     {
-        var books = new CheckerBooks().Talk(1);
+        var books = new CheckerRecords().Talk(1);
 
-        var broken = CheckerBooks.Broken(() => books.Do(0, OperationKind.Start, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Do(0, OperationKind.Start, books.Vip));
 
         Assert.Equal("S2 probe first", broken.Rule);
     }
@@ -20,12 +20,12 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void ProbeOfAnEarlierLife_DoesNotCount()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Checker.LifeEnded(books.Now, 0);
         books.Checker.LifeStarted(books.Now, 0, 8);
         books.Talk(1);
 
-        var broken = CheckerBooks.Broken(() => books.Do(0, OperationKind.Start, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Do(0, OperationKind.Start, books.Vip));
 
         Assert.Equal("S2 probe first", broken.Rule);
     }
@@ -33,10 +33,10 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void StartOnSecondNodeWhileBothHearEachOther_IsFound()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Talk(60);
 
-        var broken = CheckerBooks.Broken(() => books.Do(1, OperationKind.Start, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Do(1, OperationKind.Start, books.Vip));
 
         Assert.Equal("S1 two owners", broken.Rule);
         Assert.Contains("n1", broken.Sentence, StringComparison.Ordinal);
@@ -45,11 +45,11 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void StartBeforeTheStopElsewhereIsConfirmed_IsFound()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Talk(5);
         books.Ask(0, OperationKind.Stop, books.Vip);
 
-        var broken = CheckerBooks.Broken(() => books.Do(1, OperationKind.Start, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Do(1, OperationKind.Start, books.Vip));
 
         Assert.Equal("S1 two owners", broken.Rule);
     }
@@ -57,11 +57,11 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void StartAfterAFailedStopElsewhere_IsFound()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Talk(5);
         books.Do(0, OperationKind.Stop, books.Vip, OperationOutcome.TimedOut);
 
-        var broken = CheckerBooks.Broken(() => books.Do(1, OperationKind.Start, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Do(1, OperationKind.Start, books.Vip));
 
         Assert.Equal("S10 stop failure blocks", broken.Rule);
     }
@@ -69,7 +69,7 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void MoveWithConfirmedStop_IsAllowed()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Talk(5);
         books.Do(0, OperationKind.Stop, books.Vip).Do(1, OperationKind.Start, books.Vip).Talk(60);
 
@@ -80,7 +80,7 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void TakeoverAfterDeadtimeOfSilence_IsAllowedInClassicMode()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Talk(5);
 
         books.Silence(6.01).Do(1, OperationKind.Start, books.Vip);
@@ -91,10 +91,10 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void TakeoverBeforeDeadtime_IsFound()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Talk(5).Silence(5.9);
 
-        var broken = CheckerBooks.Broken(() => books.Do(1, OperationKind.Start, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Do(1, OperationKind.Start, books.Vip));
 
         Assert.Equal("S1 two owners", broken.Rule);
     }
@@ -102,13 +102,13 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void TakeoverBlamedOnThePeerForOnesOwnPause_IsFound()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Talk(5);
         books.Checker.Paused(books.Now, 1);
         books.Silence(60);
         books.Checker.Resumed(books.Now, 1, unnoticed: 0);
 
-        var broken = CheckerBooks.Broken(() => books.Do(1, OperationKind.Start, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Do(1, OperationKind.Start, books.Vip));
 
         Assert.Equal("S1 two owners", broken.Rule);
     }
@@ -116,7 +116,7 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void TakeoverOfAPausedPeersGroup_IsAllowedInClassicMode()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Talk(5);
         books.Checker.Paused(books.Now, 0);
 
@@ -128,7 +128,7 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void TakeoverInAOneWayCut_IsAllowedOnBothSides()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         for (var second = 0; second < 8; second++)
         {
             books.Silence(1);
@@ -143,7 +143,7 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void SecondCopyOfAStatus_IsNoSignOfLife()
     {
-        var books = new CheckerBooks().Talk(1);
+        var books = new CheckerRecords().Talk(1);
         books.Hearing.StatusProcessed(books.Now, 0, 1, currentLife: true, generation: 1, sequence: 900);
         books.Silence(4).Hearing.StatusProcessed(books.Now, 0, 1, currentLife: true, generation: 1, sequence: 900);
         books.Silence(2.1);
@@ -154,7 +154,7 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void StatusThatWasPlayedAgainAndThenComes_IsNoSignOfLife()
     {
-        var books = new CheckerBooks().Talk(1);
+        var books = new CheckerRecords().Talk(1);
         books.Silence(4);
         books.Hearing.StatusReplayed(books.Now, 0, 1, generation: 1, sequence: 900);
         books.Hearing.StatusProcessed(books.Now, 0, 1, currentLife: true, generation: 1, sequence: 900);
@@ -166,7 +166,7 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void AddressBeforeHaproxyWhenANodeGivesEverythingUp_IsAllowed()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Do(0, OperationKind.Start, books.Haproxy);
         books.Checker.ShutdownAsked(0);
 
@@ -178,7 +178,7 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void AddressThatCouldNotBeStoppedAndRunsStill_MayBeToldToStopAgain()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Do(0, OperationKind.Start, books.Haproxy).Talk(5).Silence(7);
         books.Do(1, OperationKind.Start, books.Vip).Talk(0.5);
         books.Do(0, OperationKind.Stop, books.Vip, OperationOutcome.Failed).Do(1, OperationKind.Stop, books.Vip);
@@ -191,11 +191,11 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void TwoOwnersThatGoOnAfterHealing_AreFound()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Talk(5).Silence(7).Do(1, OperationKind.Start, books.Vip);
         var limit = books.Checker.Cluster.ResolveLimit / (double)Micros.Second;
 
-        var broken = CheckerBooks.Broken(() => books.Talk(limit + 1));
+        var broken = CheckerRecords.Broken(() => books.Talk(limit + 1));
 
         Assert.Equal("S1 overlap does not end", broken.Rule);
         Assert.Equal(1, books.Coverage[CoverageMark.DualOwner]);
@@ -204,7 +204,7 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void TwoOwnersThatAreResolvedInTime_AreCounted()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Talk(5).Silence(7).Do(1, OperationKind.Start, books.Vip).Talk(2);
 
         books.Do(1, OperationKind.Stop, books.Vip).Talk(60);
@@ -215,9 +215,9 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void GroupThatNobodyRunsWithoutAReason_IsFound()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
 
-        var broken = CheckerBooks.Broken(() => books.Talk(60));
+        var broken = CheckerRecords.Broken(() => books.Talk(60));
 
         Assert.Equal("L1 outage", broken.Rule);
     }
@@ -225,7 +225,7 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void OwnersOfAMachineWithoutPower_AreForgotten()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Talk(5);
         books.Checker.PowerLost(books.Now, 0);
 
@@ -238,10 +238,10 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void TwoOperationsOnOneResource_AreFound()
     {
-        var books = new CheckerBooks().Talk(1);
+        var books = new CheckerRecords().Talk(1);
         books.Ask(0, OperationKind.Probe, books.Vip);
 
-        var broken = CheckerBooks.Broken(() => books.Ask(0, OperationKind.Probe, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Ask(0, OperationKind.Probe, books.Vip));
 
         Assert.Equal("S8 one at a time", broken.Rule);
     }
@@ -249,9 +249,9 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void HaproxyBeforeItsAddress_IsFound()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
 
-        var broken = CheckerBooks.Broken(() => books.Do(0, OperationKind.Start, books.Haproxy));
+        var broken = CheckerRecords.Broken(() => books.Do(0, OperationKind.Start, books.Haproxy));
 
         Assert.Equal("S8 group order", broken.Rule);
     }
@@ -259,7 +259,7 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void AddressFoundGoneDuringAPause_ExcusesAStartAboveItOnlyUntilTheAgentHasReadThat()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip);
         books.Checker.Paused(books.Now, 0);
         books.Do(0, OperationKind.Monitor, books.Vip, OperationOutcome.NotRunning);
@@ -267,7 +267,7 @@ public sealed class SafetyCheckerTests
         books.Do(0, OperationKind.Start, books.Haproxy).Do(0, OperationKind.Stop, books.Haproxy);
         books.Checker.CaughtUp(0);
 
-        var broken = CheckerBooks.Broken(() => books.Do(0, OperationKind.Start, books.Haproxy));
+        var broken = CheckerRecords.Broken(() => books.Do(0, OperationKind.Start, books.Haproxy));
 
         Assert.Equal("S8 group order", broken.Rule);
     }
@@ -275,10 +275,10 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void AddressStoppedBeforeHaproxy_IsFound()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Do(0, OperationKind.Start, books.Haproxy);
 
-        var broken = CheckerBooks.Broken(() => books.Do(0, OperationKind.Stop, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Do(0, OperationKind.Stop, books.Vip));
 
         Assert.Equal("S8 group order", broken.Rule);
     }
@@ -286,9 +286,9 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void StartBeforeInitdeadWithoutAPeer_IsFound()
     {
-        var books = new CheckerBooks().ProbeAll().Silence(7.5);
+        var books = new CheckerRecords().ProbeAll().Silence(7.5);
 
-        var broken = CheckerBooks.Broken(() => books.Do(0, OperationKind.Start, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Do(0, OperationKind.Start, books.Vip));
 
         Assert.Equal("S2 initdead", broken.Rule);
     }
@@ -296,9 +296,9 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void AnnouncementOfAnAddressThatIsNotHeld_IsFound()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
 
-        var broken = CheckerBooks.Broken(() => books.Ask(0, OperationKind.Announce, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Ask(0, OperationKind.Announce, books.Vip));
 
         Assert.Equal("S17 announce", broken.Rule);
     }
@@ -306,10 +306,10 @@ public sealed class SafetyCheckerTests
     [Fact]
     public void GenerationThatDoesNotGrow_IsFound()
     {
-        var books = new CheckerBooks();
+        var books = new CheckerRecords();
         books.Checker.LifeEnded(0, 0);
 
-        var broken = CheckerBooks.Broken(() => books.Checker.LifeStarted(0, 0, 7));
+        var broken = CheckerRecords.Broken(() => books.Checker.LifeStarted(0, 0, 7));
 
         Assert.Equal("S6 generation", broken.Rule);
     }

@@ -11,7 +11,7 @@ public sealed class StateDirectoryTests
     private static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(1);
     private static readonly KeptState First = Profile.Kept();
     private static readonly KeptState Second =
-        CheckerBooks.Edited(Profile, new DocumentEdit(EditKind.BatchLimit, 1, On: true));
+        CheckerRecords.Edited(Profile, new DocumentEdit(EditKind.BatchLimit, 1, On: true));
 
     [Fact]
     public void KilledInTheMiddleOfAWrite_TheNextLifeFindsWhatWasThere()

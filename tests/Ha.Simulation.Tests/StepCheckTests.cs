@@ -50,9 +50,9 @@ public sealed class StepCheckTests
     [Fact]
     public void HaltThatNobodyAskedFor_IsFound()
     {
-        var books = new CheckerBooks();
+        var books = new CheckerRecords();
 
-        var broken = CheckerBooks.Broken(() => books.Checker.Steps.Halts(books.Now, 0, new Halt(Clean: true, "")));
+        var broken = CheckerRecords.Broken(() => books.Checker.Steps.Halts(books.Now, 0, new Halt(Clean: true, "")));
 
         Assert.Equal("halt unasked", broken.Rule);
     }
@@ -60,10 +60,10 @@ public sealed class StepCheckTests
     [Fact]
     public void EffectAfterHalt_IsFound()
     {
-        var books = new CheckerBooks();
+        var books = new CheckerRecords();
         books.Checker.ShutdownAsked(0);
 
-        var broken = CheckerBooks.Broken(() => Check(books, ShutdownRequested.Instance, replayed: false,
+        var broken = CheckerRecords.Broken(() => Check(books, ShutdownRequested.Instance, replayed: false,
             new Halt(Clean: true, ""), new Halt(Clean: true, "")));
 
         Assert.Equal("halt is last", broken.Rule);
@@ -72,11 +72,11 @@ public sealed class StepCheckTests
     [Fact]
     public void CleanHaltWhileAResourceMayRun_IsFound()
     {
-        var books = new CheckerBooks().Talk(1).ProbeAll();
+        var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip);
         books.Checker.ShutdownAsked(0);
 
-        var broken = CheckerBooks.Broken(() => books.Checker.Steps.Halts(books.Now, 0, new Halt(Clean: true, "")));
+        var broken = CheckerRecords.Broken(() => books.Checker.Steps.Halts(books.Now, 0, new Halt(Clean: true, "")));
 
         Assert.Equal("halt clean", broken.Rule);
     }
@@ -84,10 +84,10 @@ public sealed class StepCheckTests
     [Fact]
     public void OperationBecauseOfAReplayedPacket_IsFound()
     {
-        var books = new CheckerBooks().Talk(1);
+        var books = new CheckerRecords().Talk(1);
         var probe = new RunOperation(1, books.Vip, OperationKind.Probe, TimeSpan.FromSeconds(1), Urgent: false);
 
-        var broken = CheckerBooks.Broken(() => Check(books, new PacketReceived(), replayed: true, probe));
+        var broken = CheckerRecords.Broken(() => Check(books, new PacketReceived(), replayed: true, probe));
 
         Assert.Equal("S6 replay", broken.Rule);
     }
@@ -95,11 +95,11 @@ public sealed class StepCheckTests
     [Fact]
     public void DatagramWithAnotherGeneration_IsFound()
     {
-        var books = new CheckerBooks();
+        var books = new CheckerRecords();
         var effects = new EffectList();
         effects.AddDatagram(1, "###\n12:(0)t=status,7:(0)hg=8,%%%\n"u8);
 
-        var broken = CheckerBooks.Broken(
+        var broken = CheckerRecords.Broken(
             () => books.Checker.Steps.StepDone(0, 0, TimeAdvanced.Instance, effects, replayed: false));
 
         Assert.Equal("S6 generation", broken.Rule);
@@ -108,11 +108,11 @@ public sealed class StepCheckTests
     [Fact]
     public void DatagramOverAMediumThatDoesNotExist_IsFound()
     {
-        var books = new CheckerBooks();
+        var books = new CheckerRecords();
         var effects = new EffectList();
         effects.AddDatagram(0b100, "###\n7:(0)hg=7,%%%\n"u8);
 
-        var broken = CheckerBooks.Broken(
+        var broken = CheckerRecords.Broken(
             () => books.Checker.Steps.StepDone(0, 0, TimeAdvanced.Instance, effects, replayed: false));
 
         Assert.Equal("datagram", broken.Rule);
@@ -121,9 +121,9 @@ public sealed class StepCheckTests
     [Fact]
     public void FloodOfEvents_IsFound()
     {
-        var books = new CheckerBooks();
+        var books = new CheckerRecords();
 
-        var broken = CheckerBooks.Broken(() =>
+        var broken = CheckerRecords.Broken(() =>
         {
             for (var number = 1; number <= (2 * StepRule.EventsPerMinuteLimit) + 1; number++)
                 Check(books, TimeAdvanced.Instance, replayed: false, new AppendEvent(Event(number)));
@@ -135,9 +135,9 @@ public sealed class StepCheckTests
     [Fact]
     public void EventNumberThatDoesNotGrow_IsFound()
     {
-        var books = new CheckerBooks();
+        var books = new CheckerRecords();
 
-        var broken = CheckerBooks.Broken(() => Check(books, TimeAdvanced.Instance, replayed: false,
+        var broken = CheckerRecords.Broken(() => Check(books, TimeAdvanced.Instance, replayed: false,
             new AppendEvent(Event(2)), new AppendEvent(Event(2))));
 
         Assert.Equal("events", broken.Rule);
@@ -146,7 +146,7 @@ public sealed class StepCheckTests
     [Fact]
     public void OperationsThatFailAsFastAsTheyAreTriedAgain_AreTold()
     {
-        var books = new CheckerBooks();
+        var books = new CheckerRecords();
         void Tell(int from, int to)
         {
             for (var number = from; number <= to; number++)
@@ -157,7 +157,7 @@ public sealed class StepCheckTests
         var most = 2 * StepRule.AllEventsPerMinuteLimit;
         Tell(1, most);
 
-        Assert.Equal("S13 event volume", CheckerBooks.Broken(
+        Assert.Equal("S13 event volume", CheckerRecords.Broken(
             () => Tell(most + 1, most + 1)).Rule);
     }
 
@@ -168,9 +168,9 @@ public sealed class StepCheckTests
     };
 
     private static Violation Broken(ClusterInput input, params ClusterEffect[] effects) =>
-        CheckerBooks.Broken(() => Check(new CheckerBooks(), input, replayed: false, effects));
+        CheckerRecords.Broken(() => Check(new CheckerRecords(), input, replayed: false, effects));
 
-    private static void Check(CheckerBooks books, ClusterInput input, bool replayed, params ClusterEffect[] effects)
+    private static void Check(CheckerRecords books, ClusterInput input, bool replayed, params ClusterEffect[] effects)
     {
         var list = new EffectList();
         foreach (var effect in effects) list.Add(effect);

@@ -22,7 +22,7 @@ public sealed class TieCheckerTests
     {
         var books = Probed();
 
-        var broken = CheckerBooks.Broken(() => books.Do(1, OperationKind.Start, Follower(books)));
+        var broken = CheckerRecords.Broken(() => books.Do(1, OperationKind.Start, Follower(books)));
 
         Assert.Equal("S8 order", broken.Rule);
     }
@@ -53,7 +53,7 @@ public sealed class TieCheckerTests
         var books = Probed();
         books.Do(0, OperationKind.Start, books.Vip).Do(1, OperationKind.Start, Follower(books)).Talk(60);
 
-        var broken = CheckerBooks.Broken(() => books.Do(0, OperationKind.Stop, books.Vip));
+        var broken = CheckerRecords.Broken(() => books.Do(0, OperationKind.Stop, books.Vip));
 
         Assert.Equal("S8 order", broken.Rule);
     }
@@ -66,7 +66,7 @@ public sealed class TieCheckerTests
 
         Assert.True(books.Checker.Cluster.HasFailed(1));
         Assert.True(books.Checker.Cluster.IsTied(1));
-        Assert.False(new CheckerBooks().Checker.Cluster.IsTied(0));
+        Assert.False(new CheckerRecords().Checker.Cluster.IsTied(0));
     }
 
     [Fact]
@@ -80,12 +80,12 @@ public sealed class TieCheckerTests
         Assert.True(books.Checker.Ties.LacksRoom(1));
     }
 
-    private static Core.Resources.ResourceDefinition Follower(CheckerBooks books) =>
+    private static Core.Resources.ResourceDefinition Follower(CheckerRecords books) =>
         books.Profile.Groups[1].Resources[0];
 
-    private static CheckerBooks Probed()
+    private static CheckerRecords Probed()
     {
-        var books = new CheckerBooks(Tied).Talk(1).ProbeAll();
+        var books = new CheckerRecords(Tied).Talk(1).ProbeAll();
         for (var node = 0; node < 2; node++)
             books.Do(node, OperationKind.Probe, Follower(books), OperationOutcome.NotRunning);
         return books;

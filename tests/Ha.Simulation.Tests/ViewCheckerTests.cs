@@ -23,7 +23,7 @@ public sealed class ViewCheckerTests
         views.Saw(1, 0, 7, Snapshot("4.0", "n1", ["n1", "n2"]));
 
         Assert.Equal("S7 coordinator",
-            CheckerBooks.Broken(() => views.Saw(1, 1, 7, Snapshot("4.0", "n2", ["n1", "n2"]))).Rule);
+            CheckerRecords.Broken(() => views.Saw(1, 1, 7, Snapshot("4.0", "n2", ["n1", "n2"]))).Rule);
     }
 
     [Fact]
@@ -32,12 +32,12 @@ public sealed class ViewCheckerTests
         views.Saw(1, 0, 7, Snapshot("4.0", "n1", ["n1", "n2"]));
 
         Assert.Equal("S18 members",
-            CheckerBooks.Broken(() => views.Saw(1, 1, 7, Snapshot("4.0", "n1", ["n1", "n2", "n3"]))).Rule);
+            CheckerRecords.Broken(() => views.Saw(1, 1, 7, Snapshot("4.0", "n1", ["n1", "n2", "n3"]))).Rule);
     }
 
     [Fact]
     public void NodeInAViewOfOthers_IsFound() => Assert.Equal("S18 members",
-        CheckerBooks.Broken(() => views.Saw(1, 2, 7, Snapshot("4.0", "n1", ["n1", "n2"]))).Rule);
+        CheckerRecords.Broken(() => views.Saw(1, 2, 7, Snapshot("4.0", "n1", ["n1", "n2"]))).Rule);
 
     [Fact]
     public void ViewThatComesBack_IsFound()
@@ -46,7 +46,7 @@ public sealed class ViewCheckerTests
         views.Saw(2, 0, 7, Snapshot("5.0", "n1", ["n1"]));
 
         Assert.Equal("S7 view",
-            CheckerBooks.Broken(() => views.Saw(3, 0, 7, Snapshot("4.0", "n1", ["n1", "n2"]))).Rule);
+            CheckerRecords.Broken(() => views.Saw(3, 0, 7, Snapshot("4.0", "n1", ["n1", "n2"]))).Rule);
     }
 
     [Fact]

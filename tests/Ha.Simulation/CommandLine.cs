@@ -7,7 +7,7 @@ namespace Ha.Simulation;
 /// <summary>What the command line asked for.</summary>
 public sealed record CommandLine
 {
-    private const int MostSeeds = 100_000_000;
+    private const int MaxSeeds = 100_000_000;
 
     private static readonly ImmutableArray<string> ValueOptions =
         ["--seeds", "--first", "--from", "--hours", "--nodes", "--profile", "--mode", "--jobs",
@@ -115,7 +115,7 @@ public sealed record CommandLine
                 return parsed with { Options = options with { Length = (long)(hours * Micros.Hour) } };
             case "--nodes" when IsWhole(value, 2, SimulatedWorld.MaxNodes, out var nodes):
                 return parsed with { Options = options with { Nodes = (int)nodes } };
-            case "--seeds" when IsWhole(value, 1, MostSeeds, out var seeds):
+            case "--seeds" when IsWhole(value, 1, MaxSeeds, out var seeds):
                 return parsed with { Seeds = (int)seeds };
             case "--jobs" when IsWhole(value, 1, 64, out var jobs):
                 return parsed with { Jobs = (int)jobs };
@@ -143,7 +143,7 @@ public sealed record CommandLine
     {
         "--hours" => "a number above 0, at most 24",
         "--nodes" => $"a number from 2 to {SimulatedWorld.MaxNodes}",
-        "--seeds" => $"a number from 1 to {MostSeeds}",
+        "--seeds" => $"a number from 1 to {MaxSeeds}",
         "--jobs" => "a number from 1 to 64",
         "--profile" => "drawn, lan250, ties, checks, troubles or all",
         "--mode" => "classic, fencing, quorum or arbiter",

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>Whether everybody can use the page, in each of its states.</summary>
-public sealed class AccessibilityTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class AccessibilityTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     [Fact]
     public async Task Overview_HasNoViolationsInAnyState()

@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 
 namespace Ha.Web.Tests;
 
-public sealed class AlertSettingsPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class AlertSettingsPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     private static readonly CheckIn FailedCall = new(DateTimeOffset.UtcNow, "s2", 404, "The monitor returned 404.");
 

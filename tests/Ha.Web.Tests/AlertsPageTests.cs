@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>Who is told when something breaks.</summary>
-public sealed class AlertsPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class AlertsPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     private static readonly Webhook Slack = new()
     {

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>The replicated audit log on the page Users.</summary>
-public sealed class AuditPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class AuditPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     [Fact]
     public async Task ReplicatedEntry_IsListedOnce_WithItsNodeTargetAndChange()

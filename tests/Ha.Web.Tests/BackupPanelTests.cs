@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>The download of a backup on the configuration page.</summary>
-public sealed class BackupPanelTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class BackupPanelTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     private const string Passphrase = "correct horse battery";
 

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>What a person does with the dashboard, and what the page does when something dies.</summary>
-public sealed class BrowserTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class BrowserTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     [Fact]
     [Trait(Category.Name, Category.Smoke)]

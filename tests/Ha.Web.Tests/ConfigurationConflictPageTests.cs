@@ -3,7 +3,8 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>The configuration page while s1 and s2 have different versions 6.0, and both use that of s1.</summary>
-public sealed class ConfigurationConflictPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class ConfigurationConflictPageTests(Browser browser, DashboardSite site)
+    : DashboardScenario(browser, site)
 {
     [Fact]
     [Trait(Category.Name, Category.Smoke)]

@@ -10,7 +10,7 @@ namespace Ha.Web.Tests;
 /// </summary>
 [Trait(Category.Name, Category.Benchmark)]
 public sealed class DashboardSpeedTests(Browser browser, DashboardSite site, ITestOutputHelper output)
-    : DashboardStory(browser, site)
+    : DashboardScenario(browser, site)
 {
     private const int Changes = 21;
 

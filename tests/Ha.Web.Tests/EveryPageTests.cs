@@ -8,7 +8,7 @@ namespace Ha.Web.Tests;
 /// Every page in the states that all pages have. With <c>HA_WEB_PICTURES=DIRECTORY</c> each is also taken as a picture,
 /// at three widths and in both themes.
 /// </summary>
-public sealed class EveryPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class EveryPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     private static readonly (string Name, string Path)[] Pages =
     [

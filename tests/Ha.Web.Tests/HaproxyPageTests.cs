@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>The page of HAProxy: what each node tells, and what can be asked of servers.</summary>
-public sealed class HaproxyPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class HaproxyPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     [Fact]
     public async Task HaproxyIsAnOrdinaryService_ThePageSaysWhereItsStateIs()

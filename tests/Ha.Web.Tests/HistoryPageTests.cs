@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>What happened, found again: incidents, events, and what operators asked for.</summary>
-public sealed class HistoryPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class HistoryPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     private static readonly string Back = SampleCluster.NodeBack.Text;
 

@@ -4,7 +4,7 @@ using static Ha.Web.Tests.SampleIncidents;
 namespace Ha.Web.Tests;
 
 /// <summary>The page that alerts link to.</summary>
-public sealed class IncidentPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class IncidentPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     [Fact]
     [Trait(Category.Name, Category.Smoke)]

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>A browser test of the pages for services, certificates and files.</summary>
-public abstract class LoadBalancerScenario(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public abstract class LoadBalancerScenario(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     private readonly ConcurrentQueue<string> consoleErrors = new();
 

@@ -8,7 +8,7 @@ using static Ha.Web.Tests.RenderedPage;
 namespace Ha.Web.Tests;
 
 /// <summary>The page of nodes and resources.</summary>
-public sealed class NodesPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class NodesPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     private static readonly CheckSnapshot Answers = new()
     {

@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>Who may come in, what they may do, and what they did.</summary>
-public sealed class PeoplePageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class PeoplePageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     private static readonly Person Anna = new()
     {

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>Pages follow the permissions of the signed-in user.</summary>
-public sealed class PermissionPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class PermissionPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     [Fact]
     public async Task PermissionIsRevokedWhileThePageIsOpen_ItsButtonsAreDisabled()

@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 
 namespace Ha.Web.Tests;
 
-public sealed class ReceiverPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class ReceiverPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     private static readonly Webhook Telegram = ReceiverDraftTests.Mail with
     {

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>Whoever signs out is out: in every tab, and with every copy of the cookie.</summary>
-public sealed class SessionTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class SessionTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     [Fact]
     [Trait(Category.Name, Category.Smoke)]

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 
 namespace Ha.Web.Tests;
 
-public sealed class StatisticsPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class StatisticsPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     private readonly ConcurrentQueue<string> errors = new();
 

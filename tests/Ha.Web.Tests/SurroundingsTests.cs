@@ -7,7 +7,7 @@ namespace Ha.Web.Tests;
 
 /// <summary>What stands around a dashboard: a proxy that ends TLS, a second dashboard on the same host, links from
 /// alerts.</summary>
-public sealed class SurroundingsTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class SurroundingsTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     [Fact]
     public async Task ProxyThatEndsTls_WhoComesByHttpsStaysOnIt_AndHisCookieIsSecure()

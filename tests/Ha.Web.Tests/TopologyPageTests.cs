@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>The overview's topology as the browser lays it out.</summary>
-public sealed class TopologyPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class TopologyPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     [Fact]
     [Trait(Category.Name, Category.Smoke)]

@@ -7,7 +7,7 @@ using static Ha.Core.Catalog.FailoverCandidateMessages;
 namespace Ha.Web.Tests;
 
 /// <summary>What the page says while something is wrong that once left it green.</summary>
-public sealed class WhatClientsGetTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class WhatClientsGetTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     private static readonly ServiceConfiguration Broken = new("haproxy", "",
         HaproxyFileMessages.HaproxyValidationFailed("/etc/haproxy/haproxy.cfg",

@@ -8,7 +8,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>Asking before acting.</summary>
-public sealed class WhatIfPageTests(Browser browser, DashboardSite site) : DashboardStory(browser, site)
+public sealed class WhatIfPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     private static readonly string Preferred = SampleCluster.Reason(NodeReasonKind.Preferred).Text;
     private static readonly string Unreachable = SampleCluster.Reason(NodeReasonKind.Unreachable).Text;

@@ -59,7 +59,7 @@ internal sealed class KeyCommand(AgentPaths paths)
         var texts = AuthKeysText.Renew(files.Read("authkeys"))
             ?? throw new SetupException("authkeys is full (15 keys). Remove the keys that no node signs with");
         var code = JoinCode.New();
-        using var meeting = new KeyMeeting(code);
+        using var meeting = new KeyRendezvous(code);
         if (others.Count > 0) Invite(meeting, code, others, port);
         var lines = meeting.Await(others, Invitation.Lifetime, Console.Out.WriteLine);
         try
@@ -101,7 +101,7 @@ internal sealed class KeyCommand(AgentPaths paths)
         return [.. nodes.Where(static one => !one.IsLocal).Select(static one => one.Name)];
     }
 
-    private void Invite(KeyMeeting meeting, JoinCode code, List<string> others, int port)
+    private void Invite(KeyRendezvous meeting, JoinCode code, List<string> others, int port)
     {
         var peer = ClusterTexts.UcastAddresses(files.Read("ha.cf")).FirstOrDefault() ?? others[0];
         var address = IPAddress.TryParse(peer, out var known) ? known : HostNetwork.Resolve(peer);
@@ -112,7 +112,7 @@ internal sealed class KeyCommand(AgentPaths paths)
         Console.Out.WriteLine();
         Console.Out.WriteLine($"    ha-agent key renew --from {own?.ToString() ?? files.Node}{otherPort}");
         Console.Out.WriteLine();
-        Console.Out.WriteLine($"It prompts for this code, valid for {Words.Duration(Invitation.Lifetime)}: {code}");
+        Console.Out.WriteLine($"It prompts for this code, valid for {ValueText.Duration(Invitation.Lifetime)}: {code}");
     }
 
     // One after the other, this node last: each is with the others again before the next one follows.

@@ -18,7 +18,7 @@ namespace Ha.Agent.Commands.Keys;
 internal sealed class KeyLine(SslStream tls, JoinCode code, byte[] certificate, string node) : IDisposable
 {
     /// <summary>How long a node may need to go on with a file.</summary>
-    public static readonly TimeSpan LongestChange = TimeSpan.FromSeconds(120);
+    public static readonly TimeSpan MaxChange = TimeSpan.FromSeconds(120);
 
     /// <summary>Name of the other node.</summary>
     public string Node { get; } = node;

@@ -12,7 +12,7 @@ namespace Ha.Agent.Commands.Nodes;
 internal static class ConfigurationOfNodes
 {
     private static readonly ConfigurationVersion Imported = new(1, 0);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     /// <summary>
     /// With three nodes and more a majority decides. What was written for two says that a part of the cluster goes on
@@ -51,7 +51,7 @@ internal static class ConfigurationOfNodes
         if (document.Version <= Imported && !File.Exists(ConfigurationFiles.DocumentPath(paths.StateDirectory))) return;
         output.WriteLine($"Changing the cluster configuration: {why}");
         var code = ConfigurationCommands.Submit(
-            paths, ConfigurationText.Write(document), document.Version.ToString(), why, force: true, Patience);
+            paths, ConfigurationText.Write(document), document.Version.ToString(), why, force: true, WaitTimeout);
         if (code != ExitCode.Done)
             throw new SetupException("the cluster configuration could not be changed, so ha.cf is unchanged");
     }

@@ -49,7 +49,8 @@ internal static class ConvertCommand
             paths, text, present.Version.ToString(), "converted by ha-agent setup", force: false, Timeout);
         if (code == ExitCode.Done && deadtime > ClusterTexts.Deadtime)
         {
-            Console.Out.WriteLine($"ha.cf is unchanged: a node failure is detected after {Words.Duration(deadtime)}. "
+            Console.Out.WriteLine(
+                $"ha.cf is unchanged: a node failure is detected after {ValueText.Duration(deadtime)}. "
                 + "To shorten that, see /usr/share/doc/ha-appliance/upgrade.md");
         }
 

@@ -29,8 +29,8 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
     /// <summary>How long an invitation holds.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
 
-    private const int LongestAsk = 4096;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private const int MaxRequestLength = 4096;
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(10);
 
     private readonly X509Certificate2 certificate = SetupCertificates.OfOneHour();
     private TcpListener? listener;
@@ -58,7 +58,7 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
             var left = lifetime - Stopwatch.GetElapsedTime(began);
             if (left <= TimeSpan.Zero || Accept(left) is not { } client)
             {
-                tell($"no node joined within {Words.Duration(lifetime)}, so the code has expired");
+                tell($"no node joined within {ValueText.Duration(lifetime)}, so the code has expired");
                 return null;
             }
 
@@ -93,10 +93,10 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
 
     private TcpClient? Accept(TimeSpan left)
     {
-        using var patience = new CancellationTokenSource(left);
+        using var timeout = new CancellationTokenSource(left);
         try
         {
-            return listener!.AcceptTcpClientAsync(patience.Token).AsTask().GetAwaiter().GetResult();
+            return listener!.AcceptTcpClientAsync(timeout.Token).AsTask().GetAwaiter().GetResult();
         }
         catch (OperationCanceledException)
         {
@@ -107,13 +107,13 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
     // Null: it may try again, because it knows the code but cannot join as it is.
     private string? Answer(TcpClient client)
     {
-        client.ReceiveTimeout = client.SendTimeout = (int)Patience.TotalMilliseconds;
+        client.ReceiveTimeout = client.SendTimeout = (int)WaitTimeout.TotalMilliseconds;
         using var tls = new SslStream(client.GetStream());
         tls.AuthenticateAsServer(new SslServerAuthenticationOptions
         {
             ServerCertificate = certificate, EnabledSslProtocols = SslProtocols.Tls13,
         });
-        var ask = JsonSerializer.Deserialize(JoinMessages.Read(tls, LongestAsk), JoinMessages.Default.JoinAsk)
+        var ask = JsonSerializer.Deserialize(JoinMessages.Read(tls, MaxRequestLength), JoinMessages.Default.JoinAsk)
             ?? throw new InvalidDataException("the message is empty");
         var hash = certificate.GetCertHash(HashAlgorithmName.SHA256);
         var expected = code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(ask.Node));

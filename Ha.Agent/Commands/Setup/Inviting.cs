@@ -45,7 +45,7 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         var host = here?.ToString() ?? files.Node;
         Console.Out.WriteLine();
         Console.Out.WriteLine($"Now install the package on {string.Join(" or ", others)} and run this line there "
-            + $"(the code works once and expires in {Words.Duration(Invitation.Lifetime)}):");
+            + $"(the code works once and expires in {ValueText.Duration(Invitation.Lifetime)}):");
         Console.Out.WriteLine();
         var otherPort = port == Invitation.Port ? "" : $" --port {port}";
         Console.Out.WriteLine($"    ha-agent setup --join {host}{otherPort} --code {code}");

@@ -11,7 +11,7 @@ namespace Ha.Agent.Commands.Setup;
 /// <summary>The joining side of an <see cref="Invitation"/>.</summary>
 internal static class JoinRequest
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Asks for the cluster's files.</summary>
     /// <param name="host">The inviting server.</param>
@@ -42,12 +42,12 @@ internal static class JoinRequest
     {
         var client = new TcpClient
         {
-            ReceiveTimeout = (int)Patience.TotalMilliseconds, SendTimeout = (int)Patience.TotalMilliseconds,
+            ReceiveTimeout = (int)WaitTimeout.TotalMilliseconds, SendTimeout = (int)WaitTimeout.TotalMilliseconds,
         };
         try
         {
-            using var patience = new CancellationTokenSource(Patience);
-            client.ConnectAsync(host, port, patience.Token).AsTask().GetAwaiter().GetResult();
+            using var timeout = new CancellationTokenSource(WaitTimeout);
+            client.ConnectAsync(host, port, timeout.Token).AsTask().GetAwaiter().GetResult();
             return client;
         }
         catch

@@ -285,6 +285,6 @@ internal static class CibPairs
 
     /// <summary>A length of time; null when it is none.</summary>
     public static TimeSpan? Time(string text) =>
-        Values.Duration(text) is { } milliseconds && milliseconds <= DurationText.Longest.TotalMilliseconds
+        Values.Duration(text) is { } milliseconds && milliseconds <= DurationText.Max.TotalMilliseconds
             ? TimeSpan.FromMilliseconds(milliseconds) : null;
 }

@@ -7,7 +7,7 @@ namespace Ha.Core.Cib.Import;
 /// <summary>Imports the operations of one resource.</summary>
 internal sealed class CibOperationImport(CibDocument cib, CibImportReport report)
 {
-    private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MinDuration = TimeSpan.FromMilliseconds(100);
     private readonly List<ConfiguredOperation> operations = [];
 
     public void ReadAll(XElement source)
@@ -34,7 +34,7 @@ internal sealed class CibOperationImport(CibDocument cib, CibImportReport report
 
     /// <summary>A timeout; null when it is none that is allowed.</summary>
     public static TimeSpan? Timeout(string text) =>
-        CibPairs.Time(text) is { } time && time >= Shortest && time <= TimeSpan.FromDays(1) ? time : null;
+        CibPairs.Time(text) is { } time && time >= MinDuration && time <= TimeSpan.FromDays(1) ? time : null;
 
     /// <summary>What a failure means; null when there is no counterpart.</summary>
     public static FailurePolicy? OnFail(string text) => text switch
@@ -65,7 +65,7 @@ internal sealed class CibOperationImport(CibDocument cib, CibImportReport report
             return;
         }
 
-        if (name == OperationName.Monitor && (interval < Shortest || interval > TimeSpan.FromDays(1)))
+        if (name == OperationName.Monitor && (interval < MinDuration || interval > TimeSpan.FromDays(1)))
         {
             report.NotSupportedAll(element, "the interval must be between 100ms and 1 day");
             return;

@@ -35,7 +35,7 @@ public sealed record RenderedServices(
         var (before, after) = (earlier.Positions(), Positions());
         return [.. Sections.Concat(earlier.Sections).Select(static section => section.Name).Distinct()
             .SelectMany(name => Compare(before.GetValueOrDefault(name), after.GetValueOrDefault(name)))
-            .Take(LineDifference.Most)];
+            .Take(LineDifference.MaxLines)];
     }
 
     private static IEnumerable<ComparedLine> Compare(Position before, Position after) => before.Text == after.Text ? []

@@ -25,7 +25,7 @@ internal sealed class ConstraintChecks
         for (var i = 0; i < document.Orders.Length; i++)
             checks.Order(Pointer.To("/orders", i), document.Orders[i]);
         if (checks.IsBounded("/colocations", document.Colocations.Sum(Size)))
-            Togetherness.Check(document, names);
+            ColocationConflicts.Check(document, names);
         if (checks.IsBounded("/orders", document.Orders.Sum(Size)))
             OrderCycles.Check(document, names);
     }

@@ -7,7 +7,7 @@ namespace Ha.Core.ClusterConfiguration.Reading;
 /// <summary>The fields of location, colocation and order constraints.</summary>
 internal static class ConstraintShapes
 {
-    private static readonly ListShape Ids = new(Texts.Id, 1, DocumentShapes.MostResources);
+    private static readonly ListShape Ids = new(Texts.Id, 1, DocumentShapes.MaxResources);
 
     private static readonly ObjectShape Calendar = new("calendar",
         "A recurring period in UTC. Each field is `N`, `N-M` or `N-`, and an omitted field matches any value",

@@ -10,7 +10,7 @@ namespace Ha.Core.ClusterConfiguration.Reading;
 /// <summary>The types, bounds and descriptions of all fields. Rules that span fields are checked later.</summary>
 internal static class DocumentShapes
 {
-    public const int MostResources = 2000;
+    public const int MaxResources = 2000;
     public const int MaxConstraints = 2000;
 
     private static readonly ScoreShape UnsignedScore = new(CanBeNegative: false);
@@ -59,7 +59,7 @@ internal static class DocumentShapes
         new("stickiness", UnsignedScore, "Score for staying on the current node", "`0`; `1` for clone instances"),
         new("migrationThreshold", UnsignedScore,
             "Number of failures that bans the resource from a node. `0` means never", "`INFINITY`"),
-        new("failureTimeout", Between(TimeSpan.Zero, DurationText.Longest),
+        new("failureTimeout", Between(TimeSpan.Zero, DurationText.Max),
             "Time until failures expire. It should exceed the longest operation timeout. `0s` means never", "`0s`"),
         new("whenNoNodeIsLeft", WordShape.Of<LastResort>(),
             "Action after the resource has failed on every remaining node: retry, or wait as Pacemaker does",
@@ -147,10 +147,10 @@ internal static class DocumentShapes
         new("nodes", new ListShape(Node, 0, MembershipView.MaxNodes), "Node attributes and states"),
         new("resourceDefaults", Meta, "Default meta attributes for all resources"),
         new("operationDefaults", OperationDefaults, "Default settings for all operations"),
-        new("resources", new ListShape(Resource, 0, MostResources),
+        new("resources", new ListShape(Resource, 0, MaxResources),
             "Resources. In a placement tie, the resource listed first is placed first"),
-        new("groups", new ListShape(Group, 0, MostResources), "Groups. A resource belongs to at most one"),
-        new("clones", new ListShape(Clone, 0, MostResources), "Clones. A resource belongs to at most one"),
+        new("groups", new ListShape(Group, 0, MaxResources), "Groups. A resource belongs to at most one"),
+        new("clones", new ListShape(Clone, 0, MaxResources), "Clones. A resource belongs to at most one"),
         new("locations", new ListShape(ConstraintShapes.Location, 0, MaxConstraints), "Location constraints"),
         new("colocations", new ListShape(ConstraintShapes.Colocation, 0, MaxConstraints), "Colocation constraints"),
         new("orders", new ListShape(ConstraintShapes.Order, 0, MaxConstraints), "Order constraints"),

@@ -24,7 +24,7 @@ internal static class DocumentSize
                 continue;
             if (++values <= MaxValues) continue;
             findings.Error("", $"the number of JSON values exceeds the limit of {MaxValues}",
-                $"remove unneeded fields ({DocumentShapes.MostResources} resources with 40 values each fit)");
+                $"remove unneeded fields ({DocumentShapes.MaxResources} resources with 40 values each fit)");
             return false;
         }
 

@@ -22,10 +22,10 @@ internal sealed class HaproxyChecks(DocumentFindings findings)
         else CheckOnce(pointer, values, HaproxyParameters.Config, HaproxyParameters.DefaultConfig);
         CheckOnce(pointer, values, HaproxyParameters.Socket, null);
         if (values.TryGetValue(HaproxyParameters.Socket, out var socket)
-            && socket.Length > HaproxyParameters.LongestSocket)
+            && socket.Length > HaproxyParameters.MaxSocketLength)
         {
             findings.Error(Pointer.To(pointer, HaproxyParameters.Socket),
-                $"the socket path is longer than {HaproxyParameters.LongestSocket} characters", "use a shorter path");
+                $"the socket path is longer than {HaproxyParameters.MaxSocketLength} characters", "use a shorter path");
         }
 
         if (values.TryGetValue(HaproxyParameters.CheckUrl, out var url) && HaproxyParameters.ReadUrl(url) is null)

@@ -29,8 +29,8 @@ namespace Ha.Core.Engine.Configuration;
 /// </summary>
 internal sealed class ConfigurationReplication(EngineOptions options, EngineStep step, PeerTable peers, EventLog events,
     MessageReader reader, RunningConfiguration running, LocalResourceSet local, ViewAgreement views,
-    IntentBook intents, NodeChecks checks, QuorumWatch quorum, KnownCluster cluster,
-    CommandBook book, FencingDriver fencing, DocumentExchange documents, ConfigurationConflicts conflicts,
+    IntentStore intents, NodeChecks checks, QuorumWatch quorum, KnownCluster cluster,
+    CommandTracker book, FencingDriver fencing, DocumentExchange documents, ConfigurationConflicts conflicts,
     DirectiveComparison directives, ContentChoice choice)
 {
     /// <summary>After this time without progress, a transfer fails or is reported.</summary>

@@ -7,7 +7,7 @@ using Ha.Core.Inputs;
 namespace Ha.Core.Engine.Configuration;
 
 /// <summary>Warnings about configurations that differ, were rejected, or reduce protection.</summary>
-internal sealed class ConfigurationWarnings(EngineOptions options, PeerTable peers, KeyChange keys, IntentBook intents,
+internal sealed class ConfigurationWarnings(EngineOptions options, PeerTable peers, KeyChange keys, IntentStore intents,
     ServiceFiles files, ConfigurationConflicts conflicts, DirectiveComparison directives,
     ConfigurationReplication replication)
 {

@@ -18,7 +18,7 @@ namespace Ha.Core.Engine.Configuration;
 /// checks that it is based on the active version, and adopts it as the next one.
 /// </summary>
 internal sealed class Submissions(EngineOptions options, EngineStep step, PeerTable peers, RunningConfiguration running,
-    ViewAgreement views, CommandBook book, ConfigurationReplication replication, DocumentExchange documents,
+    ViewAgreement views, CommandTracker book, ConfigurationReplication replication, DocumentExchange documents,
     ConfigurationConflicts conflicts)
 {
     private const string ChangeInProgress = "another configuration change is in progress; retry when it has finished";
@@ -33,7 +33,7 @@ internal sealed class Submissions(EngineOptions options, EngineStep step, PeerTa
         if (command.ExpectedVersion is null)
             return new(RejectionCode.Malformed, "a configuration change requires the version that it is based on");
         if (replication.Given is not null
-            && book.All.Any(one => one.Id == replication.Given.Operation && !CommandBook.IsFinal(one)))
+            && book.All.Any(one => one.Id == replication.Given.Operation && !CommandTracker.IsFinal(one)))
             return new(RejectionCode.Busy, ChangeInProgress);
         proposed ??= ProposedConfiguration.Read(document, documents.Facts, replication.History.Current?.Document);
         if (proposed.Refusal is { } invalid) return invalid;
@@ -120,7 +120,7 @@ internal sealed class Submissions(EngineOptions options, EngineStep step, PeerTa
         if (kept is not null && RefuseForPeers(() => DocumentCompiler.Compile(kept.Document, options.Nodes))
             is { } unfollowed) return unfollowed;
         if (replication.Given is not null
-            && book.All.Any(one => one.Id == replication.Given.Operation && !CommandBook.IsFinal(one))) return null;
+            && book.All.Any(one => one.Id == replication.Given.Operation && !CommandTracker.IsFinal(one))) return null;
         // The coordinator may lack a version that was active during its absence.
         replication.Given = kept is null ? null : new GivenDocument(
             "", VersionOf(command.ExpectedVersion), kept.Hash, ConfigurationText.Write(kept.Document));
@@ -174,7 +174,7 @@ internal sealed class Submissions(EngineOptions options, EngineStep step, PeerTa
         var kept = new ConfigurationFetch(options.LocalNode, version, "", step.At);
         var asked = new CommandMessage(id, command, book.All.First(one => one.Id == id).RequestedAt);
         book.Awaited = new AwaitedDocument(asked, kept);
-        book.Remember(CommandBook.Describe(asked, CommandState.Queued));
+        book.Remember(CommandTracker.Describe(asked, CommandState.Queued));
         documents.Read(kept, text, heldBefore: true, replication.History.Current?.Document);
     }
 

@@ -17,9 +17,9 @@ namespace Ha.Core.Engine.Decisions;
 /// and has the transition engine walk there, one order at a time. Whatever matters makes it think again.
 /// </summary>
 internal sealed class Coordinator(EngineOptions options, EngineStep step, PeerTable peers, RunningConfiguration running,
-    LocalResourceSet local, ViewAgreement views, IntentBook intents, Reachability reach, HeartbeatSharing sharing,
+    LocalResourceSet local, ViewAgreement views, IntentStore intents, Reachability reach, HeartbeatSharing sharing,
     PlanningPace pace, TransitionWalk walk, Pauses pauses, Authority authority, KnownCluster cluster,
-    CommandBook book, ServiceGuard guard, GroupStateReporter reporter, TransitionDriver driver,
+    CommandTracker book, ServiceGuard guard, GroupStateReporter reporter, TransitionDriver driver,
     AddressHandover handover)
 {
     /// <summary>Where each group belongs, and why; empty on the others.</summary>

@@ -12,7 +12,7 @@ namespace Ha.Core.Engine.Decisions;
 /// Rejects an unforced move to a node where the service's configuration differs or is invalid.
 /// </summary>
 internal sealed class DriftGuard(EngineOptions options, EngineStep step, RunningConfiguration running,
-    IntentBook intents, ServiceFiles files, KnownCluster cluster)
+    IntentStore intents, ServiceFiles files, KnownCluster cluster)
 {
     /// <summary>Why an operator's command is refused; null when nothing speaks against it.</summary>
     public CommandRejection? Refuse(OperatorCommand command) =>

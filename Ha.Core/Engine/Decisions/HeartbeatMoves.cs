@@ -12,7 +12,7 @@ namespace Ha.Core.Engine.Decisions;
 /// nobody's wish.
 /// </summary>
 internal sealed class HeartbeatMoves(EngineOptions options, PeerTable peers, RunningConfiguration running,
-    IntentBook intents, HeartbeatSharing sharing, CommandBook book)
+    IntentStore intents, HeartbeatSharing sharing, CommandTracker book)
 {
     /// <summary>Whether a command moves groups.</summary>
     public static bool MovesGroups(CommandKind kind) =>

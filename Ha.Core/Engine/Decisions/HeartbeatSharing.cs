@@ -20,7 +20,7 @@ namespace Ha.Core.Engine.Decisions;
 /// groups this node runs beside it. To clusters of this product alone nothing of it applies.
 /// </summary>
 internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, PeerTable peers, MessageSender sender,
-    EventLog events, RunningConfiguration running, LocalResourceSet local, ViewAgreement views, IntentBook intents,
+    EventLog events, RunningConfiguration running, LocalResourceSet local, ViewAgreement views, IntentStore intents,
     AddressClaims claims)
 {
     private static readonly TimeSpan GiftPause = TimeSpan.FromSeconds(30);

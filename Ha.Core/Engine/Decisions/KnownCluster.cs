@@ -22,7 +22,7 @@ namespace Ha.Core.Engine.Decisions;
 /// </summary>
 internal sealed class KnownCluster(EngineOptions options, EngineStep step, Departure departure, PeerTable peers,
     RunningConfiguration running, LocalResourceSet local, Fencer fencer, Joining joining, ViewAgreement views,
-    IntentBook intents, Reachability reach, NodeChecks checks, HeartbeatSharing sharing, QuorumWatch quorum,
+    IntentStore intents, Reachability reach, NodeChecks checks, HeartbeatSharing sharing, QuorumWatch quorum,
     ServiceFiles files)
 {
     /// <summary>What this configuration keeps and what it does not (docs/authority.md).</summary>

@@ -19,7 +19,7 @@ namespace Ha.Core.Engine.Decisions;
 /// </summary>
 internal sealed class Orders(EngineOptions options, EngineStep step, Departure departure, PeerTable peers,
     MessageReader reader, RunningConfiguration running, LocalResourceSet local, ViewAgreement views,
-    TransitionWalk walk, Pauses pauses, Authority authority, CommandBook book, AddressHandover handover)
+    TransitionWalk walk, Pauses pauses, Authority authority, CommandTracker book, AddressHandover handover)
 {
     private readonly SortedSet<string> fencings = new(StringComparer.Ordinal);
     private readonly HashSet<string> everActive = new(StringComparer.Ordinal);

@@ -18,7 +18,7 @@ namespace Ha.Core.Engine.Decisions;
 /// nothing back.
 /// </remarks>
 internal sealed class Switchovers(
-    PeerTable peers, RunningConfiguration running, IntentBook intents, KnownCluster cluster)
+    PeerTable peers, RunningConfiguration running, IntentStore intents, KnownCluster cluster)
 {
     private readonly Dictionary<string, Switchover> begun = new(StringComparer.Ordinal);
 

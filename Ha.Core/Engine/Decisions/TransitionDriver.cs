@@ -17,8 +17,8 @@ namespace Ha.Core.Engine.Decisions;
 /// reports, and calls it off when something failed or the decision changed.
 /// </summary>
 internal sealed class TransitionDriver(EngineOptions options, EngineStep step, PeerTable peers, EventLog events,
-    RunningConfiguration running, LocalResourceSet local, ViewAgreement views, IntentBook intents, TransitionWalk walk,
-    KnownCluster cluster, CommandBook book, Orders orders, ServiceGuard guard, GroupStateReporter reporter)
+    RunningConfiguration running, LocalResourceSet local, ViewAgreement views, IntentStore intents, TransitionWalk walk,
+    KnownCluster cluster, CommandTracker book, Orders orders, ServiceGuard guard, GroupStateReporter reporter)
 {
     // The last cause that was more than a replanning. It classifies the follow-up transitions too.
     private TransitionCause rootCause = TransitionCause.None;

@@ -13,7 +13,7 @@ namespace Ha.Core.Engine.Execution;
 /// the node may not keep them.
 /// </summary>
 internal sealed class OwnResources(EngineOptions options, EngineStep step, EventLog events, LocalResourceSet local,
-    IntentBook intents, AddressClaims claims, PlanningPace pace, TransitionWalk walk)
+    IntentStore intents, AddressClaims claims, PlanningPace pace, TransitionWalk walk)
 {
     /// <summary>Up to this many consecutive failures are each reported.</summary>
     private const int MaxReportedFailures = 8;

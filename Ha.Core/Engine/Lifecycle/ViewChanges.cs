@@ -19,7 +19,7 @@ namespace Ha.Core.Engine.Lifecycle;
 /// views.</remarks>
 internal sealed class ViewChanges(EngineOptions options, EngineStep step, Departure departure, PeerTable peers,
     EventLog events, LocalResourceSet local, ViewAgreement views, QuorumWatch quorum, NodeIdentity identity,
-    Orders orders, PeerWatch watch, Coordinator coordinator, GivingWay yielding, ConfigurationReplication replication,
+    Orders orders, PeerWatch watch, Coordinator coordinator, StepDown yielding, ConfigurationReplication replication,
     ReportReader reports)
 {
     /// <summary>Leaves a view that goes on without this node, and proposes one where another is wanted.</summary>

@@ -19,7 +19,7 @@ namespace Ha.Core.Engine.Liveness;
 /// </summary>
 internal sealed class FencingDriver(EngineOptions options, EngineStep step, Departure departure, PeerTable peers,
     EventLog events, RunningConfiguration running, LocalResourceSet local, Fencer fencer, ViewAgreement views,
-    TransitionWalk walk, QuorumWatch quorum, Authority authority, OrderedFencings orderedFencings, CommandBook book,
+    TransitionWalk walk, QuorumWatch quorum, Authority authority, OrderedFencings orderedFencings, CommandTracker book,
     Orders orders, PeerWatch watch, Workload work)
 {
     private const int MaxFenceRecords = 8;

@@ -114,7 +114,7 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, PeerT
         if (uuid == options.Uuid && generation <= options.Generation) return;
         // Whoever is refused as well is no member, and tells so.
         if (message.Type.SequenceEqual(MessageTypes.Status) && message.TryGetHex(FieldNames.Sequence, out var sequence)
-            && message.TryGet(FieldNames.Status, out var word) && StatusWords.Read(word) == HeartbeatStatus.Active)
+            && message.TryGet(FieldNames.Status, out var word) && StatusValues.Read(word) == HeartbeatStatus.Active)
             HearOwnName(generation, sequence);
         if (!DuplicateNames.IsNewDouble(uuid, generation)) return;
         events.Warn(EventKind.DuplicateNode, options.LocalNode,

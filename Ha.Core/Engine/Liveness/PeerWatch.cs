@@ -18,7 +18,7 @@ namespace Ha.Core.Engine.Liveness;
 /// announced itself; silence that overlaps this node's own pauses does not count (S12 of docs/simulation.md).
 /// </summary>
 internal sealed class PeerWatch(EngineOptions options, EngineStep step, PeerTable peers, MessageSender sender,
-    EventLog events, Fencer fencer, OwnHearing hearing, Joining joining, ViewAgreement views, Reachability reach,
+    EventLog events, Fencer fencer, ReceptionMonitor hearing, Joining joining, ViewAgreement views, Reachability reach,
     ArbiterGrants arbiter, StatusBeat beat, Retransmission lost, LinkWatch links, NodeIdentity identity, Pauses pauses,
     Orders orders, OneWayPeers oneWay, Workload work)
 {
@@ -233,7 +233,7 @@ internal sealed class PeerWatch(EngineOptions options, EngineStep step, PeerTabl
         }
 
         if (message.TryGet(FieldNames.Status, out var word)
-            && StatusWords.Read(word) is var status && status != peer.Status)
+            && StatusValues.Read(word) is var status && status != peer.Status)
         {
             peer.Status = status;
             step.Show();
@@ -250,7 +250,7 @@ internal sealed class PeerWatch(EngineOptions options, EngineStep step, PeerTabl
 
         peer.Product = NodeProduct.HaAppliance;
         peer.Heard.ReadsChanges = message.TryGet(ClusterFields.ReadsChanges, out _);
-        peer.HearsNobody = message.TryGet(OwnHearing.DeafField, out _)
+        peer.HearsNobody = message.TryGet(ReceptionMonitor.DeafField, out _)
             && step.At > hearing.SpeaksSince + options.Deadtime;
         if (message.TryGet(ClusterFields.View, out var text) && ViewId.TryParse(text, out var id))
         {

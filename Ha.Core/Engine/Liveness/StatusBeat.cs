@@ -14,10 +14,10 @@ namespace Ha.Core.Engine.Liveness;
 /// may heal.
 /// </summary>
 internal sealed class StatusBeat(EngineOptions options, EngineStep step, PeerTable peers, MessageSender sender,
-    OwnHearing hearing, ViewAgreement views, Workload work)
+    ReceptionMonitor hearing, ViewAgreement views, Workload work)
 {
     private static readonly TimeSpan HopeOfReturn = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(20);
 
     private MonotonicTime sentAt;
     private ViewId announcedView;
@@ -40,8 +40,8 @@ internal sealed class StatusBeat(EngineOptions options, EngineStep step, PeerTab
         get
         {
             var quarter = options.Keepalive / 4;
-            if (quarter >= ShortestPause) return quarter;
-            return options.Keepalive < ShortestPause ? options.Keepalive : ShortestPause;
+            if (quarter >= MinPause) return quarter;
+            return options.Keepalive < MinPause ? options.Keepalive : MinPause;
         }
     }
 
@@ -92,7 +92,7 @@ internal sealed class StatusBeat(EngineOptions options, EngineStep step, PeerTab
         greetingDue = false;
         sender.Begin(MessageTypes.Status);
         var encoder = sender.Encoder;
-        encoder.Add(FieldNames.Status, StatusWords.Of(announcedStatus));
+        encoder.Add(FieldNames.Status, StatusValues.Of(announcedStatus));
         encoder.AddHex(FieldNames.Deadtime, (ulong)work.Announce().TotalMilliseconds);
         encoder.AddDecimal(FieldNames.Protocol, 1);
         encoder.AddDecimal(ClusterFields.Product, ClusterProtocol.Present);
@@ -102,7 +102,7 @@ internal sealed class StatusBeat(EngineOptions options, EngineStep step, PeerTab
         encoder.AddHex(ClusterFields.ReportVersion, (ulong)ReportVersion);
         if (work.IsLarge) encoder.AddDecimal(ClusterFields.ReadsChanges, 1);
         AddEcho(encoder);
-        if (HearsNobody()) encoder.AddDecimal(OwnHearing.DeafField, 1);
+        if (HearsNobody()) encoder.AddDecimal(ReceptionMonitor.DeafField, 1);
         sender.SendStatus();
     }
 

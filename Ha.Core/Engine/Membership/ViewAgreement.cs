@@ -25,7 +25,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
     MessageReader reader, LocalResourceSet local, Joining joining)
 {
     private const int MaxProposalsOfOneId = 4;
-    private static readonly TimeSpan LongestRepeatPause = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan MaxRepeatPause = TimeSpan.FromMilliseconds(500);
 
     private readonly ViewConfirmations confirmations = new(options, step, peers);
     private MembershipView? proposal;
@@ -50,7 +50,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
     public bool IsReadyToJoin => local.AllProbed && !local.Releasing;
 
     /// <summary>Time after which a message that needs an answer is sent again.</summary>
-    public TimeSpan RepeatPause => options.Keepalive < LongestRepeatPause ? options.Keepalive : LongestRepeatPause;
+    public TimeSpan RepeatPause => options.Keepalive < MaxRepeatPause ? options.Keepalive : MaxRepeatPause;
 
     /// <summary>When <see cref="RepeatMessages"/> is due.</summary>
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;

@@ -19,9 +19,9 @@ namespace Ha.Core.Engine.Reports;
 /// What the others tell of themselves, each in a report that replaces the one before.
 /// </summary>
 internal sealed class ReportReader(EngineOptions options, EngineStep step, EventLog events, MessageReader reader,
-    Fencer fencer, ViewAgreement views, IntentBook intents, Reachability reach, NodeChecks checks,
+    Fencer fencer, ViewAgreement views, IntentStore intents, Reachability reach, NodeChecks checks,
     AddressClaims claims, Retransmission lost, TransitionWalk walk, KnownCluster cluster,
-    OrderedFencings orderedFencings, CommandBook book, Orders orders, PeerWatch watch, FencingDriver fencing,
+    OrderedFencings orderedFencings, CommandTracker book, Orders orders, PeerWatch watch, FencingDriver fencing,
     ConfigurationReplication replication, RunningConfiguration running)
 {
     /// <summary>A peer has reported.</summary>

@@ -18,8 +18,8 @@ namespace Ha.Core.Engine.Reports;
 /// <summary>What this node tells the others of itself: one report that replaces the one before.</summary>
 internal sealed class ReportWriter(EngineOptions options, EngineStep step, Departure departure, PeerTable peers,
     ReportSeries series, EventLog events, RunningConfiguration running, LocalResourceSet local, ViewAgreement views,
-    IntentBook intents, ArbiterGrants arbiter, Reachability reach, NodeChecks checks, AddressClaims claims,
-    ServiceFiles files, StatusBeat beat, TransitionWalk walk, QuorumWatch quorum, CommandBook book, Orders orders,
+    IntentStore intents, ArbiterGrants arbiter, Reachability reach, NodeChecks checks, AddressClaims claims,
+    ServiceFiles files, StatusBeat beat, TransitionWalk walk, QuorumWatch quorum, CommandTracker book, Orders orders,
     FencingDriver fencing, Coordinator coordinator, ConfigurationReplication replication, ContentChoice choice)
 {
     private const int MaxReportedOperations = 8;
@@ -117,5 +117,5 @@ internal sealed class ReportWriter(EngineOptions options, EngineStep step, Depar
     // What is under way, and the last that ended. What only the node that was asked does, it tells itself.
     private bool IsReported(CommandSnapshot operation) =>
         operation.Kind is not (CommandKind.Fence or CommandKind.StartAlone)
-        && (!CommandBook.IsFinal(operation) || book.All.IndexOf(operation) < MaxReportedOperations);
+        && (!CommandTracker.IsFinal(operation) || book.All.IndexOf(operation) < MaxReportedOperations);
 }

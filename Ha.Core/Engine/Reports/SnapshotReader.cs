@@ -24,8 +24,8 @@ namespace Ha.Core.Engine.Reports;
 /// <summary>The snapshot: everything an operator may see, put together when something has changed.</summary>
 internal sealed class SnapshotReader(EngineOptions options, EngineStep step, Departure departure, PeerTable peers,
     RunningConfiguration running, LocalResourceSet local, Fencer fencer, Joining joining, ViewAgreement views,
-    IntentBook intents, ArbiterGrants arbiter, Reachability reach, NodeChecks checks, ServiceFiles files,
-    StatusBeat beat, TransitionWalk walk, NodeIdentity identity, KnownCluster cluster, CommandBook book,
+    IntentStore intents, ArbiterGrants arbiter, Reachability reach, NodeChecks checks, ServiceFiles files,
+    StatusBeat beat, TransitionWalk walk, NodeIdentity identity, KnownCluster cluster, CommandTracker book,
     LinkWatch links, FencingDriver fencing, Coordinator coordinator, ConfigurationWarnings configuration)
 {
     private readonly GroupTimes times = new();

@@ -26,7 +26,7 @@ internal sealed class MessageSender
 
     // What surrounds a piece: names, types and lengths of its own fields.
     private const int PieceFields = 80;
-    private const int ShortestPiece = 100;
+    private const int MinPieceLength = 100;
 
     // The control fields at most, without the two node names.
     private const int ControlFields = 240;
@@ -196,7 +196,7 @@ internal sealed class MessageSender
         var isPacked = compress
             && BrotliEncoder.TryCompress(message, packed, out length, CompressionQuality, CompressionWindow);
         ReadOnlySpan<byte> rest = isPacked ? packed.AsSpan(0, length) : message;
-        var room = Math.Max(ShortestPiece, path.Longest - frame - PieceFields - typeLength);
+        var room = Math.Max(MinPieceLength, path.Longest - frame - PieceFields - typeLength);
         var count = (rest.Length + room - 1) / room;
         for (var index = 0; index < count; index++)
         {

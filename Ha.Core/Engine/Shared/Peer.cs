@@ -56,7 +56,7 @@ internal sealed class Peer
     public TimeSpan Deadtime { get; set; }
 
     /// <summary>When this node has heard it.</summary>
-    public HeardStatuses Heard { get; } = new();
+    public HeartbeatArrivals Heard { get; } = new();
 
     /// <summary>When it has heard this node.</summary>
     public PeerEcho Echo { get; } = new();
@@ -76,7 +76,7 @@ internal sealed class Peer
     public MonotonicTime ReportedAt { get; set; }
 
     /// <summary>What is left of its life that is over.</summary>
-    public PastLife Past { get; } = new();
+    public PreviousGeneration Past { get; } = new();
 
     /// <summary>How its ha.cf lists the nodes.</summary>
     public PeerNodeList NodeList { get; } = new();

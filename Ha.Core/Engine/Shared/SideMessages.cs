@@ -10,11 +10,11 @@ namespace Ha.Core.Engine.Shared;
 /// </summary>
 /// <param name="peer">Name of the node it goes to; null: to all.</param>
 /// <param name="topic">What it is about; who does not know the topic leaves it alone.</param>
-/// <param name="text">At most <see cref="LongestText"/> characters.</param>
-public sealed class TellPeer(string? peer, string topic, string text) : ClusterInput
+/// <param name="text">At most <see cref="MaxTextLength"/> characters.</param>
+public sealed class SendSideMessage(string? peer, string topic, string text) : ClusterInput
 {
     /// <summary>Longer ones are not carried.</summary>
-    public const int LongestText = 256 * 1024;
+    public const int MaxTextLength = 256 * 1024;
 
     /// <summary>Name of the node it goes to; null: to all.</summary>
     public string? Peer { get; } = peer;
@@ -32,11 +32,11 @@ public sealed class TellPeer(string? peer, string topic, string text) : ClusterI
     public bool IsConfidential { get; init; }
 }
 
-/// <summary>A <see cref="TellPeer"/> of another node has come in.</summary>
+/// <summary>A <see cref="SendSideMessage"/> of another node has come in.</summary>
 /// <param name="Peer">Name of that node.</param>
 /// <param name="Topic">What it is about.</param>
 /// <param name="Text">What is said.</param>
-public sealed class PeerTold(string Peer, string Topic, string Text) : ClusterEffect
+public sealed class SideMessageReceived(string Peer, string Topic, string Text) : ClusterEffect
 {
     /// <summary>Name of that node.</summary>
     public string Peer { get; } = Peer;

@@ -28,14 +28,14 @@ internal sealed class Workload(EngineOptions options, EngineStep step, RunningCo
     private long announcedIn;
 
     /// <summary>How many resources count.</summary>
-    public int Resources => Math.Max(running.Active.ResourceCount, options.LeastResources);
+    public int Resources => Math.Max(running.Active.ResourceCount, options.MinResources);
 
     /// <summary>Whether they are so many that plans and reports have to be rationed.</summary>
     public bool IsLarge => Resources >= ManyResources;
 
     /// <summary>The deadtime of a node at work; never shorter than that of ha.cf.</summary>
-    public TimeSpan LongestDeadtime => new(
-        Math.Max(options.Deadtime.Ticks, Math.Max(PauseComes.Longest.Ticks, Resources * SilencePerResource.Ticks)));
+    public TimeSpan LongestDeadtime => new(Math.Max(
+        options.Deadtime.Ticks, Math.Max(PauseExpected.MaxDuration.Ticks, Resources * SilencePerResource.Ticks)));
 
     /// <summary>Whether the others count on a shorter deadtime than this node needs.</summary>
     public bool IsUntold => announced < NeededDeadtime;
@@ -46,11 +46,11 @@ internal sealed class Workload(EngineOptions options, EngineStep step, RunningCo
     /// <summary>Whether the next one will, too.</summary>
     public bool IsAtWork => IsExcused && step.At < busyUntil;
 
-    private TimeSpan NeededDeadtime => step.At < restartUntil ? LongestDeadtime + PauseComes.RestartGrace
+    private TimeSpan NeededDeadtime => step.At < restartUntil ? LongestDeadtime + PauseExpected.RestartGrace
         : step.At < busyUntil ? LongestDeadtime : options.Deadtime;
 
     /// <summary>The agent is about to be restarted, while its resources keep running.</summary>
-    public void ExpectRestart() => restartUntil = step.At + PauseComes.RestartWindow;
+    public void ExpectRestart() => restartUntil = step.At + PauseExpected.RestartWindow;
 
     /// <summary>Work comes that this node cannot put off.</summary>
     public void Expect()

@@ -15,8 +15,8 @@ namespace Ha.Core.Engine.SplitBrain;
 /// own. What was decided before is not gone on with until every member has been heard again.
 /// </summary>
 internal sealed class Pauses(EngineOptions options, EngineStep step, PeerTable peers, EventLog events,
-    LocalResourceSet local, Fencer fencer, OwnHearing hearing, Joining joining, ViewAgreement views, Reachability reach,
-    NodeChecks checks, Workload work)
+    LocalResourceSet local, Fencer fencer, ReceptionMonitor hearing, Joining joining, ViewAgreement views,
+    Reachability reach, NodeChecks checks, Workload work)
 {
     /// <summary>With a deadtime of some milliseconds a busy machine gives shorter ones all the time.</summary>
     private static readonly TimeSpan MinReportedStall = TimeSpan.FromMilliseconds(50);
@@ -36,9 +36,9 @@ internal sealed class Pauses(EngineOptions options, EngineStep step, PeerTable p
     public bool AreExcused => work.IsExcused;
 
     /// <summary>This node is about to stand still.</summary>
-    public void Expect(PauseComes pause)
+    public void Expect(PauseExpected pause)
     {
-        if (pause == PauseComes.Restart) work.ExpectRestart();
+        if (pause == PauseExpected.Restart) work.ExpectRestart();
         else work.ExpectPause();
     }
 

@@ -22,7 +22,7 @@ namespace Ha.Core.Engine.SplitBrain;
 /// change of the membership.
 /// </remarks>
 internal sealed class Reachability(EngineOptions options, EngineStep step, PeerTable peers, EventLog events,
-    RunningConfiguration running, LocalResourceSet local, Fencer fencer, OwnHearing hearing, Joining joining,
+    RunningConfiguration running, LocalResourceSet local, Fencer fencer, ReceptionMonitor hearing, Joining joining,
     ViewAgreement views, ArbiterGrants arbiter, Workload work)
 {
     private readonly PingWatch pings = new(options.Ping.Nodes, options.Ping.Deadping);

@@ -13,7 +13,7 @@ namespace Ha.Agent.Tests.Arbiter;
 internal sealed class ArbiterSeat : IDisposable
 {
     /// <summary>When a test gives up; nothing here is about speed.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(120);
 
     public static readonly ArbiterProgram Client = new(AgentProgram.Path, ArbiterClient.Verb);
 
@@ -38,14 +38,14 @@ internal sealed class ArbiterSeat : IDisposable
     {
         AskedAt = LoopClocks.Monotonic;
         calls.Ask(new AskArbiter { Number = ++number, Want = want, Timeout = TimeSpan.FromSeconds(seconds) });
-        Assert.True(answers.TryTake(out var answer, Patience), "no answer");
+        Assert.True(answers.TryTake(out var answer, WaitTimeout), "no answer");
         Assert.Equal(number, answer.Number);
         return answer;
     }
 
     public ArbiterAnswered AskUntil(bool want, Func<ArbiterAnswered, bool> isGood, double seconds = 5)
     {
-        var until = LoopClocks.Monotonic + Patience;
+        var until = LoopClocks.Monotonic + WaitTimeout;
         while (true)
         {
             var answer = Ask(want, seconds);

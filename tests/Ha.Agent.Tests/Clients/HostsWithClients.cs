@@ -249,9 +249,9 @@ internal sealed class ServingNode : IDisposable
             lock (Reports) Reports.Add(report);
         }
 
-        if (input is not TellPeer told || isCutOff) return true;
-        Other?.watch.Hear(new PeerTold(name, told.Topic, told.Text));
-        var news = ClientNews.Read(told.Text)!;
+        if (input is not SendSideMessage told || isCutOff) return true;
+        Other?.watch.Hear(new SideMessageReceived(name, told.Topic, told.Text));
+        var news = ConnectionUpdate.Read(told.Text)!;
         if (news.Change == ClientChange.Cut) Interlocked.Add(ref cutCount, news.Connections.Count);
         lock (Told)
         {

@@ -69,8 +69,8 @@ public sealed class DnsCheckTests
         });
 
         Good(DnsCheckResolved("www.example.org", "192.168.1.100"),
-            Look(Cut, Patience, ((IPEndPoint)server.LocalEndpoint).Port, ("answer", "192.168.1.100")));
-        await serving.WaitAsync(Patience);
+            Look(Cut, WaitTimeout, ((IPEndPoint)server.LocalEndpoint).Port, ("answer", "192.168.1.100")));
+        await serving.WaitAsync(WaitTimeout);
     }
 
     [Fact]
@@ -121,7 +121,7 @@ public sealed class DnsCheckTests
         Convert.ToHexString(DnsMessage.Question(0x1234, "www.example.org", 28)));
 
     private static CheckFinding Look(Func<byte[], byte[]> answer, params (string, string)[] more) =>
-        Look(answer, Patience, more);
+        Look(answer, WaitTimeout, more);
 
     private static CheckFinding Look(
         Func<byte[], byte[]> answer, TimeSpan timeout, params (string, string)[] more) =>

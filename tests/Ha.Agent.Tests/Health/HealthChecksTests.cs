@@ -19,7 +19,7 @@ public sealed class HealthChecksTests
         using var release = new ManualResetEventSlim();
         var kind = new Scripted(_ =>
         {
-            release.Wait(Patience);
+            release.Wait(WaitTimeout);
             return CheckFinding.Good(CheckResultMessages.TcpCheckConnected());
         });
         var ended = new ConcurrentBag<CheckCompleted>();
@@ -62,7 +62,7 @@ public sealed class HealthChecksTests
         using var checks = new HealthChecks(_ => new Scripted(_ => Interlocked.Increment(ref looks) switch
         {
             1 => throw new SocketException((int)SocketError.TooManyOpenSockets),
-            2 => throw new NotLookedException("a free process"),
+            2 => throw new ProbeNotRunException("a free process"),
             _ => CheckFinding.Good(CheckResultMessages.TcpCheckConnected()),
         }), ended.Add);
 
@@ -85,9 +85,9 @@ public sealed class HealthChecksTests
         Assert.Throws<ObjectDisposedException>(() => checks.Run(Asked(2)));
     }
 
-    private static RunCheck Asked(int number) => new() { Number = number, Check = Check(CheckKind.Tcp, Patience) };
+    private static RunCheck Asked(int number) => new() { Number = number, Check = Check(CheckKind.Tcp, WaitTimeout) };
 
-    private sealed class Scripted(Func<CheckLook, CheckFinding> look) : ICheckKind
+    private sealed class Scripted(Func<CheckAttempt, CheckFinding> look) : ICheckKind
     {
         private int now;
         private int most;
@@ -96,7 +96,7 @@ public sealed class HealthChecksTests
 
         public int Most => Volatile.Read(ref most);
 
-        public CheckFinding Look(CheckLook asked)
+        public CheckFinding Look(CheckAttempt asked)
         {
             var running = Interlocked.Increment(ref now);
             for (var seen = Most; running > seen; seen = Most) Interlocked.CompareExchange(ref most, running, seen);

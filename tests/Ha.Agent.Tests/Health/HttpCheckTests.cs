@@ -126,7 +126,7 @@ public sealed class HttpCheckTests : IDisposable
     public void ServerThatHangs_OrAnswersByteByByte_IsLateInTime()
     {
         using var release = new ManualResetEventSlim();
-        using var hanging = new HttpServer(_ => release.Wait(Patience));
+        using var hanging = new HttpServer(_ => release.Wait(WaitTimeout));
         using var dripping = new HttpServer(stream =>
         {
             foreach (var one in "HTTP/1.1 200 OK\r\nX: " + new string('y', 1000))

@@ -112,7 +112,7 @@ public sealed class LocalCheckTests : IDisposable
         var check = new FileCheck(TimeProvider.System);
 
         Bad(FileCheckBlocked(path), check.Look(At(CheckKind.File, Short, ("path", path), ("contains", "x"))));
-        Bad(FileCheckBlocked(path), check.Look(At(CheckKind.File, Patience, ("path", path), ("contains", "x"))));
+        Bad(FileCheckBlocked(path), check.Look(At(CheckKind.File, WaitTimeout, ("path", path), ("contains", "x"))));
         File.WriteAllText(path, "x");
         WaitFor(() =>
         {
@@ -167,11 +167,11 @@ public sealed class LocalCheckTests : IDisposable
 
     private CheckFinding Exec(string name, string[]? arguments = null, TimeSpan? timeout = null)
     {
-        var check = Check(CheckKind.Exec, timeout ?? Patience, ("path", Script(name))) with
+        var check = Check(CheckKind.Exec, timeout ?? WaitTimeout, ("path", Script(name))) with
         {
             Arguments = [.. arguments ?? []],
         };
-        return new ExecCheck(folder.Environment, folder.Programs).Look(new CheckLook(check, static _ => { }));
+        return new ExecCheck(folder.Environment, folder.Programs).Look(new CheckAttempt(check, static _ => { }));
     }
 
     private void FakeSystemctl(string active, string detail, string result) => folder.Add("systemctl",

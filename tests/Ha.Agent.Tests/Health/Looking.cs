@@ -9,16 +9,16 @@ namespace Ha.Agent.Tests.Health;
 internal static class Looking
 {
     /// <summary>Longer than anything takes on a busy machine.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    public static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     /// <summary>For looks whose time shall be over.</summary>
     public static readonly TimeSpan Short = TimeSpan.FromMilliseconds(300);
 
-    public static CheckLook At(CheckKind kind, TimeSpan timeout, params (string Name, string Value)[] parameters) =>
+    public static CheckAttempt At(CheckKind kind, TimeSpan timeout, params (string Name, string Value)[] parameters) =>
         new(Check(kind, timeout, parameters), static _ => { });
 
-    public static CheckLook At(CheckKind kind, params (string Name, string Value)[] parameters) =>
-        At(kind, Patience, parameters);
+    public static CheckAttempt At(CheckKind kind, params (string Name, string Value)[] parameters) =>
+        At(kind, WaitTimeout, parameters);
 
     public static CheckDefinition Check(
         CheckKind kind, TimeSpan timeout, params (string Name, string Value)[] parameters) => new()
@@ -44,7 +44,7 @@ internal static class Looking
     }
 
     /// <summary>Looks as the agent does: what is thrown is what was found.</summary>
-    public static CheckFinding Once(ICheckKind kind, CheckLook look)
+    public static CheckFinding Once(ICheckKind kind, CheckAttempt look)
     {
         using var end = new ManualResetEventSlim();
         var found = default(CheckFinding);
@@ -54,7 +54,7 @@ internal static class Looking
             end.Set();
         });
         checks.Run(new Ha.Core.Effects.RunCheck { Number = 1, Check = look.Check });
-        Assert.True(end.Wait(Patience + Patience), "the look does not end");
+        Assert.True(end.Wait(WaitTimeout + WaitTimeout), "the look does not end");
         return found;
     }
 }

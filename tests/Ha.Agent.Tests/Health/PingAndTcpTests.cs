@@ -74,7 +74,7 @@ public sealed class PingAndTcpTests
         }
     }
 
-    private static void Fails(string message, ICheckKind kind, CheckLook look) =>
+    private static void Fails(string message, ICheckKind kind, CheckAttempt look) =>
         Assert.Contains(message, Assert.Throws<SocketException>(() => kind.Look(look)).Message,
             StringComparison.Ordinal);
 }

@@ -9,7 +9,7 @@ public sealed class ServiceCheckTests
 {
     private const string Address = "192.0.2.100";
 
-    private static readonly CheckLook Look =
+    private static readonly CheckAttempt Look =
         new(new CheckDefinition { Id = "service", Kind = CheckKind.Service, Group = "vip" }, static _ => { });
 
     private static readonly ClusterSnapshot FailsOnlyHere = new()

@@ -108,10 +108,10 @@ public sealed class MissedEventsTests : IDisposable
         // As the engines carry it.
         private bool Post(ClusterInput input)
         {
-            var told = Assert.IsType<TellPeer>(input);
+            var told = Assert.IsType<SendSideMessage>(input);
             Assert.Equal(Other!.Name, told.Peer);
-            Assert.InRange(told.Text.Length, 1, TellPeer.LongestText);
-            Other.Missed.Hear(new PeerTold(Name, told.Topic, told.Text));
+            Assert.InRange(told.Text.Length, 1, SendSideMessage.MaxTextLength);
+            Other.Missed.Hear(new SideMessageReceived(Name, told.Topic, told.Text));
             return true;
         }
     }

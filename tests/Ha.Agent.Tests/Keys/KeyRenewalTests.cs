@@ -17,7 +17,7 @@ namespace Ha.Agent.Tests.Keys;
 public sealed class KeyRenewalTests
 {
     private const string Present = "# ours\nauth 3\n3 md5 Hello!\n";
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     [Fact]
     public void EachStep_IsHeardByNodesOfTheStepBefore()
@@ -51,7 +51,7 @@ public sealed class KeyRenewalTests
     public void NodesThatKnowTheCode_GetTheTexts_AndSayWhenTheyGoOn()
     {
         var code = JoinCode.New();
-        using var meeting = new KeyMeeting(code);
+        using var meeting = new KeyRendezvous(code);
         meeting.Open(IPAddress.Loopback, 0);
         var told = new List<string>();
         var taken = new List<string>();
@@ -66,14 +66,14 @@ public sealed class KeyRenewalTests
         });
         other.Start();
 
-        var s2 = Assert.Single(meeting.Await(["s2"], Patience, told.Add));
+        var s2 = Assert.Single(meeting.Await(["s2"], WaitTimeout, told.Add));
         s2.Give("one"u8.ToArray());
         s2.AwaitChange();
         s2.Give("two"u8.ToArray());
         var refused = Assert.Throws<SetupException>(s2.AwaitChange);
         s2.End();
 
-        Assert.True(other.Join(Patience));
+        Assert.True(other.Join(WaitTimeout));
         Assert.Equal(["one", "two"], taken);
         Assert.Equal("s2: its disk is full", refused.Message);
         Assert.Equal(["s2 has connected"], told);
@@ -82,7 +82,7 @@ public sealed class KeyRenewalTests
     [Fact]
     public void WrongCode_EndsIt_AndNothingIsGiven()
     {
-        using var meeting = new KeyMeeting(JoinCode.New());
+        using var meeting = new KeyRendezvous(JoinCode.New());
         meeting.Open(IPAddress.Loopback, 0);
         var other = new Thread(() =>
         {
@@ -90,10 +90,10 @@ public sealed class KeyRenewalTests
         });
         other.Start();
 
-        var ended = Assert.Throws<SetupException>(() => meeting.Await(["s2"], Patience, static _ => { }));
+        var ended = Assert.Throws<SetupException>(() => meeting.Await(["s2"], WaitTimeout, static _ => { }));
 
         Assert.Contains("wrong code", ended.Message, StringComparison.Ordinal);
-        Assert.True(other.Join(Patience));
+        Assert.True(other.Join(WaitTimeout));
     }
 
     private static KeyLine Meet(int port, JoinCode code, string node)

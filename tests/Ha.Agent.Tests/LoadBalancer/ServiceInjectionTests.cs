@@ -65,6 +65,6 @@ public sealed class ServiceInjectionTests
         service = service with { Servers = [service.Servers[0] with { Tls = ServerTls.Verified }] };
         if (!ConfigurationReader.CheckService(service).IsEmpty) return null;
         var text = ServiceRenderer.Render([service], new("/d", static name => $"/d/{name}", "/d/state")).ToText();
-        return [.. text.Split('\n').Select(new ConfigurationWords(["PATH=EXPANDED"]).Cut).Where(Enumerable.Any)];
+        return [.. text.Split('\n').Select(new ConfigurationTokenizer(["PATH=EXPANDED"]).Cut).Where(Enumerable.Any)];
     }
 }

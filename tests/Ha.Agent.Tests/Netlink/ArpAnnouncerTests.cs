@@ -10,7 +10,7 @@ public sealed class ArpAnnouncerTests : IDisposable
     private static readonly IPAddress Vip = IPAddress.Parse("10.77.0.100");
     private static readonly IPAddress Vip6 = IPAddress.Parse("fd77::100");
     private static readonly AnnouncementRhythm Rhythm = new(6, TimeSpan.FromMilliseconds(200), TimeSpan.Zero);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     private readonly HostPair hosts = new();
     private readonly ArpAnnouncer announcer;
@@ -41,7 +41,7 @@ public sealed class ArpAnnouncerTests : IDisposable
 
         foreach (var operation in new[] { 1, 2 })
         {
-            var frame = sniffer.Next(IsArp, Patience);
+            var frame = sniffer.Next(IsArp, WaitTimeout);
             Assert.NotNull(frame);
             Assert.Equal(operation, BinaryPrimitives.ReadUInt16BigEndian(frame.AsSpan(20)));
             Assert.Equal("FFFFFFFFFFFF", Convert.ToHexString(frame, 0, 6));
@@ -57,9 +57,9 @@ public sealed class ArpAnnouncerTests : IDisposable
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
 
         // The first repeat is due after the test has given up.
-        announcer.AnnounceNow(eth0, Vip, new AnnouncementRhythm(6, 2 * Patience, TimeSpan.Zero));
+        announcer.AnnounceNow(eth0, Vip, new AnnouncementRhythm(6, 2 * WaitTimeout, TimeSpan.Zero));
 
-        Assert.NotNull(sniffer.Next(IsArp, Patience));
+        Assert.NotNull(sniffer.Next(IsArp, WaitTimeout));
     }
 
     [Fact]
@@ -68,7 +68,7 @@ public sealed class ArpAnnouncerTests : IDisposable
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
         announcer.AnnounceNow(eth0, Vip, Rhythm);
 
-        for (var i = 0; i < 2 * Rhythm.Count; i++) Assert.NotNull(sniffer.Next(IsArp, Patience));
+        for (var i = 0; i < 2 * Rhythm.Count; i++) Assert.NotNull(sniffer.Next(IsArp, WaitTimeout));
 
         Assert.Null(sniffer.Next(IsArp, 2 * Rhythm.Interval));
     }
@@ -81,7 +81,7 @@ public sealed class ArpAnnouncerTests : IDisposable
 
         announcer.AnnounceNow(eth0, Vip, rhythm);
 
-        for (var i = 0; i < 8; i++) Assert.NotNull(sniffer.Next(IsArp, Patience));
+        for (var i = 0; i < 8; i++) Assert.NotNull(sniffer.Next(IsArp, WaitTimeout));
     }
 
     [Fact]
@@ -92,8 +92,8 @@ public sealed class ArpAnnouncerTests : IDisposable
 
         silenced.AnnounceNow(eth0, Vip, Rhythm);
 
-        Assert.NotNull(sniffer.Next(IsArp, Patience));
-        Assert.NotNull(sniffer.Next(IsArp, Patience));
+        Assert.NotNull(sniffer.Next(IsArp, WaitTimeout));
+        Assert.NotNull(sniffer.Next(IsArp, WaitTimeout));
         Assert.Null(sniffer.Next(IsArp, 3 * Rhythm.Interval));
     }
 
@@ -136,7 +136,7 @@ public sealed class ArpAnnouncerTests : IDisposable
 
         hosts.One.Run(() => announcer.AnnounceNow(eth0, Vip6, Rhythm));
 
-        var frame = sniffer.Next(candidate => candidate.Length >= 86 && candidate[54] == 136, Patience);
+        var frame = sniffer.Next(candidate => candidate.Length >= 86 && candidate[54] == 136, WaitTimeout);
         Assert.Equal(0x80 | 0x20, frame![58]);
     }
 
@@ -147,7 +147,7 @@ public sealed class ArpAnnouncerTests : IDisposable
 
         announcer.AnnounceNow(eth0, Vip6, Rhythm);
 
-        var frame = sniffer.Next(candidate => candidate.Length >= 86 && candidate[54] == 136, Patience);
+        var frame = sniffer.Next(candidate => candidate.Length >= 86 && candidate[54] == 136, WaitTimeout);
         Assert.NotNull(frame);
         Assert.Equal(255, frame[21]);
         Assert.Equal(IPAddress.Parse("ff02::1").GetAddressBytes(), frame[38..54]);

@@ -13,7 +13,7 @@ namespace Ha.Agent.Tests.Netlink;
 public sealed class PeerSolicitorTests : IDisposable
 {
     private static readonly TimeSpan Keepalive = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
     private static readonly ImmutableArray<MediumDefinition> Media =
     [
         new BroadcastMedium("eth0", 694),
@@ -64,14 +64,14 @@ public sealed class PeerSolicitorTests : IDisposable
 
         solicitor.AskForSilent(now);
 
-        var arp = sniffer.Next(frame => IsQuestion(frame) && frame[13] == 6, Patience);
+        var arp = sniffer.Next(frame => IsQuestion(frame) && frame[13] == 6, WaitTimeout);
         Assert.NotNull(arp);
         Assert.Equal(IPAddress.Parse("10.77.0.1").GetAddressBytes(), arp[28..32]);
         Assert.Equal(IPAddress.Parse("10.77.0.2").GetAddressBytes(), arp[38..42]);
         using var again = hosts.Two.Run(() => new FrameSniffer());
         now += PeerSolicitor.RefreshInterval;
         solicitor.AskForSilent(now);
-        var ask = again.Next(frame => IsQuestion(frame) && frame[13] != 6, Patience);
+        var ask = again.Next(frame => IsQuestion(frame) && frame[13] != 6, WaitTimeout);
         Assert.NotNull(ask);
         Assert.Equal(IPAddress.Parse("fd77::1").GetAddressBytes(), ask[22..38]);
         Assert.Equal(IPAddress.Parse("fd77::2").GetAddressBytes(), ask[62..78]);
@@ -94,7 +94,7 @@ public sealed class PeerSolicitorTests : IDisposable
         solicitor.Heard(1, now);
         solicitor.Heard(1, now);
 
-        Assert.NotNull(sniffer.Next(frame => IsQuestion(frame) && frame[13] == 6, Patience));
+        Assert.NotNull(sniffer.Next(frame => IsQuestion(frame) && frame[13] == 6, WaitTimeout));
         Assert.Null(sniffer.Next(frame => IsQuestion(frame) && frame[13] == 6, TimeSpan.FromMilliseconds(100)));
     }
 

@@ -15,7 +15,7 @@ namespace Ha.Agent.Tests.Resources;
 /// <summary>A foreign host has the address, before a claim or after it.</summary>
 public sealed class AddressConflictTests : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     private readonly HostPair hosts = new();
     private readonly RouteSocket routes;
@@ -99,7 +99,7 @@ public sealed class AddressConflictTests : IDisposable
 
         Assert.Equal(OperationResult.Succeeded(), result);
         Assert.True(took.TotalMilliseconds >= 150, $"{took.TotalMilliseconds} ms");
-        for (var i = 0; i < 3; i++) Assert.NotNull(sniffer.Next(IsProbe, Patience));
+        for (var i = 0; i < 3; i++) Assert.NotNull(sniffer.Next(IsProbe, WaitTimeout));
         Assert.Null(sniffer.Next(IsProbe, TimeSpan.FromMilliseconds(200)));
         Assert.Contains($" {address}/", Shown(), StringComparison.Ordinal);
     }
@@ -132,11 +132,11 @@ public sealed class AddressConflictTests : IDisposable
         // Its claim is one request and one reply; the answer to thirty foreign ones is one such pair more.
         for (var own = 0; own < 2; own++)
         {
-            var next = sniffer.Next(frame => IsOwnClaim(frame) || IsProbe(frame), Patience);
+            var next = sniffer.Next(frame => IsOwnClaim(frame) || IsProbe(frame), WaitTimeout);
             Assert.True(next is not null && IsOwnClaim(next), "it claims before it probes");
         }
 
-        for (var own = 0; own < 2; own++) Assert.NotNull(sniffer.Next(IsOwnClaim, Patience));
+        for (var own = 0; own < 2; own++) Assert.NotNull(sniffer.Next(IsOwnClaim, WaitTimeout));
         Assert.Null(sniffer.Next(IsOwnClaim, TimeSpan.FromMilliseconds(1500)));
         Assert.Single(posted.OfType<ShellReported>());
     }
@@ -154,7 +154,7 @@ public sealed class AddressConflictTests : IDisposable
         {
             deaf.AnnounceNow(LinkOfTwo(), System.Net.IPAddress.Parse("10.77.0.100"), new(1, default, default));
             for (var frame = 0; frame < 2; frame++)
-                Assert.True(sniffer.Next(IsOwnClaim, Patience) is not null, $"claim {claim} is not answered");
+                Assert.True(sniffer.Next(IsOwnClaim, WaitTimeout) is not null, $"claim {claim} is not answered");
         }
     }
 
@@ -210,7 +210,7 @@ public sealed class AddressConflictTests : IDisposable
         OperationResult? end = null;
         var start = Stopwatch.GetTimestamp();
         hosts.One.Run(() => addresses.Run(
-            [new RunOperation(++number, vip, OperationKind.Start, Patience, urgent)], (_, result) => end = result));
+            [new RunOperation(++number, vip, OperationKind.Start, WaitTimeout, urgent)], (_, result) => end = result));
         Wait.Until(() => end is not null, "the end of the start");
         took = Stopwatch.GetElapsedTime(start);
         return end!.Value;

@@ -100,7 +100,7 @@ public sealed class GentleMoveTests : TwoKeepers
 
         forgotten.Send("?"u8);
 
-        Assert.True(forgotten.Poll(Patience, SelectMode.SelectRead), "nobody answers");
+        Assert.True(forgotten.Poll(WaitTimeout, SelectMode.SelectRead), "nobody answers");
         var reset = Assert.Throws<SocketException>(() => forgotten.Receive(new byte[1]));
         Assert.Equal(SocketError.ConnectionReset, reset.SocketErrorCode);
         AssertSpeaks(early, servedByFormer);

@@ -20,7 +20,7 @@ internal sealed class KeeperNode : IDisposable
 {
     public const int Port = 5432;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(30);
 
     private readonly string name;
     private readonly TemporaryFolder folder = new();
@@ -85,7 +85,7 @@ internal sealed class KeeperNode : IDisposable
 
     public static Socket Accept(Socket listener)
     {
-        Assert.True(listener.Poll(Patience, SelectMode.SelectRead), "the client has not come to this host");
+        Assert.True(listener.Poll(WaitTimeout, SelectMode.SelectRead), "the client has not come to this host");
         return listener.Accept();
     }
 
@@ -98,7 +98,7 @@ internal sealed class KeeperNode : IDisposable
         var vip = VirtualIpSettingsTests.Resource(
             [("address", address), ("lease", "60"), ("drain", $"{DrainSeconds}")]);
         var ends = new ConcurrentQueue<OperationResult>();
-        Host.Run(() => addresses.Run([new RunOperation(1, vip, kind, Patience, true) { Counterpart = counterpart }],
+        Host.Run(() => addresses.Run([new RunOperation(1, vip, kind, WaitTimeout, true) { Counterpart = counterpart }],
             (_, result) => ends.Enqueue(result)));
         Wait.Until(() => !ends.IsEmpty, $"end of {kind}");
         Assert.Equal(OperationResult.Succeeded(), ends.Single());
@@ -126,15 +126,15 @@ internal sealed class KeeperNode : IDisposable
     }
 
     private string? RunNft(string script) => PacketFilter.Run(
-        HasEgressHook ? script : script.Replace("hook egress", "hook unknown", StringComparison.Ordinal), Patience);
+        HasEgressHook ? script : script.Replace("hook egress", "hook unknown", StringComparison.Ordinal), WaitTimeout);
 
     private bool Post(ClusterInput input)
     {
-        if (input is not TellPeer told) Posted.Enqueue(input);
+        if (input is not SendSideMessage told) Posted.Enqueue(input);
         else if (Other is { } other)
         {
-            other.clients.Hear(new PeerTold(name, told.Topic, told.Text));
-            if (ClientNews.Read(told.Text) is { Change: ClientChange.Opened } news)
+            other.clients.Hear(new SideMessageReceived(name, told.Topic, told.Text));
+            if (ConnectionUpdate.Read(told.Text) is { Change: ClientChange.Opened } news)
                 Interlocked.Add(ref opened, news.Connections.Count);
         }
 

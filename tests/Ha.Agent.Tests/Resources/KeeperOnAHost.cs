@@ -18,7 +18,7 @@ namespace Ha.Agent.Tests.Resources;
 public abstract class KeeperOnAHost : IDisposable
 {
     private protected const string Address = "10.77.0.100";
-    private protected static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private protected static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     private protected readonly HostPair hosts = new();
     private readonly RouteSocket routes;

@@ -9,7 +9,7 @@ namespace Ha.Agent.Tests.Resources;
 public abstract class TwoKeepers : IDisposable
 {
     private protected const int Port = KeeperNode.Port;
-    private protected static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private protected static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(30);
 
     private protected readonly TestHost client = new();
     private protected readonly KeeperNode former;
@@ -37,14 +37,14 @@ public abstract class TwoKeepers : IDisposable
     private protected static void AssertSpeaks(Socket from, Socket to)
     {
         from.Send("?"u8);
-        Assert.True(to.Poll(Patience, SelectMode.SelectRead), "nothing arrives");
+        Assert.True(to.Poll(WaitTimeout, SelectMode.SelectRead), "nothing arrives");
         Assert.Equal(1, to.Receive(new byte[1]));
     }
 
     /// <summary>A client that has sent nothing gets an error.</summary>
     private protected static void AssertIsReset(Socket waiting)
     {
-        Assert.True(waiting.Poll(Patience, SelectMode.SelectRead), "the client hangs");
+        Assert.True(waiting.Poll(WaitTimeout, SelectMode.SelectRead), "the client hangs");
         Assert.Throws<SocketException>(() => waiting.Receive(new byte[1]));
     }
 

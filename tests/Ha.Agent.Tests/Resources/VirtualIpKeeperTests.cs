@@ -39,7 +39,7 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
         mayClaim = true;
 
         Wait.Until(() => Has(Address), "back");
-        Assert.NotNull(sniffer.Next(IsAnnouncement, Patience));
+        Assert.NotNull(sniffer.Next(IsAnnouncement, WaitTimeout));
         Wait.Until(() => Reports(EventKind.AddressRestored).Any(), "reported");
         Assert.Empty(posted.OfType<ResourceDisturbed>());
     }
@@ -80,7 +80,7 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
 
         keeper.ExtendLeases(TimeSpan.FromSeconds(68), TimeSpan.FromSeconds(holdSeconds));
 
-        bool IsExpected() => Regex.IsMatch(Shown(), expected, RegexOptions.None, Patience);
+        bool IsExpected() => Regex.IsMatch(Shown(), expected, RegexOptions.None, WaitTimeout);
         Wait.Until(IsExpected, Shown);
         AssertStays(IsExpected, TimeSpan.FromMilliseconds(300), "the lifetime");
     }
@@ -144,7 +144,7 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
         hosts.One.Execute("ip", "addr", "del", "10.77.0.1/24", "dev", "eth0");
         hosts.One.Execute("ip", "addr", "add", "10.77.0.1/24", "dev", "eth0");
 
-        Assert.NotNull(sniffer.Next(IsAnnouncement, Patience));
+        Assert.NotNull(sniffer.Next(IsAnnouncement, WaitTimeout));
         Wait.Until(() => Has(Address) && WaitsFor() is null or { IsNone: true }, "restored");
         Assert.Empty(posted.OfType<ResourceDisturbed>());
     }

@@ -26,7 +26,7 @@ public sealed class VirtualIpLinksTests : KeeperOnAHost
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
         hosts.Two.Execute("ip", "link", "set", "eth0", "up");
 
-        Assert.NotNull(sniffer.Next(IsAnnouncement, Patience));
+        Assert.NotNull(sniffer.Next(IsAnnouncement, WaitTimeout));
         Wait.Until(() => WaitsFor() == WaitCondition.None, "taken back");
         Wait.Until(() => Reports(EventKind.InterfaceRecovered).Any(), "the event");
         Assert.Empty(posted.OfType<ResourceDisturbed>());
@@ -67,7 +67,7 @@ public sealed class VirtualIpLinksTests : KeeperOnAHost
         hosts.One.Execute("ip", "addr", "add", "10.77.0.1/24", "dev", "eth0");
         hosts.One.Execute("ip", "link", "set", "eth0", "up");
 
-        Assert.NotNull(sniffer.Next(IsAnnouncement, Patience));
+        Assert.NotNull(sniffer.Next(IsAnnouncement, WaitTimeout));
         Wait.Until(() => WaitsFor() == WaitCondition.None, "taken back");
         Assert.Contains("secondary", Shown().Split(Address)[1].Split('\n')[0], StringComparison.Ordinal);
         Assert.Empty(posted.OfType<ResourceDisturbed>());

@@ -9,21 +9,21 @@ public sealed class WorkerThreadsTests
     [Fact]
     public void MorePiecesThanThreads_AsManyAtOnceAsAllowed_AndAllAreDone()
     {
-        const int Most = 5;
+        const int MaxThreads = 5;
         using var end = new ManualResetEventSlim();
         var (begun, done) = (0, 0);
-        using var threads = new WorkerThreads("test", Most, () =>
+        using var threads = new WorkerThreads("test", MaxThreads, () =>
         {
             Interlocked.Increment(ref begun);
             end.Wait();
             Interlocked.Increment(ref done);
         });
 
-        for (var piece = 0; piece < 2 * Most; piece++) threads.Offer();
-        Wait.Until(() => Volatile.Read(ref begun) == Most, "every thread is at work");
+        for (var piece = 0; piece < 2 * MaxThreads; piece++) threads.Offer();
+        Wait.Until(() => Volatile.Read(ref begun) == MaxThreads, "every thread is at work");
         end.Set();
 
-        Wait.Until(() => Volatile.Read(ref done) == 2 * Most, "all is done");
+        Wait.Until(() => Volatile.Read(ref done) == 2 * MaxThreads, "all is done");
     }
 
     [Fact]

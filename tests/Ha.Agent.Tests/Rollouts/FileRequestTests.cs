@@ -206,8 +206,8 @@ public sealed class FileRequestTests : IDisposable
 
         bool Post(ClusterInput input)
         {
-            if (input is TellPeer { IsConfidential: true } message)
-                _nodes[message.Peer!].Receive(new PeerTold(node, message.Topic, message.Text));
+            if (input is SendSideMessage { IsConfidential: true } message)
+                _nodes[message.Peer!].Receive(new SideMessageReceived(node, message.Topic, message.Text));
             return true;
         }
     }

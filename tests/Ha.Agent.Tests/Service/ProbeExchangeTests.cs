@@ -19,9 +19,9 @@ public sealed class ProbeExchangeTests
 
     public ProbeExchangeTests() => s2 = new(() => Start.AddHours(1), input =>
     {
-        var message = (TellPeer)input;
+        var message = (SendSideMessage)input;
         messages++;
-        s1.Receive(new PeerTold("s2", message.Topic, message.Text), Start);
+        s1.Receive(new SideMessageReceived("s2", message.Topic, message.Text), Start);
         return true;
     });
 
@@ -61,7 +61,7 @@ public sealed class ProbeExchangeTests
     [InlineData("""{"probes":[{"from":"s1"}]}""")]
     public void InvalidMessage_IsIgnored(string text)
     {
-        s1.Receive(new PeerTold("s2", ProbeExchange.ProbesTopic, text), Start);
+        s1.Receive(new SideMessageReceived("s2", ProbeExchange.ProbesTopic, text), Start);
 
         Assert.Empty(s1.All(Snapshot("s1"), TimeSpan.Zero));
     }

@@ -17,7 +17,7 @@ public sealed class RealServiceProbeTests : IDisposable
 
     private readonly TestHost host = new();
     private readonly TemporaryFolder folder = new();
-    private readonly List<TellPeer> sent = [];
+    private readonly List<SendSideMessage> sent = [];
     private readonly List<ProbePlanner> planners = [];
     private Process? server;
 
@@ -139,7 +139,7 @@ public sealed class RealServiceProbeTests : IDisposable
         using (Listen(IPAddress.Any, 443)) Plan(Planner(Configured("builtin:haproxy")), "s1");
         File.Delete(Config);
         var standby = Planner(Configured("builtin:haproxy"));
-        standby.Receive(new PeerTold("s1", sent[0].Topic, sent[0].Text));
+        standby.Receive(new SideMessageReceived("s1", sent[0].Topic, sent[0].Text));
         var now = Start;
         using var runner = new ProbeRunner(() => now += TimeSpan.FromMilliseconds(50));
 
@@ -159,7 +159,7 @@ public sealed class RealServiceProbeTests : IDisposable
         using var bound = Listen(IPAddress.Parse(Address), 81);
         Plan(Planner(Configured("builtin:haproxy")), "s2");
         var holder = Planner(Configured("builtin:haproxy"));
-        foreach (var message in sent) holder.Receive(new PeerTold("s2", message.Topic, message.Text));
+        foreach (var message in sent) holder.Receive(new SideMessageReceived("s2", message.Topic, message.Text));
 
         var target = Assert.Single(Plan(holder, "s1"), static target => target.IsStandby);
 
@@ -212,7 +212,7 @@ public sealed class RealServiceProbeTests : IDisposable
             new(() => configuration, _ => Config, []), static (resource, owner) => resource.Type == owner.Name);
         planners.Add(new ProbePlanner(() => configuration, search, input =>
         {
-            sent.Add((TellPeer)input);
+            sent.Add((SendSideMessage)input);
             return true;
         }));
         return planners[^1];

@@ -63,5 +63,6 @@ public sealed class ServiceMaskingTests
     [InlineData("EC PRIVATE KEY")]
     public void PrivateKeyInAComparedFile_IsHiddenFromEveryToken(string label) => Assert.Equal(
         ["global", "***", "***", "***", "defaults"],
-        HiddenWords.HideInFile(["global", $"-----BEGIN {label}-----", "kanar", $"-----END {label}-----", "defaults"]));
+        LineRedaction.HideInFile(
+            ["global", $"-----BEGIN {label}-----", "kanar", $"-----END {label}-----", "defaults"]));
 }

@@ -28,7 +28,7 @@ public class DocumentSizeTests
     [Fact]
     public void Limits_AreThoseOfTheManual() => Assert.Contains(
         $"| {ConfigurationReader.MaxBytes >> 20} MiB, {DocumentSize.MaxValues} values, "
-            + $"{DocumentShapes.MostResources} resources |",
+            + $"{DocumentShapes.MaxResources} resources |",
         File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs", "security.md")), StringComparison.Ordinal);
 
     [Fact]

@@ -47,8 +47,8 @@ public sealed class ManagedResourcesTests
     }
 
     private static ResourceDefinition Vip(Func<ConfigurationDocument, ConfigurationDocument> change) =>
-        Compile(change).Find(StoryCluster.Group)!;
+        Compile(change).Find(ScenarioCluster.Group)!;
 
     private static ActiveConfiguration Compile(Func<ConfigurationDocument, ConfigurationDocument> change) =>
-        DocumentCompiler.Compile(change(new StoryCluster().Imported()), ["s1", "s2"]);
+        DocumentCompiler.Compile(change(new ScenarioCluster().Imported()), ["s1", "s2"]);
 }

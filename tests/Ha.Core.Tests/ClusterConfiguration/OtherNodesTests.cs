@@ -13,7 +13,7 @@ public sealed class OtherNodesTests
     [Fact]
     public void DocumentThatHeldBefore_IsReadWithWarnings_AndWhatNamesTheNodeDoesNothing()
     {
-        var text = ConfigurationText.Write(new StoryCluster().Imported());
+        var text = ConfigurationText.Write(new ScenarioCluster().Imported());
         var reading = ConfigurationReader.Read(text, Left with { HeldBefore = true });
 
         Assert.NotNull(reading.Active);

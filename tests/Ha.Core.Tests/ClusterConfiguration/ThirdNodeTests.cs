@@ -13,7 +13,7 @@ public sealed class ThirdNodeTests
     [Fact]
     public void QuorumIgnoredWithThreeNodes_GivesAWarningWithTheFix()
     {
-        var text = ConfigurationText.Write(new StoryCluster().Imported());
+        var text = ConfigurationText.Write(new ScenarioCluster().Imported());
 
         Assert.Empty(ConfigurationReader.Read(text, Two).Findings);
         var finding = Assert.Single(ConfigurationReader.Read(text, Two with { Nodes = ["s1", "s2", "s3"] }).Findings);

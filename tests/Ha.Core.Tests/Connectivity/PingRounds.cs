@@ -5,20 +5,20 @@ using Ha.Core.Time;
 namespace Ha.Core.Tests.Connectivity;
 
 /// <summary>
-/// What the agents of a <see cref="StoryCluster"/> find when they ask the ping nodes: four times a second, and four
+/// What the agents of a <see cref="ScenarioCluster"/> find when they ask the ping nodes: four times a second, and four
 /// times as often while one does not answer.
 /// </summary>
 internal sealed class PingRounds
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
 
-    private readonly StoryCluster cluster;
+    private readonly ScenarioCluster cluster;
     private readonly HashSet<(string Node, int Ping)> lost = [];
     private readonly SplitMix64 luck = new(7);
     private readonly Dictionary<(string Node, int Ping), int> misses = [];
 
     /// <summary>Begins with the agents.</summary>
-    public PingRounds(StoryCluster cluster)
+    public PingRounds(ScenarioCluster cluster)
     {
         this.cluster = cluster;
         foreach (var (name, index) in cluster.Names.Select((name, index) => (name, index)))

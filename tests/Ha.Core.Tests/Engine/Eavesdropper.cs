@@ -16,7 +16,7 @@ internal sealed class Eavesdropper
     private readonly List<byte[]> texts = [];
     private readonly Dictionary<(string From, ulong First), SortedDictionary<ulong, byte[]>> pieces = [];
 
-    public Eavesdropper(StoryCluster cluster) => cluster.Overhears = (from, datagram) =>
+    public Eavesdropper(ScenarioCluster cluster) => cluster.Overhears = (from, datagram) =>
     {
         // The key serves only to get at the fields.
         var result = new MessageDecoder(cluster[from].Keys).TryDecode(datagram, out var message);

@@ -12,7 +12,7 @@ public sealed class FailoverEventTests
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     private readonly HashSet<string> unplugged = [];
-    private StoryCluster cluster = new();
+    private ScenarioCluster cluster = new();
 
     private List<ClusterEvent> Events => cluster["s2"].Events;
 
@@ -154,7 +154,7 @@ public sealed class FailoverEventTests
 
     private void Start(params string[] media)
     {
-        cluster = new StoryCluster { Media = [.. media], Line = Deliver };
+        cluster = new ScenarioCluster { Media = [.. media], Line = Deliver };
         cluster.StartAll();
         cluster.RunUntil(() => Serves(cluster, "s1"), 5 * Second);
         cluster.Run(3 * Second);

@@ -21,31 +21,31 @@ internal static class HaproxyCluster
 
     /// <summary>HAProxy on both nodes, the address on one.</summary>
     /// <param name="onFail">What follows the failure of an operation.</param>
-    public static StoryCluster Warm(FailurePolicy onFail = FailurePolicy.Restart) => Started("warm.json", onFail);
+    public static ScenarioCluster Warm(FailurePolicy onFail = FailurePolicy.Restart) => Started("warm.json", onFail);
 
     /// <summary>The same with a document that was changed.</summary>
-    public static StoryCluster Warm(Func<ConfigurationDocument, ConfigurationDocument> change) =>
+    public static ScenarioCluster Warm(Func<ConfigurationDocument, ConfigurationDocument> change) =>
         Started("warm.json", change: change);
 
     /// <summary>Both move together.</summary>
-    public static StoryCluster Cold() => Started("cold.json");
+    public static ScenarioCluster Cold() => Started("cold.json");
 
     /// <summary>Whether nothing is left to be done.</summary>
-    public static bool IsAtRest(this StoryCluster cluster) => cluster["s1"].Snapshot.Transition is null
+    public static bool IsAtRest(this ScenarioCluster cluster) => cluster["s1"].Snapshot.Transition is null
         && cluster["s2"].Snapshot.Transition is null;
 
     /// <summary>Monitors of HAProxy on a node find it dead from now on.</summary>
-    public static void BreakHaproxy(this StoryNode node) =>
+    public static void BreakHaproxy(this ScenarioNode node) =>
         node.Fate = run => run.Resource.Id == Haproxy && run.Kind is OperationKind.Monitor or OperationKind.Start
             ? OperationOutcome.Failed : null;
 
     public static OperatorCommand Ask(CommandKind kind) =>
         new() { Id = Guid.NewGuid().ToString("N"), Kind = kind, Actor = "anna", Reason = "tried out" };
 
-    private static StoryCluster Started(string example, FailurePolicy onFail = FailurePolicy.Restart,
+    private static ScenarioCluster Started(string example, FailurePolicy onFail = FailurePolicy.Restart,
         Func<ConfigurationDocument, ConfigurationDocument>? change = null)
     {
-        var cluster = new StoryCluster();
+        var cluster = new ScenarioCluster();
         var document = Documents.Good(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "examples", example)))
             with
             {

@@ -10,7 +10,7 @@ public sealed class OddPeerTests
 {
     private const uint Generation = 77;
 
-    private readonly StoryCluster cluster = new();
+    private readonly ScenarioCluster cluster = new();
     private readonly ClusterEngine engine;
     private readonly MessageEncoder peer;
     private readonly EffectList effects = new();

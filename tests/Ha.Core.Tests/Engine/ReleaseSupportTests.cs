@@ -15,7 +15,7 @@ public sealed class ReleaseSupportTests
     [InlineData(true, NodeState.Left, false)]
     public void FirstService_IsRejectedWhileAnOlderReleaseRuns(bool isOlder, NodeState state, bool isRejected)
     {
-        var options = new StoryCluster().Options("s1", 1);
+        var options = new ScenarioCluster().Options("s1", 1);
         var peers = new PeerTable(options);
         var peer = peers.Single();
         (peer.State, peer.Product, peer.Heard.LacksManagedFiles) = (state, NodeProduct.HaAppliance, isOlder);
@@ -35,7 +35,7 @@ public sealed class ReleaseSupportTests
     public void FirstServiceCheck_IsRejectedWhileAnOlderReleaseRuns(
         bool isOlder, NodeState state, CheckKind present, CheckKind wanted, bool isRejected)
     {
-        var options = new StoryCluster().Options("s1", 1);
+        var options = new ScenarioCluster().Options("s1", 1);
         var peers = new PeerTable(options);
         var peer = peers.Single();
         (peer.State, peer.Product, peer.Heard.CannotDecrypt) = (state, NodeProduct.HaAppliance, isOlder);

@@ -1,7 +1,7 @@
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
-using static Ha.Core.Tests.Engine.StoryCluster;
+using static Ha.Core.Tests.Engine.ScenarioCluster;
 
 namespace Ha.Core.Tests.Engine;
 
@@ -11,21 +11,21 @@ internal static class ServingPair
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     /// <summary>It has just begun to serve.</summary>
-    public static StoryCluster Running(AutoFailback failback = AutoFailback.On)
+    public static ScenarioCluster Running(AutoFailback failback = AutoFailback.On)
     {
-        var cluster = new StoryCluster(failback);
+        var cluster = new ScenarioCluster(failback);
         cluster.StartAll();
         cluster.RunUntil(() => Serves(cluster, "s1") && AtRest(cluster), Second);
         return cluster;
     }
 
-    public static bool AtRest(StoryCluster cluster) => cluster.Names.All(name =>
+    public static bool AtRest(ScenarioCluster cluster) => cluster.Names.All(name =>
         cluster[name].Snapshot is { Transition: null, Groups: [{ State: GroupState.Active }] });
 
     /// <summary>It has served for a while.</summary>
-    public static StoryCluster Serving()
+    public static ScenarioCluster Serving()
     {
-        var cluster = new StoryCluster();
+        var cluster = new ScenarioCluster();
         cluster.StartAll();
         cluster.RunUntil(() => Serves(cluster, "s1"), 5 * Second);
         cluster.Run(2 * Second);
@@ -33,7 +33,7 @@ internal static class ServingPair
     }
 
     /// <summary>Whether all of the group runs on this node, and on no other.</summary>
-    public static bool Serves(StoryCluster cluster, string node) => cluster.HoldersOf(Group).SequenceEqual([node])
+    public static bool Serves(ScenarioCluster cluster, string node) => cluster.HoldersOf(Group).SequenceEqual([node])
         && cluster.HoldersOf(Proxy).SequenceEqual([node]);
 
     /// <summary>What a node does that fails at one kind of operation.</summary>

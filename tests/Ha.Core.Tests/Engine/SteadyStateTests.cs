@@ -21,7 +21,7 @@ public sealed class SteadyStateTests
 
         public Pair()
         {
-            var cluster = new StoryCluster();
+            var cluster = new ScenarioCluster();
             engines = [new ClusterEngine(cluster.Options("s1", 5)), new ClusterEngine(cluster.Options("s2", 5))];
         }
 

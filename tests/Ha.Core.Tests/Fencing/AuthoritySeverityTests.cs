@@ -4,7 +4,7 @@ using Ha.Core.Contracts;
 using Ha.Core.Fencing;
 using Ha.Core.Tests.Connectivity;
 using Ha.Core.Tests.Engine;
-using static Ha.Core.Tests.Engine.StoryCluster;
+using static Ha.Core.Tests.Engine.ScenarioCluster;
 
 namespace Ha.Core.Tests.Fencing;
 
@@ -19,7 +19,7 @@ public sealed class AuthoritySeverityTests
     public void NodeFailsWithoutFencing_TheDecisionIsInfo_AndNodeDeadIsTheOnlyProblem(
         string failed, string survivor, string decision)
     {
-        var cluster = Serving(new StoryCluster(AutoFailback.Off));
+        var cluster = Serving(new ScenarioCluster(AutoFailback.Off));
 
         cluster[failed].PowerOff();
         cluster.Run(3 * Second);
@@ -37,7 +37,7 @@ public sealed class AuthoritySeverityTests
     [Fact]
     public void PeerStillSendsHeartbeats_TheDecisionIsCritical()
     {
-        var cluster = Serving(new StoryCluster(AutoFailback.Off));
+        var cluster = Serving(new ScenarioCluster(AutoFailback.Off));
 
         cluster.Cut("s2", "s1");
         cluster.Run(3 * Second);
@@ -48,7 +48,7 @@ public sealed class AuthoritySeverityTests
     [Fact]
     public void OwnerReachesNoPingNodeEither_TheDecisionIsCritical()
     {
-        var cluster = new StoryCluster(AutoFailback.Off) { PingNodes = ["gateway"], HasIpfail = false };
+        var cluster = new ScenarioCluster(AutoFailback.Off) { PingNodes = ["gateway"], HasIpfail = false };
         var pings = new PingRounds(cluster);
         Serving(cluster);
 
@@ -68,7 +68,7 @@ public sealed class AuthoritySeverityTests
             .Select(static inputs => AuthorityTable.Decide(inputs)).Distinct()
             .OrderBy(static row => AuthorityTable.Rows.IndexOf(row)).Select(static row => row.Id));
 
-    private static StoryCluster Serving(StoryCluster cluster)
+    private static ScenarioCluster Serving(ScenarioCluster cluster)
     {
         cluster.StartAll();
         cluster.RunUntil(() => cluster.HoldersOf(Proxy).SequenceEqual(["s1"]), 5 * Second);
@@ -77,7 +77,7 @@ public sealed class AuthoritySeverityTests
         return cluster;
     }
 
-    private static IEnumerable<EventSeverity> Decisions(StoryNode node) => node.Events
+    private static IEnumerable<EventSeverity> Decisions(ScenarioNode node) => node.Events
         .Where(static happened => happened.Kind == EventKind.AuthorityDecided)
         .Select(static happened => happened.Severity);
 }

@@ -3,7 +3,7 @@ using Ha.Core.Contracts;
 using Ha.Core.Fencing;
 using Ha.Core.Policy.Model;
 using Ha.Core.Safety;
-using static Ha.Core.Tests.Fencing.FenceStory;
+using static Ha.Core.Tests.Fencing.FenceScenario;
 
 namespace Ha.Core.Tests.Fencing;
 
@@ -71,7 +71,7 @@ public sealed class FenceEffectTests
     [Fact]
     public void CalledOffAfterAPortWasDisabled_ThePortStaysDisabled_AndThatIsReported()
     {
-        var story = new FenceStory(Level("port", "pdu")).Lost();
+        var story = new FenceScenario(Level("port", "pdu")).Lost();
         story.Effects["port"] = FenceEffect.Isolated;
         story.Request();
         story.CallOff();
@@ -113,7 +113,7 @@ public sealed class FenceEffectTests
     [InlineData(FenceAction.Off, false)]
     public void Quarantine_AllowsAResetInsteadOfOff_UnlessOffIsConfigured(FenceAction configured, bool mayReset)
     {
-        var story = new FenceStory(Level("line"), configured);
+        var story = new FenceScenario(Level("line"), configured);
         for (var generation = 5u; generation <= 7; generation++)
         {
             story.Hear(generation: generation);
@@ -136,7 +136,7 @@ public sealed class FenceEffectTests
     [InlineData(false, "scsi", "pdu")]
     public void FullGuarantee_NeedsALevelThatStopsTheNode(bool isFull, params string[] level)
     {
-        var fencer = new FenceStory(new()).Fencer;
+        var fencer = new FenceScenario(new()).Fencer;
         fencer.SetIsolatingAgents(["fence_reported"]);
         SafetyGuarantee Of(SafetySettings safety, params string[] nodes) =>
             SafetyGuarantee.Of([.. nodes], safety, NoQuorumPolicy.Stop, Seconds(5), false, fencer.Isolates);
@@ -152,15 +152,15 @@ public sealed class FenceEffectTests
         Levels = [new("s1", 1, [.. ids]), new("s2", 1, [.. ids]), new("s3", 1, [.. ids])],
     };
 
-    private static FenceStory Fence(SafetySettings safety, params (string Device, FenceEffect Effect)[] effects)
+    private static FenceScenario Fence(SafetySettings safety, params (string Device, FenceEffect Effect)[] effects)
     {
-        var story = new FenceStory(safety).Lost();
+        var story = new FenceScenario(safety).Lost();
         foreach (var (device, effect) in effects) story.Effects[device] = effect;
         story.Request();
         story.Pass(30);
         return story;
     }
 
-    private static IEnumerable<(string, FenceAction)> Calls(FenceStory story) =>
+    private static IEnumerable<(string, FenceAction)> Calls(FenceScenario story) =>
         story.Calls.Select(static call => (call.Device.Id, call.Action));
 }

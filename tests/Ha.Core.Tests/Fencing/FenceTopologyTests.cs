@@ -1,5 +1,5 @@
 using Ha.Core.Safety;
-using static Ha.Core.Tests.Fencing.FenceStory;
+using static Ha.Core.Tests.Fencing.FenceScenario;
 
 namespace Ha.Core.Tests.Fencing;
 

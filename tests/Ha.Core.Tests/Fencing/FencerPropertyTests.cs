@@ -3,7 +3,7 @@ using Ha.Core.Effects;
 using Ha.Core.Fencing;
 using Ha.Core.Safety;
 using Ha.Core.Time;
-using static Ha.Core.Tests.Fencing.FenceStory;
+using static Ha.Core.Tests.Fencing.FenceScenario;
 
 namespace Ha.Core.Tests.Fencing;
 
@@ -30,7 +30,7 @@ public sealed class FencerPropertyTests
         for (ulong seed = 1; seed <= 2_000; seed++)
         {
             var random = new SplitMix64(seed);
-            var story = new FenceStory(Topologies[random.Next(1, Topologies.Length)]).Lost();
+            var story = new FenceScenario(Topologies[random.Next(1, Topologies.Length)]).Lost();
             uint generation = 5;
             for (var step = 0; step < 60; step++)
             {
@@ -43,7 +43,7 @@ public sealed class FencerPropertyTests
         }
     }
 
-    private static void Apply(FenceStory story, SplitMix64 random, uint generation)
+    private static void Apply(FenceScenario story, SplitMix64 random, uint generation)
     {
         var fencer = story.Fencer;
         switch (random.Next(0, 12))

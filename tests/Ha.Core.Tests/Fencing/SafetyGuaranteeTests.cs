@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Ha.Core.Policy.Model;
 using Ha.Core.Safety;
 using static Ha.Core.Catalog.GuaranteeMessages;
-using static Ha.Core.Tests.Fencing.FenceStory;
+using static Ha.Core.Tests.Fencing.FenceScenario;
 
 namespace Ha.Core.Tests.Fencing;
 

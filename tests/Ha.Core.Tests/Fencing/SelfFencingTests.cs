@@ -106,7 +106,7 @@ public sealed class SelfFencingTests
     public void Lease_MustLeaveTimeToActOnIt()
     {
         var least = SelfFencing.LeastLease(TwoSeconds);
-        Assert.Equal(SelfFencing.LeastLeaseValidity, SelfFencing.LeaseValidity(least, TwoSeconds));
+        Assert.Equal(SelfFencing.MinLeaseValidity, SelfFencing.LeaseValidity(least, TwoSeconds));
         Assert.Empty(SelfFencing.Check(Sound with { ArbiterLease = least }, Seconds(5), Seconds(0.25)));
         var finding = Assert.Single(SelfFencing.Check(
             Sound with { ArbiterLease = least - Microsecond }, Seconds(5), Seconds(0.25)));

@@ -196,7 +196,7 @@ public class HealthCheckTests
         check.Begin(now);
         var change = check.Complete(false, "evil\n\u001b[31m" + new string('x', 5000) + "\ud800", now)!;
 
-        Assert.Equal("evil  [31m" + new string('x', HealthCheck.LongestDetail - 10) + "...", check.Detail);
+        Assert.Equal("evil  [31m" + new string('x', HealthCheck.MaxDetailLength - 10) + "...", check.Detail);
         Assert.Equal(HealthCheckMessages.HealthCheckFailed(1, check.Detail), change.Description);
     }
 

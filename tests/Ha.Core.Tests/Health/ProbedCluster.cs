@@ -20,7 +20,7 @@ internal sealed class ProbedCluster
     public ProbedCluster(bool isCold = false, bool failback = false, params string[] names)
     {
         this.isCold = isCold;
-        Cluster = new StoryCluster(names: names) { Keepalive = TimeSpan.FromMilliseconds(500) };
+        Cluster = new ScenarioCluster(names: names) { Keepalive = TimeSpan.FromMilliseconds(500) };
         var example = Documents.Good(
             File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "examples", isCold ? "cold.json" : "warm.json")));
         group = isCold ? example.Groups[0].Id : HaproxyCluster.Address;
@@ -40,7 +40,7 @@ internal sealed class ProbedCluster
         Run(5);
     }
 
-    public StoryCluster Cluster { get; }
+    public ScenarioCluster Cluster { get; }
 
     /// <summary>The nodes that have held the virtual IP, in order.</summary>
     public string Holders => string.Join(' ', holders);

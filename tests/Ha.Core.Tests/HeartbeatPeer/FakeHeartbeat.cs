@@ -6,21 +6,21 @@ using Ha.Core.Time;
 namespace Ha.Core.Tests.HeartbeatPeer;
 
 /// <summary>
-/// A node of a <see cref="StoryCluster"/> that says what a real Heartbeat says: statuses by itself, the rest as the
+/// A node of a <see cref="ScenarioCluster"/> that says what a real Heartbeat says: statuses by itself, the rest as the
 /// story tells. It hears what s1 says to it.
 /// </summary>
 internal sealed class FakeHeartbeat
 {
     private static readonly TimeSpan Keepalive = TimeSpan.FromMilliseconds(100);
 
-    private readonly StoryCluster cluster;
+    private readonly ScenarioCluster cluster;
     private readonly MessageEncoder encoder;
     private readonly MessageDecoder decoder;
     private uint generation = 50;
     private ulong sequence;
     private int life;
 
-    public FakeHeartbeat(StoryCluster cluster)
+    public FakeHeartbeat(ScenarioCluster cluster)
     {
         this.cluster = cluster;
         encoder = new MessageEncoder(cluster["s1"].Keys, innerAuth: true);

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Tests.Engine;
-using static Ha.Core.Tests.Engine.StoryCluster;
+using static Ha.Core.Tests.Engine.ScenarioCluster;
 using static Ha.Core.Tests.Incidents.TrackedCluster;
 
 namespace Ha.Core.Tests.Incidents;
@@ -190,7 +190,7 @@ public sealed class ServiceIncidentTests
     [Fact]
     public void ShutdownWhileTheOtherNodeCannotStartTheService_BecomesACriticalFailure()
     {
-        tracked.Cluster["s2"].Lacks = static _ => StoryNode.FreeProcess;
+        tracked.Cluster["s2"].Lacks = static _ => ScenarioNode.FreeProcess;
         tracked.Cluster["s1"].Stop();
         tracked.Run(40);
 

@@ -25,13 +25,13 @@ internal sealed class TrackedCluster
 
     public TrackedCluster(params string[] names)
     {
-        Cluster = new StoryCluster(names: names) { PingNodes = ["gateway"] };
+        Cluster = new ScenarioCluster(names: names) { PingNodes = ["gateway"] };
         foreach (var name in Cluster.Names) Start(name);
         Run(10);
         ClientOutages.Clear();
     }
 
-    public StoryCluster Cluster { get; }
+    public ScenarioCluster Cluster { get; }
 
     public DateTimeOffset Now => Cluster.Clock.Wall;
 
@@ -171,7 +171,7 @@ internal sealed class TrackedCluster
     private void RecordClient()
     {
         if (Cluster.Names.Except(unplugged).Except(frozen).Any(name =>
-            Cluster[name].Runs(StoryCluster.Group) && Cluster[name].Runs(StoryCluster.Proxy))) return;
+            Cluster[name].Runs(ScenarioCluster.Group) && Cluster[name].Runs(ScenarioCluster.Proxy))) return;
         if (ClientOutages is [.., var last] && last.To == Now - Tick) ClientOutages[^1] = last with { To = Now };
         else ClientOutages.Add(new(Now - Tick, Now));
     }

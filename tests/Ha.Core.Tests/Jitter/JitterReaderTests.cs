@@ -14,7 +14,7 @@ public sealed class JitterReaderTests
     private const int Hour = 3600 * 200;
     private const int Peer = 1;
 
-    private static readonly EngineOptions Options = new StoryCluster().Options("s1", 1) with
+    private static readonly EngineOptions Options = new ScenarioCluster().Options("s1", 1) with
     {
         Keepalive = TimeSpan.FromMilliseconds(5), Deadtime = TimeSpan.FromMilliseconds(20),
     };

@@ -3,7 +3,7 @@ using Ha.Core.ClusterConfiguration;
 using Ha.Core.Contracts;
 using Ha.Core.Tests.Engine;
 using static Ha.Core.Tests.Engine.ServingPair;
-using static Ha.Core.Tests.Engine.StoryCluster;
+using static Ha.Core.Tests.Engine.ScenarioCluster;
 
 namespace Ha.Core.Tests.Transitions;
 
@@ -63,7 +63,7 @@ public sealed class MoveClassifierTests
     [Fact]
     public void FailedStartOnTheFirstNode_IsAFailover()
     {
-        var cluster = new StoryCluster();
+        var cluster = new ScenarioCluster();
         cluster["s1"].Fate = Failing(OperationKind.Start);
         cluster.StartAll();
         RunUntilActiveOn(cluster, "s2");
@@ -84,16 +84,16 @@ public sealed class MoveClassifierTests
         Assert.Single(Moves(cluster));
     }
 
-    private static void RunUntilActiveOn(StoryCluster cluster, string node)
+    private static void RunUntilActiveOn(ScenarioCluster cluster, string node)
     {
         cluster.RunUntil(() => Serves(cluster, node), Timeout);
         cluster.Run(TimeSpan.FromSeconds(1));
     }
 
-    private static IEnumerable<ClusterEvent> Moves(StoryCluster cluster) => cluster.Names
+    private static IEnumerable<ClusterEvent> Moves(ScenarioCluster cluster) => cluster.Names
         .SelectMany(node => cluster[node].Events).OrderBy(static happened => happened.At)
         .Where(static happened => happened.Kind == EventKind.TransitionStarted && happened.Fact("move") is not null);
 
-    private static IEnumerable<string?> Labels(StoryCluster cluster) =>
+    private static IEnumerable<string?> Labels(ScenarioCluster cluster) =>
         Moves(cluster).Select(static happened => happened.Fact("move")).Distinct();
 }

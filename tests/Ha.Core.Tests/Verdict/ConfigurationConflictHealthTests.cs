@@ -15,7 +15,7 @@ public sealed class ConfigurationConflictHealthTests
     [Fact]
     public void Conflict_IsAWarningOnEveryNode_UntilTheOverriddenVersionIsKept()
     {
-        var cluster = new StoryCluster();
+        var cluster = new ScenarioCluster();
         Edit(cluster, "s1", "red");
         Edit(cluster, "s2", "blue");
         cluster.StartAll();

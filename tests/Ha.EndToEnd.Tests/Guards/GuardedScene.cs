@@ -22,7 +22,7 @@ public sealed class GuardedScene : IAsyncLifetime
     /// </summary>
     private static readonly TimerProfile Timers = new("guarded", "300ms", "10000ms", "5000ms", "60000ms");
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(240);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(240);
     private static readonly string[] Programs = ["ha-agent", "ha-api", "ha-web"];
     private List<(HaNode Node, PauseWatch Pauses)> _watches = [];
     private DashboardScene scene = null!;
@@ -99,7 +99,7 @@ public sealed class GuardedScene : IAsyncLifetime
     }
 
     internal static void WaitUntil(Func<bool> condition, string otherwise) =>
-        LabClock.WaitUntil(condition, Patience, () => otherwise);
+        LabClock.WaitUntil(condition, WaitTimeout, () => otherwise);
 
     private static bool IsAtRest(HaNode node) =>
         node.Snapshot is { Transition: null, View.Members.Length: 2, Groups: [{ State: GroupState.Active }, ..] };

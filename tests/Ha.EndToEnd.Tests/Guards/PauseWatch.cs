@@ -8,7 +8,7 @@ namespace Ha.EndToEnd.Tests.Guards;
 internal sealed class PauseWatch : IDisposable
 {
     private static readonly TimeSpan Again = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(120);
     private readonly CancellationTokenSource stop = new();
     private readonly Thread thread;
     private readonly Lock gate = new();
@@ -40,7 +40,7 @@ internal sealed class PauseWatch : IDisposable
         LabClock.WaitUntil(() =>
         {
             lock (gate) return heard >= before + 2;
-        }, Patience, () => "the agent gives no sign of life");
+        }, WaitTimeout, () => "the agent gives no sign of life");
         lock (gate) return longest;
     }
 

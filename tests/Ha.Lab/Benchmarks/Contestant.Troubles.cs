@@ -13,8 +13,8 @@ internal sealed partial class Contestant
         using var probe = Ready();
         var from = LabClock.Now;
         Software.KillHaproxy(Lab.S1);
-        LabClock.WaitUntil(() => probe.LastFailure > from, Patience, () => "no request failed");
-        LabClock.WaitUntil(() => LabClock.Milliseconds(probe.LastFailure, probe.LastAnswer) > 500, Patience,
+        LabClock.WaitUntil(() => probe.LastFailure > from, WaitTimeout, () => "no request failed");
+        LabClock.WaitUntil(() => LabClock.Milliseconds(probe.LastFailure, probe.LastAnswer) > 500, WaitTimeout,
             () => "the service did not recover");
         var outage = probe.Recording.LongestOutage(from)?.Milliseconds;
         Software.RepairHaproxy(Lab.S1);
@@ -29,8 +29,8 @@ internal sealed partial class Contestant
         using var probe = Ready();
         var from = LabClock.Now;
         Lab.S1.Freeze("haproxy");
-        LabClock.WaitUntil(() => probe.Recording.Failures(from) > 0, Patience, () => "no request failed");
-        probe.WaitUntilServedBy(Lab.S1, Patience, TimeSpan.FromSeconds(1));
+        LabClock.WaitUntil(() => probe.Recording.Failures(from) > 0, WaitTimeout, () => "no request failed");
+        probe.WaitUntilServedBy(Lab.S1, WaitTimeout, TimeSpan.FromSeconds(1));
         var outage = probe.Recording.LongestOutage(from)?.Milliseconds;
         var noticed = new HaNode(Lab.S1).Events.Where(e => e.Node == Lab.S1.Name && e.Subject == "haproxy"
                 && e.Kind is EventKind.ResourceDisturbed or EventKind.OperationFailed)
@@ -63,8 +63,8 @@ internal sealed partial class Contestant
         using var probe = Ready();
         var from = LabClock.Now;
         _ = frozen ? Lab.S1.Freeze(HaNode.AgentProcess) : Lab.S1.Kill(HaNode.AgentProcess);
-        probe.WaitUntilServedBy(Lab.S2, Patience, TimeSpan.FromSeconds(1));
-        LabClock.WaitUntil(() => Lab.Vip.IsOnlyOn(Lab.S2), Patience, () => "the virtual IP stayed on s1");
+        probe.WaitUntilServedBy(Lab.S2, WaitTimeout, TimeSpan.FromSeconds(1));
+        LabClock.WaitUntil(() => Lab.Vip.IsOnlyOn(Lab.S2), WaitTimeout, () => "the virtual IP stayed on s1");
         var renewed = Lab.Vip.LastRenewal(Lab.S1);
         var ownership = Lab.Vip.Ownership;
         var gone = ownership.Changes.Last(change => change.Node == Lab.S1.Name && !change.Holds).At;

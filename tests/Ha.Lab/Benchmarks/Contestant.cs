@@ -7,7 +7,7 @@ namespace Ha.Lab.Benchmarks;
 /// <summary>One cluster software on a lab of its own, brought from one measurement to the next.</summary>
 internal sealed partial class Contestant : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(90);
 
     /// <summary>Heartbeat announces a longer deadtime for the first seconds of its life.</summary>
     private static readonly TimeSpan Youth = TimeSpan.FromSeconds(7);
@@ -55,7 +55,7 @@ internal sealed partial class Contestant : IDisposable
         {
             Start(node);
         }
-        LabClock.WaitUntil(() => probe.LastAnswer > from, Patience, () => $"{Software.Name} did not start serving");
+        LabClock.WaitUntil(() => probe.LastAnswer > from, WaitTimeout, () => $"{Software.Name} did not start serving");
         Settle(probe);
         return LabClock.Milliseconds(from, probe.Recording.Records.First(r => r.IsAnswered && r.End > from).End);
     }
@@ -67,7 +67,7 @@ internal sealed partial class Contestant : IDisposable
         using var probe = Ready();
         using var wire = Watching.PacketCapture.AtPortOf(Lab.S2, f => f.IsGratuitousArp(Laboratory.VirtualAddress));
         var from = Lab.S1.Die();
-        probe.WaitUntilServedBy(Lab.S2, Patience);
+        probe.WaitUntilServedBy(Lab.S2, WaitTimeout);
         var failover = new Failover(from, probe.Recording.LongestOutage(from)?.Milliseconds,
             wire.Frames.FirstOrDefault(f => f.At > from)?.At);
         Lab.S1.Boot();
@@ -85,7 +85,7 @@ internal sealed partial class Contestant : IDisposable
         using var probe = Ready();
         var from = LabClock.Now;
         Software.Standby(Lab.S1);
-        probe.WaitUntilServedBy(Lab.S2, Patience, TimeSpan.FromSeconds(1));
+        probe.WaitUntilServedBy(Lab.S2, WaitTimeout, TimeSpan.FromSeconds(1));
         var outage = probe.Recording.LongestOutage(from)?.Milliseconds;
         Software.Return(Lab.S1);
         Settle(probe);
@@ -99,11 +99,11 @@ internal sealed partial class Contestant : IDisposable
     {
         using var probe = Ready();
         using var clients = new ConnectedClients(Lab, count, TimeSpan.FromMilliseconds(500));
-        LabClock.WaitUntil(() => clients.Answers > 1, Patience, () => "connected clients got no response");
+        LabClock.WaitUntil(() => clients.Answers > 1, WaitTimeout, () => "connected clients got no response");
         using var split = apart ? new ProcessorSplit(Lab, Software.Process) : null;
         var from = LabClock.Now;
         Software.Standby(Lab.S1);
-        probe.WaitUntilServedBy(Lab.S2, Patience);
+        probe.WaitUntilServedBy(Lab.S2, WaitTimeout);
         LabClock.Pause(Aftermath);
         var to = LabClock.Now;
         // Each has asked again by then.
@@ -130,7 +130,7 @@ internal sealed partial class Contestant : IDisposable
         var from = Lab.S1.Die();
         LabClock.Pause(TimeSpan.FromMilliseconds(Math.Max(0, 1000 - LabClock.Milliseconds(from, LabClock.Now))));
         var told = clients.Told;
-        probe.WaitUntilServedBy(Lab.S2, Patience);
+        probe.WaitUntilServedBy(Lab.S2, WaitTimeout);
         var outage = probe.Recording.LongestOutage(from)?.Milliseconds;
         Lab.S1.Boot();
         Start(Lab.S1);
@@ -146,7 +146,7 @@ internal sealed partial class Contestant : IDisposable
         using var probe = Ready();
         var from = LabClock.Now;
         HaApplianceSoftware.Move(group, Lab.S2);
-        probe.WaitUntilServedBy(Lab.S2, Patience, TimeSpan.FromSeconds(1));
+        probe.WaitUntilServedBy(Lab.S2, WaitTimeout, TimeSpan.FromSeconds(1));
         var recording = probe.Recording;
         HaApplianceSoftware.Move(group, Lab.S1);
         Settle(probe);
@@ -160,9 +160,9 @@ internal sealed partial class Contestant : IDisposable
         using var probe = Ready();
         var from = LabClock.Now;
         Software.Stop(Lab.S1);
-        probe.WaitUntilServedBy(Lab.S2, Patience, TimeSpan.FromSeconds(1));
+        probe.WaitUntilServedBy(Lab.S2, WaitTimeout, TimeSpan.FromSeconds(1));
         var outage = probe.Recording.LongestOutage(from)?.Milliseconds;
-        LabClock.WaitUntil(() => Software.HasStopped(Lab.S1), Patience, () => $"{Software.Name} did not stop");
+        LabClock.WaitUntil(() => Software.HasStopped(Lab.S1), WaitTimeout, () => $"{Software.Name} did not stop");
         Start(Lab.S1);
         Settle(probe);
         return outage;
@@ -172,7 +172,7 @@ internal sealed partial class Contestant : IDisposable
     internal void Restart(LabNode node)
     {
         Software.Stop(node);
-        LabClock.WaitUntil(() => Software.HasStopped(node), Patience, () => $"{Software.Name} did not stop");
+        LabClock.WaitUntil(() => Software.HasStopped(node), WaitTimeout, () => $"{Software.Name} did not stop");
         Start(node);
     }
 
@@ -181,7 +181,7 @@ internal sealed partial class Contestant : IDisposable
     {
         using var probe = Ready();
         Lab.Switch.Cut(Lab.S1);
-        probe.WaitUntilServedBy(Lab.S2, Patience);
+        probe.WaitUntilServedBy(Lab.S2, WaitTimeout);
         LabClock.Pause(cut);
         // Before the program that heals is started: some milliseconds of what is counted are its own.
         var healed = LabClock.Now;
@@ -212,8 +212,8 @@ internal sealed partial class Contestant : IDisposable
     private void Settle(Probe probe)
     {
         Software.FailBack(Lab);
-        probe.WaitUntilServedBy(Lab.S1, Patience, TimeSpan.FromSeconds(1));
-        LabClock.WaitUntil(() => Software.IsSettled(Lab), Patience, () => $"{Software.Name} did not stabilize");
+        probe.WaitUntilServedBy(Lab.S1, WaitTimeout, TimeSpan.FromSeconds(1));
+        LabClock.WaitUntil(() => Software.IsSettled(Lab), WaitTimeout, () => $"{Software.Name} did not stabilize");
     }
 
     private void Start(LabNode node)

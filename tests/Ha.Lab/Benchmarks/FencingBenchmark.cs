@@ -12,7 +12,7 @@ namespace Ha.Lab.Benchmarks;
 internal static class FencingBenchmark
 {
     private const string Software = "HaAppliance";
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(120);
 
     internal static void Run(int runs, Results results)
     {
@@ -34,9 +34,9 @@ internal static class FencingBenchmark
     private static void Settle(ReferenceCluster cluster, NodeBoards boards, Probe probe)
     {
         LabClock.WaitUntil(() => boards.AreKnown && cluster.Nodes.All(static node => node.Snapshot is
-            { Transition: null, View.Members.Length: 2 }), Patience,
+            { Transition: null, View.Members.Length: 2 }), WaitTimeout,
             () => "the cluster did not stabilize:\n" + cluster.Story);
-        probe.WaitUntilServedBy(cluster.Lab.S1, Patience, TimeSpan.FromSeconds(1));
+        probe.WaitUntilServedBy(cluster.Lab.S1, WaitTimeout, TimeSpan.FromSeconds(1));
     }
 
     private static void Split(ReferenceCluster cluster, NodeBoards boards, Probe probe, Results results)
@@ -50,7 +50,7 @@ internal static class FencingBenchmark
         }
 
         HaNode? Lost() => cluster.Nodes.Where((node, at) => boards[node].Requests.Count > before[at]).FirstOrDefault();
-        LabClock.WaitUntil(() => Lost() is not null, Patience, () => "no node was fenced:\n" + cluster.Story);
+        LabClock.WaitUntil(() => Lost() is not null, WaitTimeout, () => "no node was fenced:\n" + cluster.Story);
         var holderLives = Lost() != cluster.S1;
         // What the fenced node had of it has gone with its power.
         _ = (holderLives ? cluster.S1 : cluster.S2).Node.Try("nft", "delete table inet cut");
@@ -66,7 +66,7 @@ internal static class FencingBenchmark
     {
         var from = LabClock.Now;
         cluster.Lab.S1.Die();
-        probe.WaitUntilAnsweredBy(cluster.Lab.S2, from, Patience);
+        probe.WaitUntilAnsweredBy(cluster.Lab.S2, from, WaitTimeout);
         var answered = probe.Recording.Records.First(one => one.IsAnswered && one.Start > from
             && one.Node == cluster.Lab.S2.Name).End;
         var confirmed = cluster.S2.Events.Last(one => one.Kind == EventKind.NodeFenced

@@ -18,7 +18,7 @@ internal static class HoldBenchmark
     /// <summary>The API takes 50 requests a second of each.</summary>
     private const int Callers = 4;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(3);
 
     /// <summary>The reference cluster, and keepalived with its shortest times in the same minutes.</summary>
     internal static void RunBesideKeepalived(TimeSpan time, Results results)
@@ -44,13 +44,13 @@ internal static class HoldBenchmark
         cluster.StartAgents();
         LabClock.WaitUntil(() => cluster.S1.Snapshot is { Transition: null } now
             && now.Groups.All(group => group.State == GroupState.Active),
-            Patience, () => "not all resources started:\n" + cluster.Story);
+            WaitTimeout, () => "not all resources started:\n" + cluster.Story);
         cluster.S1.Node.Write(TokenFile, Token + "\n", ClusterFiles.SecretMode);
         cluster.S1.StartApi(TokenFile);
         using (var api = new RestClient(cluster.Lab.S1, Token))
         {
             LabClock.WaitUntil(() => api.TryGet("/api/v1/nodes") is { Status: System.Net.HttpStatusCode.OK },
-                Patience, () => "the API is not responding:\n" + cluster.Story);
+                WaitTimeout, () => "the API is not responding:\n" + cluster.Story);
         }
 
         var from = LabClock.Now;
@@ -85,7 +85,7 @@ internal static class HoldBenchmark
     {
         const string Line = "# Histogram Overflows:";
         var said = Command.Try(["cyclictest", "--smp", "--priority=99", "--interval=2000", "--histogram=15000",
-            "--default-system", "--quiet", $"--duration={time.TotalSeconds:0}"], limit: time + Patience);
+            "--default-system", "--quiet", $"--duration={time.TotalSeconds:0}"], limit: time + WaitTimeout);
         var counts = said.Output.Split('\n').FirstOrDefault(one => one.StartsWith(Line, StringComparison.Ordinal))
             ?? throw new InvalidOperationException($"cyclictest produced no result: {said.Error}");
         return counts[Line.Length..].Split(' ', StringSplitOptions.RemoveEmptyEntries).Sum(int.Parse);

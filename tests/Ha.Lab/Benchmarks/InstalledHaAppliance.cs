@@ -8,7 +8,7 @@ namespace Ha.Lab.Benchmarks;
 /// <summary>The package of this product, installed and set up by the README's commands.</summary>
 internal sealed class InstalledHaAppliance : InstalledSoftware
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(90);
 
     public override string Name => HaApplianceSoftware.Product;
 
@@ -25,7 +25,7 @@ internal sealed class InstalledHaAppliance : InstalledSoftware
 
     public override void FailBack(Laboratory lab)
     {
-        LabClock.WaitUntil(() => IsSettled(lab), Patience, () => On(lab.S1).Try("ha-agent", "status").Output);
+        LabClock.WaitUntil(() => IsSettled(lab), WaitTimeout, () => On(lab.S1).Try("ha-agent", "status").Output);
         if (lab.Vip.IsOnlyOn(lab.S1)) return;
         On(lab.S2).Run("ha-agent", "standby", "--wait");
         Return(lab.S2);

@@ -24,7 +24,7 @@ internal static class MonitorBenchmark
 
         """;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(3);
 
     internal static void Run(TimeSpan time, int resources, Results results)
     {
@@ -33,7 +33,7 @@ internal static class MonitorBenchmark
         cluster.StartAgents();
         LabClock.WaitUntil(() => cluster.S1.Snapshot is { Transition: null } now && now.Groups.Length == resources
             && now.Groups.All(group => group is { State: GroupState.Active, ActiveOn: ["s1"] }),
-            Patience, () => "not all resources started on s1:\n" + cluster.Story);
+            WaitTimeout, () => "not all resources started on s1:\n" + cluster.Story);
         LabClock.Pause(TimeSpan.FromSeconds(10));
 
         using var wire = PacketCapture.AtPortOf(cluster.Lab.S2, LatenessBenchmark.IsStatus);

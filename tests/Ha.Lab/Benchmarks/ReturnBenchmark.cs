@@ -25,7 +25,7 @@ internal static class ReturnBenchmark
 
         """;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(3);
 
     internal static void Run(int runs, Results results)
     {
@@ -69,7 +69,7 @@ internal static class ReturnBenchmark
             LabClock.Pause(TimeSpan.FromMilliseconds(100));
             return cluster.S2.Snapshot is { Transition: null } now && now.Groups.Length == Groups
                 && now.Groups.All(group => group.State == GroupState.Active && condition(group));
-        }, Patience, () => "the groups did not stabilize:\n" + cluster.Story);
+        }, WaitTimeout, () => "the groups did not stabilize:\n" + cluster.Story);
 
     private static IPAddress Address(int group) => new([10, 77, 0, (byte)(group + 1)]);
 

@@ -11,7 +11,7 @@ public sealed class SerialCable : IDisposable
     /// <summary>The port on both nodes.</summary>
     public const string Port = "/dev/ttyS0";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     private readonly LabNode[] nodes;
     private Process? socat;
@@ -28,7 +28,7 @@ public sealed class SerialCable : IDisposable
     {
         var ends = nodes.Select(node => Path.Combine(node.Lab.Folder, $"serial-{node.Name}")).ToArray();
         socat = Command.Start(["socat", .. ends.Select(end => $"pty,raw,echo=0,link={end}")]);
-        LabClock.WaitUntil(() => ends.All(File.Exists), Patience, () => "socat did not create the pseudoterminals");
+        LabClock.WaitUntil(() => ends.All(File.Exists), WaitTimeout, () => "socat did not create the pseudoterminals");
         foreach (var (node, end) in nodes.Zip(ends))
             node.Run("ln", "-sfn", File.ResolveLinkTarget(end, returnFinalTarget: true)!.FullName, Port);
     }

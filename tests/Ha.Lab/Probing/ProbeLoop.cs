@@ -16,7 +16,7 @@ internal sealed unsafe class ProbeLoop : IDisposable
     internal const int Niceness = -10;
 
     private const int MaxInFlight = 256;
-    private const long LongestWait = 5_000_000;
+    private const long MaxWait = 5_000_000;
     private readonly byte[] address;
     private readonly int family;
     private readonly byte[] buffer = new byte[4096];
@@ -65,7 +65,7 @@ internal sealed unsafe class ProbeLoop : IDisposable
                 next = Math.Max(next + interval, now - 100 * interval);
             }
             GiveUpLate(now);
-            wait[1] = Math.Clamp(next - LabClock.Now, 0, LongestWait);
+            wait[1] = Math.Clamp(next - LabClock.Now, 0, MaxWait);
             fixed (Libc.PollFd* first = fds)
             {
                 _ = Libc.PreciselyPoll(first, (nuint)inFlight + 1, wait, 0);

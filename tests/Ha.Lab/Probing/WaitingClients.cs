@@ -19,7 +19,7 @@ public sealed class WaitingClients : IDisposable
         while True: clients.append(service.accept())
         """;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(1);
     private readonly List<Socket> clients;
     private readonly List<Socket> waiting;
 
@@ -30,7 +30,7 @@ public sealed class WaitingClients : IDisposable
     {
         active.StartDaemon("database", "python3", "-c", Database);
         LabClock.WaitUntil(() => active.Try("sh", "-c", $"ss -Hltn sport = :{Port} | grep -q .").ExitCode == 0,
-            Patience, () => "the database is not listening");
+            WaitTimeout, () => "the database is not listening");
         clients = NetworkNamespace.Run(active.Lab.Client.Namespace, () => Enumerable.Range(0, count).Select(_ =>
         {
             var client = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);

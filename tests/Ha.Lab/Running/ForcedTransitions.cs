@@ -19,7 +19,7 @@ public sealed class ForcedTransitions(ReferenceCluster cluster)
 
         """;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     /// <summary>Puts the hook onto all nodes; to be called before the agents start.</summary>
     public void InstallHooks()
@@ -38,7 +38,7 @@ public sealed class ForcedTransitions(ReferenceCluster cluster)
             var target = leave ? "s2" : "s1";
             LabClock.WaitUntil(() => cluster.Nodes.All(node => node.Snapshot is { Transition: null } now
                 && now.Groups[0] is { State: GroupState.Active, ActiveOn: [var active] } && active == target),
-                Patience, () => $"transition {i + 1}: the group did not move to {target}\n{cluster.Story}");
+                WaitTimeout, () => $"transition {i + 1}: the group did not move to {target}\n{cluster.Story}");
         }
     }
 
@@ -51,7 +51,7 @@ public sealed class ForcedTransitions(ReferenceCluster cluster)
         IReadOnlyList<string> left = [];
         try
         {
-            LabClock.WaitUntil(() => (left = Compare(before)).Count == 0, Patience, () => "");
+            LabClock.WaitUntil(() => (left = Compare(before)).Count == 0, WaitTimeout, () => "");
         }
         catch (TimeoutException)
         {
@@ -68,7 +68,7 @@ public sealed class ForcedTransitions(ReferenceCluster cluster)
     {
         foreach (var node in cluster.Nodes)
         {
-            LabClock.WaitUntil(() => Told(node).IsSubsetOf(Noted(node).Select(note => note.Id)), Patience,
+            LabClock.WaitUntil(() => Told(node).IsSubsetOf(Noted(node).Select(note => note.Id)), WaitTimeout,
                 () => $"hooks on {node.Node.Name} ran for only {Noted(node).Count} of {Told(node).Count} events");
         }
 

@@ -16,7 +16,7 @@ internal sealed class ReferenceRun : IDisposable
     private const int ServicePort = 8088;
     private const int FirstApiPort = 8443;
     private const string TokenFile = "/etc/ha.d/api-token";
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     private readonly ReferenceCluster cluster;
     private readonly List<PortForward> forwards = [];
@@ -113,7 +113,7 @@ internal sealed class ReferenceRun : IDisposable
         var from = LabClock.Now;
         cluster.StartAgents();
         using var probe = new Probe(cluster.Lab);
-        if (!LabClock.Holds(() => end.IsSet || probe.LastAnswer > 0, Patience) || end.IsSet)
+        if (!LabClock.Holds(() => end.IsSet || probe.LastAnswer > 0, WaitTimeout) || end.IsSet)
         {
             Console.Error.WriteLine(end.IsSet ? "stopped" : "the service did not start:\n" + cluster.Story);
             return false;
@@ -131,7 +131,7 @@ internal sealed class ReferenceRun : IDisposable
         {
             // The dashboards share their cookie keys: who is signed in on one is signed in on the other.
             var keys = cluster.S1.Node.PathOf("/var/lib/ha-appliance/web/keys");
-            LabClock.Holds(() => Directory.Exists(keys) && Directory.EnumerateFiles(keys, "*.xml").Any(), Patience);
+            LabClock.Holds(() => Directory.Exists(keys) && Directory.EnumerateFiles(keys, "*.xml").Any(), WaitTimeout);
             node.Node.CopyFolderFrom(cluster.S1.Node, "/var/lib/ha-appliance/web/keys");
         }
         node.StartWeb();
@@ -167,7 +167,7 @@ internal sealed class ReferenceRun : IDisposable
                 return false; // not listening yet
             }
         }
-        var up = LabClock.Holds(() => end.IsSet || Answers(), Patience);
+        var up = LabClock.Holds(() => end.IsSet || Answers(), WaitTimeout);
         if (!up)
         {
             Console.Error.WriteLine("the dashboard is not responding; output of the dashboard and the API:\n"

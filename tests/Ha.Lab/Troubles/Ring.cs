@@ -34,7 +34,7 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
     /// <summary>A fault of this length gets more connections halfway through, which the failback has to move.</summary>
     private const double LongFaultSeconds = 3;
 
-    private static readonly TimeSpan LongestTry = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxTry = TimeSpan.FromSeconds(30);
 
     private RingCluster? kept;
 
@@ -64,7 +64,7 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
             + StartSeconds + pauses.Delay(ended, LabClock.Now))
         {
             // What has really failed until now is tried again at an announced time, which counts instead.
-            if (at.NextTry - endedAt is { } next && next <= LongestTry)
+            if (at.NextTry - endedAt is { } next && next <= MaxTry)
                 later = Math.Max(later, (next - Course.Recovery).TotalSeconds);
             LabClock.Pause(TimeSpan.FromMilliseconds(100));
         }

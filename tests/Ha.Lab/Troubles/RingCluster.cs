@@ -15,7 +15,7 @@ internal sealed class RingCluster : IDisposable
     internal const int CheckPort = 8089;
 
     private const int DiskMegabytes = 192;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan ProbePace = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan ProbeLife = TimeSpan.FromHours(2);
     private static readonly TimeSpan Answered = TimeSpan.FromMilliseconds(500);
@@ -39,7 +39,7 @@ internal sealed class RingCluster : IDisposable
             Reports.AwaitApis();
             foreach (var node in Cluster.Nodes) node.KeepAgent();
             IReadOnlyList<string> wrong = [];
-            LabClock.WaitUntil(() => (wrong = Quickly(firstLook: true)).Count == 0, Patience,
+            LabClock.WaitUntil(() => (wrong = Quickly(firstLook: true)).Count == 0, WaitTimeout,
                 () => "the new cluster did not stabilize: " + string.Join("; ", wrong));
             knownWarnings = [.. Cluster.Nodes.SelectMany(node => node.Snapshot?.Warnings ?? [])];
         }

@@ -13,8 +13,8 @@ namespace Ha.Machines.Tests;
 /// <param name="path">Socket of the machine's port.</param>
 internal sealed class GuestAgent(string path)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Whether the machine runs and has booted so far that programs can be started.</summary>
@@ -85,11 +85,11 @@ internal sealed class GuestAgent(string path)
 
     private Connection Connect()
     {
-        var connection = new Connection(path, Patience);
+        var connection = new Connection(path, WaitTimeout);
         try
         {
             connection.Synchronise();
-            connection.Patience = Longest;
+            connection.WaitTimeout = MaxWait;
             return connection;
         }
         catch
@@ -105,15 +105,15 @@ internal sealed class GuestAgent(string path)
         private readonly Socket socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         private readonly NetworkStream stream;
 
-        public Connection(string path, TimeSpan patience)
+        public Connection(string path, TimeSpan timeout)
         {
-            Patience = patience;
+            WaitTimeout = timeout;
             socket.Connect(new UnixDomainSocketEndPoint(path));
             stream = new NetworkStream(socket);
         }
 
         /// <summary>How long an answer may take.</summary>
-        public TimeSpan Patience
+        public TimeSpan WaitTimeout
         {
             set => socket.ReceiveTimeout = socket.SendTimeout = (int)value.TotalMilliseconds;
         }

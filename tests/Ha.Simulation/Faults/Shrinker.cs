@@ -14,13 +14,13 @@ namespace Ha.Simulation.Faults;
 public sealed class Shrinker(int runLimit = 2000, TimeSpan? timeLimit = null)
 {
     // What a smaller plan still breaks it breaks at about the same time; later is another story.
-    private const long Patience = 10 * Micros.Minute;
+    private const long WaitTimeout = 10 * Micros.Minute;
 
     // More seeds find more races and take longer to say that there is none.
     private const int SeedsPerPlan = 4;
 
     // Gaps longer than this are shortened to it: enough to settle.
-    private const long LongestGap = 30 * Micros.Second;
+    private const long MaxGap = 30 * Micros.Second;
     private readonly TimeSpan timeLimit = timeLimit ?? TimeSpan.FromMinutes(1);
     private readonly Stopwatch clock = new();
 
@@ -87,7 +87,7 @@ public sealed class Shrinker(int runLimit = 2000, TimeSpan? timeLimit = null)
     private static FaultPlan Later(FaultPlan plan, long from)
     {
         // Time to start and settle comes first, without faults.
-        var by = from - LongestGap;
+        var by = from - MaxGap;
         return by <= 0 ? plan : new FaultPlan
         {
             Faults = [.. plan.Faults.Where(fault => fault.At > from).Select(fault => Earlier(fault, by))],
@@ -104,7 +104,7 @@ public sealed class Shrinker(int runLimit = 2000, TimeSpan? timeLimit = null)
             long quietFrom = 0;
             foreach (var fault in plan.Faults.Take(index)) quietFrom = Math.Max(quietFrom, fault.End);
             var next = index < plan.Faults.Length ? plan.Faults[index].At : plan.Calms[0].Begins;
-            var gap = next - quietFrom - LongestGap;
+            var gap = next - quietFrom - MaxGap;
             if (gap <= 0 || plan.Calms.Any(calm => calm.Begins < next)) continue;
             var shorter = new FaultPlan
             {
@@ -203,7 +203,7 @@ public sealed class Shrinker(int runLimit = 2000, TimeSpan? timeLimit = null)
         for (ulong other = 0; other < SeedsPerPlan && !GivesUp; other++)
         {
             Runs++;
-            var result = SimulationRun.Of(profile, plan, from.Seed + other, until: from.Violation!.At + Patience);
+            var result = SimulationRun.Of(profile, plan, from.Seed + other, until: from.Violation!.At + WaitTimeout);
             if (result.Violation?.Rule == from.Violation.Rule) return result;
         }
 

@@ -9,7 +9,7 @@ namespace Ha.Simulation.Oracle;
 /// The replicated configuration (S5): what a node adopts is newer than what it ran, somebody has written it as it is,
 /// and two contents of one version are told and start nothing.
 /// </summary>
-public sealed class ConfigurationRule(ClusterBooks cluster, HandsOffRule handsOff) : SafetyRule(cluster)
+public sealed class ConfigurationRule(ClusterRecords cluster, HandsOffRule handsOff) : SafetyRule(cluster)
 {
     private readonly HashSet<string> contents = new(StringComparer.Ordinal);
     private readonly KeptState?[] states = new KeptState?[SimulatedWorld.MaxNodes];

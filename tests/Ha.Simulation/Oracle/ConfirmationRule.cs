@@ -9,7 +9,7 @@ namespace Ha.Simulation.Oracle;
 /// Manual confirmations (S14): a node acts only on one that an operator gave for that node and generation, records the
 /// operator's name, and revokes it when that generation sends a heartbeat.
 /// </summary>
-public sealed class ConfirmationRule(ClusterBooks cluster) : SafetyRule(cluster)
+public sealed class ConfirmationRule(ClusterRecords cluster) : SafetyRule(cluster)
 {
     private readonly HashSet<(int Node, uint Generation)> given = [];
 

@@ -8,13 +8,13 @@ namespace Ha.Simulation.Oracle;
 /// Who may fence whom, and what must have been fenced before anything is recovered (S3, S4, L2a), from the power of the
 /// machines and the wires only.
 /// </summary>
-public sealed class FencingRule(ClusterBooks cluster) : SafetyRule(cluster)
+public sealed class FencingRule(ClusterRecords cluster) : SafetyRule(cluster)
 {
     /// <summary>More calls than this against one life of a node in ten minutes are a storm, not an attempt.</summary>
     public const int FenceCallsLimit = 40;
 
     private const long FenceWindow = 10 * Micros.Minute;
-    private readonly List<FenceCallBooks> fenceCalls = [];
+    private readonly List<FenceCallRecords> fenceCalls = [];
 
     private readonly List<(long At, int Caller, int Target, bool Late)> fencings = [];
 
@@ -41,7 +41,7 @@ public sealed class FencingRule(ClusterBooks cluster) : SafetyRule(cluster)
             Fail("S3 fence storm", now,
                 $"{Name(node)} called devices against {Name(target)} {FenceCallsLimit} times in ten minutes");
         if (asked.Action != FenceAction.On) CheckFenceReason(now, node, target);
-        fenceCalls.Add(new FenceCallBooks(
+        fenceCalls.Add(new FenceCallRecords(
             now, node, target, Nodes[node].Generation, asked.Number, asked.Device.Id, life)
         {
             UnderWay = true,
@@ -134,7 +134,7 @@ public sealed class FencingRule(ClusterBooks cluster) : SafetyRule(cluster)
         }
     }
 
-    private sealed record FenceCallBooks(
+    private sealed record FenceCallRecords(
         long At, int Node, int Target, uint Generation, long Number, string Device, uint TargetLife)
     {
         public bool UnderWay { get; set; }

@@ -7,7 +7,7 @@ namespace Ha.Simulation.Oracle;
 /// The resources of a group start from first to last and stop from last to first (S8); only who holds an address
 /// announces it (S17).
 /// </summary>
-public sealed class GroupOrderRule(ClusterBooks cluster, HandsOffRule handsOff) : SafetyRule(cluster)
+public sealed class GroupOrderRule(ClusterRecords cluster, HandsOffRule handsOff) : SafetyRule(cluster)
 {
     public void CheckStartOrder(long now, int node, int resource)
     {

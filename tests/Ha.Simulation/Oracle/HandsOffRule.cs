@@ -8,10 +8,10 @@ namespace Ha.Simulation.Oracle;
 /// only. Judged where the node itself and all that it hears have known of it for a while: until then an order of
 /// somebody who did not may be on its way.
 /// </summary>
-public sealed class HandsOffRule(ClusterBooks cluster) : SafetyRule(cluster)
+public sealed class HandsOffRule(ClusterRecords cluster) : SafetyRule(cluster)
 {
-    private readonly HandsOffBooks[] handsOff =
-        [.. Enumerable.Range(0, SimulatedWorld.MaxNodes).Select(_ => new HandsOffBooks())];
+    private readonly HandsOffRecords[] handsOff =
+        [.. Enumerable.Range(0, SimulatedWorld.MaxNodes).Select(_ => new HandsOffRecords())];
 
     /// <summary>Whether a group, or one that is tied to it, is left alone by some node, or not even configured there:
     /// then nobody can say where it must run.</summary>

@@ -6,7 +6,7 @@ namespace Ha.Simulation.Oracle;
 /// Service that nobody gives (L1): a group runs nowhere, or stays where its check always fails, though nothing keeps
 /// the cluster from running it well.
 /// </summary>
-public sealed class OutageRule(ClusterBooks cluster, HandsOffRule handsOff, TieRule ties,
+public sealed class OutageRule(ClusterRecords cluster, HandsOffRule handsOff, TieRule ties,
     ConfigurationRule configuration, FencingRule fencing) : SafetyRule(cluster)
 {
     private const int Always = 1000;

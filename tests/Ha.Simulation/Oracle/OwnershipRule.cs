@@ -8,7 +8,7 @@ namespace Ha.Simulation.Oracle;
 /// the starting node really did not hear, or was really not heard by, the other for the dead time of its own running
 /// time; and it must be gone soon after the nodes hear each other again. Everything else is a violation of S1.
 /// </summary>
-public sealed class OwnershipRule(ClusterBooks cluster, HandsOffRule handsOff, ConfigurationRule configuration,
+public sealed class OwnershipRule(ClusterRecords cluster, HandsOffRule handsOff, ConfigurationRule configuration,
     FencingRule fencing, OutageRule outages) : SafetyRule(cluster)
 {
     private readonly Overlap[] overlaps = new Overlap[cluster.Profile.Groups.Length];
@@ -121,7 +121,7 @@ public sealed class OwnershipRule(ClusterBooks cluster, HandsOffRule handsOff, C
     }
 
     // Both agents found it running, and the other has not told yet: a restart in place adds no owner (ServiceGuard).
-    private static bool RestartsBesideUntold(NodeBooks node, NodeBooks other, int resource) =>
+    private static bool RestartsBesideUntold(NodeRecords node, NodeRecords other, int resource) =>
         node.DecidesAlone && other.ActiveSince[resource] < node.LifeSince && node.GoneAt[resource] > node.LifeSince;
 
     private struct Overlap

@@ -7,7 +7,7 @@ namespace Ha.Simulation.Oracle;
 /// Sides without a majority (S1c), judged by which statuses nodes really processed, never by the view that an engine
 /// believes to be in.
 /// </summary>
-public sealed class QuorumRule(ClusterBooks cluster, HandsOffRule handsOff) : SafetyRule(cluster)
+public sealed class QuorumRule(ClusterRecords cluster, HandsOffRule handsOff) : SafetyRule(cluster)
 {
     /// <summary>
     /// How long after the last proof of a majority a side may still act: the silence must be judged, the view agreed.

@@ -6,11 +6,11 @@ namespace Ha.Simulation.Oracle;
 
 /// <summary>
 /// The oracle: knows what every agent asked its machine to do and what really happened, and never looks into an
-/// engine. It keeps the books (<see cref="ClusterBooks"/>) and has each rule look at them; a rule is a class.
+/// engine. It keeps the books (<see cref="ClusterRecords"/>) and has each rule look at them; a rule is a class.
 /// </summary>
 public sealed class SafetyChecker
 {
-    private readonly ImmutableArray<NodeBooks> nodes;
+    private readonly ImmutableArray<NodeRecords> nodes;
     private readonly ImmutableArray<Place> places;
     private readonly Hearing hearing;
     private readonly Coverage coverage;
@@ -22,7 +22,7 @@ public sealed class SafetyChecker
     public SafetyChecker(SimulationProfile profile, Hearing hearing, Coverage coverage)
     {
         (this.hearing, this.coverage) = (hearing, coverage);
-        Cluster = new ClusterBooks(profile, hearing, coverage);
+        Cluster = new ClusterRecords(profile, hearing, coverage);
         (nodes, places) = (Cluster.Nodes, Cluster.Places);
         HandsOff = new HandsOffRule(Cluster);
         Ties = new TieRule(Cluster, HandsOff);
@@ -37,7 +37,7 @@ public sealed class SafetyChecker
     }
 
     /// <summary>What happened.</summary>
-    public ClusterBooks Cluster { get; }
+    public ClusterRecords Cluster { get; }
 
     /// <summary>Told what each node knows of who may touch what.</summary>
     public HandsOffRule HandsOff { get; }

@@ -3,10 +3,10 @@ using Ha.Simulation.World;
 namespace Ha.Simulation.Oracle;
 
 /// <summary>A rule of the oracle: it reads the books of the cluster, and ends the run when it is broken.</summary>
-public abstract class SafetyRule(ClusterBooks cluster)
+public abstract class SafetyRule(ClusterRecords cluster)
 {
     /// <summary>What happened to the cluster.</summary>
-    protected ClusterBooks Cluster { get; } = cluster;
+    protected ClusterRecords Cluster { get; } = cluster;
 
     /// <summary>The cluster as it was drawn.</summary>
     protected SimulationProfile Profile { get; } = cluster.Profile;
@@ -21,7 +21,7 @@ public abstract class SafetyRule(ClusterBooks cluster)
     protected ImmutableArray<Place> Places { get; } = cluster.Places;
 
     /// <summary>The machines and their agents.</summary>
-    protected ImmutableArray<NodeBooks> Nodes { get; } = cluster.Nodes;
+    protected ImmutableArray<NodeRecords> Nodes { get; } = cluster.Nodes;
 
     /// <summary>Name of a node.</summary>
     protected static string Name(int node) => SimulationProfile.NodeName(node);

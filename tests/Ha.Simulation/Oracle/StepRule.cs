@@ -11,7 +11,7 @@ using Ha.Simulation.World;
 namespace Ha.Simulation.Oracle;
 
 /// <summary>What the effects of one step must look like, whatever happens.</summary>
-public sealed class StepRule(ClusterBooks cluster, HandsOffRule handsOff, ConfigurationRule configuration,
+public sealed class StepRule(ClusterRecords cluster, HandsOffRule handsOff, ConfigurationRule configuration,
     ConfirmationRule confirmations) : SafetyRule(cluster)
 {
     /// <summary>

@@ -6,7 +6,7 @@ namespace Ha.Simulation.Oracle;
 /// Groups that have to do with each other: what comes after another is neither started without it nor left behind by it
 /// (S8).
 /// </summary>
-public sealed class TieRule(ClusterBooks cluster, HandsOffRule handsOff) : SafetyRule(cluster)
+public sealed class TieRule(ClusterRecords cluster, HandsOffRule handsOff) : SafetyRule(cluster)
 {
     // When all of a group was last known to run somewhere; long ago: never.
     private readonly long[] lastWhole = [.. Enumerable.Repeat(long.MinValue / 2, cluster.Profile.Groups.Length)];

@@ -12,10 +12,10 @@ public sealed partial class SimulatedNode
     private const int SpinLimit = 50;
 
     // One more than the engine puts off what it tells; while a stall is drained it is due all the time.
-    private const int MostStepsDue = 17;
+    private const int MaxStepsDue = 17;
 
     // What a step has changed is told in the next, and decided upon in the one after that.
-    private const int LeastStepsDue = 3;
+    private const int MinStepsDue = 3;
 
     private readonly EffectList effects = new();
     private readonly PacketReceived packetReceived = new();
@@ -57,7 +57,7 @@ public sealed partial class SimulatedNode
             world.Coverage.Reach(CoverageMark.OldLifeReplayed);
             // What is due anyway is done first: whatever the next step does, it does because of the replayed packet.
             // A step that begins something tells of it in one of the next.
-            for (var round = 0; round < MostStepsDue && (round < LeastStepsDue || IsDueNow(now)); round++)
+            for (var round = 0; round < MaxStepsDue && (round < MinStepsDue || IsDueNow(now)); round++)
             {
                 Step(now, TimeAdvanced.Instance);
                 if (State != AgentState.Running) return;

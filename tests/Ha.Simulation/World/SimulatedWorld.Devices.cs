@@ -182,7 +182,7 @@ public sealed partial class SimulatedWorld
 
     private long Boot()
     {
-        var longest = (int)(Micros.From(SimulationProfile.LongestBoot) / Micros.Millisecond);
+        var longest = (int)(Micros.From(SimulationProfile.MaxBoot) / Micros.Millisecond);
         return chance.Next(5_000, longest) * Micros.Millisecond;
     }
 

@@ -121,7 +121,7 @@ public sealed partial record SimulationProfile
     /// (L8 of docs/simulation.md: 2 x deadtime + sum of timeouts; a node that starts may wait initdead first).
     /// </summary>
     public TimeSpan ConvergenceTime => (2 * Deadtime) + Initdead + SumOfTimeouts + SafetyTime + CheckTime
-        + (Unattended ? FailuresForgotten + LongestPause : TimeSpan.Zero);
+        + (Unattended ? FailuresForgotten + MaxPause : TimeSpan.Zero);
 
     /// <summary>After so long without a failure a node may serve as if there had been none.</summary>
     public static readonly TimeSpan FailuresForgotten = TimeSpan.FromSeconds(65);
@@ -132,7 +132,7 @@ public sealed partial record SimulationProfile
     public TimeSpan TakeoverTime => Deadtime + (6 * Keepalive) + TimeSpan.FromSeconds(5);
 
     // Until the next try, where no node was left.
-    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(30);
 
     // Until nothing that was found before is held against any node.
     private TimeSpan CheckTime => Checks.IsEmpty ? TimeSpan.Zero : Checks.Max(check => check.LongestRecovery);
@@ -143,16 +143,16 @@ public sealed partial record SimulationProfile
     private TimeSpan SafetyTime => Mode switch
     {
         SafetyMode.Classic => TimeSpan.Zero,
-        SafetyMode.Fencing => (2 * Safety.Devices.Max(device => device.Timeout + device.Delay)) + LongestBoot,
+        SafetyMode.Fencing => (2 * Safety.Devices.Max(device => device.Timeout + device.Delay)) + MaxBoot,
         SafetyMode.Quorum or SafetyMode.Arbiter =>
-            (2 * ((Safety.TakeoverDelay ?? Deadtime) + Safety.ArbiterLease)) + LongestBoot,
+            (2 * ((Safety.TakeoverDelay ?? Deadtime) + Safety.ArbiterLease)) + MaxBoot,
     };
 
     /// <summary>Whether the last calm phase ends with the loss of a node that the others can do without.</summary>
     public bool HasTrial => Unattended && Mode == SafetyMode.Classic && !Lies;
 
     /// <summary>Longest time until a machine that got power again runs its agent.</summary>
-    public static readonly TimeSpan LongestBoot = TimeSpan.FromSeconds(60);
+    public static readonly TimeSpan MaxBoot = TimeSpan.FromSeconds(60);
 
     /// <summary>The modes that seeds draw from, as often as they stand here.</summary>
     public static ImmutableArray<SafetyMode> DrawnModes { get; } =
@@ -227,7 +227,7 @@ public sealed partial record SimulationProfile
         Initdead = Initdead,
         Packets = new PacketSettings { InnerAuth = InnerAuth },
         Seed = seed,
-        LeastResources = Large ? 400 : 0,
+        MinResources = Large ? 400 : 0,
     };
 
     /// <summary>Whether a kind of fault has a subject in this cluster.</summary>

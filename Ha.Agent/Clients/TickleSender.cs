@@ -1,0 +1,122 @@
+using Ha.Agent.Interop;
+using Ha.Agent.Netlink;
+using Ha.Core.Catalog;
+using Ha.Core.Time;
+
+namespace Ha.Agent.Clients;
+
+/// <summary>Where a virtual IP is on this node.</summary>
+/// <param name="Resource">Its resource.</param>
+/// <param name="InterfaceIndex">The interface.</param>
+/// <param name="TickleCount">Tickle ACKs that each client gets.</param>
+internal readonly record struct HeldAddress(string Resource, int InterfaceIndex, int TickleCount);
+
+/// <summary>
+/// Tells clients that their connections have ended, each a few times, at a bounded rate: from the first client until
+/// the last one has had its time to answer. Call <see cref="Advance"/> when <see cref="Next"/> has come.
+/// </summary>
+internal sealed class TickleSender : IDisposable
+{
+    /// <summary>So many segments leave at once, and then none for <see cref="Pause"/>.</summary>
+    public const int MaxAtOnce = 64;
+
+    private const int MaxNamedAddresses = 3;
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
+
+    // A client's kernel answers such segments twice a second at most.
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(550);
+
+    private readonly PriorityQueue<(ClientConnection To, int Sent), MonotonicTime> due = new();
+    private readonly Dictionary<string, Told> told = new(StringComparer.Ordinal);
+    private readonly TickleSocket socket = new();
+    private ResetWitness? witness;
+    private MonotonicTime free;
+    private MonotonicTime end;
+    private int refused;
+
+    /// <summary>When something is to be done.</summary>
+    public MonotonicTime Next => due.TryPeek(out _, out var next) ? MonotonicTime.Max(next, free) : end;
+
+    /// <summary>Whether everybody was told and has had the time to answer.</summary>
+    public bool IsOver(MonotonicTime now) => due.Count == 0 && now >= end;
+
+    /// <summary>Adds clients.</summary>
+    /// <param name="peer">The node that they spoke with.</param>
+    /// <param name="connections">Their connections, at least one.</param>
+    /// <param name="now">The time.</param>
+    public void Add(string peer, IReadOnlyList<ClientConnection> connections, MonotonicTime now)
+    {
+        witness ??= new ResetWitness(connections);
+        if (!told.TryGetValue(peer, out var clients)) told.Add(peer, clients = new Told());
+        clients.Count += connections.Count;
+        foreach (var one in connections)
+        {
+            clients.Addresses.Add(one.Own);
+            due.Enqueue((one, 0), now);
+        }
+    }
+
+    /// <summary>
+    /// Adds clients on this host, or former clients of it. They are not reported, because some are connected to this
+    /// node or were reset already; a tickle leaves those intact.
+    /// </summary>
+    public void AddLocal(IEnumerable<ClientConnection> connections, MonotonicTime now)
+    {
+        foreach (var connection in connections) due.Enqueue((connection, 0), now);
+    }
+
+    /// <summary>Sends what is due.</summary>
+    /// <param name="held">The virtual IPs that this node holds now: nothing leaves from another one.</param>
+    /// <param name="now">The time.</param>
+    /// <returns>Connections whose address has moved on before their last tickle. Its next owner must go on.</returns>
+    public List<ClientConnection> Advance(IReadOnlyDictionary<UInt128, HeldAddress> held, MonotonicTime now)
+    {
+        List<ClientConnection> unfinished = [];
+        if (now < free) return unfinished;
+        for (var i = 0; i < MaxAtOnce && due.TryPeek(out _, out var at) && at <= now; i++)
+        {
+            var (to, sent) = due.Dequeue();
+            if (!held.TryGetValue(to.Own, out var here))
+            {
+                unfinished.Add(to);
+                continue;
+            }
+
+            // Only what a firewall does is of interest: a client that cannot be reached has gone.
+            if (socket.Send(to, here.InterfaceIndex) == Errno.OperationNotPermitted) refused++;
+            if (sent + 1 < here.TickleCount) due.Enqueue((to, sent + 1), now + Interval);
+            end = now + Interval;
+        }
+
+        free = now + Pause;
+        return unfinished;
+    }
+
+    /// <summary>One message for each node whose clients were tickled. Valid once <see cref="IsOver"/>.</summary>
+    public IEnumerable<(string Peer, bool IsBlocked, Message Message)> Result()
+    {
+        var isBlocked = refused > 0 || witness?.SeesNoReset() == true;
+        foreach (var (peer, clients) in told)
+        {
+            string[] addresses = [.. clients.Addresses.Take(MaxNamedAddresses).Select(ClientConnection.Show)];
+            var hasMore = clients.Addresses.Count > addresses.Length;
+            yield return (peer, isBlocked, isBlocked
+                ? ClientResetMessages.ConnectionResetBlocked(clients.Count, addresses, hasMore, peer)
+                : ClientResetMessages.ConnectionsReset(clients.Count, addresses, hasMore, peer));
+        }
+    }
+
+    public void Dispose()
+    {
+        witness?.Dispose();
+        socket.Dispose();
+    }
+
+    private sealed class Told
+    {
+        public int Count { get; set; }
+
+        public HashSet<UInt128> Addresses { get; } = [];
+    }
+}

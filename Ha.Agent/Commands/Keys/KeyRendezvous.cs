@@ -1,0 +1,115 @@
+using System.Diagnostics;
+using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using System.Text.Json;
+using Ha.Agent.Commands.Setup;
+using Ha.Agent.Provisioning;
+
+namespace Ha.Agent.Commands.Keys;
+
+/// <summary>
+/// Waits until all other nodes are there that shall get a new key. A wrong code ends it: whoever guesses has one try.
+/// </summary>
+/// <param name="code">The code that they prove.</param>
+internal sealed class KeyRendezvous(JoinCode code) : IDisposable
+{
+    private const int MaxRequestLength = 4096;
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly X509Certificate2 certificate = SetupCertificates.OfOneHour();
+    private readonly List<KeyLine> lines = [];
+    private TcpListener? listener;
+
+    /// <summary>The port that is open.</summary>
+    public int OpenPort => ((IPEndPoint)listener!.LocalEndpoint).Port;
+
+    /// <summary>Opens the port.</summary>
+    /// <exception cref="SocketException">It is taken.</exception>
+    public void Open(IPAddress address, int port)
+    {
+        listener = new TcpListener(address, port);
+        listener.Start(backlog: 16);
+    }
+
+    /// <summary>Waits for all.</summary>
+    /// <param name="nodes">Who must come.</param>
+    /// <param name="lifetime">How long at most.</param>
+    /// <param name="tell">Gets what an operator should know meanwhile.</param>
+    /// <exception cref="SetupException">Not all have come.</exception>
+    public IReadOnlyList<KeyLine> Await(IReadOnlyCollection<string> nodes, TimeSpan lifetime, Action<string> tell)
+    {
+        var began = Stopwatch.GetTimestamp();
+        while (lines.Count < nodes.Count)
+        {
+            var missing = nodes.Except(lines.Select(static line => line.Node)).ToList();
+            if (Accept(lifetime - Stopwatch.GetElapsedTime(began)) is not { } client)
+                throw new SetupException($"{string.Join(" and ", missing)} did not connect; no key was changed");
+            var from = (client.Client.RemoteEndPoint as IPEndPoint)?.Address.ToString() ?? "an unknown address";
+            try
+            {
+                lines.Add(Meet(client, missing));
+                tell($"{lines[^1].Node} has connected");
+            }
+            catch (Exception e) when (e is IOException or AuthenticationException or SocketException or JsonException
+                or InvalidDataException)
+            {
+                client.Dispose();
+                tell($"{from} connected, but is not an expected node: {e.Message}");
+            }
+        }
+
+        return lines;
+    }
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        foreach (var line in lines) line.Dispose();
+        listener?.Dispose();
+        certificate.Dispose();
+    }
+
+    private TcpClient? Accept(TimeSpan left)
+    {
+        if (left <= TimeSpan.Zero) return null;
+        using var timeout = new CancellationTokenSource(left);
+        try
+        {
+            return listener!.AcceptTcpClientAsync(timeout.Token).AsTask().GetAwaiter().GetResult();
+        }
+        catch (OperationCanceledException)
+        {
+            return null;
+        }
+    }
+
+    private KeyLine Meet(TcpClient client, List<string> missing)
+    {
+        client.ReceiveTimeout = client.SendTimeout = (int)WaitTimeout.TotalMilliseconds;
+        var tls = new SslStream(client.GetStream());
+        tls.AuthenticateAsServer(new SslServerAuthenticationOptions
+        {
+            ServerCertificate = certificate, EnabledSslProtocols = SslProtocols.Tls13,
+        });
+        var ask = JsonSerializer.Deserialize(JoinMessages.Read(tls, MaxRequestLength), JoinMessages.Default.JoinAsk)
+            ?? throw new InvalidDataException("the message is empty");
+        var hash = certificate.GetCertHash(HashAlgorithmName.SHA256);
+        if (!CryptographicOperations.FixedTimeEquals(
+            code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(ask.Node)), ask.Proof))
+            throw new SetupException("a client sent a wrong code, so the code is revoked; no key was changed");
+        var line = new KeyLine(tls, code, hash, ask.Node);
+        if (!missing.Contains(ask.Node))
+        {
+            line.Answer($"expected {string.Join(" and ", missing)}, not {ask.Node}");
+            throw new InvalidDataException($"its name is {ask.Node}");
+        }
+
+        client.ReceiveTimeout = client.SendTimeout = (int)KeyLine.MaxChange.TotalMilliseconds;
+        return line;
+    }
+}

@@ -1,0 +1,76 @@
+using Ha.Core.HeartbeatFiles;
+
+namespace Ha.Agent.Configuration;
+
+/// <summary>
+/// By which media and keys the other nodes hear the agent that runs, noted at its start. Files that share none of them
+/// would cut this node off, and both sides take the other one for dead.
+/// </summary>
+internal static class ActiveMediaFile
+{
+    private const string FileName = "heard-by";
+    private const string UnknownPeer = "medium to a name that does not resolve";
+    private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
+    /// <summary>Notes those of the agent that starts. Without the note one question less is asked.</summary>
+    public static void Note(string runtimeDirectory, BootstrapConfiguration files)
+    {
+        var path = Path.Combine(runtimeDirectory, FileName);
+        try
+        {
+            File.Delete(path);
+            using var stream = new FileStream(path, new FileStreamOptions
+            {
+                Mode = FileMode.CreateNew, Access = FileAccess.Write, UnixCreateMode = Mode,
+            });
+            using var writer = new StreamWriter(stream);
+            foreach (var line in Media(files).Concat(files.Keys.All.Select(static key => key.Fingerprint)))
+                writer.WriteLine(line);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // Whatever keeps it from being written is told by others who write there.
+        }
+    }
+
+    /// <summary>
+    /// Why other nodes would not hear an agent with these files, and what to do; null when they would.
+    /// </summary>
+    public static string? Refusal(string runtimeDirectory, BootstrapConfiguration files)
+    {
+        if (Read(Path.Combine(runtimeDirectory, FileName)) is not { Length: > 0 } noted) return null;
+        if (!noted.Contains(files.Keys.Active.Fingerprint))
+        {
+            return $"authkeys signs with {files.Keys.Active}, which the other nodes may not have yet, so they would "
+                + "declare this node unreachable; run `ha-agent key renew`, or add the key on every node before "
+                + "signing with it";
+        }
+
+        var media = Media(files).ToList();
+        if (media.Contains(UnknownPeer) || noted.Contains(UnknownPeer) || media.Exists(noted.Contains)) return null;
+        return "ha.cf keeps none of the current heartbeat media, so the other nodes would declare this node "
+            + "unreachable; add the new media on every node before removing the old ones";
+    }
+
+    private static string[] Read(string path)
+    {
+        try
+        {
+            return File.ReadAllLines(path);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return [];
+        }
+    }
+
+    private static IEnumerable<string> Media(BootstrapConfiguration files) => files.HaCf.Media.Select(
+        static one => one switch
+    {
+        UnicastMedium unicast => $"medium to {unicast.Peer} port {unicast.Port}",
+        BroadcastMedium broadcast => $"medium {broadcast} port {broadcast.Port}",
+        SerialMedium serial => $"medium {serial} baud {serial.Baud}",
+        NamedPeerMedium => UnknownPeer,
+        _ => $"medium {one}",
+    });
+}

@@ -1,0 +1,319 @@
+using System.Net;
+using System.Runtime.InteropServices;
+using Ha.Agent.Arbiter;
+using Ha.Agent.Backups;
+using Ha.Agent.Composition;
+using Ha.Agent.Configuration;
+using Ha.Agent.Connectivity;
+using Ha.Agent.Control;
+using Ha.Agent.Drills;
+using Ha.Agent.Fencing;
+using Ha.Agent.Hooks;
+using Ha.Agent.Hosting;
+using Ha.Agent.Incidents;
+using Ha.Agent.Interop;
+using Ha.Agent.Journal;
+using Ha.Agent.Logging;
+using Ha.Agent.Loop;
+using Ha.Agent.Media;
+using Ha.Agent.Netlink;
+using Ha.Agent.Programs;
+using Ha.Agent.Resources;
+using Ha.Agent.Respawn;
+using Ha.Agent.Rollouts;
+using Ha.Agent.State;
+using Ha.Agent.Vips;
+using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Contracts;
+using Ha.Core.Effects;
+using Ha.Core.Engine;
+using Ha.Core.Heartbeat;
+using Ha.Core.HeartbeatFiles;
+using Ha.Core.Inputs;
+using Ha.Core.Jitter;
+
+namespace Ha.Agent.Daemon;
+
+/// <summary>
+/// One run of the agent: its parts put together, from the new generation to the last flushed log line.
+/// </summary>
+internal sealed class AgentDaemon : IDisposable
+{
+    private readonly AgentPaths paths;
+    private readonly HaCf settings;
+    private readonly EngineOptions options;
+    private readonly InputQueue inputs = new();
+    private readonly Publication publication = new();
+    private readonly Lateness lateness = new();
+    private readonly RouteSocket routes = new();
+    private readonly AgentReports reports;
+    private readonly DocumentWarnings warnings;
+    private readonly BackgroundFileWriter files;
+    private readonly ConfigurationStore store;
+    private readonly EventJournal journal;
+    private readonly MissedEvents missed;
+    private readonly EventHooks hooks;
+    private readonly PeerMessages messages = new();
+    private readonly PeerNames names;
+    private readonly LoopMedia media;
+    private readonly RunningScripts scripts;
+    private readonly NodeServices services;
+    private readonly SafetyDevices safety;
+    private readonly DocumentCheck documents;
+    private readonly DocumentReader reader;
+    private readonly DocumentQuestions questions;
+    private readonly AgentRequests agents;
+    private readonly ArchiveProcess archives;
+    private readonly PingNodes pings;
+    private readonly ClientTrafficWatch traffic;
+    private readonly PendingCommands commands;
+    private readonly ClusterLoop loop;
+    private readonly JitterReader jitter;
+    private readonly NodeDrills drills;
+    private readonly IncidentWatch incidents;
+    private readonly ManagedServices managed;
+    private readonly StopRequests stops;
+    private readonly RespawnedPrograms respawned;
+
+    private AgentDaemon(AgentPaths paths, string node, BootstrapConfiguration configuration, ConfigurationStart start,
+        ControlAccess access, WatchdogOpening watchdog, bool foreground)
+    {
+        (this.paths, settings) = (paths, configuration.HaCf);
+        reports = new AgentReports(node, settings, inputs, foreground);
+        warnings = new DocumentWarnings(configuration, start, ConfigurationFiles.DocumentPath(paths.StateDirectory),
+            () => store!.Current.Current?.Document, reports.OfResource, reports.OfMended);
+        var identity = new NodeIdentity(paths, node, settings);
+        var fullView = FullViewFile.Of(paths.RuntimeDirectory);
+        options = configuration.ToEngineOptions(node, identity.Uuid, identity.Generation, identity.Seed) with
+        {
+            Configuration = start.Active!,
+            History = start.History,
+            Intents = start.Intents,
+            SeenFullView = fullView.Read(),
+            Warnings =
+            [
+                .. configuration.Findings.Where(one => !one.IsPassing).Concat(start.Findings.Except(warnings.Findings))
+                    .Select(one => one.ToString()),
+                .. watchdog.Warnings,
+            ],
+            HasWatchdog = watchdog.Open is not null,
+            Hardware = HostHardware.Read(routes),
+        };
+
+        foreach (var warning in identity.Warnings) reports.Warn(warning);
+        foreach (var passing in configuration.Findings.Where(one => one.IsPassing)) reports.Warn(passing.ToString());
+        files = new BackgroundFileWriter(
+            paths.StateDirectory, reports.OfStorage, () => access.CreateDirectory(paths.StateDirectory));
+        identity.Keep(files);
+        Thread.Sleep(identity.Pause);
+        store = new ConfigurationStore(paths.StateDirectory, start.History, reports.OfStorage) { FullView = fullView };
+        journal = new EventJournal(
+            new JournalOptions(Path.Combine(paths.StateDirectory, "journal")), reports.OfStorage);
+        missed = new MissedEvents(journal, node, OtherMembers, inputs.TryPost);
+        names = new PeerNames(settings.Media);
+        media = new LoopMedia(settings.Media, new PeerSolicitor(settings.Media, settings.Keepalive, routes), names.Find,
+            line => new SerialLine(line, configuration.Keys, settings.Deadtime,
+                medium => SerialWitness.IsHeardElsewhere(publication.Current?.Snapshot, medium)));
+        scripts = new RunningScripts(Path.Combine(paths.RuntimeDirectory, "running-scripts"));
+        foreach (var leftOver in scripts.EndLeftOvers())
+            reports.Warn($"Killed {leftOver}, left over from the previous agent, before probing the resources.");
+
+        var surroundings = new AgentSurroundings
+        {
+            Paths = paths, Node = node, Settings = settings, Inputs = inputs, Publication = publication,
+            Reports = reports, Shortages = new Shortages(node, inputs.TryPost), Routes = routes, Scripts = scripts,
+            Environment = ScriptEnvironment.Create(paths, node, settings), Groups = ControlGroup.Open(),
+            Authority = new LoopAuthority(lateness, LoopAuthority.LongestSilence(settings.Keepalive)),
+        };
+        var (environment, groups) = (surroundings.Environment, surroundings.Groups);
+        hooks = new EventHooks(
+            new HookPrograms(Path.Combine(paths.ConfigDirectory, "hooks.d"), environment.Variables), groups,
+            new HookLimits(), inputs.TryPost, surroundings.Shortages);
+        services = new NodeServices(surroundings, options.Configuration, result => loop!.Completed(result), Execute);
+        publication.FurtherWarnings = () =>
+            services.Warnings.Concat(warnings.Findings.Select(static one => one.ToString()));
+        var place = new ArbiterPlace(node, identity.Uuid.ToString(), settings.Nodes);
+        safety = new SafetyDevices(surroundings, place, watchdog.Open, options.Configuration.Safety);
+        var facts = new ClusterFacts(settings.Nodes, settings.Deadtime, settings.Keepalive, options.HasWatchdog);
+        reader = new DocumentReader(facts, () => store.Current.Current?.Document);
+        var inventory = new AgentInventory(environment, groups);
+        agents = new AgentRequests(
+            inventory, safety.Fences.Agents, safety.Fences.Tester, () => store.Current.Current?.Document);
+        documents = new DocumentCheck(facts, new ResourceCheck(environment, inventory),
+            safety.Fences.Check, () => store.Current.Current?.Document)
+        {
+            Node = node,
+            Arbiter = new ArbiterCheck(place, ArbiterProgram.Own),
+        };
+        questions = new DocumentQuestions(reader, documents, inputs.Tell);
+        archives = new ArchiveProcess(paths with { Node = node });
+        commands = new PendingCommands(inputs);
+        publication.WakeLoop = inputs.Wake;
+        drills = new NodeDrills(surroundings, services, commands, options.HasWatchdog);
+        var roles = new RoleLog(node, line => reports.Log(LogLevel.Notice, line));
+        publication.Published = roles.Observe;
+        incidents = new IncidentWatch(new(node, settings.Deadping),
+            new IncidentFile(paths.StateDirectory, paths.RuntimeDirectory), publication, inputs.TryPost, reports.Warn);
+        managed = new ManagedServices(surroundings, services.Host, store, commands, facts,
+            canEncrypt: configuration.Keys.Active.Method != AuthenticationMethod.Crc);
+        documents.Services = managed.Generator.CheckIfReadable;
+        publication.Published += managed.Files.Observe;
+        services.Watch.AddSource(managed.FindProblems);
+        var engine = new ClusterEngine(options);
+        loop = new ClusterLoop(LoopEngine.Of(engine), LoopClocks.System, media, inputs,
+            new LoopOutlets(services, safety, surroundings.Authority, inputs, store, warnings, documents, questions,
+                journal, missed, hooks, messages, commands, reports, publication, drills,
+                new PeerArchiveServer(archives.Part, inputs.Tell), roles, incidents, managed),
+            publication, lateness, settings.Keepalive, settings.Deadtime);
+        jitter = new JitterReader(options, engine.Gaps, loop.Pauses, LoopClocks.Monotonic);
+        pings = new PingNodes(settings.PingNodes, settings.Keepalive, settings.Deadping, inputs.TryPost, reports.Warn);
+        traffic = new ClientTrafficWatch(HeldDuringPartition, inputs.TryPost, reports.Warn);
+        stops = new StopRequests(paths, node, inputs, reports, PrepareRestart);
+        respawned = new RespawnedPrograms(settings.Programs, new RespawnOutlets(
+            () => publication.Current?.Snapshot.View is not null, scripts, environment.Variables, reports.OfProgram,
+            () => stops.Take(PosixSignal.SIGTERM)));
+    }
+
+    /// <summary>Runs until the node has left the cluster; the result is the exit code.</summary>
+    public static int Run(
+        AgentPaths paths, string node, BootstrapConfiguration configuration, ConfigurationStart start,
+        ControlAccess access, IReadOnlyList<string> problems, bool foreground)
+    {
+        RuntimeThreads.Make();
+        MemoryCeiling.Enforce();
+        DescriptorReserve.Fill();
+        var opening = WatchdogOpening.Of(configuration.HaCf, start.Active!.Safety, new WatchdogDriver());
+        using var life = Begin();
+        foreach (var problem in problems) life.reports.Warn(problem);
+        return life.Live(access);
+
+        AgentDaemon Begin()
+        {
+            try
+            {
+                return new AgentDaemon(paths, node, configuration, start, access, opening, foreground);
+            }
+            catch
+            {
+                // An agent that cannot start has nothing running that a reset would have to end.
+                opening.Open?.Stop();
+                throw;
+            }
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        respawned.Dispose();
+        managed.Dispose();
+        incidents.Dispose();
+        drills.Dispose();
+        safety.Dispose();
+        pings.Dispose();
+        traffic.Dispose();
+        hooks.Dispose();
+        services.Dispose();
+        scripts.Dispose();
+        routes.Dispose();
+        media.Dispose();
+        names.Dispose();
+        store.Dispose();
+        files.Dispose();
+        missed.Dispose();
+        journal.Dispose();
+        reports.Dispose();
+        publication.Dispose();
+        inputs.Dispose();
+    }
+
+    private int Live(ControlAccess access)
+    {
+        reports.Log(LogLevel.Info, $"Configuration validated. Starting HaAppliance {Version} on {options.LocalNode}, " +
+            $"generation {options.Generation}");
+        reports.Log(LogLevel.Info, $"Heap limit: {MemoryCeiling.Mebibytes} MiB");
+        if (settings.Realtime)
+        {
+            reports.Warn(RealTime.PreferThreads());
+            reports.Warn(RealTime.LockMemory());
+            reports.Warn(RealTime.ShieldFromOutOfMemory());
+        }
+
+        missed.Start();
+        managed.Files.Start();
+        using var load = new LoadSampler(inputs, reports.Warn);
+        var server = ControlServer.Start(paths.RuntimeDirectory, access, new ControlSources
+        {
+            Node = new NodeQueries(options, services, safety, store, documents, journal, inputs, reports, publication,
+                jitter, drills),
+            Publication = publication, Commands = commands, Lateness = lateness,
+            ReportAlertSender = services.Observations.LocalSender.Report,
+            Documents = reader, Messages = messages, Backup = archives.Backup, PrepareRestart = PrepareRestart,
+            SupportBundle = archives.SupportBundle,
+            Incidents = () => incidents.Recent, Files = new FileRequests(managed.Files).Respond,
+            Services = managed.Requests.RespondAsync, Certificates = managed.Certificates.Respond,
+            Agents = agents.RespondAsync,
+        });
+        using var signals = new AgentSignals(stops.Take);
+
+        var end = RunLoop();
+        // Nothing is left here that a reset would have to end; without a loop there is no authority to pet it by.
+        if (end is { Clean: true }) reports.Warn(safety.StopWatchdog());
+        if (end is not null) respawned.Stop();
+        reports.Warn(SystemdNotice.Send("STOPPING=1"));
+        reports.Log(LogLevel.Info, $"Heartbeat loop: longest stall {loop.Pauses.Longest.TotalMilliseconds:F3} ms; " +
+            $"{GC.CollectionCount(0)} garbage collections, " +
+            $"{GC.GetTotalPauseDuration().TotalMilliseconds:F3} ms in total");
+        server.DisposeAsync().AsTask().Wait(TimeSpan.FromSeconds(2));
+        if (end is null) return ExitCode.Failed;
+
+        services.Operations.Dispose();
+        if (end.Clean) services.LeaveHeld();
+        var farewell = $"Node {options.LocalNode} has left the cluster";
+        if (end.Clean) reports.Log(LogLevel.Info, farewell);
+        else reports.Log(LogLevel.Critical, $"{farewell} without stopping all resources ({end.Detail})");
+        // To systemd a failure is what it starts again after.
+        return end.Clean && !stops.Returns ? ExitCode.Done : ExitCode.Failed;
+    }
+
+    private static string Version => typeof(AgentDaemon).Assembly.GetName().Version!.ToString(3);
+
+    /// <summary>The halt that the engine asked for; null when it broke, so that this node must not go on.</summary>
+    private Halt? RunLoop()
+    {
+        Halt? end = null;
+        var thread = new Thread(() =>
+        {
+            try
+            {
+                if (settings.Realtime) reports.Warn(RealTime.ScheduleCallingThread(settings.RealtimePriority));
+                end = loop.Run();
+            }
+            catch (Exception e)
+            {
+                // A broken invariant or device: this node crashes, which the cluster survives. Resources keep running.
+                reports.Log(LogLevel.Emergency, $"The heartbeat loop crashed, so the agent is exiting: {e}");
+                Console.Error.WriteLine($"EMERG: The heartbeat loop crashed, so the agent is exiting: {e}");
+            }
+        }) { Name = "ha-loop" };
+        thread.Start();
+        reports.Warn(SystemdNotice.Send("READY=1"));
+        thread.Join();
+        return end;
+    }
+
+    private IEnumerable<(string Resource, IPAddress Address)> HeldDuringPartition() =>
+        publication.Current?.Snapshot.Nodes
+            .Any(static node => node.MayStillServe || node.State == NodeState.HalfConnected) == true
+            ? services.Addresses.Managed.Where(static vip => vip.Phase == AddressPhase.Held)
+                .Select(static vip => (vip.Resource, vip.Settings.Address))
+            : [];
+
+    private bool Execute(OperatorCommand command) =>
+        commands.AskAsync(command, null, CancellationToken.None).GetAwaiter().GetResult().Rejection is null;
+
+    private void PrepareRestart() => RestartGrace.Begin(inputs, services.Addresses);
+
+    private IEnumerable<string> OtherMembers() =>
+        publication.Current?.Snapshot.View?.Members.Where(member => member != options.LocalNode) ?? [];
+}

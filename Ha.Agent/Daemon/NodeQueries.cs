@@ -1,0 +1,103 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Ha.Agent.Composition;
+using Ha.Agent.Control;
+using Ha.Agent.Drills;
+using Ha.Agent.Journal;
+using Ha.Agent.Logging;
+using Ha.Agent.Loop;
+using Ha.Agent.Resources;
+using Ha.Agent.Rollouts;
+using Ha.Agent.State;
+using Ha.Core.Catalog;
+using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Contracts;
+using Ha.Core.Inputs;
+using Ha.Core.Jitter;
+
+namespace Ha.Agent.Daemon;
+
+/// <summary>Answers clients of the control socket from the parts of this node.</summary>
+internal sealed class NodeQueries(EngineOptions options, NodeServices services, SafetyDevices safety,
+    ConfigurationStore store, DocumentCheck documents, EventJournal journal, InputQueue inputs, AgentReports reports,
+    Publication publication, JitterReader jitter, NodeDrills drills) : INodeQueries
+{
+    private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(4);
+
+    private readonly StoppingDocuments stopping = new(publication, () => store.Current);
+
+    /// <inheritdoc/>
+    public long NewestEvent => journal.LastPosition;
+
+    /// <inheritdoc/>
+    public ConfigurationHistory Configurations => store.Current;
+
+    /// <inheritdoc/>
+    public ImmutableArray<JournalEntry> ReadEvents(long after, int most) => journal.Read(after, most);
+
+    /// <inheritdoc/>
+    public ClusterSituation Describe(PublishedState published) => new()
+    {
+        Node = options.LocalNode,
+        Coordinator = published.Snapshot.View?.Coordinator,
+        KeepaliveMs = (long)options.Keepalive.TotalMilliseconds,
+        DeadtimeMs = (long)options.Deadtime.TotalMilliseconds,
+        State = published.State,
+        Configuration = Parse(ConfigurationText.Write(store.Current.Current!.Document)),
+    };
+
+    /// <inheritdoc/>
+    public ImmutableArray<HaproxyStatus> ReadHaproxy() => services.Haproxies.Status();
+
+    /// <inheritdoc/>
+    public string? ReloadHaproxy(string resource, string actor) => services.ReloadHaproxy(resource, actor);
+
+    /// <inheritdoc/>
+    public ImmutableArray<ResourceResults> ResultsOf(string? resource) =>
+        services.Operations.Results.Tell(resource, options.LocalNode);
+
+    /// <inheritdoc/>
+    public ImmutableArray<FenceDeviceState> AskFenceDevices(string node) => safety.Fences.Ask(node);
+
+    /// <inheritdoc/>
+    public JitterReport ReadJitter() => jitter.Read(LoopClocks.System.Now()) with
+    {
+        GarbageCollections = GC.CollectionCount(0), GarbagePausesMs = GC.GetTotalPauseDuration().TotalMilliseconds,
+    };
+
+    /// <inheritdoc/>
+    public async Task<NodeCounters> ReadCountersAsync(CancellationToken cancellation) => new(
+        await services.Haproxies.Counters.ReadAsync(StatusTimeout, cancellation),
+        jitter.ReadCounters(LoopClocks.System.Now().Monotonic));
+
+    /// <inheritdoc/>
+    public DrillReport? BeginDrill(DrillRequest request, string actor, out CommandRejection? refusal) =>
+        drills.Begin(request, actor, out refusal);
+
+    /// <inheritdoc/>
+    public Task<ImmutableArray<DocumentFinding>> CheckAsync(ConfigurationDocument document) =>
+        documents.FindAsync(document);
+
+    /// <inheritdoc/>
+    public Task<CommandRejection?> RefuseStopAsync(
+        OperatorCommand command, ConfigurationDocument? document, CancellationToken cancellation) =>
+        stopping.RefuseAsync(command, document, cancellation);
+
+    /// <inheritdoc/>
+    public string? Tell(PeerMessage message) =>
+        message.Topic == FileSets.Topic ? $"the topic {message.Topic} is reserved for agents" : inputs.Tell(message);
+
+    /// <inheritdoc/>
+    public void WarnOfDocument(Message message) => reports.OfDocument(message);
+
+    /// <inheritdoc/>
+    public void Log(string line) => reports.Warn(line);
+
+    private static JsonElement Parse(byte[] text)
+    {
+        using var json = JsonDocument.Parse(text);
+        return json.RootElement.Clone();
+    }
+}

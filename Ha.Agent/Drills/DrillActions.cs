@@ -1,0 +1,65 @@
+using Ha.Agent.Composition;
+using Ha.Agent.Interop;
+using Ha.Agent.Loop;
+using Ha.Agent.Programs;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Drills;
+
+/// <summary>What a drill does to this node.</summary>
+/// <param name="agent">The agent.</param>
+/// <param name="services">What runs here.</param>
+/// <param name="hasWatchdog">Whether a watchdog resets this node when it has no authority.</param>
+internal sealed class DrillActions(AgentSurroundings agent, NodeServices services, bool hasWatchdog)
+{
+    private static readonly TimeSpan MinCut = TimeSpan.FromSeconds(10);
+
+    private readonly string marker = Path.Combine(agent.Paths.RuntimeDirectory, "network-cut");
+
+    /// <summary>For how long a node is cut off: the others must have done everything by then.</summary>
+    public static TimeSpan CutTime(TimeSpan deadtime) =>
+        TimeSpan.FromTicks(Math.Max(MinCut.Ticks, 3 * deadtime.Ticks));
+
+    /// <summary>Why this node rejects the drill; null if it accepts.</summary>
+    public Message? Refusal(DrillRequest request) => request.Kind switch
+    {
+        DrillKind.KillAgent when !SystemdNotice.IsHeard && request.Force != true =>
+            DrillMessages.DrillAgentNotSupervised(agent.Node),
+        DrillKind.Cut when hasWatchdog && request.Force != true => DrillMessages.DrillWatchdogArmed(agent.Node),
+        DrillKind.Cut => PacketFilter.Lack is { } lack ? DrillMessages.DrillCannotIsolate(agent.Node, lack) : null,
+        DrillKind.KillHaproxy when !services.Haproxies.AnyRuns => DrillMessages.DrillNoHaproxy(agent.Node),
+        DrillKind.Move or DrillKind.KillAgent or DrillKind.KillHaproxy => null,
+    };
+
+    /// <summary>Does it.</summary>
+    public void Do(DrillKind kind)
+    {
+        switch (kind)
+        {
+            case DrillKind.KillAgent:
+                _ = Libc.Kill(Environment.ProcessId, Libc.SignalKill);
+                break;
+            case DrillKind.Cut:
+                var time = CutTime(agent.Settings.Deadtime);
+                agent.Reports.Warn(NetworkCut.Begin(time, marker));
+                _ = CleanUpAsync(time);
+                break;
+            case DrillKind.KillHaproxy:
+                services.Haproxies.KillProcesses();
+                break;
+            case DrillKind.Move:
+                break; // the node that takes over asks the cluster for it
+        }
+    }
+
+    /// <summary>Removes what a cut has left on this host.</summary>
+    public void CleanUp() => NetworkCut.End(marker);
+
+    // The agent's next start does it when this one does not live to see it.
+    private async Task CleanUpAsync(TimeSpan cut)
+    {
+        await Task.Delay(cut + TimeSpan.FromSeconds(1));
+        CleanUp();
+    }
+}

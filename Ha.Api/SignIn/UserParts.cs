@@ -1,0 +1,21 @@
+using Ha.Api.Audit;
+using Ha.Api.Hosting;
+using Ha.Api.Storage;
+using Ha.Api.Users;
+
+namespace Ha.Api.SignIn;
+
+internal static class UserParts
+{
+    public static void AddTo(IServiceCollection parts)
+    {
+        parts.AddSingleton<UserStore>().AddSingleton<AuditLog>();
+        parts.AddSingleton<AuditStore>().AddSingleton<AuditExchange>().AddRunning<AuditReplication>();
+        parts.AddRunning<UserReplicator>();
+        parts.AddRunning<SignOutStore>().AddRunning<AccountStore>().AddRunning<ProviderStore>();
+        parts.AddSingleton<Sessions>();
+        parts.AddSingleton(static provider => new SqliteFile<AuditContext>(
+            provider.GetRequiredService<ApiOptions>().OwnFile("audit.db"), static options => new AuditContext(options),
+            provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<ILogger<AuditContext>>()));
+    }
+}

@@ -1,0 +1,151 @@
+using Ha.Agent.Clients;
+using Ha.Agent.Netlink;
+using Ha.Core.Time;
+using static Ha.Agent.Tests.Clients.Connections;
+
+namespace Ha.Agent.Tests.Clients;
+
+/// <summary>What a node tells of its clients, and what the others make of it.</summary>
+public sealed class ConnectionPublisherTests
+{
+    private const string Other = "192.168.1.101";
+    private static readonly MonotonicTime Start = new(1_000_000_000);
+    private readonly ConnectionPublisher own = new();
+    private readonly PeersClients heard = new();
+
+    public ConnectionPublisherTests() => own.BeginAnew(1);
+
+    [Fact]
+    public void OnlyChangesAreTold()
+    {
+        Assert.Equal([(ClientChange.Opened, 3)], Look(Of(3), Vip));
+        Assert.Empty(Look(Of(3), Vip));
+        Assert.Equal([(ClientChange.Closed, 1), (ClientChange.Opened, 2)], Look(Of(4, first: 1), Vip));
+    }
+
+    [Fact]
+    public void MoreClientsThanTheLimits_AreToldBitByBit_AndThoseBeyondAreLeftAlone()
+    {
+        var all = Of(ConnectionPublisher.MaxConnections + 1000);
+        var told = 0;
+        for (var looks = 0; looks < 100; looks++)
+        {
+            var news = Look(all, Vip);
+            Assert.InRange(news.Count, 0, ConnectionPublisher.MaxMessages);
+            told += news.Sum(static one => one.Count);
+        }
+
+        Assert.Equal(ConnectionPublisher.MaxConnections, told);
+        Assert.Equal(told, TakenOver(Vip, gone: true).Count);
+    }
+
+    [Fact]
+    public void AmongAStreamOfShortConnections_OnlyThoseThatLastAreTold()
+    {
+        var lasting = Of(500);
+        for (var second = 1; second < 10; second++) Look([.. lasting, .. Of(2000, first: second * 10_000)], Vip);
+
+        Assert.Equal(lasting, TakenOver(Vip, gone: true));
+    }
+
+    [Fact]
+    public void QuickLooks_TellAConnectionAtItsSecondLook_AndLeaveItsEndToTheNextRegularOne()
+    {
+        own.Wanted([Number(Vip)], []);
+
+        Assert.Empty(own.Look(Of(200), isQuick: true));
+        Assert.True(own.HasUntold);
+        Assert.Equal(200, own.Look(Of(200), isQuick: true).Sum(static news => news.Connections.Count));
+        Assert.False(own.HasUntold);
+        Assert.Empty(own.Look(Of(0), isQuick: true));
+        Assert.Equal(200, Look(Of(0), Vip).Sum(static news => news.Count));
+    }
+
+    [Fact]
+    public void NodeDies_OnlyClientsOfTheAddressThatWasTakenOverAreFound_Once()
+    {
+        Look([.. Of(5), .. Of(7, Other)], Vip, Other);
+
+        Assert.Equal(Of(5), TakenOver(Vip, gone: true));
+        Assert.Empty(TakenOver(Vip, gone: true));
+        Assert.Equal(Of(7, Other), TakenOver(Other, gone: true));
+    }
+
+    [Fact]
+    public void PlannedMove_OnlyWhoWasCutOffIsFound()
+    {
+        Look(Of(5), Vip);
+        Assert.Empty(TakenOver(Vip, gone: false));
+
+        // Three were closed in good order before the address left; a new one had just come.
+        Assert.Equal([(ClientChange.Closed, 3), (ClientChange.Cut, 3)], Leave(Of(3, first: 3), Vip));
+        Assert.False(own.IsLeaving);
+
+        Assert.Equal(Of(3, first: 3), TakenOver(Vip, gone: false));
+    }
+
+    [Fact]
+    public void ManyAreCutOff_AllAreToldInTheEnd_AndNobodyTwice()
+    {
+        var all = Of(3000);
+        for (var looks = 0; looks < 20; looks++) Look(all, Vip);
+
+        var cut = Leave(all, Vip).Sum(static one => one.Count);
+        while (own.IsLeaving) cut += Look(all).Sum(static one => one.Count);
+
+        Assert.Equal(3000, cut);
+        Assert.Equal(all, TakenOver(Vip, gone: false));
+    }
+
+    [Fact]
+    public void NewSeries_ReplacesWhatWasToldBefore_AndAnOldOneThatComesLateIsIgnored()
+    {
+        Look(Of(5), Vip);
+        own.BeginAnew(2);
+        Assert.Equal([(ClientChange.Opened, 2)], Look(Of(2), Vip));
+        heard.Hear("s1", new ConnectionUpdate(ClientChange.Opened, 1, [.. Of(9)]), Start);
+
+        Assert.Equal(Of(2), TakenOver(Vip, gone: true));
+    }
+
+    [Fact]
+    public void PeersThatTellTooMuch_FindNoEndlessMemory()
+    {
+        foreach (var peer in new[] { "s1", "s3", "s4" })
+        {
+            for (var i = 0; i < 10_000; i += 40)
+                heard.Hear(peer, new ConnectionUpdate(ClientChange.Opened, 1, [.. Of(40, first: i)]), Start);
+        }
+
+        var found = heard.Take(static _ => true, static _ => true, Start).Sum(static one => one.Connections.Count);
+        Assert.Equal(PeersClients.MaxConnections, found);
+    }
+
+    [Fact]
+    public void NobodyTakesTheAddressOver_ItsClientsAreForgottenInTime()
+    {
+        Look(Of(5), Vip);
+        heard.Take(static _ => false, static _ => true, Start);
+        heard.Take(static _ => false, static _ => true, Start + PeersClients.Memory + TimeSpan.FromSeconds(1));
+
+        Assert.Empty(TakenOver(Vip, gone: true));
+    }
+
+    private List<(ClientChange Change, int Count)> Look(HashSet<ClientConnection> open, params string[] held) =>
+        Look(open, held, []);
+
+    private List<(ClientChange Change, int Count)> Leave(HashSet<ClientConnection> open, string left) =>
+        Look(open, [], [left]);
+
+    // Each message goes to the other node as text.
+    private List<(ClientChange Change, int Count)> Look(HashSet<ClientConnection> open, string[] held, string[] left)
+    {
+        own.Wanted(held.Select(Number), left.Select(Number));
+        var news = own.Look(open);
+        foreach (var one in news) heard.Hear("s1", ConnectionUpdate.Read(one.ToText())!, Start);
+        return [.. news.Select(static one => (one.Change, one.Connections.Count))];
+    }
+
+    private HashSet<ClientConnection> TakenOver(string address, bool gone) =>
+        [.. heard.Take(one => one == Number(address), _ => gone, Start).SelectMany(static one => one.Connections)];
+}

@@ -1,0 +1,84 @@
+using Ha.Core.Catalog;
+using Ha.Core.ClusterConfiguration;
+using Ha.Core.Contracts;
+using Ha.Core.Safety;
+using static Ha.Core.Tests.Engine.ScenarioCluster;
+
+namespace Ha.Core.Tests.Engine;
+
+/// <summary>Two nodes and an arbiter that answers late, in part, or not at all.</summary>
+public sealed class ArbiterScenarios
+{
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+
+    private static Func<ActiveConfiguration, ActiveConfiguration> With(SafetySettings safety) =>
+        configuration => configuration with { Safety = safety with { HasArbiter = true } };
+
+    private static ScenarioCluster Serving(ScenarioCluster cluster)
+    {
+        cluster.StartAll();
+        cluster.RunUntil(() => cluster.HoldersOf(Proxy).SequenceEqual(["s1"]), 30 * Second);
+        return cluster;
+    }
+
+    [Fact]
+    public void ArbiterDoesNotRespond_BothNodesWarnBeforeItIsNeeded_AndTheServiceKeepsRunning()
+    {
+        var cluster = Serving(new ScenarioCluster(AutoFailback.Off) { Reconfigure = With(new()) });
+        const string Error = "https://w1:2379: Connection refused";
+        cluster.ArbiterProblem = name => name == "s2" ? Error : null;
+        cluster.Run(9 * Second);
+        Assert.DoesNotContain(cluster["s2"].Events, one => one.Kind == EventKind.ArbiterSilent);
+        cluster.Run(6 * Second);
+
+        var warning = ArbiterMessages.ArbiterUnreachable("s2", hasFencing: false, Error).Text;
+        Assert.Equal(warning, Assert.Single(cluster["s2"].Events, one => one.Kind == EventKind.ArbiterSilent).Sentence);
+        Assert.All(cluster.Names, node => Assert.Contains(warning, cluster[node].Snapshot.Warnings));
+
+        Assert.Equal(["s1"], cluster.HoldersOf(Proxy));
+        cluster.ArbiterProblem = _ => null;
+        cluster.Run(5 * Second);
+        Assert.Contains(cluster["s2"].Events, one => one.Kind == EventKind.ArbiterAnswers);
+        Assert.Empty(cluster["s1"].Snapshot.Warnings);
+    }
+
+    // Heartbeat's own timers: a proof of authority of one second would end between two heartbeats.
+    [Fact]
+    public void HeartbeatEveryTwoSeconds_ArbiterDown_NothingIsGivenUpWhileTheNodesHearEachOther()
+    {
+        var cluster = new ScenarioCluster(AutoFailback.Off) { Reconfigure = With(new()), Keepalive = 2 * Second };
+        cluster["s1"].Deadtime = cluster["s2"].Deadtime = 30 * Second;
+        cluster.ArbiterProblem = _ => "it is down";
+        Serving(cluster);
+        for (var i = 0; i < 600; i++)
+        {
+            cluster.Run(Second / 10);
+            Assert.Equal(["s1"], cluster.HoldersOf(Proxy));
+        }
+    }
+
+    // Of the shortest lease that is accepted a holder may use one second.
+    [Fact]
+    public void LongWatchdogLeavesASecondOfTheLease_TheHolderOfASplitRenewsItInTime()
+    {
+        var watchdog = new WatchdogSettings(5 * Second, Second);
+        var cluster = Serving(new ScenarioCluster(AutoFailback.Off)
+        {
+            Reconfigure = With(new()
+            {
+                Watchdog = watchdog, ArbiterLease = SelfFencing.LeastLease(watchdog), TakeoverDelay = 8 * Second,
+            }),
+            Arbiter = (name, _) => name == "s1" ? ArbiterGrant.Mine : ArbiterGrant.Others,
+        });
+        cluster.Run(10 * Second);
+        cluster.CutBoth("s1", "s2");
+        for (var i = 0; i < 300; i++)
+        {
+            cluster.Run(Second / 10);
+            Assert.Equal(["s1"], cluster.HoldersOf(Proxy));
+            Assert.True(cluster["s1"].AuthorityUntil > cluster.Now, "its authority has a gap");
+        }
+
+        Assert.Equal("s1", cluster["s2"].Snapshot.Arbiter?.Holder);
+    }
+}

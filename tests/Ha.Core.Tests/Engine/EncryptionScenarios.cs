@@ -1,0 +1,285 @@
+using System.Collections.Immutable;
+using System.Text;
+using Ha.Core.Catalog;
+using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Contracts;
+using Ha.Core.Heartbeat;
+
+namespace Ha.Core.Tests.Engine;
+
+/// <summary>Secrets do not cross the cluster network in clear text, and older nodes stay in the cluster.</summary>
+public sealed class EncryptionScenarios
+{
+    private const string Strong = "5d0b8e27c4f1a9630e7b2d48";
+
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Long = TimeSpan.FromSeconds(30);
+
+    // The nodes that act like a release without encryption.
+    private readonly HashSet<string> older = [];
+
+    [Fact]
+    public void ConfidentialMessage_IsSentOnlyToOnePeerThatSupportsManagedFiles()
+    {
+        older.Add("s3");
+        var cluster = Mixed("s1", "s2", "s3");
+        Start(cluster);
+
+        foreach (var peer in new[] { "s2", "s3", null }) cluster["s1"].SendConfidential(peer, "key");
+        cluster.Run(Second);
+
+        Assert.Single(cluster["s2"].Heard);
+        Assert.Empty(cluster["s3"].Heard);
+        Assert.Equal("s3", Assert.Single(cluster["s1"].Snapshot.View!.WithoutManagedFiles));
+        Assert.True(cluster["s1"].Snapshot.View!.HasQuorum);
+    }
+
+    [Fact]
+    public void ConfidentialMessage_IsNotSentWithACrcKey()
+    {
+        var cluster = WithKey(AuthenticationMethod.Crc, "", "s1", "s2");
+        Start(cluster);
+
+        cluster["s1"].SendConfidential("s2", "key");
+        cluster.Run(Second);
+
+        Assert.Empty(cluster["s2"].Heard);
+    }
+
+    // With crc nothing is encrypted: that case shows that the eavesdropper finds each canary.
+    [Theory]
+    [InlineData(AuthenticationMethod.Sha256, false)]
+    [InlineData(AuthenticationMethod.Md5, false)]
+    [InlineData(AuthenticationMethod.Crc, true)]
+    public void CanariesInEveryKindOfMessage_Arrive_AndAreNotOnTheWire(AuthenticationMethod method, bool isVisible)
+    {
+        var cluster = WithKey(method, method == AuthenticationMethod.Crc ? "" : Strong, "s1", "s2");
+        var wire = new Eavesdropper(cluster);
+        cluster.LosesEvery = 9;
+        PlantInDocument(cluster, "canary-document");
+        Start(cluster);
+        var filler = string.Concat(Enumerable.Range(0, 4000).Select(static number => $"{number} "));
+
+        cluster["s1"].Tell("s2", "users", "canary-short");
+        cluster["s1"].Tell(null, "users", $"{filler[..3000]}canary-pieces");
+        cluster["s1"].Tell(null, "users", $"{filler}canary-packed");
+        cluster["s2"].See(ScenarioCluster.Proxy, "", "canary-report");
+        cluster["s2"].Misses(ScenarioCluster.Proxy, WaitMessages.WaitForDevice("canary-event"));
+        cluster["s2"].Ask(new OperatorCommand
+        {
+            Id = "1", Kind = CommandKind.Standby, Node = "s2", Actor = "anna", Reason = "canary-command",
+        });
+        cluster.Run(3 * Second);
+
+        Assert.Equal(cluster["s1"].History.Current!.Hash, cluster["s2"].History.Current!.Hash);
+        Assert.Equal(3, cluster["s2"].Heard.Count(text => text.Contains("canary")));
+        var seenByS1 = cluster["s1"].Snapshot;
+        Assert.Equal("canary-report", seenByS1.Groups[0].Resources[1].Nodes[1].Configuration!.Problem);
+        Assert.Equal("canary-command", seenByS1.Operations[0].Reason);
+        Assert.Contains(cluster["s1"].EventsOfOthers, seen => seen.Sentence.Contains("canary-event"));
+        Assert.Contains("NS_rexmit", wire.Types);
+        Assert.All(["document", "short", "pieces", "packed", "report", "event", "command"],
+            kind => Assert.Equal(isVisible, wire.HasSeen($"canary-{kind}")));
+        Assert.Equal(isVisible, wire.Types.Any(IsClearText));
+    }
+
+    [Theory]
+    [InlineData(AuthenticationMethod.Crc, "", 1)]
+    [InlineData(AuthenticationMethod.Md5, "Hello!", 1)]
+    [InlineData(AuthenticationMethod.Sha1, "HeartbeatLabKey", 1)]
+    [InlineData(AuthenticationMethod.Sha256, "abababababababababababababababab", 1)]
+    [InlineData(AuthenticationMethod.Sha1, "d41d8cd98f00b204e9800998ecf8427e", 1)]
+    [InlineData(AuthenticationMethod.Sha1, Strong, 0)]
+    public void WeakKey_IsAWarningOfTheSnapshot(AuthenticationMethod method, string secret, int warnings)
+    {
+        var cluster = WithKey(method, secret, "s1", "s2");
+        var wire = new Eavesdropper(cluster);
+        Start(cluster);
+
+        Assert.Equal(warnings, cluster["s1"].Snapshot.Warnings.Length);
+        Assert.Equal(secret.Length == 0, wire.Types.Any(IsClearText));
+    }
+
+    [Theory]
+    [InlineData("s1", "s2")]
+    [InlineData("s2", "s1")]
+    public void NodeIsUpgradedAndDowngraded_ItStaysAMember_AndEncryptionFollows(string changing, string newer)
+    {
+        var cluster = Mixed("s1", "s2");
+        older.Add(changing);
+        Start(cluster);
+        foreach (var isOlder in (bool[])[true, false, true])
+        {
+            if (isOlder ? older.Add(changing) : older.Remove(changing)) Restart(cluster, changing);
+            var wire = new Eavesdropper(cluster);
+            cluster[changing].Heard.Clear();
+
+            cluster[newer].Tell(null, "users", "canary");
+            cluster.Run(Second);
+
+            Assert.Single(cluster[changing].Heard);
+            Assert.Equal(isOlder, wire.HasSeen("canary"));
+            Assert.Equal(isOlder ? 1 : 0, cluster[newer].Snapshot.Warnings.Count(text => text.Contains(changing)));
+            Assert.Equal(["s1"], cluster.HoldersOf(ScenarioCluster.Proxy));
+        }
+    }
+
+    [Fact]
+    public void OneOfThreeIsOlder_MessagesBetweenTheOtherTwoAreEncrypted_AndAllAreOnceItHasLeft()
+    {
+        var cluster = Mixed("s1", "s2", "s3");
+        older.Add("s3");
+        var wire = new Eavesdropper(cluster);
+        Start(cluster);
+
+        cluster["s1"].Tell("s2", "users", "canary-direct");
+        cluster["s3"].Stop();
+        cluster.Run(Second);
+        cluster["s1"].Tell(null, "users", "canary-all");
+        cluster.Run(Second);
+
+        Assert.Equal(2, cluster["s2"].Heard.Count);
+        Assert.False(wire.HasSeen("canary"));
+        Assert.Empty(cluster["s1"].Snapshot.Warnings);
+    }
+
+    [Fact]
+    public void ThirdNodeWasNeverHeard_NothingIsSentInClearText()
+    {
+        var cluster = Mixed("s1", "s2", "s3");
+        var wire = new Eavesdropper(cluster);
+        cluster["s1"].Start();
+        cluster["s2"].Start();
+        cluster.RunUntil(() => cluster["s1"].Runs(ScenarioCluster.Proxy), Long);
+
+        Assert.Contains("ha_enc_report", wire.Types);
+        Assert.DoesNotContain(wire.Types, IsClearText);
+    }
+
+    [Fact]
+    public void StatusesOfBeforeTheUpgradeAreReplayed_EncryptionStaysOn()
+    {
+        var cluster = Mixed("s1", "s2");
+        older.Add("s2");
+        var recorded = new List<byte[]>();
+        cluster.Overhears = (from, datagram) => recorded.AddRange(from == "s2" ? [Rewrite(datagram, true)] : []);
+        Start(cluster);
+        foreach (var name in cluster.Names) cluster[name].PowerOff();
+        var wire = new Eavesdropper(cluster);
+
+        cluster["s1"].Start();
+        foreach (var datagram in recorded)
+        {
+            cluster["s1"].Receive(datagram);
+            cluster["s1"].Tell(null, "users", "canary");
+            cluster.Run(TimeSpan.FromMilliseconds(10));
+        }
+
+        Assert.Contains("ha_enc_side", wire.Types);
+        Assert.DoesNotContain(wire.Types, IsClearText);
+    }
+
+    [Theory]
+    [InlineData(AuthenticationMethod.Sha256, Strong + "0")]
+    [InlineData(AuthenticationMethod.Md5, "Hello!")]
+    public void KeyIsRenewedNodeByNode_MessagesArriveEncryptedAtEveryStep(AuthenticationMethod method, string secret)
+    {
+        var cluster = WithKey(method, secret, "s1", "s2");
+        var wire = new Eavesdropper(cluster);
+        Start(cluster);
+        var old = cluster["s1"].Keys.Active;
+        var renewed = new AuthenticationKey(2, AuthenticationMethod.Sha256, Encoding.ASCII.GetBytes(Strong));
+
+        foreach (var keys in (AuthenticationKeys[])[new(1, [old, renewed]), new(2, [old, renewed]), new(2, [renewed])])
+        {
+            foreach (var changing in cluster.Names)
+            {
+                cluster[changing].Keys = keys;
+                Restart(cluster, changing);
+                foreach (var name in cluster.Names) cluster[name].Tell(null, "users", "canary");
+                cluster.Run(Second / 10);
+            }
+        }
+
+        Assert.All(cluster.Names, name => Assert.Equal(6, cluster[name].Heard.Count));
+        Assert.DoesNotContain(wire.Types, IsClearText);
+        Assert.Empty(cluster["s1"].Snapshot.Warnings);
+    }
+
+    private static bool IsClearText(string type) =>
+        type.StartsWith("ha_") && !type.StartsWith("ha_enc_") && type is not ("ha_view" or "ha_viewack" or "ha_ask");
+
+    private static ScenarioCluster WithKey(AuthenticationMethod method, string secret, params string[] names)
+    {
+        var cluster = new ScenarioCluster(names: names);
+        foreach (var name in names)
+            cluster[name].Keys = new(1, [new AuthenticationKey(1, method, Encoding.ASCII.GetBytes(secret))]);
+        return cluster;
+    }
+
+    private ScenarioCluster Mixed(params string[] names)
+    {
+        var cluster = WithKey(AuthenticationMethod.Sha256, Strong, names);
+        cluster.Line = (from, datagram) =>
+        {
+            foreach (var to in names.Where(name => name != from))
+            {
+                var arrives = Rewrite(datagram, older.Contains(from), older.Contains(to));
+                cluster.At(cluster.Now + TimeSpan.FromMilliseconds(1),
+                    () => cluster[to].Receive(arrives, cluster[from].Address));
+            }
+        };
+        return cluster;
+    }
+
+    // An older node announces protocol 2, and does not know the types of encrypted messages.
+    private static byte[] Rewrite(byte[] datagram, bool fromOlder, bool toOlder = false)
+    {
+        AuthenticationKeys keys = new(1, [new(1, AuthenticationMethod.Sha256, Encoding.ASCII.GetBytes(Strong))]);
+        Assert.Equal(DecodeResult.Ok, new MessageDecoder(keys).TryDecode(datagram, out var message));
+        var encoder = new MessageEncoder(keys, innerAuth: false);
+        foreach (var field in message)
+        {
+            if (fromOlder && field.Name.SequenceEqual("hap"u8)) encoder.Add(field.Name, "2");
+            else if (toOlder && field.Value.StartsWith("ha_enc_"u8)) encoder.Add(field.Name, "unknown");
+            else if (!field.Name.SequenceEqual(FieldNames.Authentication)) encoder.Add(field);
+        }
+
+        return encoder.Finish().ToArray();
+    }
+
+    private static void PlantInDocument(ScenarioCluster cluster, string canary)
+    {
+        var history = cluster["s1"].History;
+        var document = history.Current!.Document;
+        var database = new ConfiguredResource
+        {
+            Id = "database", Type = "ocf:heartbeat:anything",
+            Parameters = ImmutableSortedDictionary<string, string>.Empty.Add("password", canary),
+        };
+        cluster["s1"].History = history.Adopt(
+            history.Next(document with { Resources = [.. document.Resources, database] }), "anna",
+            cluster.Clock.Wall, "");
+    }
+
+    private static void Start(ScenarioCluster cluster)
+    {
+        cluster.StartAll();
+        cluster.RunUntil(() => cluster["s1"].Runs(ScenarioCluster.Proxy), Long);
+        AwaitAll(cluster);
+    }
+
+    private static void Restart(ScenarioCluster cluster, string name)
+    {
+        cluster[name].KillAgent();
+        cluster[name].Start();
+        AwaitAll(cluster);
+    }
+
+    private static void AwaitAll(ScenarioCluster cluster)
+    {
+        cluster.Run(2 * Second);
+        Assert.All(cluster.Names,
+            name => Assert.Equal(cluster.Names.Length, cluster[name].Snapshot.View?.Members.Length));
+    }
+}

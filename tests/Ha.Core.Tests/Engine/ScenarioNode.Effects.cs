@@ -1,0 +1,182 @@
+using Ha.Core.Contracts;
+using Ha.Core.Effects;
+using Ha.Core.Engine.Shared;
+using Ha.Core.Inputs;
+
+namespace Ha.Core.Tests.Engine;
+
+/// <content>What the agent would do: each effect is carried out, and whatever can fail answers with an input.</content>
+internal sealed partial class ScenarioNode
+{
+    private void CarryOut(ClusterEffect effect, List<OperationCompleted> followUps)
+    {
+        if (effect is AppendEvent appended) Appended(appended.Event);
+        switch (effect)
+        {
+            case SendDatagram send:
+                Carried.Add(TypeOf(send.Datagram.Span));
+                cluster.Deliver(Machine, send.Datagram.ToArray());
+                break;
+            case RunOperation run:
+                Perform(run, followUps);
+                break;
+            case RunCheck look:
+                Look(look);
+                break;
+            case AppendEvent append when append.Event.Node == Name:
+                Events.Add(append.Event);
+                cluster.Story.AppendLine($"{cluster.Now} {Machine} {append.Event.Kind}: {append.Event.Sentence}");
+                if (append.Event.Data.TryGetValue("plan", out var plan)) cluster.Story.Append(plan);
+                break;
+            case AppendEvent append:
+                EventsOfOthers.Add(append.Event);
+                break;
+            case SideMessageReceived told:
+                Heard.Add($"{told.Peer} {told.Topic}: {told.Text}");
+                break;
+            case AnswerCommand answer:
+                LastAnswer = answer.Answer;
+                break;
+            case RenewAuthority renewal:
+                AuthorityUntil = renewal.Until;
+                break;
+            case RememberFullView:
+                seenFullView = true;
+                break;
+            case GuardAddresses guard:
+                Guarded = guard.Resources;
+                break;
+            case FenceNode fence:
+                Fencings.Add(fence);
+                Fence(fence);
+                break;
+            case AskArbiter ask:
+                var asked = (engine, life);
+                var problem = cluster.ArbiterProblem(Name);
+                var grant = problem is null ? cluster.Arbiter(Name, ask.Want) : ArbiterGrant.Unknown;
+                var holder = cluster.Names.FirstOrDefault(one => grant != ArbiterGrant.Unknown
+                    && one == Name == (grant == ArbiterGrant.Mine));
+                cluster.At(cluster.Now + TimeSpan.FromMilliseconds(2), () =>
+                {
+                    if ((engine, life) == asked)
+                    {
+                        Step(new ArbiterAnswered
+                        {
+                            Number = ask.Number, Grant = grant, Lease = Lease, Epoch = 1, Problem = problem,
+                            Holder = holder,
+                        });
+                    }
+                });
+                break;
+            case ReadDocument document:
+                var reader = (engine, life);
+                cluster.At(cluster.Now + TimeSpan.FromMilliseconds(20), () =>
+                {
+                    if ((engine, life) == reader) Step(document.Read());
+                });
+                break;
+            case StoreConfiguration store:
+                History = store.History;
+                break;
+            case StoreIntents store:
+                Intents = store.Intents;
+                break;
+            case ApplyServerIntents apply:
+                Applied.Add((cluster.Now, apply.Resource, apply.Intents));
+                break;
+            case Halt halt:
+                Halted = halt;
+                engine = null;
+                life++;
+                break;
+            default:
+                throw new InvalidOperationException(effect.GetType().Name);
+        }
+    }
+
+    // A device works in half a second, or says that it does not.
+    private void Fence(FenceNode fence)
+    {
+        var asked = (engine, life);
+        cluster.At(cluster.Now + TimeSpan.FromMilliseconds(500), () =>
+        {
+            var outcome = cluster.FenceFate(Name, fence);
+            if (outcome == FenceOutcome.Succeeded && !cluster.DevicesLie) cluster[fence.Target].PowerOff();
+            if ((engine, life) != asked) return;
+            Step(new FenceCompleted
+            {
+                Number = fence.Number, Outcome = outcome, Output = "", Duration = TimeSpan.FromMilliseconds(500),
+            });
+        });
+    }
+
+    private void Look(RunCheck look)
+    {
+        Looks.Add((cluster.Now, look.Check.Id));
+        var startedIn = life;
+        var took = TimeSpan.FromMilliseconds(5);
+        cluster.At(cluster.Now + took, () =>
+        {
+            if (life != startedIn) return;
+            var trouble = Trouble(look);
+            Step(new CheckCompleted
+            {
+                Number = look.Number, IsGood = trouble is null, Output = trouble ?? "ok", Duration = took,
+            });
+        });
+    }
+
+    private void Perform(RunOperation run, List<OperationCompleted> followUps)
+    {
+        Operations.Add((cluster.Now, $"{run.Kind} {run.Resource.Id}"));
+        if (run.Counterpart is { } other) Counterparts.Add($"{run.Kind} {run.Resource.Id}: {other}");
+        Carried.Add($"{run.Kind} {run.Resource.Id}");
+        var leavesClients = Clients > 0 && run is { Kind: OperationKind.Stop, Counterpart: not null };
+        var inline = run.Resource.IsVip && !leavesClients;
+        var fate = Fate(run);
+        var took = inline
+            ? TimeSpan.Zero
+            : Takes(run) is { } asked ? asked
+            : fate == OperationOutcome.TimedOut ? run.Timeout : TimeSpan.FromMilliseconds(20);
+        if (inline)
+        {
+            followUps.Add(Conclude(run, fate, took));
+            return;
+        }
+
+        var startedIn = life;
+        cluster.At(cluster.Now + took, () =>
+        {
+            var done = Conclude(run, fate, took);
+            if (life != startedIn) return;
+            if (leavesClients) Serves(run.Resource.Id, Clients);
+            Step(done);
+        });
+    }
+
+    private OperationCompleted Conclude(RunOperation run, OperationOutcome? fate, TimeSpan took)
+    {
+        if (Lacks(run) is { } missing)
+        {
+            return new OperationCompleted
+            {
+                Number = run.Number, Outcome = OperationOutcome.Failed, Output = "",
+                Duration = took, WaitsFor = missing,
+            };
+        }
+
+        var outcome = fate ?? OperationOutcome.Succeeded;
+        if (outcome == OperationOutcome.Succeeded)
+        {
+            // An OCF agent may keep its state under the id of the resource.
+            if (run.FormerId.Length > 0 && run.Resource.Class != "ocf" && running.Remove(run.FormerId))
+                running.Add(run.Resource.Id);
+            if (run.Kind == OperationKind.Start) running.Add(run.Resource.Id);
+            if (run.Kind == OperationKind.Stop) running.Remove(run.Resource.Id);
+            if (run.Kind is OperationKind.Probe or OperationKind.Monitor && !running.Contains(run.Resource.Id))
+                outcome = OperationOutcome.NotRunning;
+        }
+
+        return new OperationCompleted { Number = run.Number, Outcome = outcome, Output = "", Duration = took };
+    }
+}

@@ -1,0 +1,140 @@
+using Ha.Lab;
+using Ha.Lab.Clusters;
+using Ha.Lab.Hosts;
+using Ha.Lab.LoadBalancing;
+
+namespace Ha.Packages.Tests;
+
+/// <summary>Fresh servers, and what an operator does with them.</summary>
+public abstract class PackageScenario : IDisposable
+{
+    protected static readonly TimeSpan Soon = TimeSpan.FromSeconds(90);
+
+    // web1 and web2 are the same web server; the header X-Server names the one that HAProxy chose.
+    protected const string Website = """
+
+        frontend www
+            bind *:80
+            http-response set-header X-Served-By %[hostname]
+            default_backend web
+
+        backend web
+            http-response set-header X-Server %s
+            server web1 192.168.1.2:80 check
+            server web2 192.168.1.2:80 check
+
+        """;
+
+    protected PackageScenario(int nodes = 2)
+    {
+        Lab = new Laboratory(new Dictionary<string, string>(Server.Folders)
+        {
+            // What released versions have stored, their programs, and the .NET that these need.
+            ["releases"] = Path.Combine(AppContext.BaseDirectory, "releases"),
+            ["released"] = Directory.CreateDirectory(Path.Combine(Programs.RepositoryRoot, "artifacts", "releases"))
+                .FullName,
+            ["dotnet"] = Command.DotnetRoot,
+        }, nodes);
+        S1 = new Server(Lab.S1);
+        S2 = new Server(Lab.S2);
+    }
+
+    protected Laboratory Lab { get; }
+
+    protected Server S1 { get; }
+
+    protected Server S2 { get; }
+
+    public void Dispose()
+    {
+        Lab.Dispose();
+        GC.SuppressFinalize(this);
+    }
+
+    /// <summary>Both run, with HAProxy installed as Debian does it: started, and enabled at boot.</summary>
+    protected void BootBoth()
+    {
+        Parallel.Invoke(S1.Boot, S2.Boot);
+        foreach (var server in (Server[])[S1, S2])
+        {
+            server.Host.Write("/etc/haproxy/haproxy.cfg", ClusterFiles.Reference("node/etc/haproxy/haproxy.cfg"));
+            server.Run("systemctl", "enable", "--now", "--quiet", "haproxy");
+        }
+    }
+
+    /// <summary>Builds the cluster of the README, with Debian's haproxy.cfg and a website in it. s1 serves.</summary>
+    /// <returns>The output of the first server's setup.</returns>
+    protected string SetUpCluster()
+    {
+        Parallel.Invoke(S1.Boot, S2.Boot);
+        foreach (var server in (Server[])[S1, S2])
+        {
+            server.Host.Write("/etc/haproxy/haproxy.cfg", server.Host.Read("/etc/haproxy/haproxy.cfg") + Website);
+            server.Run("systemctl", "enable", "--quiet", "haproxy");
+            server.Run("systemctl", "restart", "haproxy");
+        }
+
+        var output = FollowReadme();
+        WaitUntilServedBy(S1);
+        return output;
+    }
+
+    protected void WaitForDashboards()
+    {
+        foreach (var node in Lab.Nodes)
+        {
+            SiteResponse.WaitFor(Lab, $"https://{node.Address}:8443/health/ready", static _ => true, "--insecure");
+            SiteResponse.WaitFor(Lab, $"https://{node.Address}:8080/sign-in", static _ => true, "--insecure");
+        }
+    }
+
+    /// <summary>Waits for a condition. The pause keeps a condition that runs a program from taking a core.</summary>
+    protected static void Eventually(Func<bool> condition, Func<string> otherwise) => LabClock.WaitUntil(() =>
+    {
+        if (condition()) return true;
+        LabClock.Pause(TimeSpan.FromMilliseconds(100));
+        return false;
+    }, Soon, otherwise);
+
+    /// <summary>Types what the README says of two servers: document and product cannot part.</summary>
+    /// <returns>What the first server's setup said.</returns>
+    protected string FollowReadme()
+    {
+        // Where an operator has put the package.
+        var install = $"cd /run/lab/packages; {ReadmeCommands[0]}";
+        Parallel.Invoke(() => S1.Shell(install), () => S2.Shell(install));
+        Assert.Equal("inactive\ninactive\ninactive\n",
+            S1.Try("systemctl", "is-active", "ha-agent", "ha-api", "ha-web").Output);
+        return SetUpAsTheReadmeSays();
+    }
+
+    /// <summary>The README's step after the installation.</summary>
+    protected string SetUpAsTheReadmeSays()
+    {
+        using var setup = S1.Start("bash", "-c", ReadmeCommands[1]);
+        return S2.Join(setup);
+    }
+
+    private static string[] ReadmeCommands => File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "README.md"))
+        .Split("**Two servers in five minutes.**")[1].Split("```\n")[1].Trim().Split('\n');
+
+    /// <summary>The same, asked for step by step on a terminal.</summary>
+    protected string SetUpBothByAnswers(string answers = "s2\n\n192.168.1.100/24\nhaproxy\n")
+    {
+        using var terminal = S1.Start("script", "--quiet", "--return", "--command", "ha-agent setup", "/dev/null");
+        terminal.StandardInput.Write(answers);
+        terminal.StandardInput.Flush();
+        return S2.Join(terminal);
+    }
+
+    /// <summary>Who answers on the virtual address; empty: nobody.</summary>
+    protected string ServedBy()
+    {
+        var answer = Lab.Client.Try("curl", "-s", "-m", "1", "-o", "/dev/null", "-w", "%header{x-served-by}",
+            $"http://{Laboratory.VirtualAddress}/");
+        return answer.ExitCode == 0 ? answer.Output : "";
+    }
+
+    protected void WaitUntilServedBy(Server server) => LabClock.WaitUntil(() => ServedBy() == server.Host.Name, Soon,
+        () => $"{server.Host.Name} does not serve: {server.Try("ha-agent", "status").Output}");
+}
