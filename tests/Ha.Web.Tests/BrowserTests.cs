@@ -148,9 +148,10 @@ public sealed class BrowserTests(Browser browser, DashboardSite site) : Dashboar
         await Assertions.Expect(page.Locator("#outcome")).ToContainTextAsync("s1 is in standby. Completed in 0.1 s.");
     }
 
-    // Escape, and Enter on the button that has the focus again: the page heard the second before the first.
+    // After Escape and Enter, the server can receive the click before the dialog's close event.
     [Fact]
-    public async Task DialogAskedForAgainBeforeItsEndWasTold_StaysOpen()
+    [Trait(Category.Name, Category.Smoke)]
+    public async Task DialogReopenedBeforeItsCloseEvent_StaysOpen()
     {
         Answer(_ => FakeApi.Accepted(
             SampleCluster.Operation("op-1", CommandState.Running, DateTimeOffset.UtcNow)));

@@ -172,7 +172,8 @@ public sealed partial class LivePage
 
     private void Ask(CommandPlan plan)
     {
-        this.plan = plan;
+        // The dialog opens once for each instance, and a button can pass the same plan twice.
+        this.plan = plan with { };
         fault = null;
         nextFocus = null;
     }
