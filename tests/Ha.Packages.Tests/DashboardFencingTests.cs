@@ -1,5 +1,6 @@
 using Ha.Lab;
 using Ha.Lab.Hosts;
+using Ha.Tests;
 using Microsoft.Playwright;
 using Xunit.Abstractions;
 using static Microsoft.Playwright.Assertions;
@@ -103,7 +104,7 @@ public sealed class DashboardFencingTests(ITestOutputHelper output) : PackageSce
     private static async Task CommandAsync(IPage page, string node, string button)
     {
         await page.ClickAsync("nav.pages a[href=nodes]");
-        await page.WaitForURLAsync("**/nodes");
+        await page.AssertUrlAsync("/nodes$");
         await page.Locator($"section[aria-labelledby=node-{node}]")
             .GetByRole(AriaRole.Button, new() { Name = button }).ClickAsync();
         await page.FillAsync("#confirm-reason", "test");

@@ -1,3 +1,4 @@
+using Ha.Tests;
 using Microsoft.Playwright;
 
 namespace Ha.Web.Tests;
@@ -298,7 +299,7 @@ public sealed class BrowserTests(Browser browser, DashboardSite site) : Dashboar
         await page.AssertFitsPhoneAsync();
         await page.TakePicturesAsync("menu");
         await link.ClickAsync();
-        await page.WaitForURLAsync("**/nodes");
+        await page.AssertUrlAsync("/nodes$");
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using Ha.Tests;
 using Ha.Web.Model;
 using static Ha.Web.Model.ConfigurationTree;
 using static Ha.Web.Tests.SampleConfigurations;
@@ -27,7 +28,7 @@ public sealed class ConfigurationFormTests(Browser browser, DashboardSite site) 
 
         Assert.Equal("configure \"2.0\" shop", Assert.Single(Commands).What);
         Assert.Equal(ClassicAddress, Assert.Single(Valid(sent).Colocations).With);
-        await Page.WaitForURLAsync("**/configuration");
+        await Page.AssertUrlAsync("/configuration$");
     }
 
     [Fact]

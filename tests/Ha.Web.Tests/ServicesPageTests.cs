@@ -1,3 +1,4 @@
+using Ha.Tests;
 using static Ha.Web.Tests.SampleLoadBalancer;
 
 namespace Ha.Web.Tests;
@@ -33,7 +34,7 @@ public sealed class ServicesPageTests(Browser browser, DashboardSite site) : Loa
         Assert.Equal("192.168.1.101:443", Assert.Single(service.Listen));
         Assert.Equal(["10.0.0.11:80", "10.0.0.12:80"], service.Servers.Select(server => server.Address));
         Assert.True(service.RedirectToHttps);
-        await Page.WaitForURLAsync("**/services");
+        await Page.AssertUrlAsync("/services$");
     }
 
     [Fact]

@@ -95,7 +95,7 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime, IAsyncDisposa
 
         await provider.KillAsync();
         await guest.GetByRole(AriaRole.Link, new() { Name = "Continue with" }).ClickAsync();
-        await guest.WaitForURLAsync("**failure=Unavailable**");
+        await guest.AssertUrlAsync("failure=Unavailable");
         await SignInAsync(guest, Password);
         await Expect(guest.Locator(".account")).ToContainTextAsync("anna · Administrator");
         await olga.GotoAsync("/");
@@ -104,7 +104,7 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime, IAsyncDisposa
 
         await PressAsync(admin, "Configure");
         await ConfirmAsync(admin, "Turn off");
-        await olga.WaitForURLAsync("**/sign-in**");
+        await olga.AssertUrlAsync("/sign-in");
     }
 
     [Fact]
@@ -145,7 +145,7 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime, IAsyncDisposa
         await page.GetByLabel("New password", new() { Exact = true }).FillAsync(Password + "!");
         await page.GetByLabel("Repeat the new password").FillAsync(Password + "!");
         await PressAsync(page, "Change password");
-        await other.WaitForURLAsync("**/sign-in**");
+        await other.AssertUrlAsync("/sign-in");
         await page.GetByLabel("Your password").FillAsync(Password + "!");
         await PressAsync(page, "Turn off");
         await Expect(page.Locator(".qr-code")).ToBeVisibleAsync();

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Ha.Tests;
 using Microsoft.Playwright;
 
 namespace Ha.Web.Tests;
@@ -33,7 +34,7 @@ public sealed class StatisticsPageTests(Browser browser, DashboardSite site) : D
         await Page.SelectOptionAsync("#statistics-subject", "service:shop");
         await Page.SelectOptionAsync("#statistics-server", Server);
         await Page.ClickAsync(".chart-filters a:text-is('30d')");
-        await Page.WaitForURLAsync(static url => url.EndsWith("range=30d", StringComparison.Ordinal));
+        await Page.AssertUrlAsync("range=30d$");
 
         await Page.ReloadAsync();
 

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 
 namespace Ha.Tests;
@@ -17,4 +18,11 @@ internal static class Chromium
                 "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage",
             ],
         });
+
+    /// <summary>Polls, because <c>WaitForURLAsync</c> can miss a navigation that happens while it subscribes.</summary>
+    public static async Task AssertUrlAsync(this IPage page, string pattern)
+    {
+        await Assertions.Expect(page).ToHaveURLAsync(new Regex(pattern));
+        await page.WaitForLoadStateAsync();
+    }
 }
