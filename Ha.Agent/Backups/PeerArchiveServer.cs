@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 
 namespace Ha.Agent.Backups;
 

@@ -6,7 +6,7 @@ using Ha.Agent.Netlink;
 using Ha.Agent.Vips;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 using Ha.Core.Time;
 

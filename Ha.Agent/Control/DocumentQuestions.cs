@@ -6,7 +6,7 @@ using Ha.Agent.Resources;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Reading;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Findings;
 
 namespace Ha.Agent.Control;

@@ -17,7 +17,7 @@ using Ha.Agent.State;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Time;
 
 namespace Ha.Agent.Daemon;

@@ -6,7 +6,7 @@ using Ha.Agent.Service;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Drills;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 
 namespace Ha.Agent.Drills;
 

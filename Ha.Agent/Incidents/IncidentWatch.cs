@@ -4,7 +4,7 @@ using System.Text.Json;
 using Ha.Agent.Connectivity;
 using Ha.Agent.Loop;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Incidents;
 using Ha.Core.Inputs;
 

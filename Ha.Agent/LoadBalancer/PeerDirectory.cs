@@ -4,7 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ha.Core.ClusterConfiguration.LoadBalancer;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 
 namespace Ha.Agent.LoadBalancer;
 

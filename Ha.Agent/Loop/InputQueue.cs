@@ -1,5 +1,5 @@
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 using Microsoft.Win32.SafeHandles;
 

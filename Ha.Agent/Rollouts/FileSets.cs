@@ -4,7 +4,7 @@ using Ha.Agent.Files;
 using Ha.Agent.Loop;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 using Ha.Core.Text;
 using Ha.Core.Time;

@@ -3,7 +3,7 @@ using System.Net;
 using Ha.Agent.Haproxy;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 using Ha.Core.Resources;
 using Ha.Core.Verdict;

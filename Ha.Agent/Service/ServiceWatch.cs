@@ -7,7 +7,7 @@ using Ha.Agent.Loop;
 using Ha.Agent.Programs;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 
 namespace Ha.Agent.Service;

@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Agent.Loop;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 using Ha.Core.Time;
 

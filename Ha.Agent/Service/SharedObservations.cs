@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 using Ha.Agent.Loop;
 using Ha.Agent.Vips;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 using Ha.Core.Time;
 

@@ -93,4 +93,14 @@ public sealed record EngineOptions
     /// large clusters on small ones, of which it can run thousands.
     /// </summary>
     public int MinResources { get; init; }
+
+    /// <summary>The interval at which an unanswered message is sent again.</summary>
+    internal TimeSpan RepeatPause => new(Math.Min(Keepalive.Ticks, TimeSpan.TicksPerSecond / 2));
+
+    /// <summary>The silence after which heartbeats are sent more often.</summary>
+    internal TimeSpan ToleranceOf(TimeSpan deadtime)
+    {
+        var (one, part) = (Keepalive * 5 / 4, deadtime * 3 / 8);
+        return one > part ? one : part;
+    }
 }

@@ -63,7 +63,7 @@ internal static class ClusterProtocol
     /// <summary>Whole messages only, and the first kinds of events.</summary>
     public const int Whole = 1;
 
-    /// <summary>Long messages in pieces (<see cref="Engine.Shared.MessageSender"/>), and kinds of events that it does
+    /// <summary>Long messages in pieces (<c>MessageSender</c>), and kinds of events that it does
     /// not know.
     /// </summary>
     public const int Pieces = 2;
@@ -170,7 +170,7 @@ internal sealed record OrderedAction(
 internal sealed record CommandMessage(
     string OperationId, OperatorCommand Command, DateTimeOffset RequestedAt, string? DocumentHash = null);
 
-/// <summary>The content of a <see cref="Engine.Shared.SendSideMessage"/>.</summary>
+/// <summary>The content of a <c>SendSideMessage</c>.</summary>
 internal sealed record SideMessage(string Topic, string Text);
 
 /// <summary>Which piece of a configuration the message carries.</summary>

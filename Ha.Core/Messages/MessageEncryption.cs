@@ -60,7 +60,7 @@ internal sealed class MessageEncryption(AuthenticationKeys keys)
     /// <param name="message">An authentic message.</param>
     /// <param name="signedWith">The key of its signature. During a key change that is not the active one.</param>
     /// <param name="plain">The message inside, without control fields; valid until the next call.</param>
-    public bool TryDecrypt(in HeartbeatMessage message, AuthenticationKey signedWith, out HeartbeatMessage plain)
+    public bool TryDecrypt(scoped in HeartbeatMessage message, AuthenticationKey signedWith, out HeartbeatMessage plain)
     {
         plain = default;
         message.TryGetHex(ClusterFields.PlainLength, out var plainLength);

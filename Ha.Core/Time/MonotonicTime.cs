@@ -49,4 +49,12 @@ public readonly record struct MonotonicTime(long Microseconds) : IComparable<Mon
     /// <summary>Seconds with microseconds, for traces.</summary>
     public override string ToString() =>
         this == Never ? "never" : $"{Microseconds / 1_000_000}.{Microseconds % 1_000_000:D6}";
+
+    /// <summary>The earliest of several times.</summary>
+    public static MonotonicTime Min(params ReadOnlySpan<MonotonicTime> times)
+    {
+        var earliest = Never;
+        foreach (var time in times) earliest = Min(earliest, time);
+        return earliest;
+    }
 }

@@ -7,7 +7,7 @@ using Ha.Agent.Loop;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.HeartbeatFiles;
 using Ha.Core.Inputs;
 using Ha.Core.Time;

@@ -9,7 +9,7 @@ using Ha.Agent.Service;
 using Ha.Agent.Tests.Service;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 using Ha.Core.Verdict;
 using static Ha.Agent.Tests.Service.HaproxySamples;

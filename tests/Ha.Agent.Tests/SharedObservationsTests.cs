@@ -4,7 +4,7 @@ using Ha.Agent.Service;
 using Ha.Agent.Tests.Resources;
 using Ha.Agent.Vips;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 using Ha.Core.Time;
 

@@ -13,17 +13,6 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("Ha.Co
         "Drills", "Incidents",
     ];
 
-    protected override IReadOnlyList<string> WideConstructors =>
-    [
-        // These collect from, or dispatch to, most parts of the engine.
-        "EngineTimers", "ReportWriter", "ReportReader", "SnapshotReader", "PacketReceiver", "Commands",
-        "KnownCluster",
-        // These reference the engine's parts one by one, because no component groups them.
-        "NodeLifecycle", "PeerWatch", "Coordinator", "ConfigurationReplication", "FencingDriver", "ViewChanges",
-        "TransitionDriver", "Authority", "Orders", "StepDown", "Reachability", "Pauses", "NodeIdentity",
-        "HeartbeatSharing", "Submissions", "CommandTracker",
-    ];
-
     [Fact]
     public void Subfolders_FormNoCycle()
     {

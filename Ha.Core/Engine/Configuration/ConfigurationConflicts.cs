@@ -2,9 +2,8 @@ using Ha.Core.Catalog;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Versions;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Decisions;
-using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 using Ha.Core.Membership;
 
@@ -15,8 +14,8 @@ namespace Ha.Core.Engine.Configuration;
 /// nodes' files differ.
 /// </summary>
 /// <remarks>The replication calls <see cref="Evaluate"/> after each report.</remarks>
-internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep step, PeerTable peers,
-    MessageSender sender, EventLog events, ViewAgreement views, KnownCluster cluster)
+internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep step, NodeTable nodes,
+    MessageSender sender, EventLog events)
 {
     /// <summary>The version derived from haresources. Every submitted version supersedes it.</summary>
     public static readonly ConfigurationVersion Imported = new(1, 0);
@@ -36,7 +35,7 @@ internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep s
         List<(string Node, ConfigurationOffer Offer)> known, (string Node, ConfigurationOffer Offer) newest)
     {
         var found = Find(known, newest);
-        if (found is not null && cluster.HaveAllReports()) informedView = views.Current;
+        if (found is not null && nodes.HaveAllReports()) informedView = nodes.View;
         if (found?.IsSameAs(Current) ?? Current is null) return;
         var (before, wasOfFiles) = (Current, IsOfFiles);
         Current = found;
@@ -46,13 +45,13 @@ internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep s
         if (found is not null)
         {
             // Differing files are reported by the node that borrows a configuration, which knows the differences.
-            if (!views.IsCoordinator) return;
+            if (!nodes.IsCoordinator) return;
             if (!IsOfFiles)
                 events.Emit(EventKind.ConfigurationConflict, EventSeverity.Critical, "configuration", found.Message);
             else if (sender.AnyOlder)
                 events.Emit(EventKind.FilesDiffer, EventSeverity.Warning, "configuration", found.Message);
         }
-        else if (before is not null && views.IsFirstOf(informedView))
+        else if (before is not null && nodes.IsFirstOf(informedView))
         {
             events.Emit(wasOfFiles ? EventKind.FilesAgree : EventKind.ConfigurationAgreed, EventSeverity.Info,
                 "configuration", ReplicationMessages.ReplicationAgreed());
@@ -62,8 +61,8 @@ internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep s
     // A cluster.json that setup or an operator wrote has version 1.0 as well.
     private bool IsImported(string node, ConfigurationAncestor has)
     {
-        var actor = node == options.LocalNode ? options.History.Current?.Actor
-            : peers.FirstOrDefault(peer => peer.Name == node) is { } other
+        var actor = node == nodes.LocalName ? options.History.Current?.Actor
+            : nodes.Peers.FirstOrDefault(peer => peer.Name == node) is { } other
                 ? (other.Report ?? other.Past.Report)?.Origin?.Actor : null;
         return has.Version <= Imported && actor is null or ConfigurationRecord.ImportActor;
     }

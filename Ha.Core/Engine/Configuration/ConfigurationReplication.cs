@@ -4,17 +4,9 @@ using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Reading;
 using Ha.Core.ClusterConfiguration.Versions;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Engine.Decisions;
-using Ha.Core.Engine.Execution;
-using Ha.Core.Engine.Intents;
-using Ha.Core.Engine.Liveness;
-using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.Shared;
-using Ha.Core.Engine.SplitBrain;
-using Ha.Core.Heartbeat;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
 using Ha.Core.Membership;
 using Ha.Core.Messages;
 using Ha.Core.Text;
@@ -22,21 +14,14 @@ using Ha.Core.Time;
 
 namespace Ha.Core.Engine.Configuration;
 
-/// <summary>
-/// Replicates the configuration: the newest version among the members wins, and each member fetches it from a peer. In
-/// a conflict all members use the version that the coordinator chooses and retain their own, until an operator submits
-/// one or the files match.
-/// </summary>
-internal sealed class ConfigurationReplication(EngineOptions options, EngineStep step, PeerTable peers, EventLog events,
-    MessageReader reader, RunningConfiguration running, LocalResourceSet local, ViewAgreement views,
-    IntentStore intents, NodeChecks checks, QuorumWatch quorum, KnownCluster cluster,
-    CommandTracker book, FencingDriver fencing, DocumentExchange documents, ConfigurationConflicts conflicts,
-    DirectiveComparison directives, ContentChoice choice)
+/// <summary>Keeps this node's configuration history, and fetches and adopts the configurations of peers.</summary>
+internal sealed class ConfigurationReplication(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
+    RunningConfiguration running, DocumentExchange documents, ConfigurationConflicts conflicts,
+    ConfigurationActivation activation)
 {
     /// <summary>After this time without progress, a transfer fails or is reported.</summary>
     public static readonly TimeSpan FetchTimeout = TimeSpan.FromSeconds(10);
 
-    private bool isDue;
     private ConfigurationFetch? fetch;
     private ReadOnlyMemory<byte> documentText;
 
@@ -63,9 +48,7 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
     public ConfigurationOrigin? Origin => History.Current is { } current
         ? new(current.Actor, current.At, current.Reason) : null;
 
-    /// <summary>When a document is asked for again.</summary>
-    public MonotonicTime NextDeadline => MonotonicTime.Min(
-        fetch?.AskAgain ?? MonotonicTime.Never, book.Awaited?.Fetch.AskAgain ?? MonotonicTime.Never);
+    public MonotonicTime NextDeadline => fetch?.AskAgain ?? MonotonicTime.Never;
 
     private ReadOnlyMemory<byte> DocumentText
     {
@@ -77,45 +60,16 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         }
     }
 
-    /// <summary>Other nodes act together: they may run something else.</summary>
-    public void BeginView()
-    {
-        choice.Forget();
-        isDue = true;
-    }
-
-    /// <summary>A report of a peer has come.</summary>
-    public void HearReport() => isDue = true;
-
-    /// <summary>Fetches the newest configuration of the members when it is not the one here.</summary>
-    public void Agree()
-    {
-        if (!isDue) return;
-        isDue = false;
-        if (views.Current is null)
-        {
-            fetch = null;
-            return;
-        }
-
-        var known = MemberOffers();
-        var newest = known.MaxBy(one => one.Offer.Version);
-        conflicts.Evaluate(known, newest);
-        directives.Compare();
-        Follow(conflicts.Current is null
-            ? new HeldContent(newest.Node, newest.Offer) : choice.Find(Borrowed?.Offer ?? OwnOffer));
-    }
-
     /// <summary>What each member has itself. Of equal versions the coordinator's comes first.</summary>
     public List<(string Node, ConfigurationOffer Offer)> MemberOffers()
     {
         var known = new List<(string Node, ConfigurationOffer Offer)>();
-        foreach (var member in views.Current!.Members.OrderByDescending(member =>
-            member.Node == views.Current.Coordinator))
+        foreach (var member in nodes.AgreedView.Members.OrderByDescending(member =>
+            member.Node == nodes.AgreedView.Coordinator))
         {
-            var report = peers.Find(member.Node)?.Report;
-            var offer = member.Node == peers.LocalIndex ? OwnOffer : report?.Own ?? report?.Configuration;
-            if (offer is not null) known.Add((peers.NameOf(member.Node), offer));
+            var report = nodes.Find(member.Node)?.Report;
+            var offer = member.Node == nodes.LocalIndex ? OwnOffer : report?.Own ?? report?.Configuration;
+            if (offer is not null) known.Add((nodes.NameOf(member.Node), offer));
         }
 
         // A borrowed configuration still applies after its node has left.
@@ -143,15 +97,14 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         Borrowed = null;
         var active = proposed.Reading.Active! with { Version = document.Version, Hash = History.Current!.Hash };
         Run(active, ReplicationMessages.ReplicationAppliedCause(active.Version.ToString()));
-        events.Emit(EventKind.ConfigurationAdopted, EventSeverity.Info, options.LocalNode,
+        events.Emit(EventKind.ConfigurationAdopted, EventSeverity.Info, nodes.LocalName,
             ReplicationMessages.ReplicationApplied(
-                options.LocalNode, active.Version.ToString(), before.ToString(), origin.Actor, origin.Reason));
+                nodes.LocalName, active.Version.ToString(), before.ToString(), origin.Actor, origin.Reason));
     }
 
     /// <summary>Requests missing chunks again.</summary>
     public void RepeatFetches()
     {
-        if (step.At < NextDeadline) return;
         if (fetch is { } wanted && step.At >= wanted.AskAgain)
         {
             if (step.At - wanted.Progress > FetchTimeout
@@ -166,29 +119,15 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
     }
 
     /// <summary>A member asks for pieces of a document.</summary>
-    public void AnswerFetch(Peer from, in HeartbeatMessage message)
+    public void AnswerFetch(Peer from, ConfigurationRequest request)
     {
-        if (!reader.TryRead(message, EngineJson.Default.ConfigurationRequest, from, out var request)
-            || request.Missing.IsDefault) return;
+        if (request.Missing.IsDefault) return;
         var (version, hash, asked) = Given is { } given && given.Hash == request.Hash
             ? (given.Version, given.Hash, given.Text)
             : Borrowed is { } other && other.Offer.Hash == request.Hash
             ? (other.Offer.Version, other.Offer.Hash, other.Text)
             : (OwnOffer.Version, OwnOffer.Hash, DocumentText);
         if (!asked.IsEmpty) documents.Answer(from, request, version, hash, asked);
-    }
-
-    /// <summary>
-    /// A piece of a document has come: of the configuration, or of one that an operator gave to a member.
-    /// </summary>
-    public void ReceiveChunk(Peer from, in HeartbeatMessage message)
-    {
-        if (documents.ReadChunk(from, message) is not { } chunk) return;
-        var isConfiguration = fetch?.Awaits(from.Name, chunk) == true;
-        var wanted = isConfiguration ? fetch : book.Awaited?.Fetch;
-        if (wanted?.Awaits(from.Name, chunk) != true || documents.Take(wanted, chunk) is not { } text) return;
-        var heldBefore = isConfiguration || book.Awaited!.Message.Command.Kind == CommandKind.RollBack;
-        documents.Read(wanted, text, heldBefore, History.Current?.Document);
     }
 
     /// <summary>A document has been read.</summary>
@@ -202,7 +141,17 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         return true;
     }
 
-    private void Follow(HeldContent? wanted)
+    /// <returns>False if the chunk does not belong to the configuration that is being fetched.</returns>
+    public bool Take(Peer from, ConfigurationChunk chunk)
+    {
+        if (fetch is not { } wanted || !wanted.Awaits(from.Name, chunk)) return false;
+        if (documents.Take(wanted, chunk) is { } text)
+            documents.Read(wanted, text, heldBefore: true, History.Current?.Document);
+        return true;
+    }
+
+    /// <summary>Fetches a configuration unless this node runs it or has rejected it. Null cancels a transfer.</summary>
+    public void Follow(HeldContent? wanted)
     {
         if (wanted is not { Offer: var offer } || RunsFor(offer)
             || (Refusal is not null && Refusal.Version == offer.Version && Refusal.Hash == offer.Hash))
@@ -215,19 +164,19 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         {
             fetch = null;
             Borrowed = null;
-            Run(returned.Own, ReplicationMessages.ReplicationRestoredCause(options.LocalNode));
+            Run(returned.Own, ReplicationMessages.ReplicationRestoredCause(nodes.LocalName));
             return;
         }
 
         if (fetch is not null && fetch.Version == offer.Version && fetch.Hash == offer.Hash
-            && FindPeer(views.Current!, fetch.Peer) is not null) return;
-        if (FindPeer(views.Current!, wanted.Node) is null) return;
+            && FindPeer(nodes.AgreedView, fetch.Peer) is not null) return;
+        if (FindPeer(nodes.AgreedView, wanted.Node) is null) return;
         fetch = new ConfigurationFetch(wanted.Node, offer.Version, offer.Hash, step.At);
         documents.Ask(fetch);
     }
 
     private Peer? FindPeer(MembershipView among, string name) =>
-        peers.FirstOrDefault(peer => peer.Name == name && among.Contains(peer.Member));
+        nodes.Peers.FirstOrDefault(peer => peer.Name == name && among.Contains(peer.Member));
 
     // A borrowed configuration is adopted permanently once the conflict has ended.
     private bool RunsFor(ConfigurationOffer offer) => (Borrowed is null || conflicts.Current is not null)
@@ -239,17 +188,17 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
     private void TakeDocument(ConfigurationFetch fetched, ProposedConfiguration proposed)
     {
         var (reading, version, hash) = (proposed.Reading, fetched.Version, fetched.Hash);
-        var from = peers.First(peer => peer.Name == fetched.Peer);
+        var from = nodes.Peers.First(peer => peer.Name == fetched.Peer);
         var why = reading.Document is null ? ProposedConfiguration.FirstErrors(reading)
             : reading.Document.Version != version || reading.Active!.Hash != hash
-                ? ReplicationMessages.ReplicationIncompatible(options.LocalNode).Text : null;
+                ? ReplicationMessages.ReplicationIncompatible(nodes.LocalName).Text : null;
         if (why is not null)
         {
             Refusal = new ConfigurationRefusal(version, hash, why);
             step.Report();
-            events.Emit(EventKind.ConfigurationRefused, EventSeverity.Error, options.LocalNode,
+            events.Emit(EventKind.ConfigurationRefused, EventSeverity.Error, nodes.LocalName,
                 ReplicationMessages.ReplicationRejected(
-                    options.LocalNode, version.ToString(), from.Name, running.Active.Version.ToString(), why));
+                    nodes.LocalName, version.ToString(), from.Name, running.Active.Version.ToString(), why));
             return;
         }
 
@@ -269,8 +218,8 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         var offer = from.Report?.Configuration is { } sent && ConfigurationChoice.IsSame(sent, OfferOf(active))
             ? sent : OfferOf(active);
         var difference = History.Current is { } own
-            ? BorrowedConfiguration.Describe(options.LocalNode, own.Document, from.Name, document, conflicts.IsOfFiles)
-            : ReplicationMessages.ReplicationBorrowed(options.LocalNode, from.Name, document.Version.ToString());
+            ? BorrowedConfiguration.Describe(nodes.LocalName, own.Document, from.Name, document, conflicts.IsOfFiles)
+            : ReplicationMessages.ReplicationBorrowed(nodes.LocalName, from.Name, document.Version.ToString());
         Borrowed = new BorrowedConfiguration(from.Name, offer, text, Borrowed?.Own ?? running.Active, difference.Text);
         Run(active, ReplicationMessages.ReplicationBorrowedCause(from.Name));
         events.Warn(EventKind.FilesDiffer, "configuration", difference);
@@ -278,22 +227,7 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
 
     private void Run(ActiveConfiguration active, TransitionCause cause)
     {
-        running.Active = active;
         Refusal = null;
-        quorum.Configure();
-        fencing.Configure();
-        foreach (var peer in peers)
-        {
-            if (peer.Report is { } report && cluster.RunsTheSame(report)) fencing.JudgeProtection(peer, report.Safety);
-        }
-
-        local.Adopt(active.Groups, active.Model.Options.StopOrphanResources, step.At, step.Effects);
-        intents.LeaveAlone();
-        local.DropPendingOrders();
-        checks.Configure();
-        step.Effects.Add(new StoreConfiguration(History) { Active = active });
-        step.Cause = cause;
-        step.ReportDue = step.DecisionDue = isDue = true;
-        step.Show();
+        activation.Activate(active, History, cause);
     }
 }

@@ -1,9 +1,7 @@
 using Ha.Core.ClusterConfiguration.Versions;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Decisions;
-using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.Shared;
-using Ha.Core.Inputs;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
 using Ha.Core.LocalResources;
 using Ha.Core.Messages;
 
@@ -12,8 +10,8 @@ namespace Ha.Core.Engine.Configuration;
 /// <summary>
 /// Which content all members run while their configurations differ (<see cref="ConfigurationChoice"/>).
 /// </summary>
-internal sealed class ContentChoice(EngineOptions options, EngineStep step, PeerTable peers, MessageSender sender,
-    RunningConfiguration running, LocalResourceSet local, ViewAgreement views, KnownCluster cluster)
+internal sealed class ContentChoice(EngineStep step, NodeTable nodes, MessageSender sender,
+    RunningConfiguration running, LocalResourceSet local)
 {
     /// <summary>What this node has chosen as the coordinator; null when nothing.</summary>
     public HeldContent? Current { get; private set; }
@@ -28,17 +26,17 @@ internal sealed class ContentChoice(EngineOptions options, EngineStep step, Peer
     /// <param name="own">What this node runs.</param>
     public HeldContent? Find(ConfigurationOffer own)
     {
-        if (!views.IsCoordinator)
+        if (!nodes.IsCoordinator)
         {
-            if (peers.Find(views.Current!.Coordinator) is not { Report: { } report } peer
-                || report.View != views.Current.Id.ToString())
+            if (nodes.Find(nodes.AgreedView.Coordinator) is not { Report: { } report } peer
+                || report.View != nodes.ViewId.ToString())
                 return null;
             // An older coordinator uses its own configuration and waits until all members use it.
             return sender.IsOlder(peer) && report.Configuration is { } its
                 ? new HeldContent(peer.Name, its) : report.Holds;
         }
 
-        if (!cluster.HaveAllReports()) return null;
+        if (!nodes.HaveAllReports()) return null;
         var members = RunningContents(own);
         if (Current is not null && members.Exists(one => ConfigurationChoice.IsSame(one.Runs, Current.Offer)))
             return Current;
@@ -52,12 +50,12 @@ internal sealed class ContentChoice(EngineOptions options, EngineStep step, Peer
     {
         var found = new List<RunningContent>
         {
-            new(options.LocalNode, own,
+            new(nodes.LocalName, own,
                 Serves([.. local.All.Select(one => one.Report(step.At))]), CanFollow: true),
         };
-        foreach (var peer in peers)
+        foreach (var peer in nodes.Peers)
         {
-            if (views.Has(peer) && peer.Report is { Configuration: { } runs } report)
+            if (nodes.IsMember(peer) && peer.Report is { Configuration: { } runs } report)
                 found.Add(new(peer.Name, runs, Serves(report.Resources), !sender.IsOlder(peer)));
         }
 

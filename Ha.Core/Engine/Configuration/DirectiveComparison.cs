@@ -1,8 +1,7 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Decisions;
-using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
 using Ha.Core.HeartbeatFiles;
 using Ha.Core.Inputs;
 using Ha.Core.Membership;
@@ -13,8 +12,8 @@ namespace Ha.Core.Engine.Configuration;
 /// Reports when directives of ha.cf differ between nodes, and when they match again. Each node uses its own file.
 /// </summary>
 /// <remarks>The replication calls <see cref="Compare"/> after each report.</remarks>
-internal sealed class DirectiveComparison(EngineOptions options, EngineStep step, PeerTable peers, EventLog events,
-    ViewAgreement views, KnownCluster cluster, ConfigurationConflicts conflicts)
+internal sealed class DirectiveComparison(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
+    ConfigurationConflicts conflicts)
 {
     private const string HaCfName = "ha.cf";
 
@@ -27,13 +26,13 @@ internal sealed class DirectiveComparison(EngineOptions options, EngineStep step
     public void Compare()
     {
         var found = Describe();
-        if (!found.IsNone && cluster.HaveAllReports()) informedView = views.Current;
+        if (!found.IsNone && nodes.HaveAllReports()) informedView = nodes.View;
         if (found == Difference) return;
         var (began, ended) = (Difference.IsNone, found.IsNone);
         Difference = found;
         step.Show();
-        if (began && views.IsCoordinator) events.Warn(EventKind.FilesDiffer, HaCfName, found);
-        else if (ended && views.IsFirstOf(informedView))
+        if (began && nodes.IsCoordinator) events.Warn(EventKind.FilesDiffer, HaCfName, found);
+        else if (ended && nodes.IsFirstOf(informedView))
         {
             events.Emit(
                 EventKind.FilesAgree, EventSeverity.Info, HaCfName, ReplicationMessages.ReplicationDirectivesAgree());
@@ -44,9 +43,9 @@ internal sealed class DirectiveComparison(EngineOptions options, EngineStep step
     {
         var files = new List<(string Node, ImmutableArray<string> Lines)>
         {
-            (options.LocalNode, Lines(options.Nodes, options.Directives)),
+            (nodes.LocalName, Lines(nodes.Names, options.Directives)),
         };
-        foreach (var peer in peers)
+        foreach (var peer in nodes.Peers)
         {
             // An absent node will return with the same file.
             if ((peer.Report ?? peer.Past.Report) is { Nodes.IsEmpty: false } report)

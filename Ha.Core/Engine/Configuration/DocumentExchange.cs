@@ -3,9 +3,8 @@ using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Reading;
 using Ha.Core.ClusterConfiguration.Versions;
 using Ha.Core.Effects;
-using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.Shared;
-using Ha.Core.Heartbeat;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 using Ha.Core.Messages;
 
@@ -15,19 +14,18 @@ namespace Ha.Core.Engine.Configuration;
 /// Transfers configurations between members in chunks. The driver parses a complete configuration, whichever node
 /// sent it: that takes longer than a heartbeat may wait.
 /// </summary>
-internal sealed class DocumentExchange(EngineOptions options, EngineStep step, PeerTable peers, MessageSender sender,
-    MessageReader reader, ViewAgreement views)
+internal sealed class DocumentExchange(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender)
 {
     private long lastReading;
 
     /// <summary>The cluster that a document is for.</summary>
-    public ClusterFacts Facts => new(options.Nodes, options.Deadtime, options.Keepalive, options.HasWatchdog);
+    public ClusterFacts Facts => new(nodes.Names, options.Deadtime, options.Keepalive, options.HasWatchdog);
 
     /// <summary>Asks a member for the next pieces of a document.</summary>
     public void Ask(ConfigurationFetch wanted)
     {
-        var request = wanted.Ask(step.At, views.RepeatPause);
-        if (peers.FirstOrDefault(peer => peer.Name == wanted.Peer) is not { } holder) return;
+        var request = wanted.Ask(step.At, options.RepeatPause);
+        if (nodes.Peers.FirstOrDefault(peer => peer.Name == wanted.Peer) is not { } holder) return;
         sender.Begin(ClusterMessageTypes.ConfigurationRequest);
         sender.Encoder.Add(ClusterFields.Body,
             JsonSerializer.SerializeToUtf8Bytes(request, EngineJson.Default.ConfigurationRequest));
@@ -48,12 +46,6 @@ internal sealed class DocumentExchange(EngineOptions options, EngineStep step, P
             sender.Send(to);
         }
     }
-
-    /// <summary>Reads a piece of a document; null when it is none.</summary>
-    public ConfigurationChunk? ReadChunk(Peer from, in HeartbeatMessage message) =>
-        reader.TryRead(message, EngineJson.Default.ChunkMessage, from, out var body)
-            && message.TryGet(ClusterFields.Piece, out var data)
-            ? new ConfigurationChunk(body.Version, body.Hash, body.Index, body.Count, data.ToArray()) : null;
 
     /// <summary>Takes a piece of a document that is awaited.</summary>
     /// <returns>All of the document, when it is here.</returns>

@@ -1,6 +1,6 @@
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.State;
 using Ha.Core.Health;
 
 namespace Ha.Core.Engine.Configuration;

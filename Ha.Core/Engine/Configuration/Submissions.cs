@@ -3,12 +3,12 @@ using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.ClusterConfiguration.Reading;
 using Ha.Core.ClusterConfiguration.Versions;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Decisions;
-using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Controller;
+using Ha.Core.Engine.State;
 using Ha.Core.HeartbeatPeer;
 using Ha.Core.Inputs;
 using Ha.Core.Messages;
+using Ha.Core.Time;
 using static Ha.Core.Text.TimeText;
 
 namespace Ha.Core.Engine.Configuration;
@@ -17,11 +17,12 @@ namespace Ha.Core.Engine.Configuration;
 /// Changes the configuration. Any member accepts and validates a submission. The coordinator fetches it in chunks,
 /// checks that it is based on the active version, and adopts it as the next one.
 /// </summary>
-internal sealed class Submissions(EngineOptions options, EngineStep step, PeerTable peers, RunningConfiguration running,
-    ViewAgreement views, CommandTracker book, ConfigurationReplication replication, DocumentExchange documents,
-    ConfigurationConflicts conflicts)
+internal sealed class Submissions(EngineStep step, NodeTable nodes, RunningConfiguration running, CommandTracker book,
+    ConfigurationReplication replication, DocumentExchange documents, ConfigurationConflicts conflicts)
 {
     private const string ChangeInProgress = "another configuration change is in progress; retry when it has finished";
+
+    public MonotonicTime NextDeadline => book.Awaited?.Fetch.AskAgain ?? MonotonicTime.Never;
 
     /// <summary>Why a submission or rollback is rejected; null if it is accepted.</summary>
     public CommandRejection? Refuse(OperatorCommand command, ProposedConfiguration? proposed)
@@ -73,7 +74,7 @@ internal sealed class Submissions(EngineOptions options, EngineStep step, PeerTa
     public void Repeat()
     {
         if (book.Awaited is not { } waiting || step.At < waiting.Fetch.AskAgain) return;
-        if (views.IsCoordinator && step.At - waiting.Fetch.Progress <= ConfigurationReplication.FetchTimeout)
+        if (nodes.IsCoordinator && step.At - waiting.Fetch.Progress <= ConfigurationReplication.FetchTimeout)
         {
             documents.Ask(waiting.Fetch);
             return;
@@ -91,13 +92,33 @@ internal sealed class Submissions(EngineOptions options, EngineStep step, PeerTa
     {
         if (book.Awaited is not { } awaited || awaited.Fetch.Reading != read.Number) return null;
         book.Awaited = null;
-        if (!views.IsCoordinator) return null;
+        if (!nodes.IsCoordinator) return null;
         var (message, wanted) = awaited;
         replication.Given = new GivenDocument(message.OperationId, wanted.Version, wanted.Hash, read.Proposed.Text)
         {
             Proposed = read.Proposed,
         };
         return message;
+    }
+
+    public void Take(Peer from, ConfigurationChunk chunk)
+    {
+        if (book.Awaited is not var (message, wanted) || !wanted.Awaits(from.Name, chunk)
+            || documents.Take(wanted, chunk) is not { } text)
+            return;
+        var heldBefore = message.Command.Kind == CommandKind.RollBack;
+        documents.Read(wanted, text, heldBefore, replication.History.Current?.Document);
+    }
+
+    /// <summary>Ties the document that was just accepted to its command.</summary>
+    /// <returns>The document's hash; null if the command has no document on this node.</returns>
+    public string? Assign(string id, OperatorCommand command)
+    {
+        if (command.Kind is not (CommandKind.Configure or CommandKind.RollBack)
+            || replication.Given is not { Operation: "" } given)
+            return null;
+        replication.Given = given with { Operation = id };
+        return given.Hash;
     }
 
     private CommandRejection? RefuseRollBack(OperatorCommand command)
@@ -108,16 +129,16 @@ internal sealed class Submissions(EngineOptions options, EngineStep step, PeerTa
         if (version == running.Active.Version && conflicts.Current is null && replication.Borrowed is null)
             return new(RejectionCode.UnknownVersion, $"version {version} is already active");
         var kept = replication.History.Find(version);
-        if (views.IsCoordinator && kept is null)
+        if (nodes.IsCoordinator && kept is null)
         {
             return new(RejectionCode.UnknownVersion,
-                $"version {version} is not stored on {options.LocalNode}, which has "
+                $"version {version} is not stored on {nodes.LocalName}, which has "
                 + string.Join(", ", replication.History.Records.TakeLast(10).Select(record => record.Version))
                 + "; run 'ha-agent config history' on another node, which may still have it");
         }
 
         if (command.ExpectedVersion is not null && RefuseVersion(command) is { } conflicting) return conflicting;
-        if (kept is not null && RefuseForPeers(() => DocumentCompiler.Compile(kept.Document, options.Nodes))
+        if (kept is not null && RefuseForPeers(() => DocumentCompiler.Compile(kept.Document, nodes.Names))
             is { } unfollowed) return unfollowed;
         if (replication.Given is not null
             && book.All.Any(one => one.Id == replication.Given.Operation && !CommandTracker.IsFinal(one))) return null;
@@ -132,7 +153,7 @@ internal sealed class Submissions(EngineOptions options, EngineStep step, PeerTa
     {
         if (!ConfigurationVersion.TryParse(command.ExpectedVersion!, out var expected))
             return new(RejectionCode.Malformed, $"invalid version '{command.ExpectedVersion}'; use the form 3.0");
-        var known = views.Current is null || conflicts.Current is null
+        var known = nodes.View is null || conflicts.Current is null
             ? [running.Active.Version] : replication.MemberOffers().Select(one => one.Offer.Version).ToImmutableArray();
         return known.Contains(expected) ? null
             : new(RejectionCode.VersionConflict, "the cluster configuration has changed: the current version is "
@@ -160,7 +181,7 @@ internal sealed class Submissions(EngineOptions options, EngineStep step, PeerTa
         if (text.IsEmpty)
         {
             book.End(id, CommandState.Failed,
-                $"version {version} is not stored on the coordinator, {options.LocalNode}");
+                $"version {version} is not stored on the coordinator, {nodes.LocalName}");
             return;
         }
 
@@ -171,7 +192,7 @@ internal sealed class Submissions(EngineOptions options, EngineStep step, PeerTa
         }
 
         // An earlier version may not be valid with the current ha.cf.
-        var kept = new ConfigurationFetch(options.LocalNode, version, "", step.At);
+        var kept = new ConfigurationFetch(nodes.LocalName, version, "", step.At);
         var asked = new CommandMessage(id, command, book.All.First(one => one.Id == id).RequestedAt);
         book.Awaited = new AwaitedDocument(asked, kept);
         book.Remember(CommandTracker.Describe(asked, CommandState.Queued));
@@ -198,12 +219,12 @@ internal sealed class Submissions(EngineOptions options, EngineStep step, PeerTa
         text is not null && ConfigurationVersion.TryParse(text, out var version) ? version : ConfigurationVersion.None;
 
     private CommandRejection? RefuseForPeers(Func<ActiveConfiguration> wanted) =>
-        RefuseForHeartbeat(wanted) ?? ReleaseSupport.Reject(peers, running.Active, wanted);
+        RefuseForHeartbeat(wanted) ?? ReleaseSupport.Reject(nodes.Peers, running.Active, wanted);
 
     // If the nodes disagreed on the placement of a group, both would run it.
     private CommandRejection? RefuseForHeartbeat(Func<ActiveConfiguration> wanted)
     {
-        if (peers is not [{ Product: NodeProduct.Heartbeat, IsAlive: true } peer]) return null;
+        if (nodes.Peers is not [{ Product: NodeProduct.Heartbeat, IsAlive: true } peer]) return null;
         if (FollowableConfiguration.FindObstacle(wanted()) is not { } obstacle) return null;
         return new(RejectionCode.InvalidConfiguration, $"{peer.Name} runs Heartbeat and cannot handle {obstacle}; "
             + "nothing was changed; submit the configuration when both nodes run HaAppliance");

@@ -1,7 +1,6 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Text;
-using System.Text.Json;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Heartbeat;
 using Ha.Core.Inputs;
 using Ha.Core.LocalResources;
@@ -21,43 +20,26 @@ namespace Ha.Core.Engine.Membership;
 /// cref="HearAcknowledgement"/>. Each answers with a view that all its members agreed to: the engine enters it (<see
 /// cref="Install"/>), tells the others (<see cref="Commit"/>), and may <see cref="Leave"/> if they went on without it.
 /// </remarks>
-internal sealed class ViewAgreement(EngineOptions options, EngineStep step, PeerTable peers, MessageSender sender,
-    MessageReader reader, LocalResourceSet local, Joining joining)
+internal sealed class ViewAgreement(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender,
+    LocalResourceSet local, JoinRules joining)
 {
     private const int MaxProposalsOfOneId = 4;
-    private static readonly TimeSpan MaxRepeatPause = TimeSpan.FromMilliseconds(500);
 
-    private readonly ViewConfirmations confirmations = new(options, step, peers);
+    private readonly ViewConfirmations confirmations = new(options, step, nodes);
     private MembershipView? proposal;
     private ulong acknowledgements;
     private ViewId promised;
     private ImmutableArray<Member> promisedMembers = [];
     private int proposalsSent;
 
-    /// <summary>The view that this node is in; null when in none.</summary>
-    public MembershipView? Current { get; private set; }
-
-    /// <summary>Its id.</summary>
-    public ViewId Id => Current?.Id ?? ViewId.None;
-
     /// <summary>The newest epoch that anybody has told of.</summary>
     public ulong HighestEpoch { get; private set; }
-
-    /// <summary>Whether this node decides for the view.</summary>
-    public bool IsCoordinator => Current is not null && Current.Coordinator == peers.LocalIndex;
 
     /// <summary>Whether this node knows what runs on it, and gives nothing up just now.</summary>
     public bool IsReadyToJoin => local.AllProbed && !local.Releasing;
 
-    /// <summary>Time after which a message that needs an answer is sent again.</summary>
-    public TimeSpan RepeatPause => options.Keepalive < MaxRepeatPause ? options.Keepalive : MaxRepeatPause;
-
     /// <summary>When <see cref="RepeatMessages"/> is due.</summary>
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
-
-    /// <summary>Whether a node is in the view, in its present life.</summary>
-    [MemberNotNullWhen(true, nameof(Current))]
-    public bool Has(Peer peer) => Current is not null && Current.Contains(peer.Member);
 
     /// <summary>A peer has told of an epoch.</summary>
     public void Learn(ulong epoch) => HighestEpoch = Math.Max(HighestEpoch, epoch);
@@ -66,32 +48,31 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
     /// <returns>A view that holds at once, because nobody else is in it.</returns>
     public MembershipView? Agree()
     {
-        if (!IsReadyToJoin && Current is null) return null;
-        foreach (var peer in peers)
+        if (!IsReadyToJoin && nodes.View is null) return null;
+        foreach (var peer in nodes.Peers)
         {
             // An earlier node that can join proposes; a member that is starting again, or whose state is still open,
             // is waited for: it either joins or falls silent.
-            if (joining.IsBefore(peer.Index, peers.LocalIndex) && joining.MayJoin(peer, Current))
+            if (joining.IsBefore(peer.Index, nodes.LocalIndex) && joining.MayJoin(peer))
             {
                 DropProposal();
                 return null;
             }
 
-            if (joining.MustBeWaitedFor(peer, Current)) return null;
+            if (joining.MustBeWaitedFor(peer)) return null;
         }
 
-        return Current is null || !IsAsWanted() ? Propose() : null;
+        return nodes.View is null || !IsAsWanted(nodes.View) ? Propose() : null;
     }
 
     /// <summary>A peer proposes a view, or says that all have agreed to one.</summary>
     /// <returns>The view, when it holds now.</returns>
-    public MembershipView? Hear(Peer from, in HeartbeatMessage message)
+    public MembershipView? Hear(Peer from, ViewMessage body)
     {
-        if (!reader.TryRead(message, EngineJson.Default.ViewMessage, from, out var body)
-            || !ViewId.TryParse(Encoding.ASCII.GetBytes(body.View), out var id)) return null;
+        if (!ViewId.TryParse(Encoding.ASCII.GetBytes(body.View), out var id)) return null;
         Learn(id.Epoch);
         var members = joining.ReadMembers(from, id, body);
-        if (!joining.MayJoin(from, Current) || !members.Contains(peers.LocalMember) || !IsReadyToJoin) return null;
+        if (!joining.MayJoin(from) || !members.Contains(nodes.LocalMember) || !IsReadyToJoin) return null;
         switch (body.Phase)
         {
             case ViewPhase.Propose:
@@ -99,7 +80,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
                 break;
             case ViewPhase.Commit:
                 // Only what this node has acknowledged, and nothing older than where it is.
-                if (id == promised && id > Id && members.SequenceEqual(promisedMembers))
+                if (id == promised && id > nodes.ViewId && members.SequenceEqual(promisedMembers))
                     return new MembershipView(id, members);
                 break;
         }
@@ -113,10 +94,10 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
     {
         if (proposal is null || !message.TryGet(ClusterFields.View, out var text)
             || !ViewId.TryParse(text, out var id) || id != proposal.Id || !proposal.Contains(from.Member)) return null;
-        acknowledgements |= PeerTable.Bit(from.Index);
+        acknowledgements |= NodeTable.Bit(from.Index);
         foreach (var member in proposal.Members)
         {
-            if ((acknowledgements & PeerTable.Bit(member.Node)) == 0) return null;
+            if ((acknowledgements & NodeTable.Bit(member.Node)) == 0) return null;
         }
 
         return proposal;
@@ -128,8 +109,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
         if (promised < agreed.Id)
             throw new InvariantBrokenException(
                 $"membership {agreed.Id} was installed without being acknowledged (last acknowledged: {promised})");
-        Current = agreed;
-        joining.End();
+        nodes.View = agreed;
         proposal = null;
         confirmations.Begin();
         NextDeadline = MonotonicTime.Never;
@@ -137,25 +117,25 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
     }
 
     /// <summary>Tells the others that all have agreed.</summary>
-    public void Commit() => SendView(ViewPhase.Commit, Current!);
+    public void Commit() => SendView(ViewPhase.Commit, nodes.AgreedView);
 
     /// <summary>Others went on without this node, or it gives up what it runs.</summary>
     public void Leave()
     {
         // Its coordinator may repeat it, not knowing yet: whoever has left a view joins only another.
-        if (promised == Id) promisedMembers = [];
-        Current = null;
+        if (promised == nodes.ViewId) promisedMembers = [];
+        nodes.View = null;
         DropProposal();
     }
 
     /// <summary>Whether a peer that was in our view is in a newer one that we never agreed to.</summary>
     public bool HasLeftUs(Peer peer) =>
-        peer.AnnouncedView > Id && peer.AnnouncedView != promised && peer.AnnouncedView != proposal?.Id;
+        peer.AnnouncedView > nodes.ViewId && peer.AnnouncedView != promised && peer.AnnouncedView != proposal?.Id;
 
     /// <summary>A peer learns that it is heard, and accepts a proposal only now: it comes again.</summary>
     public void AskAgainSoon(Peer peer)
     {
-        if (proposal?.Contains(peer.Member) == true && (acknowledgements & PeerTable.Bit(peer.Index)) == 0)
+        if (proposal?.Contains(peer.Member) == true && (acknowledgements & NodeTable.Bit(peer.Index)) == 0)
             NextDeadline = MonotonicTime.Min(NextDeadline, step.At + (options.Keepalive / 8));
     }
 
@@ -167,39 +147,26 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
         if (step.At < NextDeadline) return;
         NextDeadline = MonotonicTime.Never;
         if (proposal is not null) SendView(ViewPhase.Propose, proposal);
-        else if (IsCoordinator && !confirmations.AreComplete(Current!)) SendView(ViewPhase.Commit, Current!);
-    }
-
-    /// <summary>
-    /// Who tells the end of something: the first that knew of it and still lives. The coordinator may be younger.
-    /// </summary>
-    public bool IsFirstOf(MembershipView? whoKnew)
-    {
-        foreach (var member in whoKnew?.Members ?? [])
-        {
-            if (member.Node == peers.LocalIndex) return true;
-            if (peers.Find(member.Node) is { IsAlive: true } peer && peer.Member == member) return false;
-        }
-
-        return false;
+        else if (nodes.IsCoordinator && !confirmations.AreComplete(nodes.AgreedView))
+            SendView(ViewPhase.Commit, nodes.AgreedView);
     }
 
     /// <summary>Since when it is known here that every member is in the view; null while it is not.</summary>
-    public MonotonicTime? ConfirmedSince() => confirmations.CompleteSince(Current!);
+    public MonotonicTime? ConfirmedSince() => confirmations.CompleteSince(nodes.AgreedView);
 
-    private bool IsAsWanted()
+    private bool IsAsWanted(MembershipView view)
     {
-        foreach (var peer in peers)
+        foreach (var peer in nodes.Peers)
         {
             // An earlier life of it, which has ended: the present one may have died before it could join.
-            if (Current!.Contains(peer.Index) && !Current.Contains(peer.Member)) return false;
-            if (Current.Contains(peer.Member) != joining.MayJoin(peer, Current)) return false;
+            if (view.Contains(peer.Index) && !view.Contains(peer.Member)) return false;
+            if (view.Contains(peer.Member) != joining.MayJoin(peer)) return false;
             // It had installed this view and is in another one now.
-            if (joining.MayJoin(peer, Current) && confirmations.Has(peer) && peer.AnnouncedView != Current.Id)
+            if (joining.MayJoin(peer) && confirmations.Has(peer) && peer.AnnouncedView != view.Id)
                 return false;
         }
 
-        return Current!.Coordinator == peers.LocalIndex && !confirmations.AreInVain(Current, HighestEpoch);
+        return view.Coordinator == nodes.LocalIndex && !confirmations.AreInVain(view, HighestEpoch);
     }
 
     private MembershipView? Propose()
@@ -208,12 +175,12 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
         // Refused in silence: somebody has promised an id that is not smaller. A greater one settles it.
         if (proposal is not null && proposal.Members.SequenceEqual(members) && proposal.Id.Epoch >= HighestEpoch
             && proposalsSent < MaxProposalsOfOneId) return null;
-        proposal = new MembershipView(new ViewId(HighestEpoch + 1, peers.LocalIndex), members);
+        proposal = new MembershipView(new ViewId(HighestEpoch + 1, nodes.LocalIndex), members);
         HighestEpoch++;
         promised = proposal.Id;
         promisedMembers = members;
         proposalsSent = 0;
-        acknowledgements = PeerTable.Bit(peers.LocalIndex);
+        acknowledgements = NodeTable.Bit(nodes.LocalIndex);
         if (members.Length == 1) return proposal;
         SendView(ViewPhase.Propose, proposal);
         return null;
@@ -223,10 +190,10 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
     {
         // Who proposes comes first, and coordinates.
         var members = ImmutableArray.CreateBuilder<Member>();
-        members.Add(peers.LocalMember);
-        foreach (var peer in peers)
+        members.Add(nodes.LocalMember);
+        foreach (var peer in nodes.Peers)
         {
-            if (joining.MayJoin(peer, Current)) members.Add(peer.Member);
+            if (joining.MayJoin(peer)) members.Add(peer.Member);
         }
 
         return members.ToImmutable();
@@ -236,25 +203,22 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
     {
         if (proposal is null) return;
         proposal = null;
-        if (!IsCoordinator) NextDeadline = MonotonicTime.Never;
+        if (!nodes.IsCoordinator) NextDeadline = MonotonicTime.Never;
     }
 
     private void SendView(ViewPhase phase, MembershipView what)
     {
-        NextDeadline = step.At + RepeatPause;
+        NextDeadline = step.At + options.RepeatPause;
         if (phase == ViewPhase.Propose) proposalsSent++;
-        var body = JsonSerializer.SerializeToUtf8Bytes(
-            new ViewMessage(what.Id.ToString(), phase, what.Members, options.Nodes), EngineJson.Default.ViewMessage);
-        sender.Begin(ClusterMessageTypes.View);
-        MessageBody.Add(sender.Encoder, body);
-        sender.Send();
+        var body = new ViewMessage(what.Id.ToString(), phase, what.Members, nodes.Names);
+        sender.Send(ClusterMessageTypes.View, body, EngineJson.Default.ViewMessage);
     }
 
     private void Acknowledge(Peer from, ViewId id, ImmutableArray<Member> members)
     {
         if (id != promised || !members.SequenceEqual(promisedMembers))
         {
-            if (id <= promised || id <= Id || !IsFirstToPropose(from)) return;
+            if (id <= promised || id <= nodes.ViewId || !IsFirstToPropose(from)) return;
             (promised, promisedMembers) = (id, members);
             DropProposal();
         }
@@ -266,10 +230,10 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Peer
 
     private bool IsFirstToPropose(Peer from)
     {
-        if (joining.IsBefore(peers.LocalIndex, from.Index)) return false;
-        foreach (var peer in peers)
+        if (joining.IsBefore(nodes.LocalIndex, from.Index)) return false;
+        foreach (var peer in nodes.Peers)
         {
-            if (peer != from && joining.IsBefore(peer.Index, from.Index) && joining.MayJoin(peer, Current))
+            if (peer != from && joining.IsBefore(peer.Index, from.Index) && joining.MayJoin(peer))
                 return false;
         }
 

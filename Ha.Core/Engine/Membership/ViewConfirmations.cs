@@ -1,4 +1,4 @@
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.State;
 using Ha.Core.Inputs;
 using Ha.Core.Membership;
 using Ha.Core.Time;
@@ -9,7 +9,7 @@ namespace Ha.Core.Engine.Membership;
 /// <remarks>
 /// <see cref="ViewAgreement"/> calls <see cref="Begin"/> with each view, and asks about that one only.
 /// </remarks>
-internal sealed class ViewConfirmations(EngineOptions options, EngineStep step, PeerTable peers)
+internal sealed class ViewConfirmations(EngineOptions options, EngineStep step, NodeTable nodes)
 {
     private ulong confirmed;
     private MonotonicTime installedAt;
@@ -18,22 +18,22 @@ internal sealed class ViewConfirmations(EngineOptions options, EngineStep step, 
     /// <summary>This node has installed a view.</summary>
     public void Begin()
     {
-        confirmed = PeerTable.Bit(peers.LocalIndex);
+        confirmed = NodeTable.Bit(nodes.LocalIndex);
         installedAt = step.At;
         confirmedAt = default;
     }
 
     /// <summary>Whether a peer has been in the view.</summary>
-    public bool Has(Peer peer) => (confirmed & PeerTable.Bit(peer.Index)) != 0;
+    public bool Has(Peer peer) => (confirmed & NodeTable.Bit(peer.Index)) != 0;
 
     /// <summary>Whether all members have.</summary>
     public bool AreComplete(MembershipView view)
     {
         var all = true;
-        foreach (var peer in peers)
+        foreach (var peer in nodes.Peers)
         {
             if (!view.Contains(peer.Member)) continue;
-            if (peer.AnnouncedView == view.Id) confirmed |= PeerTable.Bit(peer.Index);
+            if (peer.AnnouncedView == view.Id) confirmed |= NodeTable.Bit(peer.Index);
             all &= Has(peer);
         }
 
@@ -55,7 +55,7 @@ internal sealed class ViewConfirmations(EngineOptions options, EngineStep step, 
         if (step.At >= installedAt + (options.Keepalive * 4)) return true;
         if (highestEpoch <= view.Id.Epoch) return false;
         // A newer one was proposed, and a member stays outside although it has heard this node after the commit.
-        foreach (var peer in peers)
+        foreach (var peer in nodes.Peers)
         {
             if (view.Contains(peer.Member) && !Has(peer) && peer.Echo.SentAt >= installedAt) return true;
         }

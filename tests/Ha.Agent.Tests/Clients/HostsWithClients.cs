@@ -6,7 +6,7 @@ using Ha.Agent.Netlink;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Vips;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 
 namespace Ha.Agent.Tests.Clients;

@@ -1,9 +1,8 @@
 using System.Collections.Immutable;
 using Ha.Agent.Journal;
-using Ha.Agent.State;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 
 namespace Ha.Agent.Tests.Journal;

@@ -9,7 +9,7 @@ using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Vips;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 using Ha.Core.Transitions;
 
@@ -70,7 +70,8 @@ internal sealed class KeeperNode : IDisposable
 
     public string Tables => Host.Execute("nft", "list", "tables");
 
-    public string Events => string.Join("; ", Posted.OfType<ShellReported>().Select(static report => report.Message.Text));
+    public string Events =>
+        string.Join("; ", Posted.OfType<ShellReported>().Select(static report => report.Message.Text));
 
     public bool HasWarned => Posted.OfType<ShellReported>()
         .Any(static report => report is { Kind: EventKind.ClientsDrained, Severity: EventSeverity.Warning });

@@ -5,7 +5,7 @@ using Ha.Agent.Files;
 using Ha.Agent.Rollouts;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 
 namespace Ha.Agent.Tests.Rollouts;

@@ -1,6 +1,6 @@
 using Ha.Agent.Service;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using static Ha.Agent.Tests.Service.ProbedCluster;
 
 namespace Ha.Agent.Tests.Service;

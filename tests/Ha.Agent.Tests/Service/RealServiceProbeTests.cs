@@ -5,7 +5,7 @@ using Ha.Agent.Service;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using static Ha.Agent.Tests.Service.ProbedCluster;
 
 namespace Ha.Agent.Tests.Service;

@@ -4,7 +4,8 @@ using Ha.Core.ClusterConfiguration;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Messages;
 
 namespace Ha.Core.Tests.Engine;

@@ -1,7 +1,6 @@
 using Ha.Core.ClusterConfiguration;
 using Ha.Core.Contracts;
 using Ha.Core.Engine.Configuration;
-using Ha.Core.Engine.Shared;
 using Ha.Core.Health;
 
 namespace Ha.Core.Tests.Engine;

@@ -1,6 +1,6 @@
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Inputs;
 
 namespace Ha.Core.Tests.Engine;

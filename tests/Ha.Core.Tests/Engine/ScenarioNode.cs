@@ -4,7 +4,7 @@ using Ha.Core.ClusterConfiguration.Versions;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
 using Ha.Core.Engine;
-using Ha.Core.Engine.Shared;
+using Ha.Core.Engine.Transport;
 using Ha.Core.Heartbeat;
 using Ha.Core.Inputs;
 using Ha.Core.Jitter;

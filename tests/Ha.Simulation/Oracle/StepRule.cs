@@ -3,7 +3,7 @@ using System.Text;
 using Ha.Core.ClusterConfiguration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Effects;
-using Ha.Core.Engine.Decisions;
+using Ha.Core.Engine.Controller;
 using Ha.Core.Heartbeat;
 using Ha.Core.Inputs;
 using Ha.Simulation.World;

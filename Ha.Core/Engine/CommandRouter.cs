@@ -1,0 +1,193 @@
+using Ha.Core.Catalog;
+using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Contracts;
+using Ha.Core.Effects;
+using Ha.Core.Engine.Configuration;
+using Ha.Core.Engine.Controller;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Heartbeat;
+using Ha.Core.Inputs;
+using Ha.Core.Messages;
+using Ha.Core.Text;
+using Ha.Core.Time;
+using static Ha.Core.Text.TimeText;
+
+namespace Ha.Core.Engine;
+
+/// <summary>
+/// Accepts operators' commands. Any member validates a command immediately and forwards it to the coordinator, which
+/// changes the intents.
+/// </summary>
+internal sealed class CommandRouter(EngineOptions options, EngineStep step, NodeTable nodes, ClusterTransport transport,
+    ClusterFencing fencing, ClusterController controller, ConfigurationStore configuration)
+{
+    private const int MaxForwarded = 8;
+    private static readonly TimeSpan ForwardTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly CommandTracker book = controller.Commands;
+    private readonly RefusedCommands refusals = new(options, step, transport.Events);
+    private long lastOperation;
+
+    /// <summary>When commands that wait for the coordinator are sent again.</summary>
+    public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
+
+    /// <summary>Responds to a command that an operator sent to this node.</summary>
+    public void Answer(OperatorCommanded asked) =>
+        step.Effects.Add(new AnswerCommand(asked.Ticket, Accept(asked.Command, asked.Proposed)));
+
+    /// <summary>
+    /// Starts a command: on the coordinator, or on the receiving node if only that node can execute it.
+    /// </summary>
+    public void Begin(string id, OperatorCommand command, DateTimeOffset requestedAt)
+    {
+        if (book.All.Any(one => one.Id == id && one.State != CommandState.Queued)) return;
+        book.Remember(CommandTracker.Describe(new CommandMessage(id, command, requestedAt), CommandState.Running));
+        if (command.Kind == CommandKind.Fence)
+        {
+            fencing.Manual.Begin(id, command);
+            return;
+        }
+
+        if (controller.Placement.TryBeginWithHeartbeat(id, command)) return;
+        step.NoteCause(IntentMessages.IntentRequestedCause(
+            command.Kind, command.Actor, CommandText.Title(command), command.Group ?? command.Node ?? ""));
+        step.Report();
+        switch (command.Kind)
+        {
+            case CommandKind.StartAlone:
+                fencing.Quorum.StartAlone(command);
+                book.End(id, CommandState.Succeeded, $"{command.Node} is no longer waiting for its peers");
+                break;
+            case CommandKind.ConfirmOff:
+                if (fencing.Manual.Confirm(command) is { } why) book.End(id, CommandState.Failed, why);
+                break;
+            case CommandKind.Configure or CommandKind.RollBack:
+                configuration.Submissions.Begin(id, command);
+                break;
+            default:
+                controller.Placement.Begin(id, command);
+                break;
+        }
+    }
+
+    /// <summary>Receives a command that another member has forwarded.</summary>
+    public void Receive(Peer from, in HeartbeatMessage message)
+    {
+        if (!transport.TryRead(message, EngineJson.Default.CommandMessage, from, out var body) || !nodes.IsCoordinator)
+            return;
+        if (book.All.Any(one => one.Id == body.OperationId)) return;
+        // Older nodes forward commands without sanitizing them.
+        body = body with { Command = OneLine.Of(body.Command) };
+        if (Refuse(body.Command) is { } rejection)
+        {
+            refusals.Report(body.Command, rejection);
+            book.Remember(CommandTracker.Describe(body, CommandState.Failed) with
+            {
+                Detail = rejection.Detail, FinishedAt = step.Now.Wall,
+            });
+        }
+        else if (body.Command.Kind == CommandKind.Configure || body.DocumentHash is not null)
+        {
+            book.Remember(CommandTracker.Describe(body, CommandState.Queued));
+            configuration.Submissions.Fetch(from, body);
+        }
+        else
+        {
+            Begin(body.OperationId, body.Command, body.RequestedAt);
+        }
+
+        step.Report();
+    }
+
+    /// <summary>
+    /// Resends unacknowledged commands, executes them if this node has become the coordinator, or fails them on
+    /// timeout.
+    /// </summary>
+    public void RepeatForwarded()
+    {
+        if (step.At < NextDeadline) return;
+        NextDeadline = MonotonicTime.Never;
+        foreach (var command in book.Forwarded.ToList())
+        {
+            if (step.At >= command.GiveUpAt)
+            {
+                book.Forwarded.Remove(command);
+                book.End(command.OperationId, CommandState.Failed,
+                    $"the coordinator did not respond within {Seconds(ForwardTimeout)}");
+            }
+            else if (nodes.IsCoordinator)
+            {
+                book.Forwarded.Remove(command);
+                Begin(command.OperationId, command.Message.Command, command.Message.RequestedAt);
+            }
+            else
+            {
+                Forward(command.Message);
+            }
+        }
+    }
+
+    private ServerChange? Resolve(ServerChange? change) =>
+        change is null ? null : ServerIntentRules.Resolve(change, configuration.Active.Groups);
+
+    private CommandAnswer Accept(OperatorCommand command, ProposedConfiguration? proposed)
+    {
+        command = OneLine.Of(command) with
+        {
+            Node = command.Node ?? nodes.LocalName, Server = Resolve(command.Server),
+        };
+        if (book.All.FirstOrDefault(one => one.Command?.Id == command.Id) is { } known)
+            return new CommandAnswer(known.Id, null);
+        if ((Refuse(command) ?? configuration.Submissions.Refuse(command, proposed)) is { } rejection)
+        {
+            refusals.Report(command, rejection);
+            return new CommandAnswer(null, rejection);
+        }
+
+        var forced = controller.Placement.FindOverriddenDrift(command);
+        var id = $"{nodes.LocalName}-{options.Generation}-{++lastOperation}";
+        var documentHash = configuration.Submissions.Assign(id, command);
+        // The operation goes into reports and snapshots; the document does not.
+        command = command with { Document = null };
+        transport.Events.Emit(EventKind.CommandReceived, EventSeverity.Info, command.Group ?? command.Node,
+            IntentMessages.IntentRequested(command.Actor, CommandText.Title(command), command.Reason, forced));
+        if (nodes.IsCoordinator || command.Kind is CommandKind.Fence or CommandKind.StartAlone)
+        {
+            Begin(id, command, step.Now.Wall);
+            return new CommandAnswer(id, null);
+        }
+
+        var message = new CommandMessage(id, command, step.Now.Wall, documentHash);
+        book.Forwarded.Add(new ForwardedCommand(id, message, step.At + ForwardTimeout));
+        book.Remember(CommandTracker.Describe(message, CommandState.Queued));
+        Forward(message);
+        return new CommandAnswer(id, null);
+    }
+
+    private CommandRejection? Refuse(OperatorCommand command)
+    {
+        if (CommandRules.Check(command, nodes.Names, configuration.Active.Groups) is { } malformed) return malformed;
+        if (nodes.View is null || nodes.IsLeaving)
+            return new(RejectionCode.NotReady,
+                $"{nodes.LocalName} is {(nodes.IsLeaving ? "leaving" : "not a member of")} "
+                + "the cluster; use another node, or retry when it has joined");
+        if (book.Forwarded.Count >= MaxForwarded || book.All.Count(one => !CommandTracker.IsFinal(one)) >= MaxForwarded)
+            return new(RejectionCode.Busy, $"{MaxForwarded} commands are in progress; retry when one has finished");
+        return command.Kind switch
+        {
+            CommandKind.ConfirmOff => fencing.Manual.RefuseConfirmation(command),
+            CommandKind.Fence => fencing.Manual.RefuseOrder(command),
+            CommandKind.StartAlone => fencing.Quorum.Refuse(command),
+            _ => controller.Placement.Refuse(command),
+        };
+    }
+
+    private void Forward(CommandMessage message)
+    {
+        NextDeadline = step.At + options.RepeatPause;
+        if (nodes.View is null || nodes.Find(nodes.View.Coordinator) is not { } coordinator) return;
+        transport.Sender.Send(ClusterMessageTypes.Command, message, EngineJson.Default.CommandMessage, coordinator);
+    }
+}

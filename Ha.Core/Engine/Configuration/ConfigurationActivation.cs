@@ -1,0 +1,26 @@
+using Ha.Core.Catalog;
+using Ha.Core.ClusterConfiguration;
+using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Effects;
+using Ha.Core.Engine.Executor;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Engine.State;
+
+namespace Ha.Core.Engine.Configuration;
+
+/// <summary>Makes all components run another configuration within one step.</summary>
+internal sealed class ConfigurationActivation(EngineStep step, RunningConfiguration running, ResourceExecutor executor,
+    ClusterFencing fencing)
+{
+    public void Activate(ActiveConfiguration active, ConfigurationHistory history, TransitionCause cause)
+    {
+        running.Active = active;
+        fencing.Configure();
+        executor.Configure();
+        step.Effects.Add(new StoreConfiguration(history) { Active = active });
+        step.NoteCause(cause);
+        step.Decide();
+        step.Report();
+        step.Show();
+    }
+}

@@ -1,0 +1,141 @@
+using Ha.Core.ClusterConfiguration;
+using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.Controller;
+using Ha.Core.Engine.Executor;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Heartbeat;
+using Ha.Core.Inputs;
+using Ha.Core.Messages;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Configuration;
+
+/// <summary>
+/// The configuration component. Each report names its node's version; the newest among the members wins, and the others
+/// fetch it. If versions have diverged, all members run the coordinator's choice and keep their own until an operator
+/// resolves the conflict.
+/// </summary>
+/// <remarks>
+/// Owns the <see cref="RunningConfiguration"/> and its history. It calls the transport, reconfigures the executor and
+/// the fencing component, and ends its commands in the controller. A configuration is applied completely or not at all.
+/// </remarks>
+internal sealed class ConfigurationStore
+{
+    // The configuration that was active at the last comparison; null if a peer's may have changed.
+    private ActiveConfiguration? compared;
+ 
+    private readonly EngineOptions options;
+    private readonly NodeTable nodes;
+    private readonly RunningConfiguration running;
+    private readonly ClusterTransport transport;
+    private readonly ConfigurationConflicts conflicts;
+    private readonly DirectiveComparison directives;
+    private readonly ContentChoice choice;
+    private readonly ConfigurationReplication replication;
+    private readonly ConfigurationWarnings warnings;
+
+    public ConfigurationStore(EngineOptions options, EngineStep step, NodeTable nodes, RunningConfiguration running,
+        ClusterTransport transport, ResourceExecutor executor, ClusterFencing fencing, CommandTracker book)
+    {
+        this.options = options;
+        this.nodes = nodes;
+        this.running = running;
+        this.transport = transport;
+        var sender = transport.Sender;
+        var events = transport.Events;
+        var local = executor.Resources;
+        var documents = new DocumentExchange(options, step, nodes, sender);
+        conflicts = new ConfigurationConflicts(options, step, nodes, sender, events);
+        directives = new DirectiveComparison(options, step, nodes, events, conflicts);
+        choice = new ContentChoice(step, nodes, sender, running, local);
+        var activation = new ConfigurationActivation(step, running, executor, fencing);
+        replication = new ConfigurationReplication(options, step, nodes, events, running, documents, conflicts,
+            activation);
+        Submissions = new Submissions(step, nodes, running, book, replication, documents, conflicts);
+        warnings = new ConfigurationWarnings(nodes, transport, executor, conflicts, directives, replication);
+    }
+
+    public Submissions Submissions { get; }
+
+    public ActiveConfiguration Active => running.Active;
+
+    public bool HasConflict => conflicts.Current is not null;
+
+    public MonotonicTime NextDeadline => MonotonicTime.Min(replication.NextDeadline, Submissions.NextDeadline);
+
+    public void AdvanceTime()
+    {
+        replication.RepeatFetches();
+        Submissions.Repeat();
+    }
+
+    public void BeginView()
+    {
+        choice.Forget();
+        compared = null;
+    }
+
+    public void NoteReport() => compared = null;
+
+    /// <summary>Compares the members' configurations, and fetches the one that this node must run.</summary>
+    public void Agree()
+    {
+        if (ReferenceEquals(compared, running.Active)) return;
+        compared = running.Active;
+        if (nodes.View is null)
+        {
+            replication.Follow(null);
+            return;
+        }
+
+        var known = replication.MemberOffers();
+        var newest = known.MaxBy(one => one.Offer.Version);
+        conflicts.Evaluate(known, newest);
+        directives.Compare();
+        replication.Follow(HasConflict
+            ? choice.Find(replication.Borrowed?.Offer ?? replication.OwnOffer)
+            : new HeldContent(newest.Node, newest.Offer));
+    }
+
+    public void ReceiveRequest(Peer from, in HeartbeatMessage message)
+    {
+        if (transport.TryRead(message, EngineJson.Default.ConfigurationRequest, from, out var request))
+            replication.AnswerFetch(from, request);
+    }
+
+    public void ReceiveChunk(Peer from, in HeartbeatMessage message)
+    {
+        if (!transport.TryRead(message, EngineJson.Default.ChunkMessage, from, out var body)
+            || !message.TryGet(ClusterFields.Piece, out var data))
+            return;
+        var chunk = new ConfigurationChunk(body.Version, body.Hash, body.Index, body.Count, data.ToArray());
+        if (!replication.Take(from, chunk)) Submissions.Take(from, chunk);
+    }
+
+    /// <returns>The command that has waited for this document; null if there is none.</returns>
+    public CommandMessage? Take(DocumentRead read) => replication.Take(read) ? null : Submissions.Take(read);
+
+    public NodeReport AddTo(NodeReport report) => report with
+    {
+        Nodes = options.Nodes,
+        Directives = options.Directives,
+        Configuration = replication.Borrowed?.Offer ?? replication.OwnOffer,
+        Own = replication.Borrowed is null ? null : replication.OwnOffer,
+        Differs = replication.Borrowed?.Difference,
+        Holds = nodes.IsCoordinator ? choice.Current : null,
+        Origin = replication.Origin,
+        Refused = replication.Refusal,
+    };
+
+    public ClusterSnapshot AddTo(ClusterSnapshot snapshot) => snapshot with
+    {
+        Warnings = [.. snapshot.Warnings, .. options.Warnings, .. warnings.Read()],
+        HasConfigurationConflict = warnings.HasConflict,
+        HasDifferingFiles = warnings.HasDifferingFiles,
+        OverriddenNodes = [.. warnings.OverriddenNodes()],
+        ConfigurationVersion = running.Active.Version.ToString(),
+    };
+}

@@ -1,0 +1,141 @@
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Inputs;
+using Ha.Core.LocalResources;
+using Ha.Core.Messages;
+using Ha.Core.Time;
+using Ha.Core.Transitions;
+
+namespace Ha.Core.Engine.Controller;
+
+/// <summary>
+/// Sends the actions of a transition to their nodes, and repeats each until that node's report shows its result.
+/// </summary>
+internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, NodeTable nodes, LocalResourceSet local,
+    ActiveTransition walk, CommandTracker book, AddressHandover handover, ActionReceiver receiver)
+{
+    private readonly HashSet<string> everActive = new(StringComparer.Ordinal);
+
+    /// <summary>Orders what is ready. On the coordinator.</summary>
+    public void Issue()
+    {
+        var ready = walk.Running.TakeReady();
+        if (ready.IsEmpty) return;
+        step.Report();
+        book.NoteSteps(ready);
+        foreach (var executor in ready.Select(ExecutorOf).Distinct().ToList()) Send(executor, ready);
+    }
+
+    /// <summary>
+    /// Orders are repeated until the report of the node shows the outcome; obeying twice does nothing. So are this
+    /// node's own that it did not take: while it gives something up it obeys nobody, not even itself.
+    /// </summary>
+    public void Repeat()
+    {
+        if (step.At < walk.NextOrder) return;
+        walk.NextOrder = MonotonicTime.Never;
+        if (!nodes.IsCoordinator) return;
+        if (walk.Recalled != 0) walk.SendRecall();
+        if (walk.Current is null) return;
+        ImmutableArray<TransitionAction> open =
+            [.. walk.Current.Graph.Actions.Where(action => walk.Current.StateOf(action.Number) == StepState.Running)];
+        foreach (var executor in open.Select(ExecutorOf).Distinct().ToList()) Send(executor, open);
+    }
+
+    /// <summary>Resources that have run somewhere: to start them again is urgent.</summary>
+    public void NoteActive(ImmutableArray<ResourceReport> resources)
+    {
+        foreach (var resource in resources)
+        {
+            if (resource.State == ResourceState.Started) everActive.Add(resource.Id);
+        }
+    }
+
+    /// <summary>Whether an action has succeeded, according to its node's report; null while that is open.</summary>
+    public bool? FindResult(TransitionAction action, ResourceReport? report) =>
+        report is null ? ResultOfUnknown(action, nodes.IndexOf(action.Node)) : ResultOf(action, report);
+
+    /// <summary>Who carries out an action: nobody fences himself.</summary>
+    private int ExecutorOf(TransitionAction action)
+    {
+        var node = nodes.IndexOf(action.Node);
+        if (action.Kind != OperationKind.Fence) return node;
+        if (node != nodes.LocalIndex) return nodes.LocalIndex;
+        foreach (var member in nodes.AgreedView.Members)
+        {
+            if (member.Node != nodes.LocalIndex) return member.Node;
+        }
+
+        return nodes.LocalIndex;
+    }
+
+    private void Send(int index, ImmutableArray<TransitionAction> actions)
+    {
+        var order = new OrderMessage(nodes.AgreedView.Id.ToString(), walk.Running.Number,
+            [.. actions.Where(action => ExecutorOf(action) == index && !action.UnderWay)
+                .Select(action => new OrderedAction(
+                    action.Number, action.Kind == OperationKind.Fence ? action.Node : action.Resource, action.Kind,
+                    IsUrgent(action), action.IntervalMs) { Counterpart = handover.CounterpartOf(action, step.Now) })],
+            local.Releases, local.Setbacks);
+        if (order.Actions.IsEmpty) return;
+        if (index == nodes.LocalIndex)
+        {
+            if (!receiver.Obey(order)) walk.NextOrder = step.At + options.RepeatPause;
+            return;
+        }
+
+        walk.NextOrder = step.At + options.RepeatPause;
+        var peer = nodes.Find(index)!;
+        walk.SendOrder(peer,
+            order with { Releases = peer.Report?.Releases ?? 0, Setbacks = peer.Report?.Setbacks ?? 0 });
+    }
+
+    // Nobody was known to run it: there is time to ask whether a stranger holds its address.
+    private bool IsUrgent(TransitionAction action) =>
+        action.Kind != OperationKind.Start || everActive.Contains(action.Resource);
+
+    /// <summary>Whether a node has the orders of a transition.</summary>
+    private bool HasOrdersOf(int node, long number) => node == nodes.LocalIndex
+        ? receiver.Newest == (nodes.AgreedView.Id, number)
+        : nodes.Find(node)?.Report is { } report && report.View == nodes.AgreedView.Id.ToString()
+            && report.NewestTransition >= number;
+
+    // A node no longer knows what a new configuration has taken away once that has ended there: what was under way has,
+    // and so has what the node gave up by itself although it was ordered to end it. Of a member that has started again
+    // nothing is known before its first report.
+    private bool? ResultOfUnknown(TransitionAction action, int node)
+    {
+        if (node != nodes.LocalIndex && nodes.Find(node)?.Report is null) return null;
+        if (action.UnderWay) return action.Kind != OperationKind.Start;
+        return action.Kind is OperationKind.Stop or OperationKind.Cancel
+            && HasOrdersOf(node, walk.Running.Number)
+            ? true : null;
+    }
+
+    private bool? ResultOf(TransitionAction action, ResourceReport report)
+    {
+        if (!action.UnderWay)
+        {
+            var token = new ActionToken(nodes.AgreedView.Id, walk.Running.Number, action.Number).ToString();
+            foreach (var ended in report.Ended)
+            {
+                if (ended.Token == token) return IsGood(action.Kind, ended.Outcome);
+            }
+
+            return null;
+        }
+
+        if (report.Busy == action.Kind) return null;
+        return action.Kind switch
+        {
+            OperationKind.Start => report.State == ResourceState.Started,
+            OperationKind.Stop => report.State == ResourceState.Stopped,
+            OperationKind.Probe or OperationKind.Announce or OperationKind.Monitor or OperationKind.Cancel
+                or OperationKind.Fence => true,
+        };
+    }
+
+    // What cannot be announced is there all the same; an answer of a probe is an answer, whatever it says.
+    private static bool IsGood(OperationKind kind, OperationOutcome outcome) =>
+        kind is OperationKind.Announce or OperationKind.Probe || !OperationText.IsFailure(kind, outcome);
+}

@@ -1,0 +1,85 @@
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Inputs;
+using Ha.Core.Time;
+using Ha.Core.Transitions;
+
+namespace Ha.Core.Engine.Controller;
+
+/// <summary>
+/// Clients that are connected keep their connections when an address moves: the node that it leaves serves them on, and
+/// the node that takes it passes their packets there. Both learn from their orders who the other one is
+/// (<see cref="CounterpartOf"/>), and a node that is to be empty stops its services after the last client
+/// (<see cref="WithoutWhatServes"/>).
+/// </summary>
+internal sealed class AddressHandover(EngineOptions options, RunningConfiguration running, KnownCluster cluster,
+    ActiveTransition walk)
+{
+    private (TransitionGraph? Graph, ILookup<(OperationKind, string), string>? Nodes) index;
+
+    /// <summary>
+    /// Of a stop the node that takes the address, of a start the node that serves its clients on; null when there is
+    /// none.
+    /// </summary>
+    /// <param name="action">An action of the present transition.</param>
+    /// <param name="now">The time of this step.</param>
+    public string? CounterpartOf(TransitionAction action, ClusterTime now)
+    {
+        if (action.Kind is not (OperationKind.Stop or OperationKind.Start)
+            || !IsAddress(action.Resource)) return null;
+        var isStop = action.Kind == OperationKind.Stop;
+        var opposite = isStop ? OperationKind.Start : OperationKind.Stop;
+        var graph = walk.Running.Graph;
+        if (!ReferenceEquals(index.Graph, graph))
+            index = (graph, graph.Actions.ToLookup(static one => (one.Kind, one.Resource), static one => one.Node));
+        var other = index.Nodes![(opposite, action.Resource)].FirstOrDefault(node => node != action.Node);
+        if (isStop) return other is not null && MayDrain(action, cluster.State(now)) ? other : null;
+        if (other is not null && Drains(other, action.Resource)) return other;
+        // It has moved on since: packets go from one to the next.
+        return options.Nodes.FirstOrDefault(node => node != action.Node && Drains(node, action.Resource));
+    }
+
+    /// <summary>
+    /// A plan without the stops that cut clients off: of services on a node that is being emptied, while addresses move
+    /// or clients are connected there still. They come with the next plan.
+    /// </summary>
+    public TransitionGraph WithoutWhatServes(TransitionGraph planned)
+    {
+        var isMoving = planned.Actions.Any(action =>
+            action.Kind is OperationKind.Stop or OperationKind.Start && IsAddress(action.Resource));
+        var (later, needed) = (new HashSet<int>(), new HashSet<int>());
+        // What waits for a stop comes after it: a restart is no farewell.
+        foreach (var action in planned.Actions.Reverse())
+        {
+            if (action is { Kind: OperationKind.Stop, UnderWay: false } && !needed.Contains(action.Number)
+                && !IsAddress(action.Resource) && !cluster.MayRunOn(options.Nodes.IndexOf(action.Node))
+                && (isMoving || cluster.HasClientsLeft(action.Node)) && !IsSecondCopy(action))
+                later.Add(action.Number);
+            else
+                needed.UnionWith(action.After.Concat(action.With));
+        }
+
+        return later.Count == 0 ? planned : planned.Where(action => !later.Contains(action.Number));
+    }
+
+    private bool MayDrain(TransitionAction stop, ClusterState state)
+    {
+        var node = state.Nodes.First(situation => situation.Name == stop.Node);
+        var group = running.Active.GroupOf(stop.Resource)!;
+        return !ConnectivityBans.HasLostPingNodes(state, node) && DrainObstacle.Find(running.Active, group,
+            resource => running.Active.ReportOf(resource, node.Resources)?.State,
+            check => node.Checks.FirstOrDefault(report => report.Id == check)?.State,
+            resource => state.Nodes.Any(other => other.Name != node.Name && other.Presence == NodePresence.Member
+                && running.Active.ReportOf(resource, other.Resources)?.State == ResourceState.Started)) is null;
+    }
+
+    private bool IsAddress(string resource) => running.Active.Find(resource) is { IsVip: true };
+
+    // After a split: what may run on one node only does not wait for clients.
+    private bool IsSecondCopy(TransitionAction stop) =>
+        running.Active.GroupOf(stop.Resource) is not { IsClone: true }
+        && options.Nodes.Any(node => node != stop.Node && cluster.MayBeActiveOn(node, stop.Resource));
+
+    private bool Drains(string node, string resource) =>
+        cluster.ReportOf(options.Nodes.IndexOf(node), resource)?.Drain is not null;
+}

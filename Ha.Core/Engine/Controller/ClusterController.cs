@@ -1,0 +1,302 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.Executor;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Engine.Membership;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Heartbeat;
+using Ha.Core.Inputs;
+using Ha.Core.LocalResources;
+using Ha.Core.Messages;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Controller;
+
+/// <summary>
+/// The controller component. On the coordinator it waits for the reports of all members, has the scheduler place each
+/// group, and runs the transition to that placement. On every member it passes the coordinator's actions to the
+/// executor.
+/// </summary>
+/// <remarks>
+/// Owns the intents, the placements, the current transition and the progress of commands. It calls the transport, the
+/// executor, the membership and the fencing component. Only the coordinator of an agreed view runs a transition, and a
+/// new one begins only when every member has confirmed that it drops the actions of the last.
+/// </remarks>
+internal sealed class ClusterController
+{
+    private const int MaxRounds = 8;
+ 
+    private readonly EngineOptions options;
+    private readonly EngineStep step;
+    private readonly RunningConfiguration running;
+    private readonly ClusterTransport transport;
+    private readonly ClusterFencing fencing;
+    private readonly NodeTable nodes;
+    private readonly LocalStalls pauses;
+    private readonly EventLog events;
+    private readonly LocalResourceSet local;
+    private readonly ServiceFiles files;
+    private readonly IntentStore intents;
+    private readonly HeartbeatMoves moves;
+    private readonly PlanningPace pace;
+    private readonly ActiveTransition walk;
+    private readonly GroupStateReporter reporter;
+    private readonly Scheduler scheduler;
+    private readonly ServiceGuard guard;
+    private readonly AddressHandover handover;
+    private readonly ActionReceiver receiver;
+    private readonly ActionDispatcher orders;
+    private readonly TransitionDriver driver;
+    private readonly FenceActions fenceActions;
+    private readonly TransitionCauses causes;
+    private readonly GroupSnapshots groups;
+
+    public ClusterController(EngineOptions options, EngineStep step, RunningConfiguration running,
+        ClusterTransport transport, ResourceExecutor executor, ClusterMembership membership, ClusterFencing fencing)
+    {
+        this.options = options;
+        this.step = step;
+        this.running = running;
+        this.transport = transport;
+        this.fencing = fencing;
+        nodes = membership.Nodes;
+        var work = membership.Workload;
+        pauses = membership.Stalls;
+        var sender = transport.Sender;
+        events = transport.Events;
+        local = executor.Resources;
+        files = executor.Files;
+        var reach = fencing.Connectivity;
+        var manual = fencing.Manual;
+        intents = new IntentStore(step, nodes, events, running, executor);
+        Sharing = new HeartbeatSharing(options, step, nodes, sender, events, running, executor, intents);
+        Cluster = new KnownCluster(step, nodes, running, membership, fencing, executor, Sharing);
+        Commands = new CommandTracker(step, nodes, events, running, intents, Sharing, Cluster, manual);
+        moves = new HeartbeatMoves(nodes, running, intents, Sharing, Commands);
+        var drift = new DriftGuard(options, step, running, intents, files, Cluster);
+        Placement = new PlacementCommands(step, nodes, running, intents, Cluster, Commands, moves, drift);
+        pace = new PlanningPace(options, step, nodes, work);
+        walk = new ActiveTransition(options, step, nodes, sender, events, local);
+        reporter = new GroupStateReporter(options, step, events, running, Cluster);
+        scheduler = new Scheduler(step, running, reach, Sharing, pace, walk, Commands, reporter);
+        guard = new ServiceGuard(nodes, running, walk, Cluster);
+        handover = new AddressHandover(options, running, Cluster, walk);
+        receiver = new ActionReceiver(step, nodes, running, local, membership, fencing);
+        orders = new ActionDispatcher(options, step, nodes, local, walk, Commands, handover, receiver);
+        driver = new TransitionDriver(step, events, running, walk, Cluster, Commands, orders, reporter);
+        fenceActions = new FenceActions(step, nodes, running, fencing, walk, Commands, receiver);
+        causes = new TransitionCauses(step, nodes, running);
+        groups = new GroupSnapshots(nodes, running, membership, intents, files, Cluster, scheduler);
+    }
+
+    public KnownCluster Cluster { get; }
+
+    public CommandTracker Commands { get; }
+
+    public PlacementCommands Placement { get; }
+
+    public HeartbeatSharing Sharing { get; }
+
+    public bool IsInTransition => walk.Current is not null;
+
+    /// <summary>Whether this step has sent actions to a peer.</summary>
+    public bool HasSentActions => walk.HasSentOrder;
+
+    public MonotonicTime NextDeadline => MonotonicTime.Min(walk.NextOrder, step.Plans.NextDeadline,
+        intents.NextDeadline, Sharing.Agreement?.NextDeadline ?? MonotonicTime.Never);
+
+    public void AdvanceTime()
+    {
+        orders.Repeat();
+        if (step.At < step.Plans.NextDeadline) return;
+        step.Plans.NextDeadline = MonotonicTime.Never;
+        step.Decide();
+    }
+
+    public void ExpireIntents() => intents.EndTimed();
+
+    public void BeginView(ViewChange change)
+    {
+        causes.Note(change);
+        local.DropPendingOrders();
+        receiver.ForgetFencing();
+        EndView();
+        intents.BeginView();
+        step.Decide();
+        local.LookAtBlockedNow(step.At);
+        // The coordinator's report of this view may have overtaken its commit.
+        FollowCoordinator();
+    }
+
+    /// <summary>This node decides no more, or not for the same nodes.</summary>
+    public void EndView()
+    {
+        walk.Abort(TransitionMessages.TransitionMembershipChanged());
+        if (!nodes.IsCoordinator) guard.End();
+        scheduler.Clear();
+        walk.Forget();
+        step.Plans.NextDeadline = MonotonicTime.Never;
+        // Who is lost is not waited for.
+        pace.Forget();
+    }
+
+    /// <summary>Plans if anything has changed, and issues the actions that are ready.</summary>
+    /// <returns>True if a member was fenced, so that the view must change.</returns>
+    public bool Advance()
+    {
+        if (step.Plans.IsDue) files.JudgeDrift();
+        Coordinate();
+        return fenceActions.Advance();
+    }
+
+    public void ResumeAfterFencing()
+    {
+        fencing.Quorum.StartAloneWhenTheOtherIsOff();
+        Coordinate();
+        if (!nodes.IsCoordinator) reporter.Retries.Clear();
+    }
+
+    public void ShareWithHeartbeat() => moves.Advance();
+
+    public void ReceiveActions(Peer from, in HeartbeatMessage message)
+    {
+        if (transport.TryRead(message, EngineJson.Default.OrderMessage, from, out var order))
+            receiver.Receive(from, order);
+    }
+
+    /// <summary>A fence action applies only to the generation for which it was planned.</summary>
+    public void NoteRestart(Peer peer) => receiver.ForgetFencing(peer.Name);
+
+    /// <summary>A virtual IP of this node has begun or ceased to wait, usually for its link.</summary>
+    public void NoteLink(bool isBack) => pace.NoteLink(isBack);
+
+    public void NoteActive(ImmutableArray<ResourceReport> resources) => orders.NoteActive(resources);
+
+    /// <summary>Compares a peer's new report with the one that it is about to replace.</summary>
+    public void Compare(Peer peer, NodeReport report) => causes.Note(peer, report);
+
+    public void NoteReport(NodeReport? before, NodeReport report)
+    {
+        // A node that has released its resources rejects all earlier actions.
+        if (report.Releases > before?.Releases) walk.Abort(step.Plans.Cause.Description);
+        orders.NoteActive(report.Resources);
+    }
+
+    /// <summary>Adopts the intents and commands in the coordinator's report of this view.</summary>
+    public void FollowCoordinator()
+    {
+        if (nodes.CoordinatorReport is not { } report || report.View != nodes.ViewId.ToString()) return;
+        if (report.Intents.Version != intents.Current.Version) intents.Adopt(report.Intents);
+        if (report.Operations is { } known) Commands.Follow(known);
+    }
+
+    /// <summary>Reports that this node may not keep its resources, and stops them.</summary>
+    public void Release(Message why)
+    {
+        var node = nodes.LocalName;
+        events.Emit(EventKind.AuthorityLost, EventSeverity.Error, node, local.AnyToGiveUp
+            ? ResourceMessages.ResourcesReleasing(node, why) : ResourceMessages.ResourcesNoneToRelease(node, why));
+        GiveUpAll(ResourceMessages.ResourcesReleasingReason(node, why));
+    }
+
+    /// <summary>Stops all resources on this node, and discards all pending actions.</summary>
+    public void GiveUpAll(Message why)
+    {
+        local.ReleaseAll(step.Effects);
+        step.Report();
+        walk.Abort(why);
+    }
+
+    public NodeReport AddTo(NodeReport report) => report with
+    {
+        NewestTransition = receiver.Newest.View == nodes.ViewId ? receiver.Newest.Transition : 0,
+        Placements = nodes.IsCoordinator ? scheduler.Placements : null,
+        Operations = nodes.IsCoordinator ? [.. Commands.All.Where(Commands.IsReported)] : null,
+        Transition = walk.Current?.Snapshot(),
+    };
+
+    public ClusterSnapshot AddTo(ClusterSnapshot snapshot, ClusterTime now) => snapshot with
+    {
+        Groups = groups.Read(now),
+        Operations = [.. Commands.All.Take(ClusterSnapshot.MaxOperations)],
+        Transition = nodes.IsCoordinator ? walk.Current?.Snapshot() : nodes.CoordinatorReport?.Transition,
+        Maintenance = intents.Current.Maintenance,
+        MaintenanceUntil = intents.Current.MaintenanceUntil,
+    };
+
+    public void CheckInvariants() => Invariant.Holds(walk.Current is null || nodes.IsCoordinator);
+
+    /// <summary>Decides and walks, as long as something has changed.</summary>
+    private void Coordinate()
+    {
+        // A finished step can make the next one possible at once; each round issues orders or ends something.
+        for (var round = 0; step.Plans.IsDue && round < MaxRounds; round++)
+        {
+            step.Plans.IsDue = false;
+            if (!nodes.IsCoordinator) return;
+            var open = guard.FindOpen();
+            if (open.IsEmpty) guard.End();
+            var hasAllReports = nodes.HaveAllReports();
+            if (hasAllReports && !intents.AreGathered)
+            {
+                intents.Gather();
+                Commands.TakeOver();
+            }
+
+            if (hasAllReports && WhyNothingIsDecided() is { } reason)
+            {
+                scheduler.Hold(reason);
+                if (open.IsEmpty) return;
+            }
+
+            if (!open.IsEmpty)
+            {
+                KeepRunning(open);
+                return;
+            }
+
+            if ((pace.MayWalkOn() && driver.GoOn()) || pace.IsPlannedLater()) return;
+            intents.DropObsoletePins(Cluster.MayRunOn);
+            intents.DropObsoleteServers();
+            var state = Situation();
+            if (scheduler.Decide(state) is not { } decided) continue;
+            var plan = decided with { Graph = handover.WithoutWhatServes(decided.Graph) };
+            driver.Walk(plan, scheduler.Placements, state, guard.Without);
+            pace.Trust(driver.IsPlain);
+        }
+    }
+
+    private ClusterState Situation() => Cluster.State(step.Now) with { Settled = walk.Settled };
+
+    private string? WhyNothingIsDecided() =>
+        Cluster.FindUndecided() is { } undecided ? Cluster.WhyUndecided(undecided).Text
+        : pauses.FindUnheard() is { } unheard ? pauses.WhyUnheard(unheard) : fencing.WhyNothingMayStart();
+
+    // Not everything can be decided now, and nobody knows for how long: what runs is kept running.
+    private void KeepRunning(ImmutableArray<OpenNode> open)
+    {
+        step.Plans.HasNews = true;
+        if (!guard.IsDue(step.At, options.Keepalive, out var dueAt))
+        {
+            step.DecideBy(dueAt);
+            return;
+        }
+
+        if (pauses.FindUnheard() is not null || fencing.WhyNothingMayStart() is not null
+            || pace.IsPlannedLater()) return;
+        guard.NotePauses(pauses.LongPauses);
+        var state = guard.Narrow(Situation(), running.Active, open);
+        var decided = scheduler.Plan(state);
+        var plan = decided with { Graph = guard.Filter(decided.Graph) };
+        step.DecideBy(step.At + ServiceGuard.CommandTimeout);
+        if (guard.IsLong(step.At)) Commands.EndWhatCannotBeDone(scheduler.Placements);
+        if (plan.Graph.IsEmpty && (walk.Current is null || !ReferenceEquals(walk.Current, guard.Walking))) return;
+        scheduler.Update(state, decided, guard.Keeps);
+        walk.NotAwaited =
+            open.Aggregate(0UL, (bits, node) => bits | NodeTable.Bit(nodes.IndexOf(node.Name)));
+        driver.Walk(plan, scheduler.Placements, state, guard.Without);
+        walk.NotAwaited = 0;
+        guard.Walking = walk.Current;
+    }
+}

@@ -1,0 +1,260 @@
+using Ha.Core.Catalog;
+using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.LocalResources;
+using Ha.Core.Messages;
+using Ha.Core.Time;
+using Ha.Core.Transitions;
+
+namespace Ha.Core.Engine.Controller;
+
+/// <summary>
+/// What became of operators' commands: the coordinator follows each, step by step, until what was asked for is true, or
+/// cannot become true.
+/// </summary>
+internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
+    IntentStore intents, HeartbeatSharing sharing, KnownCluster cluster, ManualFencing manual)
+{
+    private const int MaxSteps = 32;
+    private const int MaxReportedOperations = 8;
+
+    private readonly Switchovers switchovers = new(nodes, running, intents, cluster);
+
+    // The intents before each operation in progress.
+    private readonly Dictionary<string, ClusterIntents> wantedBefore = [];
+
+    /// <summary>
+    /// On the coordinator: a command whose document is being fetched from another member; null when there is none.
+    /// </summary>
+    public AwaitedDocument? Awaited { get; set; }
+
+    /// <summary>Commands that were handed to the coordinator and not answered yet.</summary>
+    public List<ForwardedCommand> Forwarded { get; } = [];
+
+    /// <summary>The newest first.</summary>
+    public List<CommandSnapshot> All { get; } = [];
+
+    /// <summary>A command is about to change the intents.</summary>
+    public void NoteStart(string id, OperatorCommand command)
+    {
+        ForgetEnded();
+        wantedBefore[id] = intents.Current;
+        switchovers.Begin(id, command);
+    }
+
+    /// <summary>Rolls back the commands that would stop a group in this plan; true if that voids the plan.</summary>
+    public bool RollBack(ImmutableArray<GroupPlacement> plan)
+    {
+        ForgetEnded();
+        return switchovers.RollBackBefore(plan);
+    }
+
+    /// <summary>Ends the running commands while the cluster is idle: each has reached its goal, or cannot.</summary>
+    public void Evaluate(ImmutableArray<GroupPlacement> placements)
+    {
+        // A command that is rolled back ends when its groups run again.
+        if (switchovers.RollBackAfter(placements)) return;
+        foreach (var operation in Running())
+        {
+            if (operation.Command is { } command && (switchovers.FindFailure(operation.Id, command, placements)
+                ?? Shortfall(command, placements)) is { } shortfall)
+                End(operation.Id, CommandState.Failed, shortfall);
+            else
+                End(operation.Id, CommandState.Succeeded, CommandResultMessages.CommandResultDone(operation.Title));
+        }
+    }
+
+    /// <summary>While a node is open nothing is moved: whoever waits for that learns why.</summary>
+    public void EndWhatCannotBeDone(ImmutableArray<GroupPlacement> placements)
+    {
+        foreach (var operation in Running())
+        {
+            if (operation.Command is { Kind: not (CommandKind.Configure or CommandKind.RollBack) } command
+                && Shortfall(command, placements) is { } shortfall) End(operation.Id, CommandState.Failed, shortfall);
+        }
+    }
+
+    /// <summary>A new coordinator goes on with the operations of the old one, which it finds in its report.</summary>
+    public void TakeOver()
+    {
+        foreach (var operation in All.Where(one => one.State == CommandState.Queued
+            && one.Id != Awaited?.Message.OperationId
+            && Forwarded.All(command => command.OperationId != one.Id)).ToList())
+        {
+            End(operation.Id, CommandState.Failed, CommandResultMessages.CommandResultCoordinatorChanged());
+        }
+    }
+
+    /// <summary>Steps of the transition have begun.</summary>
+    public void NoteSteps(ImmutableArray<TransitionAction> actions) => UpdateSteps(actions, (steps, action) =>
+        steps.Any(step => step.Title == action.Title && step.State == StepState.Running)
+            ? steps : steps.Add(new CommandStep(action.Title, StepState.Running, step.Now.Wall, null, "")));
+
+    /// <summary>A step has ended.</summary>
+    public void NoteStepEnd(TransitionAction action, bool succeeded, string detail) =>
+        UpdateSteps([action], (steps, one) =>
+        {
+            var index = steps.ToList()
+                .FindLastIndex(step => step.Title == one.Title && step.State == StepState.Running);
+            return index < 0 ? steps : steps.SetItem(index, steps[index] with
+            {
+                State = succeeded ? StepState.Succeeded : StepState.Failed,
+                FinishedAt = step.Now.Wall,
+                Detail = succeeded ? "" : OperationText.Shorten(detail),
+            });
+        });
+
+    /// <summary>Whether an operation has ended.</summary>
+    public static bool IsFinal(CommandSnapshot operation) =>
+        operation.State is CommandState.Succeeded or CommandState.Failed;
+
+    /// <summary>A command as an operation.</summary>
+    public static CommandSnapshot Describe(CommandMessage message, CommandState state) => new()
+    {
+        Id = message.OperationId,
+        Kind = message.Command.Kind,
+        Command = message.Command,
+        Title = CommandText.Title(message.Command),
+        State = state,
+        Actor = message.Command.Actor,
+        Reason = message.Command.Reason,
+        RequestedAt = message.RequestedAt,
+        Detail = "",
+        Steps = [],
+    };
+
+    /// <summary>An operation begins, or has come further.</summary>
+    public void Remember(CommandSnapshot operation)
+    {
+        All.RemoveAll(one => one.Id == operation.Id);
+        All.Insert(0, operation);
+        if (All.Count > ClusterSnapshot.MaxOperations)
+            All.RemoveAt(All.FindLastIndex(IsFinal) is var last and >= 0 ? last : All.Count - 1);
+        step.Show();
+    }
+
+    /// <summary>Ends a command with a result that exists only as text, such as a rejection.</summary>
+    public void End(string id, CommandState state, string detail) =>
+        End(id, state, CommandResultMessages.CommandResultText(detail));
+
+    /// <summary>Ends a command. A failed command leaves no intent behind.</summary>
+    public void End(string id, CommandState state, Message result)
+    {
+        var index = All.FindIndex(one => one.Id == id);
+        if (index < 0) return;
+        var ended = All[index] with { State = state, Detail = result.Text, FinishedAt = step.Now.Wall };
+        All[index] = ended;
+        step.Report();
+        step.Show();
+        events.Emit(state == CommandState.Succeeded ? EventKind.CommandSucceeded : EventKind.CommandFailed,
+            state == CommandState.Succeeded ? EventSeverity.Info : EventSeverity.Error,
+            ended.Command?.Group ?? ended.Command?.Node ?? "cluster",
+            state == CommandState.Succeeded ? CommandResultMessages.CommandSucceeded(ended.Title)
+                : CommandResultMessages.CommandFailed(ended.Title, result),
+            data: ImmutableSortedDictionary<string, string>.Empty
+                .Add("command", Message.CodeOf(ended.Kind.ToString())));
+        wantedBefore.Remove(id, out var before);
+        if (state == CommandState.Failed && nodes.IsCoordinator && ended.Command is { } command)
+            Withdraw(command, before ?? ClusterIntents.None);
+    }
+
+    /// <summary>Replaces this node's list with the coordinator's.</summary>
+    public void Follow(ImmutableArray<CommandSnapshot> known)
+    {
+        All.RemoveAll(one => !manual.IsOwn(one.Id));
+        All.AddRange(known);
+        Forwarded.RemoveAll(one => known.Any(operation => operation.Id == one.OperationId));
+    }
+
+    // What is under way, and the last that ended. What only the node that was asked does, it tells itself.
+    public bool IsReported(CommandSnapshot operation) =>
+        operation.Kind is not (CommandKind.Fence or CommandKind.StartAlone)
+        && (!IsFinal(operation) || All.IndexOf(operation) < MaxReportedOperations);
+
+    // A configuration change has failed if a member cannot run the new version.
+    private Message? FindRejections()
+    {
+        Message[] rejections = [.. nodes.Peers.Where(peer => nodes.IsMember(peer) && cluster.Refuses(peer.Index))
+            .Select(peer => CommandResultMessages.CommandResultRejectedByNode(peer.Name, peer.Report!.Refused!.Why))];
+        return rejections.Length == 0 ? null
+            : CommandResultMessages.CommandResultPartlyApplied($"{running.Active.Version}", rejections);
+    }
+
+    // A fencing ends when the devices have answered, a move to or from a Heartbeat when both have said so, a standby
+    // when the node may be switched off and no client notices.
+    private List<CommandSnapshot> Running() => [.. All.Where(one =>
+        one.State == CommandState.Running && !manual.IsInProgress(one.Id)
+        && sharing.Agreement?.IsUnderWay(one.Id) != true
+        && !(one.Command is { Kind: CommandKind.Standby, Node: { } node } && cluster.HasClientsLeft(node)
+            && !switchovers.IsRolledBack(one.Id)))];
+
+    private void ForgetEnded() => switchovers.Forget(
+        id => !All.Exists(operation => operation.Id == id && operation.State == CommandState.Running));
+
+    // What is missing from what was asked for; null when nothing is.
+    private Message? Shortfall(OperatorCommand command, ImmutableArray<GroupPlacement> placements)
+    {
+        if (command.Kind is CommandKind.Configure or CommandKind.RollBack) return FindRejections();
+        var node = command.Kind == CommandKind.Move ? command.To! : command.Node!;
+        foreach (var group in CommandRules.GroupsConcerned(command, running.Active.Groups))
+        {
+            var reason = placements.FirstOrDefault(one => one.Group == group.Id)?.Reason
+                ?? PlacementMessages.PlacementPending().Text;
+            var missing = command.Kind switch
+            {
+                CommandKind.Standby => cluster.IsActive(group.Id, node)
+                    ? CommandResultMessages.CommandResultStillRunning(group.Id, node, reason) : null,
+                CommandKind.Takeover or CommandKind.Move => cluster.IsComplete(group.Id, node)
+                    ? null : CommandResultMessages.CommandResultNotRunning(group.Id, node, reason),
+                CommandKind.Cleanup => placements.Any(one => one.Group == group.Id && (one.Node is null || one.Blocked))
+                    ? CommandResultMessages.CommandResultStillFailed(group.Id, reason) : null,
+                CommandKind.Online or CommandKind.Maintenance or CommandKind.Configure or CommandKind.RollBack
+                    or CommandKind.SetServer or CommandKind.ConfirmOff or CommandKind.Fence
+                    or CommandKind.StartAlone => null,
+            };
+            if (missing is not null) return missing;
+        }
+
+        return null;
+    }
+
+    private void UpdateSteps(
+        ImmutableArray<TransitionAction> actions,
+        Func<ImmutableArray<CommandStep>, TransitionAction, ImmutableArray<CommandStep>> change)
+    {
+        for (var i = 0; i < All.Count; i++)
+        {
+            if (All[i] is not { State: CommandState.Running, Command: { } command } operation) continue;
+            var concerned = CommandRules.GroupsConcerned(command, running.Active.Groups);
+            var steps = operation.Steps;
+            // What is no longer configured is in no group: it stops because the configuration was changed.
+            var isChange = command.Kind is CommandKind.Configure or CommandKind.RollBack;
+            foreach (var action in actions.Where(action => action.Group.Length == 0 ? isChange
+                : concerned.Any(group => group.Id == action.Group)))
+            {
+                steps = change(steps, action);
+                // What happened long ago in an operation that goes on and on is in the events.
+                if (steps.Length > MaxSteps) steps = steps.RemoveAt(0);
+            }
+
+            All[i] = operation with { Steps = steps };
+        }
+    }
+
+    private void Withdraw(OperatorCommand failed, ClusterIntents before)
+    {
+        var handsOff = intents.Current.Maintenance || running.Active.Model.Options.MaintenanceMode;
+        var wanted = FailedIntents.Withdraw(failed, handsOff, intents.Current, before, running.Active.Groups,
+            cluster.IsComplete);
+        if (!wanted.SameAs(intents.Current)) intents.Change(wanted);
+    }
+}
+
+/// <summary>A command whose document the coordinator fetches from the member that took it, and has read.</summary>
+internal sealed record AwaitedDocument(CommandMessage Message, ConfigurationFetch Fetch);
+
+/// <summary>A command that waits for the coordinator.</summary>
+internal sealed record ForwardedCommand(string OperationId, CommandMessage Message, MonotonicTime GiveUpAt);

@@ -1,0 +1,242 @@
+using Ha.Core.Catalog;
+using Ha.Core.ClusterConfiguration;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.Executor;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Heartbeat;
+using Ha.Core.HeartbeatPeer;
+using Ha.Core.Inputs;
+using Ha.Core.Messages;
+using Ha.Core.Policy.Model;
+using Ha.Core.Resources;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Controller;
+
+/// <summary>
+/// A real Heartbeat as the other one of two nodes: it is in no view, and <see cref="ResourceSharing"/> says which
+/// groups this node runs beside it. To clusters of this product alone nothing of it applies.
+/// </summary>
+internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender,
+    EventLog events, RunningConfiguration running, ResourceExecutor executor, IntentStore intents)
+{
+    private static readonly TimeSpan GiftPause = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan IdlePause = TimeSpan.FromSeconds(1);
+
+    private ActiveConfiguration? evaluated;
+    private string? unfollowed;
+    private ImmutableArray<string> ownGroups = [];
+    private ImmutableArray<string> theirGroups = [];
+    private bool servesAlone;
+    private MonotonicTime nextGift;
+    private MonotonicTime? idleSince;
+    private bool hasDemanded;
+    private long sharedVersion;
+
+    /// <summary>Which groups each of the two holds; null while there is no Heartbeat.</summary>
+    public ResourceSharing? Agreement { get; private set; }
+
+    /// <summary>
+    /// The Heartbeat that groups are shared with; null when there is none, or it could not follow what is configured.
+    /// </summary>
+    public Peer? Peer => Agreement is not null && unfollowed is null
+        && nodes.Peers[0] is { Product: NodeProduct.Heartbeat, IsAlive: true } peer ? peer : null;
+
+    /// <summary>Talks with the Heartbeat, if there is one.</summary>
+    public void Advance()
+    {
+        if (!nodes.IsPair || nodes.View is null) return;
+        var peer = nodes.Peers[0];
+        if (!peer.IsAlive)
+        {
+            servesAlone = true;
+            Agreement?.PeerGone();
+        }
+        else if (peer.Product != NodeProduct.Heartbeat)
+        {
+            servesAlone = false;
+            Agreement = null;
+        }
+        else if (MayFollow())
+        {
+            Agreement ??= Begin(peer);
+            Agreement.Advance(Situation(peer));
+        }
+
+        if (Agreement is not null) Flush(Agreement, peer);
+    }
+
+    /// <summary>Whose groups a group belongs to, as Heartbeat counts them.</summary>
+    public HeldSets SetOf(ResourceGroup group) =>
+        group.PreferredNode == nodes.LocalName ? HeldSets.Local : HeldSets.Foreign;
+
+    /// <summary>The Heartbeat has said something of resources.</summary>
+    public void Hear(Peer peer, in HeartbeatMessage message)
+    {
+        if (peer != Peer || !ResourceMessage.TryRead(message, out var said)) return;
+        Agreement!.Hear(said);
+    }
+
+    /// <summary>Groups that this node leaves to the Heartbeat.</summary>
+    public ImmutableArray<string> HeldByPeer() => Peer is null ? []
+        : [.. running.Active.Groups.Where(group => !Agreement!.Ours.HasFlag(SetOf(group))).Select(group => group.Id)];
+
+    /// <summary>
+    /// What the Heartbeat does with a resource. It reports nothing: what it holds, it runs, as far as anybody can know.
+    /// </summary>
+    public ResourceReport? ReportOf(int node, string resource)
+    {
+        if (Peer is not { } peer || peer.Index != node || running.Active.GroupOf(resource) is not { } group)
+            return null;
+        return new ResourceReport
+        {
+            Id = resource,
+            State = Agreement!.Theirs.HasFlag(SetOf(group)) ? ResourceState.Started : ResourceState.Stopped,
+        };
+    }
+
+    /// <summary>A decision as operators read it: what the Heartbeat holds is placed there.</summary>
+    public GroupPlacement Place(GroupPlacement placement)
+    {
+        if (Peer is not { } peer || Agreement!.Ours == HeldSets.All
+            || running.Active.Groups.FirstOrDefault(one => one.Id == placement.Group) is not { } group
+            || Agreement.Ours.HasFlag(SetOf(group))) return placement;
+        var isThere = Agreement.Theirs.HasFlag(SetOf(group));
+        return new GroupPlacement(group.Id, isThere ? [peer.Name] : [], Blocked: false,
+            MixedClusterMessages.MixedClusterPeerOwnsGroup(peer.Name, isThere).Text);
+    }
+
+    /// <summary>
+    /// Nobody else is left here to run it. Heartbeat does the same with what fails, and as often. What is only missing
+    /// may come back by itself.
+    /// </summary>
+    public void GiveWhatCannotRun(ImmutableArray<GroupPlacement> placements)
+    {
+        List<ResourceGroup> idle = Peer is null || Agreement!.IsByName || intents.HandsOff ? []
+            : [.. running.Active.Groups.Where(group => IsIdle(group, placements))];
+        if (idle.Count == 0)
+        {
+            idleSince = null;
+            hasDemanded = false;
+            return;
+        }
+
+        idleSince ??= step.At;
+        var waits = idle.TrueForAll(WaitsHere);
+        var due = waits ? MonotonicTime.Max(nextGift, idleSince.Value + options.Deadtime) : nextGift;
+        if (step.At < due || !Agreement!.IsAtRest)
+        {
+            step.DecideBy(MonotonicTime.Max(due, step.At + IdlePause));
+            return;
+        }
+
+        nextGift = step.At + GiftPause;
+        var sets = idle.Aggregate(HeldSets.None, (sum, group) => sum | SetOf(group));
+        // A Heartbeat that was killed and is back does not know of the addresses that its machine has kept. It gives
+        // them up when it is asked; those that shall not return here, it gets.
+        hasDemanded = !hasDemanded && waits && sets == HeldSets.Local && idle[0].Stickiness < Score.Infinity;
+        if (hasDemanded)
+        {
+            Agreement.Take(sets, operation: null);
+            return;
+        }
+
+        events.Warn(EventKind.NodeStatus, nodes.Peers[0].Name,
+            MixedClusterMessages.MixedClusterGroupHandedOver(idle[0].Id, nodes.LocalName, nodes.Peers[0].Name));
+        Agreement.Give(sets, operation: null);
+    }
+
+    /// <summary>Whether it says what it holds, so that nothing has to be guessed.</summary>
+    public bool TellsWhatItHolds(Peer peer) =>
+        peer == Peer && !(Agreement!.IsByName && Agreement.MayDecide);
+
+    /// <summary>Why nothing is shared with it.</summary>
+    public Message WhyNot(Peer peer) =>
+        unfollowed is not null ? MixedClusterMessages.MixedClusterUnsupportedConfiguration(peer.Name, unfollowed)
+        : !nodes.IsPair ? MixedClusterMessages.MixedClusterTooManyNodes(peer.Name)
+        : Agreement?.IsUnanswered == true ? MixedClusterMessages.MixedClusterPeerNotReporting(peer.Name)
+        : MixedClusterMessages.MixedClusterAwaitsPeer(peer.Name);
+
+    private bool MayFollow()
+    {
+        if (!ReferenceEquals(evaluated, running.Active))
+        {
+            evaluated = running.Active;
+            unfollowed = FollowableConfiguration.FindObstacle(running.Active);
+            ownGroups = NamesOf(HeldSets.Local);
+            theirGroups = NamesOf(HeldSets.Foreign);
+        }
+
+        return unfollowed is null;
+    }
+
+    // Whoever comes to a node that is alone finds one that holds everything.
+    private ResourceSharing Begin(Peer peer)
+    {
+        var shared = new ResourceSharing(peer.Name, options.Deadtime)
+        {
+            IsByName = options.AutoFailback == AutoFailback.Legacy,
+        };
+        if (servesAlone) shared.PeerGone();
+        sharedVersion = shared.Version;
+        step.Decide();
+        return shared;
+    }
+
+    private SharingSituation Situation(Peer peer)
+    {
+        var (runs, complete, unserved, failsBack) = (HeldSets.None, HeldSets.All, HeldSets.None, false);
+        foreach (var group in running.Active.Groups)
+        {
+            var set = SetOf(group);
+            failsBack |= set == HeldSets.Foreign && group.Stickiness < Score.Infinity;
+            foreach (var resource in group.Resources)
+            {
+                if (executor.Resources.Find(resource.Id) is not { } here) continue;
+                if (here.MayRun) runs |= set;
+                if (here.State != ResourceState.Started) complete &= ~set;
+                if (executor.IsUnanswered(resource.Id)) unserved |= set;
+            }
+        }
+
+        return new SharingSituation
+        {
+            Now = step.At, PeerLife = peer.Generation, PeerIsActive = peer.Status == HeartbeatStatus.Active,
+            Running = runs, Complete = complete, Unserved = unserved, FailsBack = failsBack,
+            OwnGroups = ownGroups, TheirGroups = theirGroups,
+            MayTake = !intents.Current.Standby.Contains(nodes.LocalName) && !intents.HandsOff,
+        };
+    }
+
+    private void Flush(ResourceSharing shared, Peer peer)
+    {
+        while (shared.TryTakeMessage(out var message))
+        {
+            sender.Begin(message.Type);
+            message.WriteTo(sender.Encoder);
+            sender.Send(message.IsAddressed ? peer : null);
+        }
+
+        while (shared.TryTakeNote(out var note)) events.Warn(EventKind.NodeStatus, peer.Name, note);
+        if (shared.Version != sharedVersion)
+        {
+            sharedVersion = shared.Version;
+            if (peer.IsAlive)
+                step.NoteCause(MixedClusterMessages.MixedClusterRedistributedCause(peer.Name, nodes.LocalName));
+            step.Decide();
+            step.Show();
+        }
+    }
+
+    private bool IsIdle(ResourceGroup group, ImmutableArray<GroupPlacement> placements) =>
+        Agreement!.Ours.HasFlag(SetOf(group)) && placements.Any(placement =>
+            placement.Group == group.Id && !placement.Blocked
+            && (placement.NextTryOn is not null || (placement.Node is null && WaitsHere(group))));
+
+    private bool WaitsHere(ResourceGroup group) =>
+        group.Resources.Any(one => executor.Resources.Find(one.Id) is { WaitsFor.Length: > 0 });
+
+    private ImmutableArray<string> NamesOf(HeldSets set) =>
+        [.. running.Active.Groups.Where(group => SetOf(group) == set).Select(group => group.Id)];
+}

@@ -1,0 +1,221 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.Executor;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Engine.Membership;
+using Ha.Core.Engine.State;
+using Ha.Core.Policy.Model;
+using Ha.Core.Resources;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Controller;
+
+/// <summary>
+/// The cluster as this node knows it: what its own resources do, and what the reports of the others say. Complete only
+/// on the coordinator. It holds nothing of its own.
+/// </summary>
+internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConfiguration running,
+    ClusterMembership membership, ClusterFencing fencing, ResourceExecutor executor, HeartbeatSharing sharing)
+{
+    /// <summary>It says that it cannot run what this node runs: it keeps nothing that it could not give up.</summary>
+    public bool Refuses(int node) => nodes.Find(node)?.Report?.Refused is { } refused
+        && refused.Version == running.Active.Version && refused.Hash == running.Active.Hash;
+
+    /// <summary>Wishes as if nodes that cannot run the configuration were in standby.</summary>
+    public ClusterIntents WithoutRefusing(ClusterIntents wanted)
+    {
+        foreach (var peer in nodes.Peers)
+        {
+            if (Refuses(peer.Index)) wanted = wanted with { Standby = wanted.Standby.Add(peer.Name) };
+        }
+
+        return wanted;
+    }
+
+    /// <summary>Resources of a group.</summary>
+    public ImmutableArray<ResourceDefinition> Resources(string group) =>
+        running.Active.Groups.First(one => one.Id == group).Resources;
+
+    /// <summary>Whether anything of a group may run on a node.</summary>
+    public bool IsActive(string group, string node) =>
+        Resources(group)
+            .Any(one => ReportOf(nodes.IndexOf(node), one.Id) is { State: not ResourceState.Stopped });
+
+    /// <summary>Whether all of a group runs on a node.</summary>
+    public bool IsComplete(string group, string node) =>
+        Resources(group).All(one => ReportOf(nodes.IndexOf(node), one.Id) is { State: ResourceState.Started });
+
+    /// <summary>What decisions are made from, as this node knows it: complete only on the coordinator.</summary>
+    /// <param name="at">The driver's clocks.</param>
+    public ClusterState State(ClusterTime at) => new()
+    {
+        Nodes = [.. nodes.Names.Select((name, index) =>
+            fencing.Connectivity.Describe(DescribeNode(name, index, at.Monotonic), index, at.Monotonic))],
+        HaveQuorum = fencing.HasQuorum,
+        Intents = WithoutRefusing(executor.Intents),
+        HeldByHeartbeat = sharing.HeldByPeer(),
+        Drifting = [.. executor.Files.KnownDrift.Keys],
+        At = at.Wall,
+    };
+
+    /// <summary>
+    /// A node that is heard but not a member may run anything: nothing is decided before it joins or falls silent.
+    /// </summary>
+    public Peer? FindUndecided()
+    {
+        foreach (var peer in nodes.Peers)
+        {
+            if (IsUndecided(peer)) return peer;
+        }
+
+        return null;
+    }
+
+    /// <summary>Why placement is suspended for a node that is reachable but not a member.</summary>
+    public Message WhyUndecided(Peer undecided) =>
+        undecided.Protection?.Refusal is { } refusal
+            ? PlacementMessages.PlacementJoinRejected(undecided.Name, refusal.ToString())
+        : undecided.Product == NodeProduct.Heartbeat ? sharing.WhyNot(undecided)
+        : undecided.NodeList.Lacks(nodes.LocalIndex)
+            ? PlacementMessages.PlacementNodeListsDiffer(undecided.Name, nodes.LocalName)
+        : undecided.State == NodeState.HalfConnected
+            ? PlacementMessages.PlacementOneWayPeer(undecided.Name, nodes.LocalName)
+        : PlacementMessages.PlacementAwaitsJoin(undecided.Name);
+
+    /// <summary>Whether a node may take groups.</summary>
+    public bool MayRunOn(int node) =>
+        node >= 0 && nodes.AgreedView.Contains(node) && !executor.Intents.Standby.Contains(nodes.NameOf(node))
+        && !IsLeaving(node) && !Refuses(node);
+
+    /// <summary>Why a node may not, as a predicate that follows its name; empty when it may.</summary>
+    public string WhyNot(int node) => FindObstacle(node)?.Describe().Text ?? "";
+
+    /// <summary>Whether clients are served on at a node that their addresses have left.</summary>
+    public bool HasClientsLeft(string node) => node == nodes.LocalName ? executor.Resources.AnyDrain
+        : nodes.Find(nodes.IndexOf(node))?.Report?.Resources.Any(static one => one.Drain is not null) == true;
+
+    /// <summary>Whether a member has told that a resource runs there, begins or ends, or has failed.</summary>
+    public bool MayBeActiveOn(string node, string resource)
+    {
+        var index = nodes.IndexOf(node);
+        return nodes.AgreedView.Contains(index)
+            && ReportOf(index, resource) is { State: not (ResourceState.Stopped or ResourceState.Unknown) };
+    }
+
+    /// <summary>What a node has told of a resource; null when nothing.</summary>
+    public ResourceReport? ReportOf(int node, string resource)
+    {
+        if (node == nodes.LocalIndex) return executor.Resources.Find(resource)?.Report(step.At);
+        return running.Active.ReportOf(resource, nodes.Find(node)?.Report?.Resources ?? [])
+            ?? sharing.ReportOf(node, resource);
+    }
+
+    /// <summary>Whether a group has no failed or unknown resource, and runs on at most one node.</summary>
+    public bool IsPlain(ResourceGroup group)
+    {
+        int? holder = null;
+        foreach (var member in nodes.AgreedView.Members)
+        {
+            foreach (var resource in group.Resources)
+            {
+                var state = ReportOf(member.Node, resource.Id)?.State;
+                if (state is null or ResourceState.Unknown or ResourceState.Failed) return false;
+                if (state != ResourceState.Stopped && !group.IsClone && (holder ??= member.Node) != member.Node)
+                    return false;
+            }
+        }
+
+        return true;
+    }
+
+    // Nothing is under way anywhere, and everybody knows what operators want.
+    public bool IsSettled()
+    {
+        foreach (var peer in nodes.Peers)
+        {
+            if (nodes.IsMember(peer) && peer.Report is { } report
+                && (report.Intents.Version != executor.Intents.Version
+                    || report.Resources.Any(one => one.Busy is not null)))
+                return false;
+        }
+
+        return executor.Resources.All.All(one => one.Report(step.At).Busy is null);
+    }
+
+    public ResourceReport? ReportOf(string node, string resource) => ReportOf(nodes.IndexOf(node), resource);
+
+    private NodeReason? FindObstacle(int node)
+    {
+        if (executor.Intents.Standby.Contains(nodes.NameOf(node))) return new(NodeReasonKind.Standby);
+        var state = nodes.Find(node)?.State;
+        if (state == NodeState.Dead) return new(NodeReasonKind.Unreachable);
+        if (state == NodeState.Left) return new(NodeReasonKind.Left);
+        if (IsLeaving(node)) return new(NodeReasonKind.ShuttingDown);
+        if (sharing.Peer is { } sharer && sharer.Index == node) return new(NodeReasonKind.RunsHeartbeat);
+        if (Refuses(node)) return new(NodeReasonKind.ConfigurationRejected, $"{running.Active.Version}");
+        return nodes.View?.Contains(node) == true ? null : new(NodeReasonKind.NotMember);
+    }
+
+    // A member that refused does not know what is new, so it cannot look for it.
+    private ImmutableArray<ResourceReport> ResourcesOf(Peer peer)
+    {
+        var told = (peer.Report ?? peer.Past.Report)?.Resources ?? [];
+        if (!Refuses(peer.Index)) return told;
+        return [.. told, .. running.Active.Groups.SelectMany(group => group.Resources)
+            .Where(resource => told.All(one => one.Id != resource.Id))
+            .Select(resource => new ResourceReport
+            {
+                Id = resource.Id,
+                State = ResourceState.Stopped,
+                History =
+                [
+                    new OperationReport(OperationKind.Probe, 0, OperationOutcome.NotRunning, 0, resource.Digest, false),
+                ],
+            })];
+    }
+
+    // A node that is heard and is no member may run anything: it is waited for, unless it is lost all the same.
+    private bool IsUndecided(Peer peer) =>
+        membership.IsUnaccountedFor(peer) && !(peer == sharing.Peer && sharing.Agreement!.MayDecide);
+
+    private bool IsLeaving(int node) =>
+        node == nodes.LocalIndex ? nodes.IsLeaving
+            : nodes.Find(node) is { State: NodeState.Leaving } or { Report.Leaving: true };
+
+    private NodeSituation DescribeNode(string name, int index, MonotonicTime at)
+    {
+        var member = nodes.View?.Contains(index) == true;
+        if (index == nodes.LocalIndex)
+        {
+            return new NodeSituation
+            {
+                Name = name, Presence = member ? NodePresence.Member : NodePresence.Off, WhyAbsent = WhyNot(index),
+                Leaving = nodes.IsLeaving, IsCoordinator = nodes.IsCoordinator,
+                Resources = [.. executor.Resources.All.Select(resource => resource.Report(at))],
+                Checks = executor.Checks,
+                OutdatedGroups = executor.Files.OutdatedGroups(index),
+            };
+        }
+
+        var peer = nodes.Find(index)!;
+        return new NodeSituation
+        {
+            Name = name,
+            Presence = member ? NodePresence.Member : peer == sharing.Peer ? NodePresence.Off
+                : fencing.IsFenced(peer) ? NodePresence.Off : peer.State switch
+            {
+                NodeState.Left => NodePresence.Off,
+                NodeState.Unknown => NodePresence.NeverSeen,
+                NodeState.Joining or NodeState.Online or NodeState.Dead or NodeState.Leaving
+                    or NodeState.HalfConnected => peer.Generation == 0 ? NodePresence.NeverSeen : NodePresence.Lost,
+            },
+            WhyAbsent = WhyNot(index),
+            Leaving = IsLeaving(index),
+            IsCoordinator = nodes.View?.Coordinator == index,
+            Resources = ResourcesOf(peer),
+            Checks = peer.Report?.Checks ?? [],
+            OutdatedGroups = executor.Files.OutdatedGroups(index),
+            ReportAgeMs = (long)(at - peer.ReportedAt).TotalMilliseconds,
+        };
+    }
+}

@@ -1,0 +1,79 @@
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+
+namespace Ha.Core.Engine.Controller;
+
+/// <summary>Validates the commands that change the intents, and applies them on the coordinator.</summary>
+internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, RunningConfiguration running,
+    IntentStore intents, KnownCluster cluster, CommandTracker book, HeartbeatMoves moves, DriftGuard drift)
+{
+    public CommandRejection? Refuse(OperatorCommand command) => RefuseInState(command) ?? drift.Refuse(command);
+
+    /// <summary>The configuration drift that a forced command overrides; null if there is none.</summary>
+    public string? FindOverriddenDrift(OperatorCommand command) =>
+        command.Force ? drift.FindDriftingMove(command) : null;
+
+    /// <summary>Starts a command that needs the cooperation of a Heartbeat peer; false for any other.</summary>
+    public bool TryBeginWithHeartbeat(string id, OperatorCommand command) => moves.Begin(id, command);
+
+    public void Begin(string id, OperatorCommand command)
+    {
+        Invariant.Holds(nodes.IsCoordinator);
+        book.NoteStart(id, command);
+        intents.Change(command.Kind == CommandKind.SetServer
+            ? ServerIntentRules.Apply(command, intents.Current, step.Now.Wall)
+            : CommandRules.Apply(command, intents.Current, running.Active.Groups, drift.OtherNodeFor));
+    }
+
+    private CommandRejection? RefuseInState(OperatorCommand command)
+    {
+        if (moves.PeerFor(command) is { } heartbeat) return moves.Refuse(command, heartbeat);
+        return command.Kind switch
+        {
+            CommandKind.Standby or CommandKind.Maintenance when command.Until is { } until && until <= step.Now.Wall =>
+                CommandRules.Malformed($"the end time {until:u} is in the past"),
+            CommandKind.Standby => RefuseStandby(command, command.Node!),
+            CommandKind.Online or CommandKind.Takeover => RequireMember(command.Node!),
+            CommandKind.Move => RefuseMove(command),
+            CommandKind.SetServer =>
+                ServerIntentRules.Check(command.Server!, running.Active.Groups, intents.Current, step.Now.Wall),
+            _ => null,
+        };
+    }
+
+    private CommandRejection? RequireMember(string node) => nodes.AgreedView.Contains(nodes.IndexOf(node))
+        ? null
+        : new(RejectionCode.NodeNotOnline,
+            $"node {node} is not online: it {cluster.WhyNot(nodes.IndexOf(node))}");
+
+    private CommandRejection? RefuseStandby(OperatorCommand command, string node)
+    {
+        if (RequireMember(node) is { } notOnline) return notOnline;
+        var servesHere = CommandRules.GroupsOf(command.Set, node, running.Active.Groups)
+            .Any(group => cluster.IsActive(group.Id, node));
+        var others = nodes.AgreedView.Members.Any(member =>
+            nodes.NameOf(member.Node) != node && cluster.MayRunOn(member.Node));
+        return servesHere && !others
+            ? new(RejectionCode.NoOtherNode, $"no node can take over from {node}, so the service would stop; "
+                + "bring another node online first")
+            : null;
+    }
+
+    private CommandRejection? RefuseMove(OperatorCommand command)
+    {
+        if (RequireMember(command.To!) is { } notOnline) return notOnline;
+        if (intents.Current.Standby.Contains(command.To!))
+            return new(RejectionCode.NodeInStandby, $"node {command.To} is in standby; bring it online first");
+        if (command.From is { } from && !cluster.IsActive(command.Group!, from))
+            return new(RejectionCode.WrongBelief,
+                $"group {command.Group} is not active on {from}; check its current location before moving it");
+        if (nodes.AgreedView.Members.Any(member => cluster.Resources(command.Group!)
+            .Any(one => cluster.ReportOf(member.Node, one.Id)?.StopFailure is not null)))
+        {
+            return new(RejectionCode.Blocked, $"group {command.Group} is blocked by a failed stop; fix the cause, then "
+                + $"run 'ha-agent cleanup {command.Group}'");
+        }
+
+        return null;
+    }
+}

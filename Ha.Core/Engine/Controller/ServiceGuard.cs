@@ -1,0 +1,159 @@
+using Ha.Core.Catalog;
+using Ha.Core.ClusterConfiguration;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Policy.Model;
+using Ha.Core.Resources;
+using Ha.Core.Time;
+using Ha.Core.Transitions;
+
+namespace Ha.Core.Engine.Controller;
+
+/// <summary>A node of which it is open what it runs, or that does not run what the others run.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Resources">What it told last, of whatever view; none when it told nothing.</param>
+/// <param name="IsKnown">Whether that is all that runs or may begin there.</param>
+/// <param name="MayServe">Whether it may have started services without having told.</param>
+/// <param name="Why">Why it is open.</param>
+internal sealed record OpenNode(
+    string Name, ImmutableArray<ResourceReport> Resources, bool IsKnown, bool MayServe, NodeReasonKind Why);
+
+/// <summary>
+/// What the coordinator does while not everything can be decided, because a node is joining, its report is missing, or
+/// it does not run the same configuration: services that run on the other nodes are kept running there, and nothing is
+/// started that an open node may run.
+/// </summary>
+/// <remarks>
+/// Each round the engine asks <see cref="IsDue"/>; then it plans from <see cref="Narrow"/> and walks what <see
+/// cref="Filter"/> leaves of the plan. When no node is open any more, or another node coordinates, it calls <see
+/// cref="End"/>.
+/// </remarks>
+internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running, ActiveTransition walk,
+    KnownCluster cluster)
+{
+    /// <summary>In the data of a transition's event: nodes that were not waited for.</summary>
+    public const string WithoutNodes = "without";
+
+    /// <summary>After so long operators' commands that cannot be carried out end with the reason.</summary>
+    public static readonly TimeSpan CommandTimeout = TimeSpan.FromSeconds(10);
+
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(2);
+
+    // Groups that run on the other nodes: what of them this guard has stopped, it may start again.
+    private readonly HashSet<string> kept = new(StringComparer.Ordinal);
+    private MonotonicTime? since;
+    private int knownPauses;
+
+    /// <summary>The transition that this guard has begun; null when none.</summary>
+    public TransitionEngine? Walking { get; set; }
+
+    /// <summary>Names of the nodes without which is decided meanwhile; empty when there are none.</summary>
+    public string Without { get; private set; } = "";
+
+    /// <summary>Whether the wait has lasted so long that something must be done meanwhile.</summary>
+    /// <param name="now">The time.</param>
+    /// <param name="keepalive">Time between two heartbeats: what is on its way takes longer where that is long.</param>
+    /// <param name="dueAt">When it has.</param>
+    public bool IsDue(MonotonicTime now, TimeSpan keepalive, out MonotonicTime dueAt)
+    {
+        since ??= now;
+        dueAt = since.Value + (keepalive * 2 > GracePeriod ? keepalive * 2 : GracePeriod);
+        return now >= dueAt;
+    }
+
+    /// <summary>Whether commands have waited long enough.</summary>
+    public bool IsLong(MonotonicTime now) => since is { } begun && now - begun >= CommandTimeout;
+
+    /// <summary>Everything can be decided again, or somebody else decides.</summary>
+    public void End()
+    {
+        since = null;
+        Without = "";
+        kept.Clear();
+        Walking = null;
+    }
+
+    /// <summary>During a pause of this node an open node may have taken over what this guard has stopped.</summary>
+    /// <param name="longPauses">The number of such pauses so far.</param>
+    public void NotePauses(int longPauses)
+    {
+        if (longPauses != knownPauses) kept.Clear();
+        knownPauses = longPauses;
+    }
+
+    /// <summary>The state as if open nodes were off; what runs elsewhere stays, whatever operators want.</summary>
+    public ClusterState Narrow(ClusterState state, ActiveConfiguration configuration, ImmutableArray<OpenNode> open)
+    {
+        var others = state.Nodes.Where(node =>
+            node.Presence == NodePresence.Member && !IsOpen(open, node.Name)).ToList();
+        // What nobody could look at may run, and what this configuration does not know may be the same service under
+        // another name.
+        var allKnown = open.All(node => node.IsKnown && node.Resources.All(one =>
+            one.State != ResourceState.Unknown && (!MayRun(one) || configuration.Find(one.Id) is not null)));
+        foreach (var group in configuration.Groups)
+        {
+            var isThere = open.Any(node => node.MayServe || group.Resources.Any(one =>
+                node.Resources.Any(report => report.Id == one.Id && MayRun(report))));
+            if (isThere) kept.Remove(group.Id);
+            else if (group.IsClone || allKnown || others.Count(node => Holds(node, group)) == 1) kept.Add(group.Id);
+        }
+
+        Without = string.Join(' ', open.Select(node => node.Name));
+        var serving = others.Where(node => node.Resources.Any(MayRun)).Select(node => node.Name);
+        return state with
+        {
+            Nodes = [.. state.Nodes.Select(node => open.FirstOrDefault(one => one.Name == node.Name) is { } other
+                ? node with
+                {
+                    Presence = NodePresence.Off, Resources = [], Checks = [],
+                    WhyAbsent = new NodeReason(other.Why).Describe().Text,
+                }
+                : node with { Leaving = false })],
+            Intents = state.Intents with { Standby = state.Intents.Standby.Except(serving) },
+        };
+    }
+
+    /// <summary>What of a plan is carried out meanwhile: nothing that depends on the rest.</summary>
+    public TransitionGraph Filter(TransitionGraph planned) => planned.Where(action => kept.Contains(action.Group));
+
+    /// <summary>Whether a group is kept running.</summary>
+    public bool Keeps(string group) => kept.Contains(group);
+
+    public ImmutableArray<OpenNode> FindOpen()
+    {
+        ImmutableArray<OpenNode>.Builder? open = null;
+        var id = nodes.AgreedView.Id.ToString();
+        // Whoever is heard and still counts as lost holds nothing up.
+        var anyUndecided = cluster.FindUndecided() is not null;
+        foreach (var peer in nodes.Peers)
+        {
+            var isMember = nodes.IsMember(peer);
+            if (!isMember && !(anyUndecided && peer.IsAlive)) continue;
+            var hasReported = peer.Report?.View == id;
+            var isRecalled = walk.IsRecalled(peer);
+            if (isMember && hasReported && !isRecalled
+                && (cluster.Refuses(peer.Index) || running.Matches(peer.Report!))) continue;
+            open ??= ImmutableArray.CreateBuilder<OpenNode>();
+            // What it was ordered to start may run there, although its report does not say so yet.
+            var ordered = walk.MayStartOn(peer);
+            open.Add(new OpenNode(peer.Name, [.. ((peer.Report ?? peer.Past.Report)?.Resources ?? []).Select(one =>
+                    ordered.Contains(one.Id) ? one with { Busy = OperationKind.Start } : one)],
+                IsKnown: isMember && hasReported && !isRecalled,
+                MayServe: peer.MayHaveStarted || (!isMember && peer.Report is null && peer.AnnouncedView.Exists),
+                Why: !isMember ? NodeReasonKind.NotJoined
+                    : hasReported && !isRecalled ? NodeReasonKind.OtherConfiguration : NodeReasonKind.NotReported));
+        }
+
+        return open?.ToImmutable() ?? [];
+    }
+
+    private static bool IsOpen(ImmutableArray<OpenNode> open, string name) => open.Any(node => node.Name == name);
+
+    private static bool MayRun(ResourceReport report) =>
+        report.State is not (ResourceState.Stopped or ResourceState.Unknown) || report.Busy == OperationKind.Start;
+
+    // All of it was started there and nothing was stopped on purpose: so nobody else was told to start it.
+    private static bool Holds(NodeSituation node, ResourceGroup group) => group.Resources.All(one =>
+        node.Resources.Any(told => told.Id == one.Id && told.StopFailure is null
+            && told.State is ResourceState.Started or ResourceState.Failed));
+}

@@ -1,0 +1,151 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Transitions;
+
+namespace Ha.Core.Engine.Controller;
+
+/// <summary>
+/// How the coordinator gets there: it begins a transition, orders what is ready, takes results from the members'
+/// reports, and calls it off when something failed or the decision changed.
+/// </summary>
+internal sealed class TransitionDriver(EngineStep step, EventLog events, RunningConfiguration running,
+    ActiveTransition walk, KnownCluster cluster, CommandTracker book, ActionDispatcher orders,
+    GroupStateReporter reporter)
+{
+    // The last cause that was more than a replanning. It classifies the follow-up transitions too.
+    private TransitionCause rootCause = TransitionCause.None;
+
+    private bool HasNewCause => step.Plans.Cause != walk.BegunBy;
+
+    /// <summary>Goes on with the present transition, or begins one that leads where everything belongs.</summary>
+    public void Walk(
+        TransitionPlan decided, ImmutableArray<GroupPlacement> placements, ClusterState state, string without)
+    {
+        var wasBound = !walk.Settled.IsEmpty;
+        if (walk.Current is not null)
+        {
+            TakeResults();
+            if (walk.Running.Failed) walk.Abort(step.Plans.Cause.Description);
+            else if (!walk.Running.StillFits(decided.Graph))
+                walk.Abort(HasNewCause ? step.Plans.Cause.Description : TransitionMessages.TransitionPlanOutdated());
+            else if (walk.Running.Finished) Complete();
+        }
+
+        if (walk.Current is null && walk.RecallIsAnswered())
+        {
+            if (decided.Graph.IsEmpty) Rest(placements, wasBound);
+            else Begin(decided, placements, state, without);
+        }
+
+        if (walk.Current is not null) orders.Issue();
+    }
+
+    /// <summary>Goes on with the present transition without a new plan: what has succeeded lets the next begin.
+    /// </summary>
+    /// <returns>False when there is nothing to go on with.</returns>
+    public bool GoOn()
+    {
+        if (walk.Current is null) return false;
+        TakeResults();
+        if (walk.Running.Failed || walk.Running.Finished) return false;
+        orders.Issue();
+        return true;
+    }
+
+    /// <summary>
+    /// Whether each group of the present transition is well, and on one node at most. How one that has failed or runs
+    /// twice is put right depends on what is left of it after each stop.
+    /// </summary>
+    public bool IsPlain()
+    {
+        var groups = (walk.Current?.Graph.Actions ?? []).Select(static action => action.Group).ToHashSet();
+        return running.Active.Groups.All(group => !groups.Contains(group.Id) || cluster.IsPlain(group));
+    }
+
+    // A plan that was bound by an earlier decision has not heeded what came after that: the next one does.
+    private void Rest(ImmutableArray<GroupPlacement> placements, bool wasBound)
+    {
+        walk.Rest();
+        if (wasBound) step.Decide();
+        else if (cluster.IsSettled()) book.Evaluate(placements);
+    }
+
+    private void Begin(
+        TransitionPlan decided, ImmutableArray<GroupPlacement> placements, ClusterState state, string without)
+    {
+        var (graph, cause) = (decided.Graph, step.Plans.Cause);
+        RememberRootCause();
+        var move = MoveClassifier.Classify(running.Active, state, graph, rootCause);
+        var message = TransitionMessages.TransitionStarted(
+            move, PlanSummary.Of(running.Active, placements, decided, cause), cause.Description);
+        var begun = walk.Begin(graph, placements, message, running.Active.BatchLimit);
+        step.Show();
+        step.Report();
+        walk.IsRoutine = reporter.Retries.IsRoutine(
+            [.. graph.Actions.Where(PlanSummary.Changes).Select(action => action.Group).Distinct()]);
+        if (walk.IsRoutine) return;
+        var data = ImmutableSortedDictionary<string, string>.Empty.Add("trigger", Trigger(cause))
+            .Add("plan", graph.ToString()).Add("cause", Message.CodeOf(cause.Kind.ToString()));
+        if (cause.Subject.Length > 0) data = data.Add("causeSubject", cause.Subject);
+        if (move != MoveKind.None) data = data.Add("move", Message.CodeOf(move.ToString()));
+        if (without.Length > 0) data = data.Add(ServiceGuard.WithoutNodes, without);
+        events.Emit(EventKind.TransitionStarted, EventSeverity.Info, "cluster", message, begun.Id, data);
+    }
+
+    // Nodes of 0.1.0 search the trigger for these words to write Heartbeat's log line about a takeover.
+    private static string Trigger(TransitionCause cause) =>
+        cause.Kind == CauseKind.NodeDead ? $"{cause.Subject} is dead: {cause.Description}" : cause.Description.Text;
+
+    private void RememberRootCause()
+    {
+        if (step.Plans.Cause.Kind != CauseKind.Replanned) rootCause = step.Plans.Cause;
+    }
+
+    private void Complete()
+    {
+        var took = step.At - walk.Running.Begun;
+        if (!walk.IsRoutine)
+        {
+            events.Emit(EventKind.TransitionCompleted, EventSeverity.Info, "cluster",
+                TransitionMessages.TransitionCompleted(took, walk.Running.Graph.Actions.Length), walk.Running.Id);
+        }
+
+        reporter.ReportGroups(walk.Running, walk.Placements);
+        walk.Complete();
+        // What has happened meanwhile is the reason of the next one.
+        if (!HasNewCause) step.NoteCause(TransitionMessages.TransitionFollowUpCause());
+    }
+
+    private void TakeResults()
+    {
+        foreach (var action in walk.Running.Graph.Actions)
+        {
+            if (walk.Running.StateOf(action.Number) != StepState.Running
+                || action.Kind == OperationKind.Fence) continue;
+            var report = cluster.ReportOf(action.Node, action.Resource);
+            var result = orders.FindResult(action, report);
+            if (result is not { } succeeded || !walk.Running.Complete(action.Number, succeeded)) continue;
+            step.Show();
+            step.Report();
+            var detail = report?.Detail ?? "";
+            RememberRootCause();
+            // A failure has a detail; an action without one was recalled, for example by a new configuration.
+            if (!succeeded && detail.Length > 0)
+                step.NoteCause(ResourceMessages.ResourceFailureCause(action.Resource, action.Node, detail));
+            else if (!succeeded)
+                step.NoteCause(TransitionMessages.TransitionActionSkippedCause(action.Title));
+            else if (EndsDetour(action, report))
+                step.NoteCause(TransitionMessages.TransitionResourceRecoveredCause(action.Resource, action.Node));
+            book.NoteStepEnd(action, succeeded, detail.Length > 0 ? detail
+                : report is { WaitsFor.Length: > 0 } ? $"{action.Node} is waiting for {report.WaitsFor}"
+                : report?.Failures.MinBy(static failure => failure.AgeMs)?.Detail ?? "the action was canceled");
+        }
+    }
+
+    // Addresses return because of this start, not because of the failure before it.
+    private bool EndsDetour(TransitionAction action, ResourceReport? report) =>
+        action.Kind == OperationKind.Start && Detours.HasFailed(report)
+        && running.Active.GroupOf(action.Resource)?.FindWarmHaproxy() is not null;
+}

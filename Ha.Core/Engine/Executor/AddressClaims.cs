@@ -1,0 +1,135 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Inputs;
+using Ha.Core.LocalResources;
+using Ha.Core.Resources;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Executor;
+
+/// <summary>
+/// Verified claims: every node tells in its report whom it sees behind each virtual IP; who holds one compares.
+/// </summary>
+/// <remarks>
+/// The engine hands over what this node sees (<see cref="Note"/>), and says when a report of a peer has come. When
+/// <see cref="IsDue"/> it takes the addresses that need not be waited for any more, then calls <see cref="Judge()"/>.
+/// </remarks>
+internal sealed class AddressClaims(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
+    LocalResourceSet local)
+{
+    private static readonly TimeSpan MinConfirmationTime = TimeSpan.FromSeconds(2);
+
+    private readonly ClaimWatch watch = new(MinConfirmationTime + options.Keepalive);
+    private bool haveNews;
+
+    /// <summary>When a claim is to be judged again though nothing was heard.</summary>
+    public MonotonicTime NextDeadline => watch.Next;
+
+    /// <summary>Whom this node sees behind each virtual IP.</summary>
+    public ImmutableArray<AddressMapping> Mappings { get; private set; } = [];
+
+    /// <summary>Whether claims are to be judged now.</summary>
+    public bool IsDue => haveNews || watch.Next <= step.At;
+
+    /// <summary>This node has looked whom it sees.</summary>
+    public void Note(AddressesMapped seen)
+    {
+        var kept = Mappings.ToDictionary(one => one.Resource, StringComparer.Ordinal);
+        foreach (var mapping in seen.Mappings)
+        {
+            kept.Remove(mapping.Resource);
+            if (mapping.Hardware is null || local.Find(mapping.Resource) is null) watch.Forget(mapping.Resource);
+            else kept.Add(mapping.Resource, mapping);
+        }
+
+        Mappings = [.. kept.Values.OrderBy(one => one.Resource, StringComparer.Ordinal)];
+        step.Report();
+        haveNews = true;
+    }
+
+    /// <summary>Whether this node has asked for an address, and no host answers.</summary>
+    public bool IsUnanswered(string resource)
+    {
+        foreach (var mapping in Mappings)
+        {
+            if (mapping.Resource == resource) return mapping is { IsOwn: false, Hardware: "" };
+        }
+
+        return false;
+    }
+
+    /// <summary>A peer has told whom it sees.</summary>
+    public void HearReport() => haveNews = true;
+
+    /// <summary>Compares what this node holds with what the others see, and announces again what they do not.</summary>
+    public void Judge()
+    {
+        haveNews = false;
+        if (Mappings.IsEmpty) return;
+        var sightings = Sightings();
+        foreach (var mapping in Mappings)
+        {
+            if (!mapping.IsOwn || local.Find(mapping.Resource) is not { State: ResourceState.Started } resource)
+                watch.Forget(mapping.Resource);
+            else
+                Judge(resource, mapping.Hardware!, [.. sightings[mapping.Resource]]);
+        }
+    }
+
+    /// <summary>
+    /// The virtual IPs that this node waits for because another host uses them, where that host is a cluster node. The
+    /// coordinator moves these, and a failover must not wait for their release.
+    /// </summary>
+    public IEnumerable<string> WaitedForAndHeldByMembers()
+    {
+        foreach (var peer in nodes.Peers)
+        {
+            if (!peer.IsAlive || peer.Report is not { } report) continue;
+            foreach (var mapping in report.Mappings)
+            {
+                if (mapping is { IsOwn: true, Hardware: { Length: > 0 } hardware }
+                    && local.Find(mapping.Resource)?.Condition.Current is { Kind: WaitKind.AddressInUse } condition
+                    && condition.Subject == hardware)
+                    yield return mapping.Resource;
+            }
+        }
+    }
+
+    private void Judge(LocalResource resource, string hardware, List<(string Node, string Hardware)> sightings)
+    {
+        var id = resource.Definition.Id;
+        switch (watch.Judge(id, hardware, [.. sightings.Select(one => one.Hardware)], step.At))
+        {
+            case ClaimVerdict.Fine:
+                break;
+            case ClaimVerdict.Unconfirmed:
+                local.AnnounceAgain(resource, step.Effects);
+                events.Emit(EventKind.AddressUnconfirmed, EventSeverity.Error, id,
+                    VirtualIpMessages.VipUnconfirmed(id, nodes.LocalName, hardware, [.. sightings.Select(Describe)]));
+                break;
+            case ClaimVerdict.StillUnconfirmed:
+                local.AnnounceAgain(resource, step.Effects);
+                break;
+            case ClaimVerdict.Confirmed:
+                events.Emit(EventKind.AddressConfirmed, EventSeverity.Info, id,
+                    VirtualIpMessages.VipConfirmed(id, nodes.LocalName,
+                        [.. sightings.Where(one => one.Hardware == hardware).Select(one => one.Node)]));
+                break;
+        }
+    }
+
+    // Whoever holds it as well sees nobody else: that is a conflict, which is settled elsewhere.
+    private ILookup<string, (string Node, string Hardware)> Sightings() => (
+        from peer in nodes.Peers
+        where peer.IsAlive
+        from mapping in peer.Report?.Mappings ?? []
+        where mapping is { IsOwn: false, Hardware: not null }
+        select (mapping.Resource, Sighting: (peer.Name, mapping.Hardware!)))
+        .ToLookup(static one => one.Resource, static one => one.Sighting, StringComparer.Ordinal);
+
+    private static Message Describe((string Node, string Hardware) sighting) => sighting.Hardware.Length == 0
+        ? VirtualIpMessages.VipNoSighting(sighting.Node)
+        : VirtualIpMessages.VipSighting(sighting.Node, sighting.Hardware);
+}

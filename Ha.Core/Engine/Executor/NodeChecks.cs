@@ -1,0 +1,234 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Effects;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Health;
+using Ha.Core.Inputs;
+using Ha.Core.LocalResources;
+using Ha.Core.Messages;
+using Ha.Core.Time;
+using static Ha.Core.Text.TimeText;
+
+namespace Ha.Core.Engine.Executor;
+
+/// <summary>
+/// Health checks of this node: when each looks, what its results mean, and what the others are told. What they count as
+/// rides in the node's report; the coordinator decides with it.
+/// </summary>
+/// <remarks>
+/// The engine calls <see cref="Configure"/> when a configuration holds, <see cref="AdvanceTime"/> by the clock, and
+/// <see cref="Complete"/> with each result.
+/// </remarks>
+internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
+    LocalResourceSet local)
+{
+    /// <summary>Time between the first looks of two checks: they must not all come at once for ever.</summary>
+    private static readonly TimeSpan FirstLooks = TimeSpan.FromMilliseconds(20);
+
+    /// <summary>What changes no decision is told at most so often.</summary>
+    private static readonly TimeSpan DetailPause = TimeSpan.FromSeconds(1);
+
+    private readonly List<LocalCheck> all = [];
+    private long lastLook;
+    private MonotonicTime nextDetails = MonotonicTime.Never;
+
+    /// <summary>When a check looks next, or details are told.</summary>
+    public MonotonicTime NextDeadline
+    {
+        get
+        {
+            var next = nextDetails;
+            if (nodes.IsLeaving || local.Releasing) return next;
+            foreach (var check in all) next = MonotonicTime.Min(next, check.Machine.NextDeadline);
+            return next;
+        }
+    }
+
+    /// <summary>This node did not run for a while: nothing was looked at.</summary>
+    public void ForgivePause()
+    {
+        foreach (var check in all) check.Machine.ForgivePause();
+    }
+
+    /// <summary>Another configuration holds. A check that is configured as before goes on where it is.</summary>
+    public void Configure()
+    {
+        var before = all.ToList();
+        all.Clear();
+        foreach (var definition in running.Active.Checks)
+        {
+            if (!definition.IsFor(nodes.LocalName)) continue;
+            var known = before.Find(one => one.Definition.Digest == definition.Digest
+                && one.Definition.Id == definition.Id);
+            all.Add(known
+                ?? new LocalCheck(definition, step.At + (FirstLooks * all.Count)) { Since = step.Now.Wall });
+        }
+    }
+
+    /// <summary>Begins the looks that are due.</summary>
+    public void AdvanceTime()
+    {
+        if (step.At >= nextDetails)
+        {
+            nextDetails = MonotonicTime.Never;
+            step.Report();
+        }
+
+        if (nodes.IsLeaving || local.Releasing) return;
+        foreach (var check in all)
+        {
+            if (check.Definition.Where == CheckPlace.Active
+                && check.Machine.SetDuty(RunsHere(check.Definition.Group), step.At) is { } change)
+                ReportChange(check, change);
+            if (!check.Machine.IsDue(step.At)) continue;
+            check.Machine.Begin(step.At);
+            check.UnderWay = ++lastLook;
+            step.Effects.Add(new RunCheck { Number = check.UnderWay, Check = check.Definition });
+        }
+    }
+
+    /// <summary>A check has looked.</summary>
+    public void Complete(CheckCompleted looked)
+    {
+        if (all.Find(one => one.UnderWay == looked.Number) is not { } check) return;
+        check.UnderWay = 0;
+        var detail = check.Machine.Detail;
+        if (check.Machine.Complete(looked.IsGood, looked.Output, step.At) is { } change)
+            ReportChange(check, change, looked);
+        else if (check.Machine.Detail != detail) DetailChanged();
+        // A node whose first probe fails takes no group from one that has failed: the coordinator must know in time.
+        if (detail.Length == 0 && check.Machine.Detail.Length > 0 && check.Definition.Group is not null) step.Report();
+    }
+
+    /// <summary>What the others are told.</summary>
+    public ImmutableArray<CheckReport> Report() => all.Count == 0 ? []
+        : [.. all.Select(check => new CheckReport(
+            check.Definition.Id, check.Machine.State, check.Machine.Detail, check.Since, check.LastChange.Text))];
+
+    /// <summary>Records a peer's changed check as the cause of the next transition.</summary>
+    public void NotePeer(Peer peer, NodeReport report)
+    {
+        foreach (var check in report.Checks)
+        {
+            var before = peer.Report?.Checks.FirstOrDefault(one => one.Id == check.Id)?.Verdict ?? CheckVerdict.None;
+            if (before == check.Verdict || check.Story.Length == 0) continue;
+            if (running.Active.Checks.Any(one => one.Id == check.Id && IsDecisive(one)))
+                step.NoteCause(CauseOf(check.Id, peer.Name, check.Verdict, check.Story));
+        }
+    }
+
+    public ImmutableArray<CheckSnapshot> Read() => [.. running.Active.Checks.Select(ReadCheck)];
+
+    private CheckSnapshot ReadCheck(CheckDefinition check) => new()
+    {
+        Id = check.Id,
+        Type = check.Kind.ToString().ToLowerInvariant(),
+        Target = check.Target,
+        Group = check.Group,
+        Attribute = check.Attribute?.Name,
+        Nodes = [.. nodes.Names.Where(check.IsFor).Select(node => ReadCheck(check.Id, node))],
+    };
+
+    private CheckOnNode ReadCheck(string id, string node)
+    {
+        var known = node == nodes.LocalName ? Report()
+            : nodes.Find(nodes.IndexOf(node)) is { IsAlive: true, Report: { } report } ? report.Checks : [];
+        return known.FirstOrDefault(one => one.Id == id) is { } check
+            ? new CheckOnNode(node, check.State, check.Detail, check.Since)
+            : new CheckOnNode(node, CheckState.Unknown, "", null);
+    }
+
+    private bool RunsHere(string? group)
+    {
+        foreach (var one in running.Active.Groups)
+        {
+            if (one.Id != group) continue;
+            foreach (var resource in one.Resources)
+            {
+                if (local.Find(resource.Id)?.State != ResourceState.Started) return false;
+            }
+
+            return true;
+        }
+
+        return false;
+    }
+
+    private void DetailChanged()
+    {
+        step.Show();
+        nextDetails = MonotonicTime.Min(nextDetails, step.At + DetailPause);
+    }
+
+    private void ReportChange(LocalCheck check, CheckChange change, CheckCompleted? looked = null)
+    {
+        check.Since = step.Now.Wall;
+        if (!change.IsVerdict)
+        {
+            // A node that begins to fail takes no group from one that has failed: that must be known in time.
+            if (check.Definition.Group is not null) step.Report();
+            DetailChanged();
+            return;
+        }
+
+        check.LastChange = change.Description;
+        step.Show();
+        step.Report();
+        var id = check.Definition.Id;
+        if (IsDecisive(check.Definition))
+        {
+            step.NoteCause(CauseOf(id, nodes.LocalName, CheckReport.VerdictOf(change.After), change.Description.Text));
+            step.Decide();
+        }
+
+        var (kind, severity) = Classify(change.After);
+        // A check that stops because its group has left needs no event.
+        var before = CheckReport.VerdictOf(change.Before);
+        if (change.After == CheckState.Unknown && before != CheckVerdict.Unhealthy) return;
+        events.Emit(kind, severity, id,
+            HealthCheckMessages.HealthCheckChanged(id, nodes.LocalName, change.Description),
+            data: Evidence(check, looked));
+    }
+
+    private static (EventKind Kind, EventSeverity Severity) Classify(CheckState state) => state switch
+    {
+        CheckState.Unknown or CheckState.Healthy or CheckState.Failing =>
+            (EventKind.CheckRecovered, EventSeverity.Info),
+        CheckState.Unhealthy or CheckState.Recovering => (EventKind.CheckFailed, EventSeverity.Error),
+        CheckState.Flapping => (EventKind.CheckFlapping, EventSeverity.Error),
+    };
+
+    private static ImmutableSortedDictionary<string, string> Evidence(LocalCheck check, CheckCompleted? looked)
+    {
+        var data = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
+        data["target"] = check.Definition.Target;
+        data["type"] = check.Definition.Kind.ToString().ToLowerInvariant();
+        if (looked is null) return data.ToImmutable();
+        data["output"] = looked.Output;
+        data["took"] = Milliseconds(looked.Duration);
+        return data.ToImmutable();
+    }
+
+    private static bool IsDecisive(CheckDefinition check) => check.Group is not null || check.Attribute is not null;
+
+    private static TransitionCause CauseOf(string check, string node, CheckVerdict verdict, string change) =>
+        HealthCheckMessages.HealthCheckChangeCause(check, node, verdict == CheckVerdict.Unhealthy, change);
+
+    /// <summary>A check that this node looks at.</summary>
+    public sealed class LocalCheck(CheckDefinition definition, MonotonicTime firstLook)
+    {
+        public CheckDefinition Definition { get; } = definition;
+
+        public HealthCheck Machine { get; } = new(definition, firstLook);
+
+        /// <summary>Number of the look under way; 0: none.</summary>
+        public long UnderWay { get; set; }
+
+        /// <summary>Since when it has its state.</summary>
+        public DateTimeOffset Since { get; set; }
+
+        /// <summary>The last change between healthy, unhealthy and unknown.</summary>
+        public Message LastChange { get; set; } = Message.None;
+    }
+}

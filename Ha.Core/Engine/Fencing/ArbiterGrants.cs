@@ -1,0 +1,174 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Effects;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Fencing;
+using Ha.Core.Inputs;
+using Ha.Core.Safety;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Fencing;
+
+/// <summary>
+/// The arbiter of two nodes. A node that runs resources, or whose peer is unreachable, requests the grant and renews
+/// it. A response is valid from the time of its request; one from an older epoch is ignored.
+/// </summary>
+/// <remarks>
+/// After each change the engine calls <see cref="AskWhenDue"/>, and <see cref="Hear"/> with each answer.
+/// <see cref="AskSoon"/> says that the grant matters more than a moment ago.
+/// </remarks>
+internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running)
+{
+    /// <summary>How often a holder can try to renew its grant before it may act on it no longer.</summary>
+    private const int ChancesToRenew = 3;
+
+    private long question;
+    private MonotonicTime askedAt = MonotonicTime.Never;
+    private MonotonicTime nextQuestion;
+    private MonotonicTime wordUntil;
+    private ArbiterGrant word;
+    private (long Epoch, long Revision) seen;
+    private string? holder;
+    private DateTimeOffset? answeredAt;
+    private string? lastProblem;
+    private MonotonicTime silentSince = MonotonicTime.Never;
+    private bool isMissed;
+
+    /// <summary>When the arbiter is to be asked, or the grant ends.</summary>
+    public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
+
+    /// <summary>How long this node may act on its grant.</summary>
+    public MonotonicTime GrantUntil { get; private set; }
+
+    /// <summary>What keeps the arbiter from answering, once it has lasted; null when nothing does.</summary>
+    public string? Problem => running.Safety.HasArbiter && isMissed ? lastProblem : null;
+
+    // A long watchdog leaves only a small part of the lease to act on: by that part the questions follow each other.
+    private TimeSpan QuestionTimeout
+    {
+        get
+        {
+            var lease = running.Safety.ArbiterLease;
+            var chance = SelfFencing.LeaseValidity(lease, running.Safety.Watchdog).Ticks / ChancesToRenew;
+            return TimeSpan.FromTicks(Math.Clamp(chance, lease.Ticks / 40, lease.Ticks / 4));
+        }
+    }
+
+    // After its peer has left, a node needs the grant soon, and the peer is just returning it.
+    private TimeSpan QuestionPause => nodes.Peers is [{ State: NodeState.Left }] && GrantUntil <= step.At
+        ? TimeSpan.FromTicks(running.Safety.ArbiterLease.Ticks / 40) : QuestionTimeout;
+
+    /// <summary>What the arbiter says now, for the authority table.</summary>
+    public ArbiterEvidence Evidence()
+    {
+        if (!running.Safety.HasArbiter) return ArbiterEvidence.NotConfigured;
+        if (step.At < GrantUntil) return ArbiterEvidence.Mine;
+        return word == ArbiterGrant.Others && step.At < wordUntil
+            ? ArbiterEvidence.Others : ArbiterEvidence.Unknown;
+    }
+
+    /// <summary>Asks when it is time.</summary>
+    public void AskWhenDue(bool isWanted)
+    {
+        NextDeadline = MonotonicTime.Never;
+        if (!running.Safety.HasArbiter || nodes.View is null) return;
+        NextDeadline = MonotonicTime.Min(GrantUntil > step.At ? GrantUntil : MonotonicTime.Never,
+            MonotonicTime.Max(nextQuestion, step.At));
+        if (askedAt != MonotonicTime.Never || step.At < nextQuestion) return;
+        nextQuestion = step.At + QuestionPause;
+        askedAt = step.At;
+        // The grant is returned, so the peer may get it from now on.
+        if (!isWanted) GrantUntil = default;
+        step.Effects.Add(new AskArbiter { Number = ++question, Want = isWanted, Timeout = QuestionTimeout });
+    }
+
+    /// <summary>The grant matters more than a moment ago: the next question is due now.</summary>
+    public void AskSoon()
+    {
+        if (!running.Safety.HasArbiter) return;
+        nextQuestion = step.At;
+        NextDeadline = step.At;
+    }
+
+    /// <summary>The arbiter has answered, or could not be asked.</summary>
+    public void Hear(ArbiterAnswered answer)
+    {
+        if (answer.Number != question || askedAt == MonotonicTime.Never) return;
+        var asked = askedAt;
+        askedAt = MonotonicTime.Never;
+        if (answer.Problem is { } problem) Miss(problem, asked);
+        else Note(answer);
+        if (answer.Grant == ArbiterGrant.Unknown) return;
+        if ((answer.Epoch, answer.Revision).CompareTo(seen) < 0)
+        {
+            if (events.MayComplain(EventKind.ArbiterDistrusted, "arbiter", out var more))
+                events.Warn(EventKind.ArbiterDistrusted, "arbiter",
+                    ArbiterMessages.ArbiterStaleResponse(answer.Epoch, answer.Revision, more));
+            return;
+        }
+
+        seen = (answer.Epoch, answer.Revision);
+        word = answer.Grant;
+        wordUntil = asked + running.Safety.ArbiterLease;
+        var lease = answer.Lease < running.Safety.ArbiterLease ? answer.Lease : running.Safety.ArbiterLease;
+        GrantUntil = answer.Grant == ArbiterGrant.Mine
+            ? asked + SelfFencing.LeaseValidity(lease, running.Safety.Watchdog) : default;
+        step.Decide();
+    }
+
+    /// <summary>Whom the arbiter does not answer, for the operator.</summary>
+    public IEnumerable<string> Warnings()
+    {
+        if (!running.Safety.HasArbiter) yield break;
+        if (Problem is { } own) yield return Describe(nodes.LocalName, own).Text;
+        foreach (var peer in nodes.Peers)
+        {
+            if (nodes.IsMember(peer) && peer.Report?.ArbiterProblem is { } problem)
+                yield return Describe(peer.Name, problem).Text;
+        }
+    }
+
+    /// <summary>For the snapshot; null without an arbiter.</summary>
+    public ArbiterSnapshot? Read() => !running.Safety.HasArbiter ? null
+        : new(lastProblem is null ? holder : null, answeredAt, lastProblem);
+
+    // Reported while the nodes still reach each other, so that the arbiter can be repaired before it is needed.
+    private void Miss(string problem, MonotonicTime asked)
+    {
+        var isNews = lastProblem != problem;
+        lastProblem = problem;
+        if (silentSince == MonotonicTime.Never) silentSince = asked;
+        if (!isMissed && step.At - silentSince >= running.Safety.ArbiterLease)
+        {
+            isMissed = true;
+            isNews = true;
+            events.Warn(EventKind.ArbiterSilent, "arbiter", Describe(nodes.LocalName, problem));
+        }
+
+        if (!isNews) return;
+        step.Show();
+        if (isMissed) step.Report();
+    }
+
+    private void Note(ArbiterAnswered answer)
+    {
+        if (lastProblem is not null || answeredAt is null || holder != answer.Holder)
+            step.Show();
+        if (isMissed)
+        {
+            events.Emit(EventKind.ArbiterAnswers, EventSeverity.Info, "arbiter",
+                ArbiterMessages.ArbiterReachable(nodes.LocalName));
+            step.Report();
+        }
+
+        isMissed = false;
+        lastProblem = null;
+        silentSince = MonotonicTime.Never;
+        holder = answer.Holder;
+        answeredAt = step.Now.Wall;
+    }
+
+    private Message Describe(string node, string problem) =>
+        ArbiterMessages.ArbiterUnreachable(node, running.FencingEnabled, problem);
+}

@@ -1,0 +1,158 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Effects;
+using Ha.Core.Engine.State;
+using Ha.Core.Fencing;
+using Ha.Core.Inputs;
+using Ha.Core.LocalResources;
+using Ha.Core.Policy.Model;
+using Ha.Core.Safety;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Fencing;
+
+/// <summary>
+/// Who may act: quorum for many nodes, the authority table for two. One notion with three enforcers: what is started
+/// and given up here, the leases of virtual IPs, and the watchdog (<see cref="RenewAuthority"/>).
+/// </summary>
+internal sealed class Authority(EngineOptions options, EngineStep step, NodeTable nodes, RunningConfiguration running,
+    LocalResourceSet local, QuorumWatch quorum, ArbiterGrants arbiter, PairDecision pair)
+{
+    private static readonly Message Expired = AuthorityMessages.AuthorityExpired();
+
+    private readonly RenewAuthority renewal = new();
+
+    // Nothing was started for want of a proof: the next one is a reason to decide again.
+    private bool lacksProof;
+
+    /// <summary>
+    /// Whether authority expires unless it is renewed: with an arbiter, or with a majority that relies on watchdogs.
+    /// Two nodes without an arbiter do not rely on watchdogs, because the survivor would stop too.
+    /// </summary>
+    public bool IsProven => running.Safety.HasArbiter || (running.Safety.Watchdog is not null && !nodes.IsPair);
+
+    /// <summary>
+    /// Whether this node runs resources, or its peer is absent. A standby returns the grant, but only after the
+    /// authority that it derived from the grant has ended: the peer can get a returned grant immediately.
+    /// </summary>
+    public bool WantsGrant => running.Safety.HasArbiter && quorum.Current.SeenFullView && (YieldsGrant
+        ? (local.AnyActive || (HoldsGrant && !nodes.IsLeaving))
+            && renewal.Until > MonotonicTime.Max(ProvenUntil(), step.At)
+        : local.AnyActive
+            || (!nodes.IsLeaving && (HoldsGrant || PairDecision.EvidenceOf(nodes.Peers[0]) != PeerEvidence.Ok)));
+
+    /// <summary>Whether this node holds a valid grant of the arbiter.</summary>
+    public bool HoldsGrant => arbiter.Evidence() == ArbiterEvidence.Mine;
+
+    private bool YieldsGrant => running.Safety.HasArbiter && nodes.IsPair && (local.AnyActive
+        ? nodes.Peers[0].State == NodeState.Online && WarmStandby.Applies(running, local, nodes.Peers[0].Report)
+        : nodes.IsMember(nodes.Peers[0]) && PairDecision.EvidenceOf(nodes.Peers[0]) == PeerEvidence.Ok);
+
+    /// <summary>
+    /// Without a watchdog no peer relies on how soon this node stops, so a proof outlasts a lost heartbeat.
+    /// </summary>
+    public TimeSpan ProofLasts => running.Safety.Watchdog is not null ? running.Safety.AuthorityValidity
+        : TimeSpan.FromTicks(Math.Max(running.Safety.AuthorityValidity.Ticks, 3 * options.Keepalive.Ticks));
+
+    /// <summary>When this node's authority expires.</summary>
+    public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
+
+    public bool HasExpired => IsProven && ProvenUntil() <= step.At;
+
+    /// <summary>Null if this node has authority. Otherwise the next proof causes a new plan.</summary>
+    public Message? RequireProof()
+    {
+        if (!HasExpired) return null;
+        lacksProof = true;
+        return Expired;
+    }
+
+    /// <summary>Why this node must release its resources; null if it may keep them.</summary>
+    public Message? FindLoss()
+    {
+        NextDeadline = MonotonicTime.Never;
+        if (local.Releasing || nodes.IsLeaving || nodes.View is null) return null;
+        if (nodes.IsPair && pair.Row is { Action: AuthorityAction.ReleaseNow or AuthorityAction.WaitForAll } row)
+            return local.AnyToRelease ? row.Reason : null;
+        if (!IsProven || !local.AnyToRelease || !quorum.Current.SeenFullView) return null;
+
+        var end = MonotonicTime.Max(renewal.Until, ProvenUntil());
+        if (end <= step.At) return local.AllProbed ? Expired : null;
+        NextDeadline = end;
+        return null;
+    }
+
+    /// <summary>Renews the authority with each heartbeat; leases and the watchdog never outlast it.</summary>
+    public void RenewWhileAllowed()
+    {
+        if (lacksProof && ProvenUntil() > step.At)
+        {
+            lacksProof = false;
+            step.Decide();
+        }
+
+        if (local.Releasing || !MayAct()) return;
+        var shortest = TimeSpan.FromTicks(3 * options.Keepalive.Ticks);
+        var until = IsProven ? ProvenUntil()
+            : step.At + (running.Safety.AuthorityValidity > shortest ? running.Safety.AuthorityValidity : shortest);
+        if (until < renewal.Until + TimeSpan.FromTicks(options.Keepalive.Ticks / 4)) return;
+        if (renewal.Until <= step.At) step.Decide();
+        renewal.Until = until;
+        step.Effects.Add(renewal);
+    }
+
+    /// <summary>
+    /// Dated by the sending of what was answered: the later of the peers' echo and the arbiter's grant.
+    /// </summary>
+    public MonotonicTime ProvenUntil()
+    {
+        var proof = YieldsGrant ? default : arbiter.GrantUntil;
+        var needed = nodes.IsPair ? 1 : quorum.Current.Needed - 1;
+        // The date that so many members have echoed: tried for each of them.
+        foreach (var candidate in nodes.Peers)
+        {
+            if (!Proves(candidate)) continue;
+            var others = 0;
+            foreach (var peer in nodes.Peers)
+            {
+                if (Proves(peer) && peer.Echo.SentAt >= candidate.Echo.SentAt) others++;
+            }
+
+            if (others >= needed)
+                proof = MonotonicTime.Max(proof, candidate.Echo.SentAt + ProofLasts);
+        }
+
+        return MonotonicTime.Max(proof, ProvenByAbsence());
+    }
+
+    /// <summary>
+    /// Peers may have taken over during a stall, so the node releases its resources before it re-evaluates.
+    /// </summary>
+    public Message? FindLossInStall(TimeSpan length) =>
+        IsProven && length >= ProofLasts && local.AnyToRelease && !local.Releasing
+            ? AuthorityMessages.AuthorityExpiredInStall()
+            : null;
+
+    private bool MayAct() => nodes.View is not null && quorum.Current.SeenFullView
+        && (nodes.IsPair ? pair.Row is null or { MayKeep: true } or { MayTakeOver: true } or { MayFence: true }
+            : quorum.Current.HaveQuorum || running.Active.Model.Options.NoQuorumPolicy
+                is NoQuorumPolicy.Ignore or NoQuorumPolicy.Freeze);
+
+    // Only a member of the same view counts: the echo of a node that continued without this one proves nothing.
+    private bool Proves(Peer peer) =>
+        nodes.IsMember(peer) && peer.Echo.Exists && peer.AnnouncedView == nodes.View.Id;
+
+    // The survivor of a pair needs no proof if its peer left or is confirmed off. With only an arbiter, however, the
+    // peer may restart behind a partition and get the grant. Its departure therefore counts only for as long as it must
+    // wait after boot; then the grant is required.
+    private MonotonicTime ProvenByAbsence()
+    {
+        if (!nodes.IsPair || pair.Row is not { Action: AuthorityAction.TakeOverNow }) return default;
+        var always = step.At + ProofLasts;
+        if (!running.Safety.HasArbiter || running.FencingEnabled || nodes.Peers[0].State != NodeState.Left)
+            return always;
+        var waits = running.Safety.Watchdog is null
+            ? SelfFencing.LeaseValidity(running.Safety.ArbiterLease, null) : running.Safety.AuthorityValidity;
+        return MonotonicTime.Min(always, nodes.Peers[0].Past.LeftSince + waits);
+    }
+}

@@ -1,0 +1,298 @@
+using System.Diagnostics;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.Membership;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Fencing;
+using Ha.Core.Heartbeat;
+using Ha.Core.Inputs;
+using Ha.Core.LocalResources;
+using Ha.Core.Messages;
+using Ha.Core.Policy.Model;
+using Ha.Core.Safety;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Fencing;
+
+/// <summary>
+/// The fencing component: protection against split-brain (docs/authority.md). Quorum, or the decision table for two
+/// nodes, gives this node the authority to run resources. Fence devices and watchdogs stop the nodes that lack it.
+/// </summary>
+/// <remarks>
+/// Owns the quorum, the arbiter's grant, the ping nodes and the fence devices. It calls the membership and reads the
+/// executor's resources. Authority is dated by the sending of the message that proves it, so a delayed response never
+/// extends it.
+/// </remarks>
+internal sealed class ClusterFencing
+{
+    private const int MaxFenceRecords = 8;
+
+    // Passed in every step, which must not allocate.
+    private static readonly Message NotRequired = FenceReasonMessages.FenceNotRequired();
+
+    private readonly FenceDeviceStates devices = new();
+    private readonly EngineOptions options;
+    private readonly EngineStep step;
+    private readonly RunningConfiguration running;
+    private readonly EventLog events;
+    private readonly ClusterMembership membership;
+    private readonly Fencer fencer;
+    private readonly NodeTable nodes;
+    private readonly ArbiterGrants arbiter;
+    private readonly PairDecision pair;
+    private readonly Authority authority;
+    private readonly StartGate gate;
+    private readonly AutomaticFencing automatic;
+
+    public ClusterFencing(EngineOptions options, EngineStep step, RunningConfiguration running, EventLog events,
+        LocalResourceSet local, ClusterMembership membership, Fencer fencer)
+    {
+        this.options = options;
+        this.step = step;
+        this.running = running;
+        this.events = events;
+        this.membership = membership;
+        this.fencer = fencer;
+        nodes = membership.Nodes;
+        var work = membership.Workload;
+        Quorum = new QuorumWatch(options, step, nodes, events, running, fencer);
+        Connectivity = new Reachability(options, step, nodes, events, running, local, fencer, membership);
+        Manual = new ManualFencing(step, nodes, running, fencer);
+        arbiter = new ArbiterGrants(step, nodes, events, running);
+        pair = new PairDecision(step, nodes, events, running, local, fencer, arbiter, Connectivity);
+        authority = new Authority(options, step, nodes, running, local, Quorum, arbiter, pair);
+        gate = new StartGate(options, step, nodes, running, membership, Quorum, Connectivity, authority);
+        automatic = new AutomaticFencing(options, step, nodes, running, local, fencer, work, authority);
+    }
+
+    public QuorumWatch Quorum { get; }
+
+    public Reachability Connectivity { get; }
+
+    public ManualFencing Manual { get; }
+
+    public bool HasQuorum => Quorum.Current.HaveQuorum;
+
+    public bool AuthorityCanExpire => authority.IsProven;
+
+    public bool HasAuthorityExpired => authority.HasExpired;
+
+    /// <summary>What this configuration keeps and what it does not (docs/authority.md).</summary>
+    public string Promise =>
+        SafetyGuarantee.Of(nodes.Names, running.Safety, running.Active.Model.Options.NoQuorumPolicy,
+            options.Deadtime, Connectivity.HasPingNodes, fencer.Isolates)
+            .WithLeaseOverlap(LeaseRule.Overlap(running.Active.Groups, options.Deadtime)).ToString();
+
+    public MonotonicTime NextDeadline =>
+        MonotonicTime.Min(authority.NextDeadline, gate.NextDeadline, arbiter.NextDeadline, fencer.NextDeadline);
+
+    /// <summary>The fencer is built first, because the membership excludes the nodes that it has confirmed.</summary>
+    public static Fencer CreateFencer(EngineOptions options, NodeTable nodes) =>
+        new(options.LocalNode, options.Generation, options.Nodes, name =>
+        {
+            var peer = nodes.Get(name);
+            return new(peer.Generation, peer.IsAlive, nodes.IsMember(peer) && peer.State == NodeState.Online);
+        });
+
+    public void Start() => ConfigureFencer();
+
+    public void Configure()
+    {
+        Quorum.Configure();
+        ConfigureFencer();
+        foreach (var peer in nodes.Peers)
+        {
+            if (peer.Report is { } report && running.Matches(report)) JudgeProtection(peer, report.Safety);
+        }
+    }
+
+    public void Handle(ClusterInput input)
+    {
+        switch (input)
+        {
+            case FenceCompleted fenced:
+                fencer.Complete(fenced, step.Now, step.Effects);
+                break;
+            case FenceDevicesSeen seen:
+                NoteDevices(seen);
+                break;
+            case ArbiterAnswered answer:
+                arbiter.Hear(answer);
+                break;
+            case PingHeard ping:
+                Connectivity.Hear(ping);
+                break;
+            case ClientTrafficSeen traffic:
+                Connectivity.Split.Note(traffic);
+                break;
+            case LoopStalled stall:
+                fencer.ForgivePause(stall.Gap);
+                Connectivity.ForgivePause(stall.Gap);
+                break;
+            default:
+                throw new UnreachableException($"unknown input type {input.GetType().Name}");
+        }
+    }
+
+    public void NoteHeartbeat(Peer peer, in HeartbeatMessage message)
+    {
+        // A peer ran when the heartbeat that it echoes was sent. Without an echo, only the transit time is deducted.
+        var isHeartbeat = peer.Product == NodeProduct.Heartbeat;
+        fencer.Hear(peer.Name, peer.Generation,
+            isHeartbeat || peer.State == NodeState.HalfConnected ? step.At - Fencer.InFlight : peer.Echo.SentAt);
+        if (!isHeartbeat && message.TryGet(ClusterFields.Echo, out var echo))
+            Connectivity.NoteWhoIsHeardElsewhere(peer, echo);
+    }
+
+    public void NoteReport(Peer peer, NodeReport report)
+    {
+        if (running.Matches(report)) JudgeProtection(peer, report.Safety);
+        foreach (var record in report.Fencings) fencer.Learn(record, step.Now);
+    }
+
+    /// <summary>This node or its peer has left, so the arbiter's grant must change hands soon.</summary>
+    public void NoteDeparture() => arbiter.AskSoon();
+
+    /// <returns>Why this node must release its resources; null if it may keep them.</returns>
+    public Message? EvaluateAuthority()
+    {
+        gate.AdvanceTime();
+        Connectivity.JudgeLosses(arbiter.Evidence());
+        Quorum.Judge();
+        if (nodes.IsPair && nodes.View is not null) pair.Evaluate(nodes.Peers[0], Quorum.Current.SeenFullView);
+        return authority.FindLoss();
+    }
+
+    /// <returns>Why this node must release its resources; null if it may keep them.</returns>
+    public Message? EvaluateStall(TimeSpan length) => authority.FindLossInStall(length);
+
+    public void AskArbiter() => arbiter.AskWhenDue(authority.WantsGrant);
+
+    public void RenewAuthority() => authority.RenewWhileAllowed();
+
+    public string? WhyNothingMayStart() => gate.WhyNothingMayStart(pair.Row);
+
+    /// <summary>Fences a peer for as long as the plan requires it and this node is allowed to.</summary>
+    public void Fence(Peer peer, bool isRequired)
+    {
+        if (isRequired && MayFence(peer)) automatic.Request(peer);
+        else fencer.CallOff(peer.Name, NotRequired);
+    }
+
+    public bool IsFenced(Peer peer) => fencer.IsConfirmed(peer.Name, peer.Generation);
+
+    /// <summary>A transition has relied on the confirmation.</summary>
+    public void ConsumeConfirmation(Peer peer) => fencer.TryConsume(peer.Name, peer.Generation);
+
+    public void Evict(Peer peer)
+    {
+        Invariant.Holds(IsFenced(peer));
+        membership.RemoveFenced(peer, FenceReasonMessages.FenceEvidence(fencer.IsOnlyIsolated(peer.Name)));
+    }
+
+    /// <returns>True when a node is newly confirmed to be off.</returns>
+    public bool CallDevices()
+    {
+        fencer.AdvanceTime(step.Now, step.Effects);
+        var fenced = false;
+        while (fencer.TryTakeNote(out var note))
+        {
+            var kind = note.Kind switch
+            {
+                FenceNoteKind.Progress or FenceNoteKind.CalledOff => EventKind.Fencing,
+                FenceNoteKind.Fenced => EventKind.NodeFenced,
+                FenceNoteKind.Failure => EventKind.FencingFailed,
+                FenceNoteKind.DeviceLied or FenceNoteKind.Quarantined or FenceNoteKind.Operator
+                    or FenceNoteKind.AcknowledgementVoid => EventKind.FencingNeedsAttention,
+            };
+            fenced |= note.Kind == FenceNoteKind.Fenced;
+            events.Emit(kind, note.Severity, note.Target, note.Message);
+            step.Report();
+            step.Decide();
+        }
+
+        return fenced;
+    }
+
+    public NodeReport AddTo(NodeReport report) => report with
+    {
+        Connectivity = Connectivity.Report(step.At),
+        HasMetAll = running.Safety.WaitForAll && Quorum.Current.SeenFullView,
+        Safety = running.Safety.Watchdog is null ? null : OwnTimes(),
+        Fencings = running.FencingEnabled ? [.. fencer.History.TakeLast(MaxFenceRecords)] : [],
+        FenceDevices = devices.All,
+        ArbiterProblem = arbiter.Problem,
+    };
+
+    public ClusterSnapshot AddTo(ClusterSnapshot snapshot, ClusterTime now) => snapshot with
+    {
+        View = snapshot.View is { } view ? view with { HasQuorum = HasQuorum } : null,
+        Nodes = [.. snapshot.Nodes.Select((node, index) => node with { Loss = LossOf(index) })],
+        Warnings = [.. snapshot.Warnings, .. Warnings(), .. arbiter.Warnings()],
+        Fencing = Read(),
+        Arbiter = arbiter.Read(),
+        PingNodes = Connectivity.ReadPingNodes(now.Monotonic),
+    };
+
+    private NodeLoss LossOf(int node) => nodes.Find(node) is { } peer ? Connectivity.LossOf(peer)
+        : Connectivity.IsIsolated ? NodeLoss.Isolated : NodeLoss.None;
+
+    /// <summary>Another configuration holds.</summary>
+    private void ConfigureFencer() => fencer.Configure(
+        running.Safety, running.Active.Model.Options.FencingAction == "off" ? FenceAction.Off : FenceAction.Reboot);
+
+    // A silent node only with authority; a member whose stop failed by the word of its own view.
+    private bool MayFence(Peer peer)
+    {
+        if (!Quorum.Current.SeenFullView || nodes.IsLeaving) return false;
+        if (nodes.IsMember(peer)) return true;
+        return nodes.IsPair ? pair.Row is { MayFence: true }
+            : Quorum.Current.HaveQuorum || running.Active.Model.Options.NoQuorumPolicy == NoQuorumPolicy.Ignore;
+    }
+
+    /// <summary>Rejects a peer whose self-fencing settings are unsafe together with those of this node.</summary>
+    private void JudgeProtection(Peer peer, SafetyTimes? theirs)
+    {
+        if (running.Safety.Watchdog is null || theirs is null) return;
+        var protection = SelfFencing.AgainstPeer(OwnTimes(), theirs, peer.Name);
+        var refusedBefore = peer.Protection?.Refusal is not null;
+        peer.Protection = protection;
+        if (protection.Refusal is not { } refusal || refusedBefore) return;
+        step.Show();
+        events.Emit(EventKind.JoinRefused, EventSeverity.Critical, peer.Name,
+            AuthorityMessages.AuthorityPeerRejected(peer.Name, refusal));
+    }
+
+    /// <summary>What the others count on for this node.</summary>
+    private SafetyTimes OwnTimes() =>
+        new(SelfFencing.TakeoverDelayOf(running.Safety, options.Deadtime), running.Safety.AuthorityValidity,
+            options.HasWatchdog ? running.Safety.Watchdog : null);
+
+    /// <summary>This node has asked its devices how they are.</summary>
+    private void NoteDevices(FenceDevicesSeen seen)
+    {
+        fencer.SetIsolatingAgents(seen.IsolatingAgents);
+        foreach (var one in devices.Take(seen.Devices))
+        {
+            events.Emit(one.Answers ? EventKind.Fencing : EventKind.FencingFailed,
+                one.Answers ? EventSeverity.Info : EventSeverity.Warning, one.Target, FenceDeviceStates.Describe(one));
+        }
+
+        step.Report();
+        step.Show();
+    }
+
+    /// <summary>Devices that do not answer, for the operator.</summary>
+    private IEnumerable<string> Warnings() => running.FencingEnabled
+        ? KnownDevices().Where(one => !one.Answers).Select(one => FenceDeviceStates.Describe(one).Text) : [];
+
+    /// <summary>For the snapshot; null where nodes are not fenced.</summary>
+    private FencingSnapshot? Read() => !running.FencingEnabled ? null
+        : new(fencer.States, [.. KnownDevices()], [.. fencer.History.Reverse().Take(FencingSnapshot.MaxHistory)]);
+
+    private IEnumerable<FenceDeviceState> KnownDevices() => nodes.Peers
+        .Where(peer => nodes.IsMember(peer) && peer.Report is not null)
+        .SelectMany(peer => peer.Report!.FenceDevices).Concat(devices.All)
+        .OrderBy(one => nodes.IndexOf(one.By));
+}

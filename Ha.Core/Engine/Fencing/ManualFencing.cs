@@ -1,0 +1,114 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Fencing;
+using Ha.Core.Safety;
+
+namespace Ha.Core.Engine.Fencing;
+
+/// <summary>Fencing that an operator has requested.</summary>
+/// <remarks>
+/// The node that receives the command calls the devices itself, because the coordinator may be the target. The
+/// coordinator's report therefore does not list these commands.
+/// </remarks>
+internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningConfiguration running, Fencer fencer)
+{
+    private const int MaxRemembered = 8;
+
+    private readonly Dictionary<string, (string Operation, uint Generation)> byTarget = [];
+    private readonly Queue<string> recent = [];
+
+    public bool IsFencing(string target) => byTarget.ContainsKey(target);
+
+    public bool IsInProgress(string operation) => byTarget.Values.Any(order => order.Operation == operation);
+
+    /// <summary>Whether this node runs the command, or has run it recently.</summary>
+    public bool IsOwn(string operation) => recent.Contains(operation);
+
+    /// <summary>Why this node cannot fence another for an operator; null when it can.</summary>
+    public CommandRejection? RefuseOrder(OperatorCommand command)
+    {
+        var node = command.Node!;
+        if (!running.FencingEnabled)
+        {
+            return new(RejectionCode.CannotBeFenced, "fencing is not configured: add a device for "
+                + $"{node} at /fencing/devices in the cluster configuration");
+        }
+
+        if (node == nodes.LocalName)
+            return new(RejectionCode.CannotBeFenced, $"{node} cannot fence itself: send the command to another node");
+        if (IsFencing(node))
+            return new(RejectionCode.Busy, $"{node} is already being fenced: wait for the result");
+        if (FenceTopology.Of(running.Safety, node).IsEmpty)
+        {
+            return new(RejectionCode.CannotBeFenced, $"no fence device has a plug for {node}: add it at "
+                + "/fencing/devices in the cluster configuration");
+        }
+
+        return fencer.IsConfirmed(node, nodes.Get(node).Generation)
+            ? new(RejectionCode.CannotBeFenced, $"{node} is already fenced or confirmed off, and has not returned")
+            : null;
+    }
+
+    /// <summary>An operator has this node fence another.</summary>
+    public void Begin(string operation, OperatorCommand command)
+    {
+        var peer = nodes.Get(command.Node!);
+        byTarget.Add(peer.Name, (operation, peer.Generation));
+        if (recent.Count == MaxRemembered) recent.Dequeue();
+        recent.Enqueue(operation);
+        fencer.Order(peer.Name, peer.Generation, command.Fence!.Value, command.Actor, step.Now, step.Effects);
+        step.Decide();
+        step.Report();
+    }
+
+    /// <summary>Why a manual confirmation is rejected; null when it is accepted.</summary>
+    public CommandRejection? RefuseConfirmation(OperatorCommand command)
+    {
+        if (!running.FencingEnabled)
+        {
+            return new(RejectionCode.WrongBelief,
+                "fencing is not configured, so no failover waits for a confirmation");
+        }
+
+        return fencer.WhyNotAcknowledged(command.Node!, command.Generation!.Value) is { } why
+            ? new(RejectionCode.WrongBelief, $"{why}; check the node again before you confirm") : null;
+    }
+
+    /// <summary>Records a manual confirmation (S14) on the coordinator, whose report passes it on.</summary>
+    /// <returns>Why it is void; null if it was recorded.</returns>
+    public string? Confirm(OperatorCommand command)
+    {
+        step.Decide();
+        return fencer.Acknowledge(command.Node!, command.Generation!.Value, command.Actor, step.Now);
+    }
+
+    /// <summary>A command ends when the devices confirm it, or when every level has failed once.</summary>
+    /// <returns>Null while it is in progress.</returns>
+    public (string Operation, CommandState State, string Detail)? Advance(string target)
+    {
+        var (operation, generation) = byTarget[target];
+        if (fencer.IsConfirmed(target, generation))
+        {
+            byTarget.Remove(target);
+            return (operation, CommandState.Succeeded, fencer.IsOnlyIsolated(target)
+                ? $"{target} is isolated by its fence devices and may still be running"
+                : $"{target} is off, confirmed by its fence devices");
+        }
+
+        if (!nodes.IsLeaving && !fencer.HasFailed(target)
+            && fencer.Request(target, generation, FenceReason.Operator, TimeSpan.Zero, step.Now, step.Effects)
+                is FenceAnswer.Accepted or FenceAnswer.UnderWay)
+            return null;
+
+        byTarget.Remove(target);
+        var detail = nodes.IsLeaving
+            ? $"{nodes.LocalName} is leaving the cluster: send the command to another node"
+            : $"fencing of {target} failed on all devices: {LastResultOf(target)}";
+        fencer.CallOff(target, FenceReasonMessages.FenceManualAttemptFailed());
+        return (operation, CommandState.Failed, detail);
+    }
+
+    private string LastResultOf(string target) => fencer.History.LastOrDefault(one => one.Target == target) is { } last
+        ? $"{last.Device}: {(last.Detail.Length > 0 ? last.Detail : last.Outcome.ToString())}" : "no device was called";
+}

@@ -1,0 +1,70 @@
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Fencing;
+using Ha.Core.LocalResources;
+using Ha.Core.Safety;
+
+namespace Ha.Core.Engine.Fencing;
+
+/// <summary>Applies the decision table for two nodes (docs/authority.md), and reports each change of its row.</summary>
+internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
+    LocalResourceSet local, Fencer fencer, ArbiterGrants arbiter, Reachability reach)
+{
+    /// <summary>What the authority table says of the other one of two nodes; null before it was asked.</summary>
+    public AuthorityRow? Row { get; private set; }
+
+    public static PeerEvidence EvidenceOf(Peer peer) => peer.State switch
+    {
+        // Reachable but not yet a member: nothing is decided until it joins or becomes unreachable.
+        NodeState.Joining or NodeState.Online or NodeState.Leaving => PeerEvidence.Ok,
+        NodeState.HalfConnected => PeerEvidence.Half,
+        NodeState.Left => PeerEvidence.Left,
+        NodeState.Dead or NodeState.Unknown => PeerEvidence.Lost,
+    };
+
+    public void Evaluate(Peer peer, bool hasSeenAll)
+    {
+        var inputs = new AuthorityInputs
+        {
+            Peer = EvidenceOf(peer),
+            Fencing = running.FencingEnabled
+                ? fencer.EvidenceFor(peer.Name, peer.Generation) : FencingEvidence.NotConfigured,
+            Watchdog = running.Safety.Watchdog is not null && peer.Protection is { IsFull: true } ? YesNo.Yes
+                : YesNo.No,
+            Arbiter = arbiter.Evidence(),
+            Ping = reach.Evidence(),
+            Holds = local.AnyActive ? YesNo.Yes : YesNo.No,
+            SeenFullView = hasSeenAll ? YesNo.Yes : YesNo.No,
+            Mode = running.Safety.Unprotected == UnprotectedTakeover.Veto ? UnprotectedMode.Veto
+                : UnprotectedMode.Classic,
+        };
+        var row = RowFor(inputs, peer);
+        if (ReferenceEquals(row, Row)) return;
+        var before = Row;
+        Row = row;
+        step.Decide();
+        arbiter.AskSoon();
+        step.Show();
+        // The normal state at startup needs no event.
+        if (row.Action == AuthorityAction.NormalPolicy && before is null) return;
+        // A routine decision adds nothing to nodeDead. A change between unprotected rows is still the same failure.
+        var severity = row.IsRoutine(inputs) ? EventSeverity.Info
+            : IsUnprotected(before) && IsUnprotected(row) ? EventSeverity.Warning : row.Severity;
+        events.Emit(EventKind.AuthorityDecided, severity, nodes.LocalName, row.Describe(nodes.LocalName, peer.Name),
+            data: ImmutableSortedDictionary<string, string>.Empty.Add("row", row.Id));
+    }
+
+    // Clones count as resources wherever the node must stop or may not act. Otherwise a warm standby takes over.
+    private AuthorityRow RowFor(in AuthorityInputs inputs, Peer peer)
+    {
+        var row = AuthorityTable.Decide(inputs);
+        if (row is not { Holds: YesNo.Yes, MayKeep: true }
+            || !WarmStandby.Applies(running, local, peer.Report ?? peer.Past.Report)) return row;
+        var takeover = AuthorityTable.Decide(inputs with { Holds = YesNo.No });
+        return takeover.MayTakeOver || takeover.MayFence ? takeover : row;
+    }
+
+    private static bool IsUnprotected(AuthorityRow? row) =>
+        row?.Action is AuthorityAction.TakeOverUnprotected or AuthorityAction.KeepUnprotected;
+}

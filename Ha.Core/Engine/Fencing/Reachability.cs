@@ -1,0 +1,235 @@
+using Ha.Core.Catalog;
+using Ha.Core.Connectivity;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.Membership;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Fencing;
+using Ha.Core.Inputs;
+using Ha.Core.LocalResources;
+using Ha.Core.Membership;
+using Ha.Core.Messages;
+using Ha.Core.Safety;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Fencing;
+
+/// <summary>
+/// The network behind the nodes: which ping nodes each sees, what follows from it for the groups, and what it tells
+/// about a node that is silent - dead, cut off from this one only, or this one cut off itself.
+/// </summary>
+/// <remarks>
+/// The engine hands over what the pings find (<see cref="Hear"/>), and calls <see cref="JudgeLosses"/> after each
+/// change of the membership.
+/// </remarks>
+internal sealed class Reachability(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
+    RunningConfiguration running, LocalResourceSet local, Fencer fencer, ClusterMembership membership)
+{
+    private readonly PingWatch pings = new(options.Ping.Nodes, options.Ping.Deadping);
+    private readonly HashSet<int> ownPings = [];
+    private MembershipView? seenTogether;
+    private MonotonicTime togetherSince;
+    private ulong partitioned;
+
+    /// <summary>Whether this node hears nobody, and no ping node answers it.</summary>
+    public bool IsIsolated { get; private set; }
+
+    /// <summary>Whether this node serves clients during a partition.</summary>
+    public SplitEvidence Split { get; } = new(step, nodes, local);
+
+    /// <summary>Whether ha.cf lists any.</summary>
+    public bool HasPingNodes => pings.Any;
+
+    // Both counts must have been as they are for so long before a group moves: one side notices a loss earlier.
+    private TimeSpan SteadyTime => options.Keepalive * 2 > options.Ping.Deadping / 4
+        ? options.Keepalive * 2 : options.Ping.Deadping / 4;
+
+    /// <summary>This node did not run for a while: nobody could answer.</summary>
+    public void ForgivePause(TimeSpan gap) => pings.ForgivePause(gap);
+
+    /// <summary>A ping node has answered, or has not.</summary>
+    public void Hear(PingHeard heard)
+    {
+        if (pings.Hear(heard, step.Now) is not { } before) return;
+        var (name, state) = (pings.NameOf(heard.Node), pings.StateOf(heard.Node));
+        step.Show();
+        step.Report();
+        if (options.Ping.MovesGroups) step.Proceed();
+        NoteCauseOf(name, nodes.LocalName, before, state);
+        if (state == PingState.Dead)
+        {
+            // Whatever came back and was not relied on yet has been told as dead.
+            if (before != PingState.Returning)
+                events.Emit(EventKind.PingNodeDead, EventSeverity.Warning, name,
+                    ConnectivityMessages.PingNodeDown(name, nodes.LocalName, options.Ping.Deadping));
+        }
+        else if (before == PingState.Returning)
+        {
+            events.Emit(EventKind.PingNodeAnswers, EventSeverity.Info, name,
+                ConnectivityMessages.PingNodeUp(name, nodes.LocalName));
+        }
+        else if (state == PingState.Own && ownPings.Add(heard.Node))
+        {
+            events.Emit(EventKind.ConfigurationWarning, EventSeverity.Warning, name,
+                ConnectivityMessages.PingNodeIsLocal(name, nodes.LocalName));
+        }
+    }
+
+    /// <summary>Why the coordinator will think again, in the words of the node that saw it.</summary>
+    public void NotePeer(Peer peer, NodeReport report)
+    {
+        if (report.Connectivity is not { } seen || peer.Report?.Connectivity is not { } before) return;
+        foreach (var one in seen.Nodes)
+        {
+            foreach (var known in before.Nodes)
+            {
+                if (known.Name == one.Name) NoteCauseOf(one.Name, peer.Name, known.State, one.State);
+            }
+        }
+    }
+
+    /// <summary>What the others are told; null without ping nodes.</summary>
+    public ConnectivityReport? Report(MonotonicTime at) =>
+        pings.Any ? pings.Report(options.Ping.MovesGroups, at) : null;
+
+    /// <summary>A node with what it sees of the network, for decisions.</summary>
+    public NodeSituation Describe(NodeSituation node, int index, MonotonicTime at)
+    {
+        var peer = nodes.Find(index);
+        var report = peer is null ? Report(at) : peer.Report?.Connectivity;
+        return report is null ? node : node with
+        {
+            Connectivity = report, IsConnectivitySteady = SteadyFrom(report, peer?.ReportedAt ?? at) <= at,
+        };
+    }
+
+    /// <summary>A difference between the nodes counts from a moment on at which nothing else happens.</summary>
+    public void DecideWhenSteady(ClusterState state)
+    {
+        for (var node = 0; node < nodes.Names.Length; node++)
+        {
+            if (state.Nodes[node] is not
+                { Presence: NodePresence.Member, IsConnectivitySteady: false, Connectivity: { Moves: true } report })
+                continue;
+            step.DecideBy(SteadyFrom(report, nodes.Find(node)?.ReportedAt ?? step.At));
+        }
+    }
+
+    /// <summary>What the ping nodes say of this node, for the authority table.</summary>
+    public PingEvidence Evidence() => !pings.Any ? PingEvidence.NotConfigured
+        : pings.Evidence(needsProof: running.Safety.Unprotected == UnprotectedTakeover.Veto && !local.AnyActive);
+
+    /// <summary>
+    /// In veto mode an isolated node releases its resources once its ping nodes are down. Failover waits for that.
+    /// </summary>
+    public (MonotonicTime End, string Why)? WaitForIsolated()
+    {
+        if (running.Safety.Unprotected != UnprotectedTakeover.Veto || !pings.Any) return null;
+        var deadtime = membership.Workload.LongestDeadtime;
+        var silence = options.Ping.Deadping > deadtime ? options.Ping.Deadping : deadtime;
+        var wait = silence + (2 * options.Keepalive);
+        foreach (var peer in nodes.Peers)
+        {
+            var end = peer.Heard.Last + wait;
+            if (peer.Generation == 0 || end <= step.At) continue;
+            return (end, ConnectivityMessages.IsolationReleaseAwaited(peer.Name, wait).Text);
+        }
+
+        return null;
+    }
+
+    /// <summary>Once in each step, after membership: who is lost how.</summary>
+    public void JudgeLosses(ArbiterEvidence arbiter)
+    {
+        if (!ReferenceEquals(nodes.View, seenTogether))
+        {
+            seenTogether = nodes.View;
+            togetherSince = step.At;
+        }
+
+        var hearsAny = false;
+        var lost = false;
+        foreach (var peer in nodes.Peers)
+        {
+            hearsAny |= peer.IsAlive;
+            lost |= peer.State == NodeState.Dead;
+            if (peer.State != NodeState.Dead) partitioned &= ~NodeTable.Bit(peer.Index);
+            else if (nodes.IsPair && arbiter == ArbiterEvidence.Others && MarkPartitioned(peer))
+                ReportPartition(peer, ConnectivityMessages.PartitionSeenByArbiter(peer.Name, nodes.LocalName));
+        }
+
+        var cutOff = lost && !hearsAny && pings.AllDead;
+        Split.Advance(cutOff || membership.IsDisconnected);
+        if (cutOff == IsIsolated) return;
+        IsIsolated = cutOff;
+        step.Show();
+        if (cutOff)
+            events.Emit(EventKind.NodeIsolated, EventSeverity.Error, nodes.LocalName,
+                ConnectivityMessages.IsolationBegan(nodes.LocalName));
+        else
+            events.Emit(EventKind.IsolationEnded, EventSeverity.Info, nodes.LocalName,
+                ConnectivityMessages.IsolationEnded(nodes.LocalName, hearsAny));
+    }
+
+    /// <summary>An echo names whomever its sender hears. For a while after a death it names the dead as well.</summary>
+    public void NoteWhoIsHeardElsewhere(Peer from, ReadOnlySpan<byte> echo)
+    {
+        foreach (var peer in nodes.Peers)
+        {
+            if (peer.State != NodeState.Dead || peer.Heard.LastSequence == 0
+                || step.At - peer.Heard.Last <= 2 * peer.Deadtime + options.Keepalive) continue;
+            if (!EchoField.TryFind(echo, peer.NameUtf8, out _, out _) || !MarkPartitioned(peer)) continue;
+            ReportPartition(peer, ConnectivityMessages.PartitionSeenByPeer(peer.Name, nodes.LocalName, from.Name));
+        }
+    }
+
+    /// <summary>How a silent node is lost, as far as anybody can know.</summary>
+    public NodeLoss LossOf(Peer peer) => peer.State switch
+    {
+        NodeState.HalfConnected => NodeLoss.Partitioned,
+        NodeState.Dead when fencer.IsConfirmed(peer.Name, peer.Generation) => NodeLoss.Dead,
+        NodeState.Dead when (partitioned & NodeTable.Bit(peer.Index)) != 0 => NodeLoss.Partitioned,
+        NodeState.Dead => pings.Answering is null ? NodeLoss.Unclear : NodeLoss.Dead,
+        _ => NodeLoss.None,
+    };
+
+    /// <summary>For the snapshot.</summary>
+    public ImmutableArray<PingNodeSnapshot> ReadPingNodes(MonotonicTime at)
+    {
+        var seen = ImmutableArray.CreateBuilder<(string Node, PingReport Report)>();
+        for (var node = 0; node < nodes.Names.Length; node++)
+        {
+            var report = node == nodes.LocalIndex ? Report(at)
+                : nodes.Find(node) is { IsAlive: true } peer ? peer.Report?.Connectivity : null;
+            if (report is null) continue;
+            foreach (var one in report.Nodes) seen.Add((nodes.NameOf(node), one));
+        }
+
+        return [.. seen.GroupBy(one => one.Report.Name, StringComparer.Ordinal).Select(group =>
+            new PingNodeSnapshot(group.Key,
+                [.. group.Select(one => new PingOnNode(one.Node, one.Report.State, one.Report.Since))]))];
+    }
+
+    private void NoteCauseOf(string ping, string node, PingState before, PingState state)
+    {
+        if (!options.Ping.MovesGroups || before == state) return;
+        if (state == PingState.Dead) step.NoteCause(ConnectivityMessages.PingNodeDownCause(ping, node));
+        else if (before == PingState.Returning) step.NoteCause(ConnectivityMessages.PingNodeUpCause(ping, node));
+    }
+
+    // What was steady while the two could not hear each other says nothing about them together.
+    private MonotonicTime SteadyFrom(ConnectivityReport report, MonotonicTime reportedAt) =>
+        MonotonicTime.Max(togetherSince, reportedAt - TimeSpan.FromMilliseconds(report.SteadyMs)) + SteadyTime;
+
+    // True only the first time, so that no message is built while a partition lasts.
+    private bool MarkPartitioned(Peer peer)
+    {
+        if ((partitioned & NodeTable.Bit(peer.Index)) != 0) return false;
+        partitioned |= NodeTable.Bit(peer.Index);
+        step.Show();
+        return true;
+    }
+
+    private void ReportPartition(Peer peer, Message message) =>
+        events.Emit(EventKind.NodePartitioned, EventSeverity.Error, peer.Name, message);
+}

@@ -1,0 +1,75 @@
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Inputs;
+using Ha.Core.LocalResources;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Fencing;
+
+/// <summary>
+/// Records whether this node serves clients while it has no contact with a peer. When the partition heals, the
+/// coordinator compares the records of both owners of a group (<c>Transitions/SplitOwners.cs</c>).
+/// </summary>
+/// <remarks>A record does not change after the partition, so that every plan chooses the same owner.</remarks>
+internal sealed class SplitEvidence(EngineStep step, NodeTable nodes, LocalResourceSet local)
+{
+    // An interval with traffic loses half its weight in about 20 intervals. So the node with the recent clients wins,
+    // and the few packets that reach the other one while the partition heals do not.
+    private const int IntervalWeight = 1000;
+    private const int DecayDivisor = 30;
+
+    // Long enough for the slowest stop of the surplus owner.
+    private static readonly TimeSpan Retention = TimeSpan.FromMinutes(10);
+
+    // Peers that were lost and have not rejoined.
+    private ulong apart;
+    private bool isSplit;
+    private bool wasCutOff;
+    private MonotonicTime expiresAt = MonotonicTime.Never;
+
+    /// <summary>Once in each step, after membership.</summary>
+    /// <param name="isCutOff">Whether this node has no carrier, or reaches no ping node.</param>
+    public void Advance(bool isCutOff)
+    {
+        var before = apart;
+        isSplit = false;
+        foreach (var peer in nodes.Peers)
+        {
+            var isLost = peer.State is NodeState.Dead or NodeState.HalfConnected;
+            isSplit |= isLost;
+            if (isLost) apart |= NodeTable.Bit(peer.Index);
+            else if (peer.State != NodeState.Joining) apart &= ~NodeTable.Bit(peer.Index);
+        }
+
+        if ((apart & ~before) != 0 || step.At >= expiresAt) Clear();
+        else if (apart == 0 && before != 0) expiresAt = step.At + Retention;
+        if (!isSplit || !isCutOff || wasCutOff) return;
+        wasCutOff = true;
+        foreach (var resource in local.All) resource.Split = resource.Split with { WasCutOff = true };
+    }
+
+    /// <summary>An interval has ended. The report of the next view carries the result.</summary>
+    public void Note(ClientTrafficSeen seen)
+    {
+        if (!isSplit) return;
+        // Never back to 0: old traffic still counts for more than none.
+        foreach (var resource in local.All) Add(resource, -(resource.Split.ClientTraffic / DecayDivisor));
+        foreach (var id in seen.Resources)
+        {
+            if (local.Find(id) is { } resource) Add(resource, IntervalWeight);
+        }
+    }
+
+    private static void Add(LocalResource resource, int traffic) =>
+        resource.Split = resource.Split with { ClientTraffic = resource.Split.ClientTraffic + traffic };
+
+    private void Clear()
+    {
+        (wasCutOff, expiresAt) = (false, MonotonicTime.Never);
+        foreach (var resource in local.All)
+        {
+            if (resource.Split != default) step.Report();
+            resource.Split = default;
+        }
+    }
+}

@@ -1,0 +1,83 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.Membership;
+using Ha.Core.Engine.State;
+using Ha.Core.Fencing;
+using Ha.Core.Inputs;
+using Ha.Core.Safety;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Fencing;
+
+/// <summary>
+/// Decides whether the coordinator may start resources, or must wait until a lost node has stopped them.
+/// </summary>
+internal sealed class StartGate(EngineOptions options, EngineStep step, NodeTable nodes, RunningConfiguration running,
+    ClusterMembership membership, QuorumWatch quorum, Reachability reach, Authority authority)
+{
+    private static readonly Message AwaitsMembers = AuthorityMessages.AuthorityAwaitsMembers();
+
+    /// <summary>When the authority of an unreachable peer expires.</summary>
+    public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
+
+    public void AdvanceTime()
+    {
+        if (step.At < NextDeadline) return;
+        NextDeadline = MonotonicTime.Never;
+        step.Decide();
+    }
+
+    /// <summary>Why nothing is started now, although this node coordinates; null when the policy may decide.</summary>
+    public string? WhyNothingMayStart(AuthorityRow? row)
+    {
+        if (!quorum.Current.SeenFullView) return quorum.Current.Why.Text;
+        if (authority.RequireProof() is { } expired) return expired.Text;
+
+        if (nodes.IsPair)
+        {
+            if (row is null) return null;
+            switch (row.Action)
+            {
+                case AuthorityAction.Wait or AuthorityAction.StayPassive or AuthorityAction.WaitForAll
+                    or AuthorityAction.ReleaseNow or AuthorityAction.ReleaseAtAuthorityEnd:
+                    return row.Reason.Text;
+                case AuthorityAction.NormalPolicy or AuthorityAction.TakeOverNow or AuthorityAction.KeepAndFence
+                    or AuthorityAction.FenceThenTakeOver or AuthorityAction.KeepAndRetryFencing
+                    or AuthorityAction.WaitAndRetryFencing or AuthorityAction.KeepUnprotected:
+                    return null;
+                case AuthorityAction.TakeOverUnprotected:
+                    if (reach.WaitForIsolated() is not { } wait) return null;
+                    NextDeadline = MonotonicTime.Min(NextDeadline, wait.End);
+                    return wait.Why;
+                case AuthorityAction.KeepWhileGranted or AuthorityAction.TakeOverAfterDelay
+                    or AuthorityAction.TakeOverAfterLease:
+                    return WaitForOthersEnd()?.Text;
+            }
+        }
+
+        return !running.FencingEnabled && running.Safety.Watchdog is not null && quorum.Current.HaveQuorum
+            ? WaitForOthersEnd()?.Text : null;
+    }
+
+    // An unreachable node has stopped or been reset this long after its last heartbeat (docs/authority.md).
+    private Message? WaitForOthersEnd()
+    {
+        var wait = running.Safety.Watchdog is not null ? SelfFencing.TakeoverDelayOf(running.Safety, options.Deadtime)
+            : SelfFencing.LeaseWait(running.Safety.ArbiterLease);
+        if (membership.ConfirmedSince() is not { } confirmed) return AwaitsMembers;
+        foreach (var peer in nodes.Peers)
+        {
+            // A node not seen since this agent started may be serving, or may have served until just now.
+            if (peer.State is not (NodeState.Dead or NodeState.HalfConnected or NodeState.Unknown)) continue;
+            // Until all members confirmed this view, one of them may have renewed the unreachable node's authority. So
+            // may an earlier generation of this node.
+            var heard = peer.Generation == 0 ? nodes.WaitingSince : peer.Heard.Last;
+            var end = MonotonicTime.Max(heard, nodes.AgreedView.Members.Length > 1 ? confirmed : default) + wait;
+            if (end <= step.At) continue;
+            NextDeadline = MonotonicTime.Min(NextDeadline, end);
+            return AuthorityMessages.AuthorityAwaitsSelfFencing(peer.Name, wait);
+        }
+
+        return null;
+    }
+}

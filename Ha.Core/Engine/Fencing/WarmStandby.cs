@@ -1,0 +1,27 @@
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.LocalResources;
+using Ha.Core.Messages;
+
+namespace Ha.Core.Engine.Fencing;
+
+/// <summary>A node of a pair that runs only clones, while its peer runs a resource that must run only once.</summary>
+internal static class WarmStandby
+{
+    /// <summary>Whether this node is one; false without a report of the peer. It does not allocate.</summary>
+    public static bool Applies(RunningConfiguration running, LocalResourceSet local, NodeReport? peerReport)
+    {
+        if (peerReport is null || !local.AnyActive) return false;
+        foreach (var resource in local.All)
+        {
+            if (resource.IsActive && running.BelongsToOne(resource.Definition.Id)) return false;
+        }
+
+        foreach (var resource in peerReport.Resources)
+        {
+            if (resource.State == ResourceState.Started && running.BelongsToOne(resource.Id)) return true;
+        }
+
+        return false;
+    }
+}

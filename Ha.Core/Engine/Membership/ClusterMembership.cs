@@ -1,0 +1,235 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.Executor;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Heartbeat;
+using Ha.Core.Inputs;
+using Ha.Core.Membership;
+using Ha.Core.Messages;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Membership;
+
+/// <summary>
+/// The membership component: sends heartbeats, detects failed peers, and agrees with the others on a view. The first
+/// ready node proposes the view and becomes its coordinator; the view takes effect when all members have acknowledged
+/// it.
+/// </summary>
+/// <remarks>
+/// Owns the <see cref="NodeTable"/>, calls the transport, and reads the executor's resources. A node installs only a
+/// view that it has acknowledged, and never counts its own stall as a peer's silence (S12 of docs/simulation.md).
+/// </remarks>
+internal sealed class ClusterMembership
+{
+    private readonly EngineStep step;
+    private readonly ClusterTransport transport;
+    private readonly EventLog events;
+    private readonly ReceptionMonitor hearing;
+    private readonly JoinRules joining;
+    private readonly ViewAgreement views;
+    private readonly HeartbeatSender beat;
+    private readonly OneWayPeers oneWay;
+    private readonly FailureDetector watch;
+    private readonly StatusReader statuses;
+    private readonly NodeSnapshots nodeSnapshots;
+
+    public ClusterMembership(EngineOptions options, EngineStep step, NodeTable nodes, RunningConfiguration running,
+        Workload work, ClusterTransport transport, ResourceExecutor executor, Func<Peer, bool> isFenced)
+    {
+        this.step = step;
+        this.transport = transport;
+        Nodes = nodes;
+        Workload = work;
+        var sender = transport.Sender;
+        events = transport.Events;
+        hearing = transport.Reception;
+        var local = executor.Resources;
+        joining = new JoinRules(options, step, nodes, work, isFenced);
+        views = new ViewAgreement(options, step, nodes, sender, local, joining);
+        beat = new HeartbeatSender(options, step, nodes, sender, hearing, views, work);
+        oneWay = new OneWayPeers(options, step, nodes, events, running, local, work);
+        watch = new FailureDetector(options, step, nodes, transport, events, beat, oneWay, work);
+        statuses = new StatusReader(options, step, nodes, transport, views);
+        Stalls = new LocalStalls(options, step, nodes, events, local, hearing, work);
+        nodeSnapshots = new NodeSnapshots(options, nodes, transport, executor, joining, beat, isFenced);
+    }
+
+    public NodeTable Nodes { get; }
+
+    public Workload Workload { get; }
+
+    public LocalStalls Stalls { get; }
+
+    /// <summary>Whether no medium of this node works.</summary>
+    public bool IsDisconnected => hearing.IsDark;
+
+    public MonotonicTime NextDeadline
+    {
+        get
+        {
+            var next = MonotonicTime.Min(beat.NextDeadline, views.NextDeadline);
+            foreach (var peer in Nodes.Peers) next = MonotonicTime.Min(next, watch.NextDeadlineOf(peer));
+            return step.At < Nodes.GraceEnd ? MonotonicTime.Min(next, Nodes.GraceEnd) : next;
+        }
+    }
+
+    public void Start()
+    {
+        Nodes.WaitingSince = step.At;
+        beat.Begin();
+    }
+
+    public void BeginLeaving() => Nodes.IsLeaving = true;
+
+    /// <summary>Sends a heartbeat if one is due, and declares silent peers unreachable.</summary>
+    public void AdvanceTime()
+    {
+        beat.SendWhenDue();
+        foreach (var peer in Nodes.Peers) watch.Judge(peer);
+    }
+
+    public void RepeatMessages() => views.RepeatMessages();
+
+    public void SendHeartbeat() => beat.Send();
+
+    public void SendUrgentHeartbeat()
+    {
+        if (!step.IsStalled) beat.SendWhenNews();
+        beat.SendWhenOverdue();
+    }
+
+    /// <summary>Heartbeats announce the version, so that a peer can request a report that it has missed.</summary>
+    public long NextReportVersion() => ++beat.ReportVersion;
+
+    public void ChangeMedium(MediumChanged change)
+    {
+        transport.ChangeMedium(change);
+        // No peer was reachable without a medium, so initdead starts again.
+        if (!Nodes.HasBeenMember && hearing.BackSince == step.At) Nodes.WaitingSince = step.At;
+    }
+
+    public void BeginGeneration(Arrival arrival, in HeartbeatMessage message) =>
+        watch.BeginLife(arrival.Peer, message, arrival.Generation);
+
+    /// <returns>False if the heartbeat is ignored.</returns>
+    public bool ReceiveHeartbeat(Arrival arrival, in HeartbeatMessage message)
+    {
+        var peer = arrival.Peer;
+        // A node keeps sending for a moment after it has left.
+        if (peer.State == NodeState.Left) return false;
+        watch.NoteHeartbeat(peer, arrival.EndsPartition);
+        Stalls.NoteHeardAgain(peer);
+        hearing.HearPeer();
+        peer.Heard.Last = step.At;
+        peer.Heard.LastUnixMs = step.Now.UnixMilliseconds;
+
+        var (heardUs, wasDeaf) = (peer.HearsUs(Workload.LongestDeadtime), peer.IsDeaf);
+        statuses.Read(peer, message);
+        transport.Sender.HearProtocol(peer, message);
+        watch.Reconsider(peer);
+        oneWay.Note(peer, wasDeaf);
+        if (beat.IsAtRisk(peer)) beat.Hasten();
+        if (peer.State == NodeState.Joining && peer.Product == NodeProduct.HaAppliance) HastenJoining(peer, heardUs);
+        return true;
+    }
+
+    public bool ReceiveGoodBye(Peer peer) => watch.ReceiveGoodBye(peer);
+
+    public void RemoveFenced(Peer peer, Message evidence) => watch.DeclareDead(peer, evidence);
+
+    public void Store(Peer peer, NodeReport report)
+    {
+        Invariant.Holds(peer.Report is null || report.Version > peer.Report.Version);
+        (peer.Report, peer.ReportedAt) = (report, step.At);
+        if (report.View == peer.AnnouncedView.ToString() || report.View == Nodes.ViewId.ToString())
+            peer.MayHaveStarted = false;
+        peer.NodeList.Read(report.Nodes, Nodes.Names);
+        if (!report.Hardware.IsEmpty) peer.Hardware = report.Hardware;
+        step.Show();
+    }
+
+    public void UpdateState(Peer peer)
+    {
+        if (peer.IsAlive) watch.Reconsider(peer);
+    }
+
+    /// <summary>Proposes a view if the current one is outdated. A sole survivor's view takes effect at once.</summary>
+    public ViewChange? Agree() => Install(views.Agree());
+
+    public ViewChange? ReceiveView(Peer from, in HeartbeatMessage message) =>
+        transport.TryRead(message, EngineJson.Default.ViewMessage, from, out var view)
+            ? Install(views.Hear(from, view))
+            : null;
+
+    /// <summary>After the last acknowledgement, the caller applies the change and calls <see cref="Commit"/>.</summary>
+    public ViewChange? ReceiveAcknowledgement(Peer from, in HeartbeatMessage message) =>
+        Install(views.HearAcknowledgement(from, message));
+
+    public void Commit() => views.Commit();
+
+    public void LeaveView()
+    {
+        views.Leave();
+        step.Report();
+    }
+
+    /// <summary>A member that has formed a newer view without this node; null if there is none.</summary>
+    public Peer? FindEvictor()
+    {
+        foreach (var peer in Nodes.Peers)
+        {
+            // A peer that receives nothing always forms a view of its own.
+            if (peer.IsAlive && !peer.IsDeaf && Nodes.IsMember(peer) && views.HasLeftUs(peer)) return peer;
+        }
+
+        return null;
+    }
+
+    public MonotonicTime? ConfirmedSince() => views.ConfirmedSince();
+
+    /// <summary>Whether a reachable peer may run resources without being a member.</summary>
+    public bool IsUnaccountedFor(Peer peer) =>
+        peer.IsAlive && !peer.IsDeaf && !Nodes.IsMember(peer) && !joining.IsHarmless(peer);
+
+    public Message WhyNotJoined() => nodeSnapshots.WhyNotJoined();
+
+    public ClusterSnapshot AddTo(ClusterSnapshot snapshot) => snapshot with
+    {
+        View = Nodes.View is not { } view ? null
+            : new ViewSnapshot(view.Id.ToString(), Nodes.NameOf(view.Coordinator), [.. Nodes.NamesOf(view.Members)])
+            {
+                WithoutManagedFiles = [.. Nodes.Peers.Where(static peer => peer.IsAlive && peer.Heard.LacksManagedFiles)
+                    .Select(static peer => peer.Name)],
+            },
+        Nodes = nodeSnapshots.Read(),
+    };
+
+    private ViewChange? Install(MembershipView? agreed)
+    {
+        if (agreed is null) return null;
+        var change = new ViewChange(Nodes.View, agreed);
+        views.Install(agreed);
+        foreach (var peer in Nodes.Peers) UpdateState(peer);
+        events.Emit(EventKind.ViewInstalled, EventSeverity.Info, "membership",
+            MembershipMessages.MembershipChanged(Nodes.NamesOf(agreed.Members), Nodes.NameOf(agreed.Coordinator)),
+            data: ImmutableSortedDictionary<string, string>.Empty.Add("view", agreed.Id.ToString()));
+        step.Report();
+        return change;
+    }
+
+    // What waited on the way while a cut lasted comes in old: our echo of it proves nothing. Until a joining peer can
+    // read in our status that we hear it now, and tells us the same, statuses go out four times as often. Whoever
+    // learns that it is heard says so at once: only now it accepts a proposal, which then comes again.
+    private void HastenJoining(Peer peer, bool heardUs)
+    {
+        if (!peer.HearsUs(Workload.LongestDeadtime))
+            beat.Hasten();
+        else if (!heardUs)
+            beat.Greet();
+        views.AskAgainSoon(peer);
+    }
+}
+
+/// <summary>This node has installed a view. <c>Before</c> is null if it was not a member.</summary>
+internal readonly record struct ViewChange(MembershipView? Before, MembershipView After);

@@ -1,0 +1,189 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Heartbeat;
+using Ha.Core.Inputs;
+using Ha.Core.Messages;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Membership;
+
+/// <summary>
+/// Who is alive: statuses and echoes in, verdicts out. A node is dead when no status of it came in for the deadtime it
+/// announced itself; silence that overlaps this node's own pauses does not count (S12 of docs/simulation.md).
+/// </summary>
+internal sealed class FailureDetector(EngineOptions options, EngineStep step, NodeTable nodes,
+    ClusterTransport transport, EventLog events, HeartbeatSender beat, OneWayPeers oneWay, Workload work)
+{
+    /// <summary>A peer has started again, or is heard for the first time.</summary>
+    public void BeginLife(Peer peer, in HeartbeatMessage message, uint generation)
+    {
+        var restarted = peer.Generation != 0;
+        var wasAlive = peer.IsAlive;
+        peer.ForgetLife();
+        peer.Generation = generation;
+        peer.Heard.LastSequence = 0;
+        peer.Heard.Last = step.At;
+        if (message.TryGetUuid(FieldNames.SourceUuid, out var uuid)) peer.Uuid = uuid;
+        if (restarted)
+        {
+            events.Emit(EventKind.NodeRestarted, EventSeverity.Warning, peer.Name, wasAlive
+                ? NodeMessages.NodeRestartedWithinDeadtime(peer.Name, generation)
+                : NodeMessages.NodeBackAfterRestart(peer.Name, generation));
+        }
+
+        BecomeJoining(peer, announce: !restarted);
+    }
+
+    /// <summary>Reports a heartbeat that is late, or that ends an absence.</summary>
+    public void NoteHeartbeat(Peer peer, bool healed)
+    {
+        var gap = step.At - peer.Heard.Last;
+        if (healed)
+        {
+            peer.ForgetLife();
+            events.Emit(EventKind.PartitionHealed, EventSeverity.Warning, peer.Name,
+                NodeMessages.NodeBackWithoutRestart(peer.Name, gap));
+            BecomeJoining(peer, announce: false);
+        }
+        else if (peer.State is NodeState.Unknown or NodeState.Dead)
+        {
+            BecomeJoining(peer, announce: true);
+        }
+        else if (gap > transport.Links.WarntimeOf(peer) && peer.Heard.LastUnixMs > 0)
+        {
+            events.Emit(EventKind.NodeLate, EventSeverity.Warning, peer.Name,
+                NodeMessages.NodeHeartbeatLate(peer.Name, gap, options.Warntime));
+        }
+    }
+
+    /// <summary>
+    /// Membership state follows from what is known; this is the one place that derives it for a node that is heard.
+    /// </summary>
+    public void Reconsider(Peer peer)
+    {
+        Invariant.Holds(peer.IsAlive);
+        var before = peer.State;
+        peer.State = peer.Product == NodeProduct.Heartbeat
+            ? peer.Status == HeartbeatStatus.Active ? NodeState.Online : NodeState.Joining
+            : oneWay.IsDeaf(peer) ? NodeState.HalfConnected
+            : !nodes.IsMember(peer) ? NodeState.Joining
+            : peer.Report?.Leaving == true ? NodeState.Leaving : NodeState.Online;
+        if (peer.State == before) return;
+        peer.Reason = peer.State switch
+        {
+            NodeState.HalfConnected => NodeMessages.NodeOneWayReason(nodes.LocalName, oneWay.Why(peer)).Text,
+            NodeState.Joining => NodeMessages.NodeJoiningReason().Text,
+            NodeState.Leaving => NodeMessages.NodeLeavingReason().Text,
+            _ => "",
+        };
+        if (peer.State == NodeState.HalfConnected)
+        {
+            events.Emit(EventKind.LinkOneWay, EventSeverity.Error, peer.Name,
+                NodeMessages.NodeOneWay(peer.Name, nodes.LocalName, work.LongestDeadtime, oneWay.Why(peer)));
+        }
+
+        step.Show();
+        step.Decide();
+    }
+
+    /// <summary>Whether a peer has been silent for too long.</summary>
+    public void Judge(Peer peer)
+    {
+        transport.Links.Judge(peer);
+        if (peer.State == NodeState.Unknown)
+        {
+            if (step.At >= nodes.GraceEnd)
+                DeclareUnreachable(peer, NodeMessages.NodeInitdeadExpired(options.Initdead));
+        }
+        else if (peer.IsAlive && step.At > DeathOf(peer))
+        {
+            var silence = step.At - peer.Heard.Last;
+            DeclareUnreachable(
+                peer, NodeMessages.NodeDeadtimeExpired(transport.Links.InterfacesOf(peer), silence, peer.Deadtime));
+        }
+        else if (peer.IsAlive)
+        {
+            Reconsider(peer);
+        }
+
+        transport.Identity.NoticeNamesakeGone(peer);
+    }
+
+    /// <summary>Removes a peer that has been fenced, without waiting for its deadtime.</summary>
+    public void DeclareDead(Peer peer, Message evidence) => MarkDead(
+        peer, evidence, NodeMessages.NodeFencedCause(peer.Name),
+        NodeMessages.NodeFencedWhileReachable(peer.Name, evidence));
+
+    /// <summary>When a peer is to be judged again though nothing was heard.</summary>
+    public MonotonicTime NextDeadlineOf(Peer peer)
+    {
+        if (!peer.IsAlive) return MonotonicTime.Never;
+        var death = DeathOf(peer) + TimeSpan.FromMicroseconds(1);
+        var risk = peer.Heard.Last + options.ToleranceOf(peer.Deadtime) + TimeSpan.FromMicroseconds(1);
+        return risk > step.At ? MonotonicTime.Min(risk, death) : death;
+    }
+
+    /// <summary>A peer has released its resources and is leaving.</summary>
+    /// <returns>False if the message is ignored.</returns>
+    public bool ReceiveGoodBye(Peer peer)
+    {
+        if (peer.State == NodeState.Left) return false;
+        // Only a life that has heard ours says good-bye to us: an earlier one's, played again, would be believed by a
+        // node that has just started, and what runs there be started a second time without fencing (S6).
+        if (peer.Product != NodeProduct.Heartbeat && !peer.Echo.Exists) return false;
+        peer.State = NodeState.Left;
+        peer.Status = HeartbeatStatus.Dead;
+        peer.Reason = NodeMessages.NodeLeftReason().Text;
+        peer.Past.LeftSince = peer.Echo.SentAt;
+        peer.Past.LeftUnseen = step.IsStalled;
+        peer.MayHaveStarted = false;
+        peer.ForgetLife();
+        step.NoteCause(NodeMessages.NodeLeftCause(peer.Name));
+        step.Decide();
+        step.Show();
+        events.Emit(EventKind.NodeLeft, EventSeverity.Info, peer.Name, NodeMessages.NodeLeft(peer.Name));
+        return true;
+    }
+
+    private void DeclareUnreachable(Peer peer, Message evidence) => MarkDead(
+        peer, evidence, NodeMessages.NodeUnreachableCause([peer.Name]),
+        NodeMessages.NodeUnreachable(peer.Name, evidence));
+
+    private void MarkDead(Peer peer, Message reason, TransitionCause cause, Message message)
+    {
+        Invariant.Holds(peer.IsAlive || peer.State == NodeState.Unknown);
+        peer.State = NodeState.Dead;
+        peer.Status = HeartbeatStatus.Dead;
+        peer.Reason = reason.Text;
+        peer.ForgetLife();
+        peer.Sequence.Reset();
+        step.NoteCause(cause);
+        step.Show();
+        step.Decide();
+        events.Emit(EventKind.NodeDead, EventSeverity.Error, peer.Name, message);
+    }
+
+    private void BecomeJoining(Peer peer, bool announce)
+    {
+        peer.State = NodeState.Joining;
+        peer.Heard.Since = step.At;
+        peer.Reason = NodeMessages.NodeJoiningReason().Text;
+        // The sooner it reads in our echo that we hear it, the sooner it can join.
+        beat.Greet();
+        step.Show();
+        step.Decide();
+        if (announce)
+            events.Emit(EventKind.NodeHeard, EventSeverity.Info, peer.Name,
+                NodeMessages.NodeReachable(peer.Name, peer.Generation));
+    }
+
+    // Until communication is up, initdead stands in for the deadtime. Who leaves a view to join another knows it is up.
+    private MonotonicTime DeathOf(Peer peer)
+    {
+        // What could not have been heard proves nothing.
+        var death = MonotonicTime.Max(peer.Heard.Last, transport.Reception.BackSince) + peer.Deadtime;
+        return nodes.HasBeenMember ? death : MonotonicTime.Max(death, nodes.GraceEnd);
+    }
+}

@@ -1,0 +1,95 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.Executor;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Inputs;
+using Ha.Core.Messages;
+
+namespace Ha.Core.Engine.Membership;
+
+/// <summary>Describes the nodes and their links for operators.</summary>
+internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, ClusterTransport transport,
+    ResourceExecutor executor, JoinRules joining, HeartbeatSender beat, Func<Peer, bool> isFenced)
+{
+    public ImmutableArray<NodeSnapshot> Read() =>
+        [.. nodes.Names.Select((_, index) => nodes.Find(index) is { } peer ? ReadPeer(peer) : ReadLocalNode())];
+
+    public Message WhyNotJoined()
+    {
+        if (transport.Identity.IsRefused) return SnapshotMessages.SnapshotNodeRejected();
+        if (!executor.Resources.AllProbed) return SnapshotMessages.SnapshotNodeProbing();
+        if (executor.Resources.Releasing) return SnapshotMessages.SnapshotNodeReleasing();
+        var awaited = nodes.Peers.Where(peer => joining.MustBeWaitedFor(peer))
+            .Select(static peer => peer.Name).ToList();
+        return awaited.Count == 0
+            ? SnapshotMessages.SnapshotNodeJoining() : SnapshotMessages.SnapshotNodeWaiting(awaited);
+    }
+
+    private NodeSnapshot ReadLocalNode() => new()
+    {
+        Name = nodes.LocalName,
+        State = nodes.IsLeaving ? NodeState.Leaving : nodes.View is null ? NodeState.Joining : NodeState.Online,
+        Mode = ModeOf(nodes.LocalName),
+        StandbyUntil = StandbyUntil(nodes.LocalName),
+        IsLocal = true,
+        IsCoordinator = nodes.IsCoordinator,
+        Product = NodeProduct.HaAppliance,
+        HeartbeatStatus = beat.Status.ToString().ToLowerInvariant(),
+        Generation = options.Generation,
+        Uuid = options.Uuid,
+        DeadtimeMs = (long)options.Deadtime.TotalMilliseconds,
+        LastHeardAt = null,
+        Hardware = options.Hardware,
+        Reason = nodes.View is null && !nodes.IsLeaving ? WhyNotJoined().Text : "",
+        Links = [],
+    };
+
+    private NodeMode ModeOf(string node) =>
+        executor.Intents.Standby.Contains(node) ? NodeMode.Standby : NodeMode.Active;
+
+    private DateTimeOffset? StandbyUntil(string node) =>
+        executor.Intents.StandbyUntil.TryGetValue(node, out var end) ? end : null;
+
+    private NodeSnapshot ReadPeer(Peer peer) => new()
+    {
+        Name = peer.Name,
+        State = peer.State,
+        Mode = ModeOf(peer.Name),
+        StandbyUntil = StandbyUntil(peer.Name),
+        IsLocal = false,
+        IsCoordinator = nodes.View?.Coordinator == peer.Index,
+        Product = peer.Product,
+        HeartbeatStatus = (peer.Status == HeartbeatStatus.Unknown ? HeartbeatStatus.Init : peer.Status)
+            .ToString().ToLowerInvariant(),
+        Generation = peer.Generation,
+        Uuid = peer.Uuid == Guid.Empty ? null : peer.Uuid,
+        DeadtimeMs = (long)peer.Deadtime.TotalMilliseconds,
+        LastHeardAt = Wall(peer.Heard.LastUnixMs),
+        Hardware = peer.Hardware,
+        MayStillServe = MayStillServe(peer),
+        IsDeaf = peer.IsDeaf,
+        Reason = transport.Identity.DuplicateOf(peer) is { } other
+            ? SnapshotMessages.SnapshotDuplicateName(peer.Name, other).Text
+            : MayStillServe(peer) ? SnapshotMessages.SnapshotPeerUnconfirmed(peer.Name, peer.Reason).Text : peer.Reason,
+        Links = [.. peer.Links.Select((link, medium) => (link, medium))
+            .Where(one => !transport.Links.LeadsElsewhere(peer, one.medium))
+            .Select(one => ReadLink(peer, one.link, one.medium))],
+    };
+
+    // A crashed node cannot be distinguished from one behind a network partition.
+    private bool MayStillServe(Peer peer) =>
+        peer.State == NodeState.Dead && !isFenced(peer);
+
+    private LinkSnapshot ReadLink(Peer peer, Link link, int medium) => new()
+    {
+        Medium = options.Media[medium],
+        State = peer.State == NodeState.HalfConnected && link.State is LinkState.Up or LinkState.Late
+            ? LinkState.OneWay : link.State,
+        LastHeardAt = Wall(link.LastHeardUnixMs),
+        PacketsReceived = link.Packets,
+    };
+
+    private static DateTimeOffset? Wall(long unixMilliseconds) =>
+        unixMilliseconds == 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(unixMilliseconds);
+}

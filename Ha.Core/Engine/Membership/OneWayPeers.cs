@@ -1,0 +1,64 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Inputs;
+using Ha.Core.LocalResources;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Membership;
+
+/// <summary>
+/// Peers that are heard and hear nothing. One that hears nobody at all is the sick one: this node goes on without it.
+/// </summary>
+internal sealed class OneWayPeers(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
+    RunningConfiguration running, LocalResourceSet local, Workload work)
+{
+    /// <summary>Whether a peer hears anybody has changed.</summary>
+    public void Note(Peer peer, bool wasDeaf)
+    {
+        if (peer.IsDeaf == wasDeaf) return;
+        step.Show();
+        step.Decide();
+        if (!peer.IsDeaf)
+        {
+            if (peer.State == NodeState.HalfConnected)
+                peer.Reason = NodeMessages.NodeOneWayReason(nodes.LocalName, Why(peer)).Text;
+            if (peer.Report is { } report) CountItsServiceAsOurs(report, step.At - peer.ReportedAt);
+            return;
+        }
+
+        peer.Reason = NodeMessages.NodeReceivesNothingReason().Text;
+        step.NoteCause(NodeMessages.NodeReceivesNothingCause(peer.Name));
+        events.Emit(EventKind.LinkOneWay, EventSeverity.Error, peer.Name,
+            NodeMessages.NodeReceivesNothing(peer.Name, nodes.LocalName));
+    }
+
+    /// <summary>Why a peer does not receive this node's heartbeats.</summary>
+    public Message Why(Peer peer) => peer.NodeList.Lacks(nodes.LocalIndex)
+        ? NodeMessages.NodeNotListedByPeer(nodes.LocalName) : NodeMessages.NodeNetworkOneWay();
+
+    /// <summary>
+    /// Whether a peer does not hear this node. It has a deadtime for that, from its first sign of life on or from the
+    /// last of our statuses that it heard.
+    /// </summary>
+    public bool IsDeaf(Peer peer) =>
+        !peer.HearsUs(work.LongestDeadtime) && peer.Heard.Last - peer.Heard.Since > work.LongestDeadtime;
+
+    // Its own time of service ended when it could not be reached any more: where nothing else decides, who was reached
+    // keeps what both hold.
+    private void CountItsServiceAsOurs(Messages.NodeReport report, TimeSpan age)
+    {
+        foreach (var resource in local.All)
+        {
+            if (resource.State != ResourceState.Started || !running.BelongsToOne(resource.Definition.Id)) continue;
+            foreach (var theirs in report.Resources)
+            {
+                if (theirs.Id != resource.Definition.Id || theirs.State != ResourceState.Started) continue;
+                var since = step.At - TimeSpan.FromMilliseconds(theirs.ActiveForMs) - age - options.Deadtime;
+                resource.ActiveSince = MonotonicTime.Min(resource.ActiveSince, since);
+                step.Report();
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Heartbeat;
+using Ha.Core.Inputs;
+using Ha.Core.Membership;
+using Ha.Core.Messages;
+
+namespace Ha.Core.Engine.Membership;
+
+/// <summary>Copies the fields of a heartbeat into the peer's record.</summary>
+internal sealed class StatusReader(EngineOptions options, EngineStep step, NodeTable nodes, ClusterTransport transport,
+    ViewAgreement views)
+{
+    private static readonly TimeSpan MaxDeadtime = TimeSpan.FromHours(1);
+
+    public void Read(Peer peer, in HeartbeatMessage message)
+    {
+        if (message.TryGetHex(FieldNames.Sequence, out var sequence))
+            peer.Heard.LastSequence = Math.Max(peer.Heard.LastSequence, sequence);
+        if (message.TryGetHex(FieldNames.Deadtime, out var deadtime) && deadtime is > 0 and < int.MaxValue)
+        {
+            var announced = TimeSpan.FromMilliseconds((long)deadtime);
+            peer.Deadtime = announced > MaxDeadtime ? MaxDeadtime : announced;
+        }
+
+        if (message.TryGet(FieldNames.Status, out var word)
+            && StatusValues.Read(word) is var status && status != peer.Status)
+        {
+            peer.Status = status;
+            step.Show();
+            step.Decide();
+            transport.Events.Emit(EventKind.NodeStatus, EventSeverity.Info, peer.Name,
+                NodeMessages.NodeStatusUpdate(peer.Name, status.ToString().ToLowerInvariant()));
+        }
+
+        if (!message.TryGet(ClusterFields.Product, out _))
+        {
+            peer.Product = NodeProduct.Heartbeat;
+            return;
+        }
+
+        peer.Product = NodeProduct.HaAppliance;
+        peer.Heard.ReadsChanges = message.TryGet(ClusterFields.ReadsChanges, out _);
+        peer.HearsNobody = message.TryGet(ReceptionMonitor.DeafField, out _)
+            && step.At > transport.Reception.SpeaksSince + options.Deadtime;
+        if (message.TryGet(ClusterFields.View, out var text) && ViewId.TryParse(text, out var id))
+        {
+            // Who confirms a view lets the coordinator go on.
+            if (peer.AnnouncedView != id) HearView(peer, id);
+        }
+
+        if (message.TryGetHex(ClusterFields.Epoch, out var epoch)) views.Learn(epoch);
+        if (message.TryGetHex(ClusterFields.ReportVersion, out var version))
+            transport.Retransmission.NoticeReportVersion(peer, (long)version);
+        if (message.TryGet(ClusterFields.Echo, out var echo)) ReadEcho(peer, echo);
+    }
+
+    private void HearView(Peer peer, ViewId id)
+    {
+        step.Decide();
+        peer.AnnouncedView = id;
+        if (id.Exists && id != nodes.ViewId && id.ToString() != (peer.Report ?? peer.Past.Report)?.View)
+            peer.MayHaveStarted = true;
+    }
+
+    // name:generation:sequence[,...]: ours says which of our statuses the peer heard last.
+    private void ReadEcho(Peer peer, ReadOnlySpan<byte> echo)
+    {
+        if (!EchoField.TryFind(echo, nodes.LocalNameUtf8, out var generation, out var sequence)) return;
+        if (generation != options.Generation) transport.Identity.HearOwnName(generation, sequence);
+        else if (transport.Sender.TrySentAt(sequence, out var at)) peer.Echo.Hear(at);
+    }
+}

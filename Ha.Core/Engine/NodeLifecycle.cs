@@ -1,0 +1,194 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Effects;
+using Ha.Core.Engine.Configuration;
+using Ha.Core.Engine.Controller;
+using Ha.Core.Engine.Executor;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Engine.Membership;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Heartbeat;
+using Ha.Core.Inputs;
+using Ha.Core.LocalResources;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine;
+
+/// <summary>
+/// How this node comes and goes. At the start it finds out what runs here. At a graceful stop its resources are handed
+/// over while it is still a member, then it says good-bye, so that nobody waits for a deadtime.
+/// </summary>
+/// <remarks>
+/// The engine calls <see cref="Begin"/> in its first step, <see cref="Stop"/> when it is asked to, and after each
+/// change <see cref="AdvanceStop"/>.
+/// </remarks>
+internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, ClusterTransport transport,
+    ResourceExecutor executor, ClusterMembership membership, ClusterFencing fencing, ClusterController controller,
+    ConfigurationStore configuration)
+{
+    private static readonly TimeSpan MaxGoodBye = TimeSpan.FromMilliseconds(200);
+
+    // The scripts of a Heartbeat take a second or two, on a busy machine more.
+    private static readonly TimeSpan MaxTakeover = TimeSpan.FromSeconds(30);
+
+    private readonly NodeTable nodes = membership.Nodes;
+    private readonly MessageSender sender = transport.Sender;
+    private readonly EventLog events = transport.Events;
+    private readonly LocalResourceSet local = executor.Resources;
+    private readonly HeartbeatSharing sharing = controller.Sharing;
+    private readonly Departure departure = new(step);
+    private ulong goodBye;
+
+    public MonotonicTime NextDeadline => departure.NextDeadline;
+
+    public bool HasSaidGoodBye => departure.HasSaidGoodBye;
+
+    /// <summary>Whether nothing is done any more.</summary>
+    public bool IsOver => departure.IsHalted;
+
+    /// <summary>The first step.</summary>
+    public void Begin()
+    {
+        fencing.Start();
+        membership.Start();
+        events.Emit(EventKind.AgentStarted, EventSeverity.Info, nodes.LocalName, LifecycleMessages.AgentStarted(
+            nodes.LocalName, options.Generation, nodes.Names.Length, configuration.Active.Groups.Length,
+            fencing.Promise));
+        foreach (var warning in options.Warnings)
+        {
+            events.Warn(
+                EventKind.ConfigurationWarning, nodes.LocalName, LifecycleMessages.AgentStartupWarning(warning));
+        }
+
+        executor.Start();
+    }
+
+    /// <summary>This node is to be stopped.</summary>
+    public void Stop()
+    {
+        if (nodes.IsLeaving) return;
+        departure.Begin();
+        membership.BeginLeaving();
+        sharing.Agreement?.Leave();
+        step.NoteCause(LifecycleMessages.AgentStoppingCause(nodes.LocalName));
+        step.Report();
+        step.Decide();
+        events.Emit(EventKind.AgentStopping, EventSeverity.Info, nodes.LocalName,
+            LifecycleMessages.AgentStopping(nodes.LocalName));
+    }
+
+    /// <summary>Does what the stop has come to.</summary>
+    public void AdvanceStop()
+    {
+        if (!nodes.IsLeaving || departure.IsHalted) return;
+        if (departure.HasSaidGoodBye)
+        {
+            StayOnAir();
+            return;
+        }
+
+        if (departure.IsTimeUp)
+        {
+            // First this node stops waiting for others, then for its own stops.
+            if (departure.Phase == DeparturePhase.OutOfTime)
+            {
+                HaltNow();
+                return;
+            }
+
+            departure.StopWaitingForOthers();
+        }
+
+        // Without a view, with an undecided node about, or out of time, nobody orders the stops: it stops by itself.
+        var alone = nodes.View is null || sharing.Peer is not null
+            || (nodes.IsCoordinator && controller.Cluster.FindUndecided() is not null) || configuration.HasConflict
+            || departure.Phase == DeparturePhase.OutOfTime || NobodyOrders();
+        if (alone && local.AnyToGiveUp && !local.Releasing && !AllHopeless())
+            controller.GiveUpAll(LifecycleMessages.AgentStoppingCause(nodes.LocalName).Description);
+        if (local.Releasing || (local.AnyToGiveUp && !AllHopeless())) return;
+        if (controller.IsInTransition && departure.Phase != DeparturePhase.OutOfTime) return;
+        // The driver ends that soon on a node that is being stopped.
+        if (local.AnyDrain && departure.Phase == DeparturePhase.HandingOver) return;
+        SayGoodBye();
+    }
+
+    // A Heartbeat that is told of a start while it takes over leaves the groups where they are, for good. So this node
+    // ends only after that: whatever is started here next comes later.
+    private void StayOnAir()
+    {
+        var isTakingOver = sharing.Agreement?.IsPeerTakingOver == true && sharing.Peer is not null;
+        if (departure.Phase == DeparturePhase.LettingTakeOver ? departure.IsTimeUp || !isTakingOver
+            : departure.IsTimeUp && !isTakingOver) HaltNow();
+        else if (departure.IsTimeUp)
+        {
+            RepeatGoodBye();
+            departure.LetTakeOver(MaxTakeover);
+        }
+    }
+
+    // The coordinator knows that this node leaves and has nothing in hand: what is left here stays for a reason of the
+    // policy's, as an address below something that nobody may touch.
+    private bool NobodyOrders()
+    {
+        var orders = controller.IsInTransition || nodes.CoordinatorReport?.Transition is not null;
+        return departure.IsLeftAlone(
+            orders || local.AnyDrain || local.All.Any(one => one.Busy is { Kind: not OperationKind.Monitor }),
+            options.Deadtime);
+    }
+
+    // What still may run here could not be stopped: waiting longer does not help.
+    private bool AllHopeless() =>
+        local.All.All(one => one.Busy is null
+            && (!one.MayRun || one.IsLeftAlone || one.StopFailure is not null || one.RetryAt == MonotonicTime.Never))
+        && local.All.Any(one => one.StopFailure is not null);
+
+    private void SayGoodBye()
+    {
+        departure.SayGoodBye(options.Keepalive < MaxGoodBye ? options.Keepalive : MaxGoodBye);
+        fencing.NoteDeparture();
+        if (local.AnyActive || !nodes.Peers.Any(peer => peer.IsAlive))
+        {
+            // With something still running here, the peers must not believe that all is free: they wait
+            // for the deadtime.
+            HaltNow();
+            return;
+        }
+
+        SendGoodBye();
+    }
+
+    private void SendGoodBye()
+    {
+        sender.Begin(MessageTypes.ShutdownDone);
+        sender.Encoder.Add(FieldNames.Status, "dead"u8);
+        sender.Send();
+        goodBye = sender.LastSequence;
+    }
+
+    // The first may have been lost, and nobody is left to send it again. It is the same packet: a Heartbeat would run
+    // its scripts a second time for another one, and serve later.
+    private void RepeatGoodBye()
+    {
+        if (goodBye == 0) SendGoodBye();
+        else if (sender.History.Find(goodBye, step.At, out var datagram) == RetransmitAnswer.Send)
+            sender.Repeat(goodBye, datagram);
+    }
+
+    private void HaltNow()
+    {
+        var kept = local.All.Where(one => one is { MayRun: true, IsLeftAlone: true })
+            .Select(one => one.Definition.Id).ToList();
+        var left = local.All.Where(one => one is { MayRun: true, IsLeftAlone: false })
+            .Select(one => one.Definition.Id).ToList();
+        if (left.Count + kept.Count == 0 && nodes.Peers.Any(peer => peer.IsAlive)) RepeatGoodBye();
+        var note = kept.Count == 0 ? null : LifecycleMessages.AgentLeftResourcesRunning(kept);
+        var severity = left.Count == 0 ? EventSeverity.Info : EventSeverity.Critical;
+        events.Emit(EventKind.AgentStopped, severity, nodes.LocalName,
+            left.Count == 0 ? LifecycleMessages.AgentStopped(nodes.LocalName, note)
+                : LifecycleMessages.AgentStoppedUncleanly(nodes.LocalName, left, note));
+        events.Share();
+        departure.Halt();
+        step.Effects.Add(new Halt(left.Count == 0, left.Count == 0 ? "" : $"still running: {string.Join(", ", left)}"));
+    }
+}

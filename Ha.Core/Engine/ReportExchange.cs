@@ -1,0 +1,120 @@
+using Ha.Core.Contracts;
+using Ha.Core.Effects;
+using Ha.Core.Engine.Configuration;
+using Ha.Core.Engine.Controller;
+using Ha.Core.Engine.Executor;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Engine.Membership;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Heartbeat;
+using Ha.Core.LocalResources;
+using Ha.Core.Messages;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine;
+
+/// <summary>
+/// Assembles this node's report from the parts of the components, and passes the peers' reports to them. Each report
+/// replaces its predecessor.
+/// </summary>
+internal sealed class ReportExchange(EngineStep step, NodeTable nodes, ClusterTransport transport,
+    ResourceExecutor executor, ClusterMembership membership, ClusterFencing fencing, ClusterController controller,
+    ConfigurationStore configuration)
+{
+    /// <summary>How many steps in a row may begin something before others are told of it.</summary>
+    private const int MaxDeferrals = 16;
+
+    private readonly LocalResourceSet local = executor.Resources;
+    private readonly EventLog events = transport.Events;
+    private readonly ReportSeries series = new(step, nodes, transport.Sender, membership.Workload);
+    private int putOff;
+
+    /// <summary>When what waits is to be told.</summary>
+    public MonotonicTime NextDeadline => series.Turn ?? (putOff > 0 ? step.At : MonotonicTime.Never);
+
+    /// <summary>Tells the others what has changed, in the order in which they wait for it.</summary>
+    public void SendWhatChanged()
+    {
+        var isDue = local.Changed || step.Reports.IsDue;
+        var mustSend = !series.MustWait(isDue) && (isDue || events.AnyToShare);
+        if (mustSend && putOff < MaxDeferrals && HasBegunWork())
+        {
+            putOff++;
+        }
+        else if (mustSend)
+        {
+            putOff = 0;
+            if (isDue)
+            {
+                local.Changed = false;
+                step.Reports.IsDue = false;
+                step.Show();
+                Send();
+            }
+
+            events.Share();
+        }
+    }
+
+    /// <summary>A peer has reported.</summary>
+    public void Receive(Peer peer, in HeartbeatMessage message)
+    {
+        if (transport.TryRead(message, EngineJson.Default.NodeReport, peer, out var report)) Take(peer, report);
+    }
+
+    /// <summary>A peer has told what has changed since its last report. Who lacks that one asks for all.</summary>
+    public void ReceiveChanges(Peer peer, in HeartbeatMessage message)
+    {
+        if (!transport.TryRead(message, EngineJson.Default.ReportChanges, peer, out var changes)
+            || changes.Rest?.Version <= peer.Report?.Version) return;
+        if (changes.ApplyTo(peer.Report) is { } report) Take(peer, report);
+        else if (peer.NextReportRequest == default) peer.NextReportRequest = step.At;
+    }
+
+    private void Take(Peer peer, NodeReport report)
+    {
+        var before = peer.Report;
+        if (report.Version <= before?.Version) return;
+        // Each of these may set the cause of the next transition, and the last one wins.
+        controller.Compare(peer, report);
+        executor.Compare(peer, report);
+        fencing.Connectivity.NotePeer(peer, report);
+
+        membership.Store(peer, report);
+        controller.NoteReport(before, report);
+        fencing.NoteReport(peer, report);
+        transport.Retransmission.NoteReport(peer);
+        configuration.NoteReport();
+        membership.UpdateState(peer);
+        if (nodes.View?.Coordinator == peer.Index) controller.FollowCoordinator();
+    }
+
+    // What this step orders or begins shall be under way while reports are written and read: they come with the next
+    // step, at once. In a planned move the address is away for so much less.
+    private bool HasBegunWork()
+    {
+        foreach (var effect in step.NewEffects)
+        {
+            if (effect is RunOperation { Kind: not OperationKind.Monitor }) return true;
+        }
+
+        return controller.HasSentActions;
+    }
+
+    private void Send()
+    {
+        step.Proceed();
+        var report = new NodeReport
+        {
+            Version = membership.NextReportVersion(),
+            View = nodes.ViewId.ToString(),
+            Leaving = nodes.IsLeaving,
+            Resources = [.. local.All.Select(resource => resource.Report(step.At))],
+            Intents = executor.Intents,
+        };
+        controller.NoteActive(report.Resources);
+        if (!nodes.AnyListens()) return;
+        series.Send(configuration.AddTo(controller.AddTo(fencing.AddTo(executor.AddTo(report)))));
+    }
+}

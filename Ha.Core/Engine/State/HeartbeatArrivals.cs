@@ -1,0 +1,36 @@
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.State;
+
+/// <summary>When the statuses of a peer came in: its silence counts from the last one.</summary>
+internal sealed class HeartbeatArrivals
+{
+    /// <summary>Whether the last one asked for the changes of reports only.</summary>
+    public bool ReadsChanges { get; set; }
+
+    /// <summary>Whether the peer runs a version of this product without encryption, and has proven to be live.
+    /// </summary>
+    public bool CannotDecrypt { get; set; }
+
+    /// <summary>Whether the peer runs Heartbeat, or a release without managed files.</summary>
+    public bool LacksManagedFiles { get; set; }
+
+    /// <summary>When the last one came in, moved forward by this node's own pauses.</summary>
+    public MonotonicTime Last { get; set; }
+
+    /// <summary>Wall clock of that; 0 when never.</summary>
+    public long LastUnixMs { get; set; }
+
+    /// <summary>Sequence number of the newest one; what our echo tells the peer. 0 when none.</summary>
+    public ulong LastSequence { get; set; }
+
+    /// <summary>Since when they come without interruption; moved forward by own pauses.</summary>
+    public MonotonicTime Since { get; set; }
+
+    /// <summary>This node did not run for a while: silence during it does not count.</summary>
+    public void ForgivePause(TimeSpan gap, MonotonicTime now)
+    {
+        Last = MonotonicTime.Min(now, Last + gap);
+        Since = MonotonicTime.Min(now, Since + gap);
+    }
+}

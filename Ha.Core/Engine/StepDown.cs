@@ -1,0 +1,140 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.Controller;
+using Ha.Core.Engine.Executor;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Engine.Membership;
+using Ha.Core.Engine.State;
+using Ha.Core.Engine.Transport;
+using Ha.Core.Inputs;
+using Ha.Core.LocalResources;
+using Ha.Core.Membership;
+using Ha.Core.Messages;
+
+namespace Ha.Core.Engine;
+
+/// <summary>
+/// When this node gives way: others went on without it, or it hears a peer that does not hear it and serves as well.
+/// Who hears nothing is the sick one: beside it addresses are kept, and told to the network again when it claims them.
+/// </summary>
+internal sealed class StepDown(EngineOptions options, EngineStep step, RunningConfiguration running,
+    ClusterTransport transport, ResourceExecutor executor, ClusterMembership membership, ClusterFencing fencing,
+    ClusterController controller)
+{
+    private readonly NodeTable nodes = membership.Nodes;
+    private readonly LocalResourceSet local = executor.Resources;
+    private readonly RivalClaims rivals = new();
+
+    /// <summary>
+    /// Another host claims an address of this node. Whoever hears that is not deaf; and clients that a deaf peer has
+    /// led away are called back at once.
+    /// </summary>
+    public void HearConflict(ShellReported report)
+    {
+        if (report.Kind != EventKind.AddressConflict) return;
+        transport.Reception.HearStranger(step.At);
+        if (local.Find(report.Subject) is not { State: ResourceState.Started, IsLeftAlone: false } resource) return;
+        rivals.Note(report.Subject, step.At);
+        foreach (var peer in nodes.Peers)
+        {
+            if (!peer.IsDeaf) continue;
+            local.AnnounceAgain(resource, step.Effects);
+            return;
+        }
+    }
+
+    /// <summary>A peer that was in our view is in a newer one that we never agreed to: it went on without us.</summary>
+    public void LeaveViewWhenEvicted()
+    {
+        if (membership.FindEvictor() is { } peer) LoseView(peer);
+    }
+
+    /// <summary>Releases the resources if another machine with this node's name is the member.</summary>
+    public void YieldToDuplicate()
+    {
+        if (transport.Identity.TakeRejection() is { } why && local.AnyToRelease && !local.Releasing)
+            controller.Release(why);
+    }
+
+    /// <summary>
+    /// It cannot hear us, so it has taken over or will; we can hear it, so we know: the one who knows gives way. But
+    /// not to one that hears nobody: no client reaches it.
+    /// </summary>
+    public void YieldToOneWayPeer()
+    {
+        foreach (var peer in nodes.Peers)
+        {
+            if (peer is not { State: NodeState.HalfConnected, Report: { } report } || local.Releasing) continue;
+            var hasTakenOver = HasReplacedUs(report);
+            if (peer.IsDeaf)
+            {
+                KeepClientsFrom(peer, hasTakenOver);
+                continue;
+            }
+
+            if (!hasTakenOver) continue;
+            // Where a cut has just healed, the report comes because the peer hears us at last, and ahead of the status
+            // that says so: only one that follows by a heartbeat and still says no is proof.
+            if (peer.Heard.Last - peer.ReportedAt < options.Keepalive) continue;
+            // No member while it gives up: nobody must count on what it still runs.
+            LeaveView();
+            controller.Release(MembershipMessages.MembershipOneWayTakeover(nodes.LocalName, peer.Name));
+            return;
+        }
+
+        YieldToHeartbeat();
+    }
+
+    private void KeepClientsFrom(Peer deaf, bool claims)
+    {
+        if (claims == deaf.ClaimsOurs) return;
+        deaf.ClaimsOurs = claims;
+        if (!claims) return;
+        foreach (var resource in local.All)
+        {
+            if (resource is { State: ResourceState.Started, IsLeftAlone: false, Definition.IsVip: true })
+                local.AnnounceAgain(resource, step.Effects);
+        }
+    }
+
+    // A real Heartbeat gives nothing up for a second holder. One that shares tells what it holds; others do not.
+    private void YieldToHeartbeat()
+    {
+        if (!rivals.Any || local.Releasing) return;
+        foreach (var peer in nodes.Peers)
+        {
+            if (peer is not { Product: NodeProduct.Heartbeat, State: NodeState.Online }
+                || controller.Sharing.TellsWhatItHolds(peer) || rivals.Take(step.At) is not { } resource
+                || local.Find(resource) is not { State: ResourceState.Started }) continue;
+            controller.Release(MembershipMessages.MembershipHeartbeatConflict(peer.Name, resource));
+            controller.Sharing.Agreement?.Contest();
+            return;
+        }
+    }
+
+    private void LoseView(Peer peer)
+    {
+        var paused = membership.Stalls.HasJustEnded;
+        LeaveView();
+        if (!paused && !fencing.AuthorityCanExpire)
+        {
+            transport.Events.Emit(EventKind.AuthorityLost, EventSeverity.Warning, nodes.LocalName,
+                MembershipMessages.MembershipLost(nodes.LocalName, peer.Name));
+        }
+        else
+        {
+            controller.Release(MembershipMessages.MembershipExcludesNode(nodes.LocalName, peer.Name, paused));
+        }
+    }
+
+    private void LeaveView()
+    {
+        membership.LeaveView();
+        controller.EndView();
+    }
+
+    private bool HasReplacedUs(NodeReport report) =>
+        report.View != nodes.ViewId.ToString() && report.View != ViewId.None.ToString()
+        && local.All.Any(one => one is { State: ResourceState.Started, IsLeftAlone: false }
+            && running.BelongsToOne(one.Definition.Id) && report.Runs(one.Definition.Id));
+}

@@ -1,0 +1,44 @@
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Heartbeat;
+using Ha.Core.HeartbeatFiles;
+
+namespace Ha.Core.Engine.Transport;
+
+/// <summary>Why secrets on the cluster network are not protected: the cluster key, or an older node.</summary>
+internal static class EncryptionWarnings
+{
+    // Twenty random hexadecimal digits have 80 bits.
+    private const int MinSecretLength = 20;
+    private const int MinDistinctCharacters = 8;
+
+    private const string Exposed = "fence passwords and webhook keys";
+
+    /// <summary>One sentence for each cause.</summary>
+    /// <param name="key">The active key.</param>
+    /// <param name="peers">The other nodes.</param>
+    public static IEnumerable<string> Read(AuthenticationKey key, ImmutableArray<Peer> peers)
+    {
+        if (peers.Length == 0) yield break;
+        var renew = peers.Any(static peer => peer.Product == NodeProduct.Heartbeat)
+            ? "set a long random secret in authkeys on every node" : "run 'ha-agent key renew'";
+        if (key.Secret.IsEmpty)
+        {
+            yield return $"cluster traffic is not encrypted because key {key.Id} in authkeys uses crc and has no "
+                + $"secret: {Exposed} cross the network in clear text; {renew}";
+        }
+        else if (IsGuessable(key.Secret.Span))
+        {
+            yield return $"cluster traffic is weakly encrypted because the secret of key {key.Id} in authkeys "
+                + $"is short or easy to guess: {Exposed} can be recovered from captured packets; {renew}";
+        }
+
+        var older = string.Join(" and ", peers.Where(static peer => peer.NeedsClearText).Select(peer => peer.Name));
+        if (older.Length == 0) yield break;
+        yield return $"cluster traffic is not encrypted because the release on {older} cannot decrypt it: {Exposed} "
+            + $"cross the network in clear text; upgrade {older}";
+    }
+
+    private static bool IsGuessable(ReadOnlySpan<byte> secret) => secret.Length < MinSecretLength
+        || secret.ToArray().Distinct().Count() < MinDistinctCharacters || KnownSecrets.Find(secret) is not null;
+}

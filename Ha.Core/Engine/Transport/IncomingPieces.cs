@@ -1,0 +1,105 @@
+using System.IO.Compression;
+using Ha.Core.Heartbeat;
+using Ha.Core.Membership;
+using Ha.Core.Messages;
+
+namespace Ha.Core.Engine.Transport;
+
+/// <summary>
+/// Long messages of the peers until all their pieces have come, in any order. What a peer may keep here is bounded; the
+/// oldest message goes first, and is said again like any that was lost.
+/// </summary>
+/// <remarks>
+/// The engine calls <see cref="TryJoin"/> with each piece that it has accepted: authentic, of the present life of its
+/// sender, and never twice. The pieces of a message have numbers that follow each other, so that the first one's number
+/// names the message.
+/// </remarks>
+internal sealed class IncomingPieces
+{
+    /// <summary>Messages of one peer that are under way at once.</summary>
+    public const int MaxMessages = 16;
+
+    /// <summary>Bytes of them.</summary>
+    public const int MaxBytes = 256 * 1024;
+
+    private const int MaxPieces = 512;
+
+    // By index of the peer.
+    private readonly ImmutableArray<List<Partial>> open =
+        [.. Enumerable.Range(0, MembershipView.MaxNodes).Select(_ => new List<Partial>())];
+
+    private readonly FieldPosition[] fields = new FieldPosition[MessageDecoder.MaxFields];
+
+    /// <summary>Takes a piece.</summary>
+    /// <param name="peer">Index of the sender.</param>
+    /// <param name="piece">The piece.</param>
+    /// <param name="whole">The message, when this was the last missing piece; valid until the next call.</param>
+    public bool TryJoin(int peer, scoped in HeartbeatMessage piece, out HeartbeatMessage whole)
+    {
+        whole = default;
+        if (!piece.TryGetHex(FieldNames.Sequence, out var sequence)
+            || !piece.TryGetHex(FieldNames.Generation, out var generation)
+            || !piece.TryGetHex(ClusterFields.PieceCount, out var count) || count is 0 or > MaxPieces
+            || !piece.TryGetHex(ClusterFields.PieceIndex, out var index) || index >= count || index >= sequence
+            || !piece.TryGet(ClusterFields.Piece, out var data)) return false;
+        piece.TryGetHex(ClusterFields.PlainLength, out var plainLength);
+        if (plainLength > MessageEncoder.MaxLength) return false;
+        var messages = open[peer];
+        messages.RemoveAll(one => one.Generation != generation);
+        var first = sequence - index;
+        var message = messages.Find(one => one.First == first);
+        if (message is null) messages.Add(message = new Partial(generation, first, (int)count, (int)plainLength));
+        if (!message.TryAdd((int)index, (int)count, data)) return false;
+        if (!message.IsWhole)
+        {
+            while (messages.Count > 1 && (messages.Count > MaxMessages || messages.Sum(one => one.Bytes) > MaxBytes))
+                messages.Remove(messages.MinBy(one => one.First)!);
+            return false;
+        }
+
+        messages.Remove(message);
+        // Nothing comes in pieces of pieces.
+        return message.Join() is { } text && HeartbeatMessage.TryReadFields(text, fields, out whole)
+            && !whole.TryGet(ClusterFields.PieceCount, out _);
+    }
+
+    /// <summary>One message.</summary>
+    private sealed class Partial(ulong generation, ulong first, int count, int plainLength)
+    {
+        private readonly byte[]?[] pieces = new byte[count][];
+        private int missing = count;
+
+        public ulong Generation => generation;
+
+        public ulong First => first;
+
+        public int Bytes { get; private set; }
+
+        public bool IsWhole => missing == 0;
+
+        public bool TryAdd(int index, int of, ReadOnlySpan<byte> data)
+        {
+            if (of != pieces.Length || pieces[index] is not null) return false;
+            pieces[index] = data.ToArray();
+            Bytes += data.Length;
+            missing--;
+            return true;
+        }
+
+        /// <summary>The message as it was written; null when it cannot be unpacked.</summary>
+        public byte[]? Join()
+        {
+            var joined = new byte[Bytes];
+            var at = 0;
+            foreach (var piece in pieces)
+            {
+                piece!.CopyTo(joined, at);
+                at += piece.Length;
+            }
+
+            if (plainLength == 0) return joined;
+            var plain = new byte[plainLength];
+            return BrotliDecoder.TryDecompress(joined, plain, out var written) && written == plainLength ? plain : null;
+        }
+    }
+}

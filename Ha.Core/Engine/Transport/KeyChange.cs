@@ -1,0 +1,46 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Heartbeat;
+using Ha.Core.Inputs;
+
+namespace Ha.Core.Engine.Transport;
+
+/// <summary>
+/// A change to a stronger key of authkeys, one node after the other: which nodes sign with it already. Until all do, a
+/// weaker key that is listed is accepted, so that there is no second in which the nodes do not hear each other.
+/// </summary>
+/// <remarks>The engine reads packets with <see cref="Decoder"/>, and calls <see cref="Hear"/> for each authentic one of
+/// a peer.</remarks>
+internal sealed class KeyChange(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events)
+{
+    private ulong changed;
+
+    /// <summary>Reads packets, and knows how each was signed.</summary>
+    public MessageDecoder Decoder { get; } = new(options.Keys);
+
+    /// <summary>The message that was read last came from this peer.</summary>
+    public void Hear(Peer peer)
+    {
+        if (!Decoder.AcceptsWeaker) return;
+        if (Decoder.IsWeak) changed &= ~NodeTable.Bit(peer.Index);
+        else changed |= NodeTable.Bit(peer.Index);
+        foreach (var one in nodes.Peers)
+        {
+            if (Awaits(one)) return;
+        }
+
+        Decoder.RefuseWeaker();
+        step.Show();
+        events.Emit(EventKind.FilesAgree, EventSeverity.Info, "authkeys",
+            PacketMessages.AuthkeysUpgradeComplete(options.Keys.Active.Id, options.Keys.Active.Method.ToString()));
+    }
+
+    /// <summary>The warning that names the nodes that still use a weaker key; null if there are none.</summary>
+    public string? Describe() => !Decoder.AcceptsWeaker ? null
+        : $"authkeys: keys weaker than {options.Keys.Active} are still accepted; waiting for "
+            + string.Join(" and ", nodes.Peers.Where(Awaits).Select(static peer => peer.Name))
+            + " to sign with an equally strong key";
+
+    private bool Awaits(Peer peer) => (changed & NodeTable.Bit(peer.Index)) == 0;
+}

@@ -1,0 +1,243 @@
+using System.IO.Compression;
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using Ha.Core.Engine.State;
+using Ha.Core.Heartbeat;
+using Ha.Core.Inputs;
+using Ha.Core.Messages;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Transport;
+
+/// <summary>
+/// Everything that leaves this node as a packet: adds Heartbeat's control fields in its order (docs/wire-format.md),
+/// numbers, signs and remembers messages, and knows when each status was sent, so that an echo can be dated.
+/// </summary>
+/// <remarks>
+/// A message of our own that is too long for the path travels compressed and, if it is still too long, in pieces: each
+/// a message of the same type with a number and a signature of its own, so that a lost one is asked for like any other
+/// (<see cref="IncomingPieces"/> joins them). Who does not read pieces gets it whole: the engine tells what each peer
+/// reads (<see cref="HearProtocol"/>).
+/// <para>A message that may carry a secret is encrypted, unless a receiver is known to need clear text.</para>
+/// </remarks>
+internal sealed class MessageSender
+{
+    private const int RememberedStatuses = 256;
+    private const int CompressionQuality = 1;
+    private const int CompressionWindow = 16;
+
+    // What surrounds a piece: names, types and lengths of its own fields.
+    private const int PieceFields = 80;
+    private const int MinPieceLength = 100;
+
+    // The control fields at most, without the two node names.
+    private const int ControlFields = 240;
+
+    private readonly EngineOptions options;
+    private readonly EngineStep step;
+    private readonly NodeTable nodes;
+    private readonly MessageEncryption encryption;
+    private readonly byte[] name;
+    private readonly ulong allMedia;
+    private readonly (ulong Sequence, MonotonicTime At)[] statuses = new (ulong, MonotonicTime)[RememberedStatuses];
+    private readonly byte[] load = new byte[64];
+    private int loadLength;
+    private readonly PathWidth path = new();
+    private ulong readsWholeOnly;
+    private readonly byte[] type = new byte[32];
+    private int typeLength;
+
+    public MessageSender(EngineOptions options, EngineStep step, NodeTable nodes)
+    {
+        this.options = options;
+        this.step = step;
+        this.nodes = nodes;
+        encryption = new MessageEncryption(options.Keys);
+        name = System.Text.Encoding.UTF8.GetBytes(nodes.LocalName);
+        allMedia = options.Media.Length >= 64 ? ulong.MaxValue : (1UL << options.Media.Length) - 1;
+        Encoder = new MessageEncoder(options.Keys, options.Packets.InnerAuth);
+        SetLoad("0.00 0.00 0.00 1/1 1"u8);
+    }
+
+    /// <summary>The encoder: own fields are added between <see cref="Begin"/> and a Send.</summary>
+    public MessageEncoder Encoder { get; }
+
+    /// <summary>Messages that can be sent again.</summary>
+    public SentHistory History { get; } = new();
+
+    /// <summary>Number of the last sequenced message.</summary>
+    public ulong LastSequence { get; private set; }
+
+    /// <summary>Whether some peer knows only what the first version of this product knew.</summary>
+    public bool AnyOlder => readsWholeOnly != 0;
+
+    /// <summary>Whether a peer knows only that.</summary>
+    public bool IsOlder(Peer peer) => (readsWholeOnly & (1UL << peer.Index)) != 0;
+
+    /// <summary>Notes what a peer understands. Call it after the echo of the status was read.</summary>
+    public void HearProtocol(Peer peer, in HeartbeatMessage status)
+    {
+        var isOurs = status.TryGet(ClusterFields.Product, out _);
+        if (!status.TryGetDecimal(ClusterFields.Product, out var protocol)) protocol = ClusterProtocol.Whole;
+        if (isOurs) Hear(peer, protocol);
+        // A recorded status of the time before an upgrade must not switch encryption off: only a peer that echoes a
+        // status of this generation is live.
+        var cannotDecrypt = isOurs && protocol < ClusterProtocol.Encryption
+            && (peer.Heard.CannotDecrypt || peer.Echo.Exists);
+        if (cannotDecrypt != peer.Heard.CannotDecrypt) step.Show();
+        peer.Heard.CannotDecrypt = cannotDecrypt;
+        peer.Heard.LacksManagedFiles = protocol < ClusterProtocol.ManagedFiles;
+    }
+
+    /// <summary>Whether a message to a peer, or to all, would be encrypted.</summary>
+    public bool Encrypts(Peer? to) => encryption.IsPossible && !NeedsClearText(to);
+
+    /// <summary>Notes whether a peer of this product reads pieces.</summary>
+    public void Hear(Peer peer, long protocol)
+    {
+        var bit = 1UL << peer.Index;
+        readsWholeOnly = protocol >= ClusterProtocol.Pieces ? readsWholeOnly & ~bit : readsWholeOnly | bit;
+    }
+
+    /// <summary>Takes the load average for the <c>ld</c> field.</summary>
+    public void SetLoad(ReadOnlySpan<byte> text)
+    {
+        loadLength = Math.Min(text.Length, load.Length);
+        text[..loadLength].CopyTo(load);
+    }
+
+    /// <summary>Begins a message.</summary>
+    public void Begin(ReadOnlySpan<byte> type)
+    {
+        Encoder.Begin();
+        Encoder.Add(FieldNames.Type, type);
+        type.CopyTo(this.type);
+        typeLength = type.Length;
+    }
+
+    /// <summary>Ends a message to all, or to one node, gives it a number and sends it over all media.</summary>
+    public void Send(Peer? to = null)
+    {
+        var isEncrypted = ClusterMessageTypes.MayCarrySecret(type.AsSpan(0, typeLength)) && Encrypts(to);
+        if (isEncrypted) Encrypt(to);
+        var own = Encoder.Written.Length;
+        AddControlFields(to, LastSequence + 1);
+        var readsPieces = isEncrypted || (to is null ? !AnyOlder : !IsOlder(to));
+        if (IsOwnType && readsPieces && Encoder.FinishedLength > path.Longest)
+            SendInPieces(Encoder.Written[..own].ToArray(), Encoder.FinishedLength - own, to, compress: !isEncrypted);
+        else
+            Transmit();
+    }
+
+    /// <summary>Sends a message with a JSON body to all peers, or to one.</summary>
+    public void Send<T>(ReadOnlySpan<byte> type, T body, JsonTypeInfo<T> format, Peer? to = null)
+    {
+        Begin(type);
+        MessageBody.Add(Encoder, JsonSerializer.SerializeToUtf8Bytes(body, format));
+        Send(to);
+    }
+
+    /// <summary>Ends a status, which is a message to all whose time of sending is remembered.</summary>
+    public void SendStatus()
+    {
+        AddControlFields(to: null, LastSequence + 1);
+        Transmit();
+        statuses[LastSequence % RememberedStatuses] = (LastSequence, step.At);
+    }
+
+    /// <summary>Ends a message outside the sequence (types that begin with NS_).</summary>
+    public void SendUnsequenced(Peer to)
+    {
+        AddControlFields(to, sequence: 0);
+        step.Effects.AddDatagram(allMedia, Encoder.Finish());
+    }
+
+    /// <summary>Sends a remembered message again, unchanged.</summary>
+    /// <returns>Null; or how long a datagram was that does not get through, when the next ones are shorter.</returns>
+    public int? Repeat(ulong sequence, ReadOnlyMemory<byte> datagram)
+    {
+        step.Effects.AddDatagram(allMedia, datagram.Span);
+        return path.IsNarrower(datagram.Length, History.RepeatsOf(sequence)) ? datagram.Length : null;
+    }
+
+    /// <summary>When the status of a number was sent; false when it is not remembered.</summary>
+    public bool TrySentAt(ulong sequence, out MonotonicTime at)
+    {
+        (var remembered, at) = statuses[sequence % RememberedStatuses];
+        return remembered == sequence && sequence > 0;
+    }
+
+    private bool IsOwnType => type.AsSpan(0, typeLength).StartsWith(ClusterMessageTypes.Prefix);
+
+    private bool NeedsClearText(Peer? to)
+    {
+        if (to is not null) return to.NeedsClearText;
+        foreach (var peer in nodes.Peers)
+        {
+            if (peer.NeedsClearText) return true;
+        }
+
+        return false;
+    }
+
+    private void Encrypt(Peer? to)
+    {
+        var length = Encoder.FinishedLength + MessageEncryption.Overhead + ControlFields + name.Length
+            + (to?.NameUtf8.Length ?? 0);
+        ReadOnlySpan<ulong> occasion =
+            [(ulong)nodes.LocalIndex, options.Generation, LastSequence + 1, (ulong)step.Now.UnixMilliseconds];
+        var encryptedType = encryption.Encrypt(
+            Encoder, type.AsSpan(0, typeLength), compress: length > path.Longest, MemoryMarshal.AsBytes(occasion));
+        encryptedType.CopyTo(type, 0);
+        typeLength = encryptedType.Length;
+    }
+
+    private void Transmit()
+    {
+        var datagram = Encoder.Finish();
+        History.Record(++LastSequence, datagram);
+        step.Effects.AddDatagram(allMedia, datagram);
+    }
+
+    private void SendInPieces(byte[] message, int frame, Peer? to, bool compress)
+    {
+        var packed = compress ? new byte[message.Length] : [];
+        var length = 0;
+        var isPacked = compress
+            && BrotliEncoder.TryCompress(message, packed, out length, CompressionQuality, CompressionWindow);
+        ReadOnlySpan<byte> rest = isPacked ? packed.AsSpan(0, length) : message;
+        var room = Math.Max(MinPieceLength, path.Longest - frame - PieceFields - typeLength);
+        var count = (rest.Length + room - 1) / room;
+        for (var index = 0; index < count; index++)
+        {
+            var piece = rest[..Math.Min(room, rest.Length)];
+            rest = rest[piece.Length..];
+            Encoder.Begin();
+            Encoder.Add(FieldNames.Type, type.AsSpan(0, typeLength));
+            Encoder.AddHex(ClusterFields.PieceCount, (ulong)count);
+            Encoder.AddHex(ClusterFields.PieceIndex, (ulong)index);
+            if (isPacked) Encoder.AddHex(ClusterFields.PlainLength, (ulong)message.Length);
+            Encoder.AddBinary(ClusterFields.Piece, piece);
+            AddControlFields(to, LastSequence + 1);
+            Transmit();
+        }
+    }
+
+    private void AddControlFields(Peer? to, ulong sequence)
+    {
+        if (to is not null)
+        {
+            Encoder.Add(FieldNames.Destination, to.NameUtf8);
+            if (to.Uuid != Guid.Empty) Encoder.AddUuid(FieldNames.DestinationUuid, to.Uuid);
+        }
+
+        Encoder.Add(FieldNames.Source, name);
+        Encoder.AddUuid(FieldNames.SourceUuid, options.Uuid);
+        if (sequence > 0) Encoder.AddHex(FieldNames.Sequence, sequence);
+        Encoder.AddHex(FieldNames.Generation, options.Generation);
+        Encoder.AddHex(FieldNames.Timestamp, (ulong)Math.Max(1, step.Now.UnixMilliseconds / 1000));
+        if (sequence > 0) Encoder.Add(FieldNames.Load, load.AsSpan(0, loadLength));
+        Encoder.AddDecimal(FieldNames.TimeToLive, options.Packets.HopFudge + nodes.Names.Length);
+    }
+}

@@ -1,0 +1,169 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Heartbeat;
+using Ha.Core.Inputs;
+using Ha.Core.Membership;
+using Ha.Core.Messages;
+
+namespace Ha.Core.Engine.Transport;
+
+/// <summary>
+/// Who is who: which life of a node counts when several send under its name. A member that is heard stays; a machine
+/// that was set back to an earlier state is taken when it proves that it lives now.
+/// </summary>
+internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender,
+    EventLog events)
+{
+    private Message? rejection;
+
+    private readonly DuplicateNames duplicates = new();
+
+    /// <summary>
+    /// Whether this machine is not let in, because another one of its name is the member. Not when somebody tells that
+    /// he hears this very life.
+    /// </summary>
+    public bool IsRefused => !nodes.HasBeenMember && duplicates.IsOwnNameTaken(options.Deadtime * 2, step.At)
+        && !IsHeard();
+
+    /// <summary>
+    /// A newer life from where the known one sends is a restart, and nobody shall notice. From elsewhere it may be a
+    /// copy.
+    /// </summary>
+    public bool IsRefusedNamesake(Peer peer, PacketReceived packet, in HeartbeatMessage message, uint generation)
+    {
+        if (generation <= peer.Generation || peer.Generation == 0 || !peer.IsAlive) return false;
+        message.TryGetUuid(FieldNames.SourceUuid, out var uuid);
+        var known = KnownSource(peer, packet);
+        var isElsewhere = known != 0 && packet.Source != 0 ? known != packet.Source
+            : uuid != Guid.Empty && peer.Uuid != Guid.Empty && uuid != peer.Uuid;
+        if (!isElsewhere) return false;
+        var tolerance = options.ToleranceOf(options.Deadtime) * 2;
+        if (!duplicates.Hear(peer, generation, uuid, packet.Source, tolerance, step.At))
+            return false;
+        if (duplicates.TryReport(peer, out var other))
+        {
+            step.Show();
+            events.Emit(EventKind.DuplicateNode, EventSeverity.Error, peer.Name,
+                DuplicateNodeMessages.DuplicateNodeRejected(
+                    peer.Name, other, known == 0 ? null : DuplicateNames.Text(known)));
+        }
+
+        return true;
+    }
+
+    /// <summary>Whether a packet comes from a second machine of a peer's name and life.</summary>
+    public bool IsDoubleOf(Peer peer, in HeartbeatMessage message, uint generation, PacketReceived packet)
+    {
+        if (peer.Uuid == Guid.Empty || generation != peer.Generation
+            || !message.TryGetUuid(FieldNames.SourceUuid, out var uuid) || uuid == peer.Uuid) return false;
+        if (events.MayComplain(EventKind.DuplicateNode, peer.Name, out var repeated))
+        {
+            events.Warn(EventKind.DuplicateNode, peer.Name,
+                DuplicateNodeMessages.DuplicateNodeIgnored(
+                    peer.Name, DuplicateNames.Name(uuid, packet.Source), repeated));
+        }
+
+        return true;
+    }
+
+    /// <summary>Reports that a rejected duplicate has stopped sending.</summary>
+    public void NoticeNamesakeGone(Peer peer)
+    {
+        if (duplicates.TakeGone(peer.Index, options.Deadtime, step.At) is not { } gone) return;
+        step.Show();
+        events.Emit(EventKind.DuplicateNode, EventSeverity.Info, peer.Name,
+            DuplicateNodeMessages.DuplicateNodeGone(peer.Name, gone));
+    }
+
+    /// <summary>
+    /// Its number is lower than that of a life which is over: a snapshot, a repaired disk. Whoever has heard what we
+    /// sent after the last word of that life lives now; no packet of before can say so. The same holds for a member
+    /// that a newer life has just pushed aside.
+    /// </summary>
+    public bool IsSetBack(Peer peer, in HeartbeatMessage message, uint generation)
+    {
+        if (!message.TryGet(ClusterFields.Echo, out var echo)
+            || !EchoField.TryFind(echo, nodes.LocalNameUtf8, out var ours, out var sequence)
+            || ours != options.Generation || !sender.TrySentAt(sequence, out var at)) return false;
+        if (!peer.IsAlive) return at > peer.Heard.Last;
+        if (peer.State != NodeState.Joining || at <= peer.Heard.Since) return false;
+        // The higher generation may be known only from delayed packets: it has echoed nothing recent.
+        return peer.Echo.SentAt < peer.Heard.Since
+            || nodes.View?.Contains(new Member(peer.Index, generation)) == true;
+    }
+
+    /// <summary>
+    /// Whether a machine that seems to be set back has time left to prove that it lives: it needs a moment to hear this
+    /// node.
+    /// </summary>
+    public bool MayProveItself(Peer peer)
+    {
+        if (peer.IsAlive) return false;
+        peer.Past.UnprovenSince ??= step.At;
+        return step.At - peer.Past.UnprovenSince <= options.Deadtime;
+    }
+
+    /// <summary>A packet in our own name that another machine wrote.</summary>
+    public void NoticeDoubleOfThisNode(in HeartbeatMessage message, uint generation, UInt128 source)
+    {
+        if (!message.TryGetUuid(FieldNames.SourceUuid, out var uuid)) return;
+        // An earlier life of this machine, or itself.
+        if (uuid == options.Uuid && generation <= options.Generation) return;
+        // Whoever is refused as well is no member, and tells so.
+        if (message.Type.SequenceEqual(MessageTypes.Status) && message.TryGetHex(FieldNames.Sequence, out var sequence)
+            && message.TryGet(FieldNames.Status, out var word) && StatusValues.Read(word) == HeartbeatStatus.Active)
+            HearOwnName(generation, sequence);
+        if (!duplicates.IsNewDouble(uuid, generation)) return;
+        events.Warn(EventKind.DuplicateNode, nodes.LocalName,
+            DuplicateNodeMessages.DuplicateNodeUsesLocalName(nodes.LocalName, DuplicateNames.Name(uuid, source)));
+    }
+
+    /// <summary>
+    /// Whoever is a member goes on: the others decide, and they keep whom they know. A newcomer serves nothing.
+    /// </summary>
+    public void HearOwnName(uint generation, ulong sequence)
+    {
+        var knew = IsRefused;
+        if (!duplicates.HearOwnName(generation, sequence, step.At) || knew || !IsRefused) return;
+        step.Show();
+        events.Emit(EventKind.DuplicateNode, EventSeverity.Critical, nodes.LocalName,
+            DuplicateNodeMessages.DuplicateNodeCannotJoin(nodes.LocalName, generation));
+        rejection = DuplicateNodeMessages.DuplicateNodeIsMember(nodes.LocalName);
+    }
+
+    /// <summary>Why this node was rejected as a duplicate. Each rejection is returned once.</summary>
+    public Message? TakeRejection()
+    {
+        var taken = rejection;
+        rejection = null;
+        return taken;
+    }
+
+    /// <summary>The rejected machine that uses a peer's name; null if there is none.</summary>
+    public string? DuplicateOf(Peer peer) => duplicates.Describe(peer.Index);
+
+    private bool IsHeard()
+    {
+        foreach (var peer in nodes.Peers)
+        {
+            if (peer.IsAlive && peer.HearsUs(options.Deadtime)) return true;
+        }
+
+        return false;
+    }
+
+    // Over this medium, or where it was never heard over it, over any: a unicast line that leads to another node brings
+    // a copy's packets.
+    private static UInt128 KnownSource(Peer peer, PacketReceived packet)
+    {
+        var known = peer.Links[packet.Medium].Source;
+        foreach (var link in peer.Links)
+        {
+            if (known != 0) break;
+            known = link.Source;
+        }
+
+        return known;
+    }
+}

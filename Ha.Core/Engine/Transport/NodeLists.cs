@@ -1,0 +1,47 @@
+using Ha.Core.Engine.State;
+using Ha.Core.Heartbeat;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Transport;
+
+/// <summary>
+/// Heartbeat's lists of nodes: a real one stays out of the cluster until somebody answers its request
+/// (docs/wire-format.md).
+/// </summary>
+internal sealed class NodeLists(EngineStep step, NodeTable nodes, MessageSender sender)
+{
+    private const int MaxRequests = 5;
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+
+    private bool isAnswered;
+    private int requests;
+    private MonotonicTime nextRequest;
+
+    /// <summary>A peer asks for the list.</summary>
+    public void Answer(Peer peer)
+    {
+        sender.Begin(MessageTypes.NodeListAnswer);
+        sender.Encoder.Add(FieldNames.NodeList, string.Concat(nodes.Names.Select(node => node + " ")));
+        sender.Encoder.Add(FieldNames.DeletedNodeList, " "u8);
+        sender.Send(peer);
+    }
+
+    /// <summary>Asks for the list once, as Heartbeat does.</summary>
+    public void Ask()
+    {
+        if (isAnswered || nodes.View is null || requests >= MaxRequests
+            || step.At < nextRequest) return;
+        foreach (var peer in nodes.Peers)
+        {
+            if (!peer.IsAlive) continue;
+            requests++;
+            nextRequest = step.At + Pause;
+            sender.Begin(MessageTypes.NodeListRequest);
+            sender.Send(peer);
+            return;
+        }
+    }
+
+    /// <summary>A peer has answered.</summary>
+    public void HearAnswer() => isAnswered = true;
+}

@@ -1,0 +1,106 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Heartbeat;
+using Ha.Core.Inputs;
+using Ha.Core.Messages;
+
+namespace Ha.Core.Engine.Transport;
+
+/// <summary>Authenticates packets, and rejects replays and duplicates.</summary>
+internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog events, KeyChange keys,
+    UnknownSenders strangers, NodeIdentity identity, LinkWatch links, Retransmission lost)
+{
+    /// <returns>Null if the packet is rejected, or concerns only the transport.</returns>
+    public Arrival? Receive(PacketReceived packet, out HeartbeatMessage message)
+    {
+        var result = keys.Decoder.TryDecode(packet.Datagram.Span, out message);
+        if (result != DecodeResult.Ok)
+        {
+            strangers.NoteForeignPacket();
+            strangers.ComplainAboutPacket(result, packet.Medium, packet.Source);
+            return null;
+        }
+
+        if (!message.TryGet(FieldNames.Source, out var source)
+            || !message.TryGetHex(FieldNames.Timestamp, out var stamp)
+            || stamp == 0
+            || !message.TryGetHex(FieldNames.Generation, out var generation) || generation > uint.MaxValue)
+        {
+            // Ping answers (NS_st) carry no generation; everything else without one is not a Heartbeat message.
+            if (!message.Type.SequenceEqual(MessageTypes.PingStatus))
+                strangers.ComplainAboutPacket(DecodeResult.Malformed, packet.Medium, packet.Source);
+            return null;
+        }
+
+        if (source.SequenceEqual(nodes.LocalNameUtf8))
+        {
+            identity.NoticeDoubleOfThisNode(message, (uint)generation, packet.Source);
+            return null;
+        }
+
+        if (nodes.Find(source) is not { } peer)
+        {
+            strangers.ComplainAboutUnknownNode(packet.Source, packet.Medium);
+            // It knows this node, and shall learn why it gets no answer.
+            if (message.Type.SequenceEqual(ClusterMessageTypes.ReportRequest)) step.ReportWhole();
+            return null;
+        }
+
+        if (identity.IsDoubleOf(peer, message, (uint)generation, packet)) return null;
+        keys.Hear(peer);
+        if (!MessageTypes.IsUnsequenced(message.Type)) return ReceiveSequenced(peer, packet, message, (uint)generation);
+        ReceiveUnsequenced(peer, packet, message, (uint)generation);
+        return null;
+    }
+
+    private Arrival? ReceiveSequenced(Peer peer, PacketReceived packet, in HeartbeatMessage message, uint generation)
+    {
+        if (!message.TryGetHex(FieldNames.Sequence, out var sequence))
+        {
+            strangers.ComplainAboutPacket(DecodeResult.Malformed, packet.Medium, packet.Source);
+            return null;
+        }
+
+        var isStatus = message.Type.SequenceEqual(MessageTypes.Status);
+        if (isStatus && identity.IsRefusedNamesake(peer, packet, message, generation)) return null;
+        var verdict = peer.Sequence.Judge(
+            generation, sequence, isStatus, peer.State is NodeState.Dead, step.At, out var missing);
+        if (verdict is SequenceVerdict.Replay && isStatus && identity.IsSetBack(peer, message, generation))
+        {
+            peer.Sequence.Return(generation);
+            verdict = peer.Sequence.Judge(generation, sequence, isStatus, senderIsDead: false, step.At, out missing);
+        }
+
+        if (verdict is SequenceVerdict.Replay)
+        {
+            if (!identity.MayProveItself(peer) && events.MayComplain(EventKind.ReplayRejected, peer.Name, out var more))
+            {
+                events.Warn(EventKind.ReplayRejected, peer.Name,
+                    PacketMessages.PacketReplayed(peer.Name, generation, peer.Generation, more));
+            }
+
+            return null;
+        }
+
+        if (verdict is SequenceVerdict.Stale) return null;
+        links.Hear(peer, packet);
+        if (isStatus && sequence >= peer.Sequence.LastStatusSequence)
+            links.HearStatus(peer, packet, generation, isFirst: verdict.IsAccepted());
+        if (!verdict.IsAccepted()) return null;
+        return new Arrival(peer, generation, sequence, missing, verdict is SequenceVerdict.HealedPartition);
+    }
+
+    private void ReceiveUnsequenced(Peer peer, PacketReceived packet, in HeartbeatMessage message, uint generation)
+    {
+        // These types have no sequence number, so a copy cannot be told from the original: they change nothing but
+        // what is sent again, and only for the life we know.
+        if (generation != peer.Generation) return;
+        links.Hear(peer, packet);
+        if (!message.TryGet(FieldNames.Destination, out var to) || !to.SequenceEqual(nodes.LocalNameUtf8)) return;
+        lost.Receive(peer, message);
+    }
+}
+
+/// <summary>A new, authentic packet of a peer.</summary>
+internal readonly record struct Arrival(Peer Peer, uint Generation, ulong Sequence, int Lost, bool EndsPartition);

@@ -1,0 +1,70 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Engine.State;
+using Ha.Core.Heartbeat;
+using Ha.Core.Inputs;
+using Ha.Core.Time;
+
+namespace Ha.Core.Engine.Transport;
+
+/// <summary>
+/// Machines that send on this cluster's port, or with its key, and are no node of it: each is named with its address,
+/// once, and again only when it was quiet for an hour.
+/// </summary>
+internal sealed class UnknownSenders(EngineOptions options, EngineStep step, EventLog events, ReceptionMonitor hearing)
+{
+    /// <summary>Senders that are remembered; of further ones only their number is told.</summary>
+    private const int MaxStrangers = 64;
+    private static readonly TimeSpan StrangerIsForgotten = TimeSpan.FromHours(1);
+
+    private readonly Dictionary<(UInt128 Source, EventKind Kind), MonotonicTime> known = [];
+
+    /// <summary>A node that ha.cf does not list has the key of this cluster.</summary>
+    public void ComplainAboutUnknownNode(UInt128 source, int medium)
+    {
+        if (!MayName(source, EventKind.MalformedPacket, "unknown node", out var repeated)) return;
+        events.Warn(EventKind.MalformedPacket, "unknown node",
+            PacketMessages.PacketFromUnknownNode(AddressOf(source), options.Media[medium], repeated));
+    }
+
+    /// <summary>A packet could not be read.</summary>
+    public void ComplainAboutPacket(DecodeResult result, int medium, UInt128 source)
+    {
+        var from = options.Media[medium];
+        var forged = result is DecodeResult.Unauthentic or DecodeResult.UnknownKey or DecodeResult.WeakKey;
+        var kind = forged ? EventKind.AuthenticationFailed : EventKind.MalformedPacket;
+        if (!MayName(source, kind, from, out var repeated)) return;
+        var cause = result switch
+        {
+            DecodeResult.UnknownKey => PacketMessages.PacketKeyUnknown(),
+            DecodeResult.WeakKey => PacketMessages.PacketKeyWeak(),
+            DecodeResult.Unauthentic =>
+                PacketMessages.PacketSignatureInvalid(isSerial: from.StartsWith("serial ", StringComparison.Ordinal)),
+            DecodeResult.Ok or DecodeResult.TooLarge or DecodeResult.Empty or DecodeResult.NotAMessage
+                or DecodeResult.Malformed => PacketMessages.PacketMalformed(result.ToString()),
+        };
+        events.Warn(kind, from, PacketMessages.PacketRejected(AddressOf(source), from, cause, repeated));
+    }
+
+    /// <summary>Even a packet that cannot be authenticated proves that this node can receive.</summary>
+    public void NoteForeignPacket() => hearing.HearStranger(step.At);
+
+    // Without a source address (a serial line), or with too many senders, the general rate limit applies.
+    private bool MayName(UInt128 source, EventKind kind, string subject, out Message repeated)
+    {
+        repeated = Message.None;
+        if (source == 0) return events.MayComplain(kind, subject, out repeated);
+        var isKnown = known.TryGetValue((source, kind), out var last);
+        if (!isKnown && known.Count >= MaxStrangers)
+        {
+            foreach (var (one, at) in known.ToList())
+                if (step.At - at >= StrangerIsForgotten) known.Remove(one);
+            if (known.Count >= MaxStrangers) return events.MayComplain(kind, subject, out repeated);
+        }
+
+        known[(source, kind)] = step.At;
+        return !isKnown || step.At - last >= StrangerIsForgotten;
+    }
+
+    private static string? AddressOf(UInt128 source) => source == 0 ? null : DuplicateNames.Text(source);
+}
