@@ -99,6 +99,7 @@ copy_documentation() {
     cp "$root"/docs/*.md "$root"/docs/*.json "$target/"
     # The rest of the source is not installed, so a link that leaves docs/ becomes plain text.
     sed -i -E 's#\[([^]]*)\]\(\.\./[^)]*\)#\1#g' "$target"/*.md
+    cp -r "$root/docs/internals" "$target/"
     cp "$root"/packaging/examples/* "$target/examples/"
     cp "$root"/packaging/monitoring/* "$target/monitoring/"
     write_licences "$root" "$target/licences"

@@ -1,10 +1,6 @@
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Model.Safety;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Arbiter;

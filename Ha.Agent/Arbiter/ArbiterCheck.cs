@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Findings;
-using Ha.Core.Safety;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Arbiter;
 

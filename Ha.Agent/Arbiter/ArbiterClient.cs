@@ -1,7 +1,5 @@
 using System.Text.Json;
 using Ha.Agent.Loop;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Arbiter;
 

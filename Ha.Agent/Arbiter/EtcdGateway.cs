@@ -6,7 +6,6 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Agent.Loop;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Arbiter;
 

@@ -1,7 +1,5 @@
-using System.Text;
 using System.Text.Json;
 using Ha.Agent.Loop;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Arbiter;
 

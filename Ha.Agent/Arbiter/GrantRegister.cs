@@ -1,6 +1,3 @@
-using Ha.Core.Contracts;
-using Ha.Core.Time;
-
 namespace Ha.Agent.Arbiter;
 
 /// <summary>What stands in etcd about one cluster. Each write has a mark of its own, so no two are equal.</summary>

@@ -2,7 +2,6 @@ using Ha.Agent.Control;
 using Ha.Agent.Hosting;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Backups;
 

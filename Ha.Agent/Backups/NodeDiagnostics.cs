@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ha.Agent.Configuration;
@@ -6,10 +5,7 @@ using Ha.Agent.Control;
 using Ha.Agent.Interop;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Backups;
 

@@ -1,6 +1,4 @@
 using System.Text.Json;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
 
 namespace Ha.Agent.Backups;
 

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 

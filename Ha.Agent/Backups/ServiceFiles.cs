@@ -1,7 +1,6 @@
 using Ha.Agent.Haproxy;
 using Ha.Agent.Provisioning;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Resources;
+using Ha.Core.Configuration;
 
 namespace Ha.Agent.Backups;
 

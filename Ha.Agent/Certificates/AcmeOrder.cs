@@ -1,5 +1,3 @@
-using Ha.Core.Catalog;
-
 namespace Ha.Agent.Certificates;
 
 /// <summary>One attempt to obtain a certificate.</summary>

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Certificates;
 

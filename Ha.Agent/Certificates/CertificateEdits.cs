@@ -1,7 +1,5 @@
-using System.Text;
 using Ha.Agent.Files;
 using Ha.Agent.Rollouts;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Certificates;
 

@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Certificates;
 
 /// <summary>A request about certificates is rejected. The message never quotes a key, password or credential.</summary>

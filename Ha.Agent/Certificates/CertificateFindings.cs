@@ -1,6 +1,4 @@
 using Ha.Agent.Haproxy;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Certificates;
 

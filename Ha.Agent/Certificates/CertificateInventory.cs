@@ -1,6 +1,4 @@
-using System.Text;
 using Ha.Agent.Files;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Certificates;
 

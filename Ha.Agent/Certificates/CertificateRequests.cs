@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Certificates;
 
 /// <summary>Responds to users' requests with the list of certificates, or with a rollout. Thread-safe.</summary>

@@ -1,7 +1,6 @@
 using Ha.Agent.Files;
 using Ha.Agent.Programs;
 using Ha.Agent.Rollouts;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Certificates;
 

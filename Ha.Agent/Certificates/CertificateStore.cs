@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Ha.Agent.Files;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Certificates;
 

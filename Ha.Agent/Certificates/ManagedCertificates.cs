@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Ha.Agent.Loop;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Certificates;
 

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Agent.Certificates;
 
 /// <summary>One block of a PEM text. The framework's parser would skip damaged blocks and those with headers.</summary>

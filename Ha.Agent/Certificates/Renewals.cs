@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Certificates;
 

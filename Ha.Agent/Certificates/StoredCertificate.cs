@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Certificates;
 
 /// <summary>A certificate of the committed set.</summary>

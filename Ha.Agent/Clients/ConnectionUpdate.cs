@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Buffers.Text;
-using System.Globalization;
 using Ha.Agent.Netlink;
 
 namespace Ha.Agent.Clients;

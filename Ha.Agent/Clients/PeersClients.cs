@@ -1,5 +1,4 @@
 using Ha.Agent.Netlink;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Clients;
 

@@ -1,7 +1,5 @@
 using Ha.Agent.Interop;
 using Ha.Agent.Netlink;
-using Ha.Core.Catalog;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Clients;
 

@@ -1,14 +1,10 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ha.Agent.Hosting;
 using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Agent.Validation;
-using Ha.Core.Contracts;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Resources;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Commands;
 

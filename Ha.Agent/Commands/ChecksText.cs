@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
-using System.Text;
 using Ha.Agent.Hosting;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

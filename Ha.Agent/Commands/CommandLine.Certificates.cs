@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

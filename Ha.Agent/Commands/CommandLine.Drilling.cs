@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

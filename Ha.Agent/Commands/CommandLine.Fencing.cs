@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Ha.Agent.Hosting;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using System.Globalization;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

@@ -4,8 +4,6 @@ using Ha.Agent.Arbiter;
 using Ha.Agent.Control;
 using Ha.Agent.Hosting;
 using Ha.Agent.Validation;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Commands;
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using Ha.Agent.Arbiter;
 using Ha.Agent.Configuration;
@@ -9,11 +8,9 @@ using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Agent.State;
 using Ha.Agent.Validation;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Contracts;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands;
 

@@ -1,6 +1,6 @@
 using Ha.Agent.Hosting;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Commands;
 

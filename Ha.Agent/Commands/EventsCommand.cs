@@ -2,8 +2,6 @@ using System.Diagnostics;
 using System.Text.Json;
 using Ha.Agent.Control;
 using Ha.Agent.Hosting;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

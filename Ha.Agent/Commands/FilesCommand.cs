@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using Ha.Agent.Control;
 using Ha.Agent.Hosting;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

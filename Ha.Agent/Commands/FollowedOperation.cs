@@ -2,7 +2,6 @@ using System.Diagnostics;
 using Ha.Agent.Control;
 using Ha.Agent.Hosting;
 using Ha.Agent.Logging;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

@@ -1,7 +1,5 @@
-using System.Text;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Hosting;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

@@ -1,10 +1,9 @@
 using Ha.Agent.Fencing;
 using Ha.Agent.Hosting;
-using Ha.Core.Cib;
-using Ha.Core.Cib.Import;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Findings;
+using Ha.Core.Compatibility.Pacemaker;
+using Ha.Core.Compatibility.Pacemaker.Import;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands;
 

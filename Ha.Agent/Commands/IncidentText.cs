@@ -1,8 +1,5 @@
-using System.Text;
 using Ha.Agent.Hosting;
 using Ha.Agent.Logging;
-using Ha.Core.Contracts;
-using Ha.Core.Text;
 
 namespace Ha.Agent.Commands;
 

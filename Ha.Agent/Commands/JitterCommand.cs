@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Ha.Agent.Control;
 using Ha.Agent.Hosting;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

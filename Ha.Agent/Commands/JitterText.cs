@@ -1,8 +1,5 @@
-using System.Globalization;
-using System.Text;
 using Ha.Agent.Hosting;
-using Ha.Core.Contracts;
-using Ha.Core.Jitter;
+using Ha.Core.Monitoring.Jitter;
 
 namespace Ha.Agent.Commands;
 

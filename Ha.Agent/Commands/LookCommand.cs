@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.Net.Sockets;
 using Ha.Agent.Health;
 using Ha.Agent.Hosting;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Health;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands;
 

@@ -1,6 +1,5 @@
 using Ha.Agent.Control;
 using Ha.Agent.Hosting;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

@@ -4,7 +4,6 @@ using Ha.Agent.Control;
 using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.Validation;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Agent.Control;
 using Ha.Agent.Hosting;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

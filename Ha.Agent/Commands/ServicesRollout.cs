@@ -1,9 +1,7 @@
 using Ha.Agent.Control;
 using Ha.Agent.Hosting;
 using Ha.Agent.Rollouts;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Ha.Agent.Hosting;
-using Ha.Core.Cib;
+using Ha.Core.Compatibility.Pacemaker;
 using Ha.Core.Policy;
 using Ha.Core.Policy.Plan;
 using Ha.Core.Policy.Working;

@@ -1,13 +1,9 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using Ha.Agent.Control;
 using Ha.Agent.Hosting;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Contracts;
-using Ha.Core.Findings;
-using Ha.Core.Membership;
-using Ha.Core.WhatIf;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Agent.Commands;
 

@@ -1,12 +1,9 @@
-using System.Collections.Immutable;
-using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Ha.Agent.Hosting;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration;
 using Ha.Core.Policy.Plan;
-using Ha.Core.WhatIf;
+using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Agent.Commands;
 

@@ -1,8 +1,5 @@
-using System.Text;
 using Ha.Agent.Hosting;
-using Ha.Core.Contracts;
-using Ha.Core.Text;
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Commands;
 

@@ -1,8 +1,6 @@
-using System.Text;
 using Ha.Agent.Control;
 using Ha.Agent.Hosting;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands;
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-using Ha.Core.Contracts;
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Commands;
 

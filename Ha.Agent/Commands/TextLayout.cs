@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Agent.Commands;
 
 /// <summary>Tables and sections of a command's output. Each is separated from earlier text by an empty line.</summary>

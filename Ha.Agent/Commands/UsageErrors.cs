@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Text.RegularExpressions;
 using Ha.Agent.Hosting;
-using Ha.Core.Text;
 
 namespace Ha.Agent.Commands;
 

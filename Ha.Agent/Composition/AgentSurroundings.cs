@@ -3,7 +3,7 @@ using Ha.Agent.Logging;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Composition;
 

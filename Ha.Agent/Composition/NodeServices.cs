@@ -11,11 +11,7 @@ using Ha.Agent.Resources;
 using Ha.Agent.Service;
 using Ha.Agent.Systemd;
 using Ha.Agent.Vips;
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Resources;
+using Ha.Core.Configuration;
 
 namespace Ha.Agent.Composition;
 

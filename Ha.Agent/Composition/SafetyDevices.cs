@@ -2,8 +2,7 @@ using Ha.Agent.Arbiter;
 using Ha.Agent.Fencing;
 using Ha.Agent.Logging;
 using Ha.Agent.Loop;
-using Ha.Core.Catalog;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Composition;
 

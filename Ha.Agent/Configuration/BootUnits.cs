@@ -1,6 +1,4 @@
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Findings;
-using Ha.Core.Resources;
+using Ha.Core.Configuration;
 
 namespace Ha.Agent.Configuration;
 

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using Ha.Agent.Interop;
 using Ha.Agent.State;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Configuration;
 

@@ -1,8 +1,6 @@
 using Ha.Agent.State;
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Configuration;
 

@@ -1,10 +1,9 @@
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using Ha.Agent.Interop;
 using Ha.Agent.Netlink;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Configuration;
 

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Interop;
 using Ha.Agent.Netlink;
-using Ha.Core.Inputs;
 
 namespace Ha.Agent.Connectivity;
 

@@ -1,5 +1,3 @@
-using Ha.Core.Time;
-
 namespace Ha.Agent.Connectivity;
 
 /// <summary>Schedules the pings of a gateway, and decides whether it is lost. Reads no clock.</summary>

@@ -3,8 +3,6 @@ using System.Net.Sockets;
 using Ha.Agent.Health;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Connectivity;
 

@@ -1,12 +1,9 @@
-using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
+using Ha.Core.Compatibility.HeartbeatFiles;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Connectivity;

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using Ha.Agent.Fencing;
 using Ha.Agent.Resources;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Control;
 

@@ -1,6 +1,5 @@
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Control;
 

@@ -1,7 +1,6 @@
 using System.Net.Sockets;
 using System.Text.Json;
 using Ha.Agent.Hosting;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Control;
 

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Net.Sockets;
 using Ha.Agent.Hosting;
 using Ha.Agent.State;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Control;
 

@@ -1,8 +1,6 @@
 using System.Net.Sockets;
-using System.Text;
 using Ha.Agent.Hosting;
 using Ha.Agent.Interop;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Control;
 

@@ -1,5 +1,4 @@
 using Ha.Agent.Loop;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Control;
 

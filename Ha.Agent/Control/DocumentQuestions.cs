@@ -1,13 +1,8 @@
-using System.Collections.Immutable;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ha.Agent.Resources;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Findings;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Control;
 

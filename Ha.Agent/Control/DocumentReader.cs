@@ -1,7 +1,5 @@
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Control;
 

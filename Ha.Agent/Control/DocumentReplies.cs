@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Contracts;
-using Ha.Core.Findings;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Control;
 

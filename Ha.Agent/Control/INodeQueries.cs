@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using Ha.Agent.Loop;
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Control;
 

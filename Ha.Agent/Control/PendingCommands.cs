@@ -1,9 +1,6 @@
 using System.Collections.Concurrent;
 using Ha.Agent.Loop;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Control;
 

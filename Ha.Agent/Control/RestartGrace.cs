@@ -1,6 +1,5 @@
 using Ha.Agent.Loop;
 using Ha.Agent.Vips;
-using Ha.Core.Inputs;
 
 namespace Ha.Agent.Control;
 

@@ -4,7 +4,6 @@ using Ha.Agent.Interop;
 using Ha.Agent.Logging;
 using Ha.Agent.Loop;
 using Ha.Agent.Validation;
-using Ha.Core.Inputs;
 
 namespace Ha.Agent.Control;
 

@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
 using Ha.Agent.Loop;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Contracts;
-using Ha.Core.WhatIf;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
+using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Agent.Control;
 

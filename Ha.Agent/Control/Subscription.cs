@@ -1,7 +1,6 @@
 using System.Buffers;
 using Ha.Agent.Hosting;
 using Ha.Agent.Loop;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Control;
 
@@ -45,7 +44,7 @@ internal sealed class Subscription(ControlSources sources, Func<ReadOnlyMemory<b
         }
     }
 
-    private static TimeSpan Left(Core.Time.MonotonicTime until)
+    private static TimeSpan Left(Core.Primitives.MonotonicTime until)
     {
         var left = until - LoopClocks.Monotonic;
         return left > TimeSpan.Zero ? left : TimeSpan.Zero;

@@ -23,14 +23,11 @@ using Ha.Agent.Respawn;
 using Ha.Agent.Rollouts;
 using Ha.Agent.State;
 using Ha.Agent.Vips;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Engine;
-using Ha.Core.Heartbeat;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Inputs;
-using Ha.Core.Jitter;
+using Ha.Core.Monitoring.Jitter;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Agent.Daemon;
 

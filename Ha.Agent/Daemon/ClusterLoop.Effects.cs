@@ -1,8 +1,4 @@
 using System.Diagnostics;
-using Ha.Core.Effects;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Daemon;
 

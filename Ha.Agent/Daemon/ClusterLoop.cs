@@ -1,9 +1,6 @@
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
-using Ha.Core.Jitter;
-using Ha.Core.Time;
+using Ha.Core.Monitoring.Jitter;
 
 namespace Ha.Agent.Daemon;
 

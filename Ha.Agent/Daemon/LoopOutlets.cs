@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Ha.Agent.Backups;
 using Ha.Agent.Clients;
 using Ha.Agent.Composition;
@@ -14,11 +13,7 @@ using Ha.Agent.Loop;
 using Ha.Agent.Resources;
 using Ha.Agent.Rollouts;
 using Ha.Agent.State;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Time;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Daemon;
 

@@ -10,9 +10,8 @@ using Ha.Agent.Netlink;
 using Ha.Agent.Rollouts;
 using Ha.Agent.Service;
 using Ha.Agent.State;
-using Ha.Core.ClusterConfiguration.LoadBalancer;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Daemon;
 

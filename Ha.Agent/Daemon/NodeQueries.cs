@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using Ha.Agent.Composition;
 using Ha.Agent.Control;
@@ -9,13 +8,10 @@ using Ha.Agent.Loop;
 using Ha.Agent.Resources;
 using Ha.Agent.Rollouts;
 using Ha.Agent.State;
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Jitter;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Versions;
+using Ha.Core.Monitoring.Jitter;
 
 namespace Ha.Agent.Daemon;
 

@@ -2,8 +2,6 @@ using Ha.Agent.Composition;
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Drills;
 

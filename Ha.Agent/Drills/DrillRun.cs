@@ -1,8 +1,6 @@
 using System.Diagnostics;
 using System.Net;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Drills;
+using Ha.Core.Monitoring.Drills;
 
 namespace Ha.Agent.Drills;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
 

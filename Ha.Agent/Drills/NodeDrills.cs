@@ -3,10 +3,7 @@ using System.Text.Json;
 using Ha.Agent.Composition;
 using Ha.Agent.Control;
 using Ha.Agent.Service;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Drills;
-using Ha.Core.Engine.Transport;
+using Ha.Core.Monitoring.Drills;
 
 namespace Ha.Agent.Drills;
 

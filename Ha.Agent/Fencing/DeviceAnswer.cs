@@ -1,5 +1,4 @@
-using Ha.Core.Contracts;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 

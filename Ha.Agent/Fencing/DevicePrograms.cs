@@ -1,7 +1,6 @@
 using Ha.Agent.Interop;
-using Ha.Core.Contracts;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Safety;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 

@@ -1,12 +1,7 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Contracts;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Membership;
-using Ha.Core.Resources;
-using Ha.Core.Safety;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 

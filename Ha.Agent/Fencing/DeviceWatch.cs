@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 

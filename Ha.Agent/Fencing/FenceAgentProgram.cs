@@ -1,8 +1,5 @@
-using System.Text;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 

@@ -1,11 +1,7 @@
 using System.Diagnostics;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Resources;
-using Ha.Core.Safety;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 

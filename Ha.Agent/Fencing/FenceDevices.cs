@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 

@@ -1,7 +1,5 @@
 using System.Diagnostics;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 

@@ -1,9 +1,7 @@
 using System.Diagnostics;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Resources;
-using Ha.Core.Safety;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 

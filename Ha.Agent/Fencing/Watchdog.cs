@@ -1,10 +1,8 @@
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.State;
-using Ha.Core.Catalog;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 

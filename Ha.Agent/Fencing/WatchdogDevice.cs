@@ -1,8 +1,5 @@
-using System.Globalization;
 using System.Runtime.InteropServices;
-using System.Text;
 using Ha.Agent.State;
-using Ha.Core.Catalog;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Fencing;

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using Ha.Agent.State;
-using Ha.Core.Catalog;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Safety;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 

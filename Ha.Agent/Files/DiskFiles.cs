@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Ha.Agent.Interop;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Files;
 

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Files;
 
 /// <summary>One whole version of a file set. The <see cref="BlobStore"/> has the bytes of its files.</summary>

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Files;
 
 /// <summary>The service that loads a file set on this node: HAProxy, or any other through its commands.</summary>

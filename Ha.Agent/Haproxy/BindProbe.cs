@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
 using Ha.Agent.Interop;
 
 namespace Ha.Agent.Haproxy;

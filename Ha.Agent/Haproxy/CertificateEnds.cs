@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Haproxy;
 

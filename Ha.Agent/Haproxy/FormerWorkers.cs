@@ -1,6 +1,3 @@
-using System.Globalization;
-using Ha.Core.Catalog;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>

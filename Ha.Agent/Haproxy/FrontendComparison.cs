@@ -1,5 +1,4 @@
 using System.Net;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Haproxy;
 

@@ -1,9 +1,6 @@
 using System.Diagnostics;
-using System.Globalization;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Haproxy;
 

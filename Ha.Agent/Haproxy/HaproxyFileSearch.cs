@@ -1,7 +1,5 @@
 using System.Collections.Frozen;
-using System.Collections.Immutable;
 using Ha.Agent.Interop;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Haproxy;
 

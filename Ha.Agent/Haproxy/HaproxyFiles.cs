@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
-using System.Text;
 using Ha.Agent.Interop;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Haproxy;
 

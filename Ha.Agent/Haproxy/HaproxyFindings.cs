@@ -1,6 +1,3 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>Derives from the status of an HAProxy what its administrator has to fix.</summary>

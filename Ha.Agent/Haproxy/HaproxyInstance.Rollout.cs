@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using Ha.Agent.Files;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Haproxy;
 

@@ -1,9 +1,5 @@
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Haproxy;
 

@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
 using Ha.Agent.Systemd;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Haproxy;
 

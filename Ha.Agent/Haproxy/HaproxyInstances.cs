@@ -1,8 +1,4 @@
-using System.Collections.Immutable;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Haproxy;
 

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>Whether an HAProxy has used up what its configuration allows it: then new requests wait.</summary>

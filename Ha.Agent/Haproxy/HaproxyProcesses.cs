@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
-using System.Globalization;
 using Ha.Agent.Interop;
 
 namespace Ha.Agent.Haproxy;

@@ -1,6 +1,4 @@
-using System.Globalization;
 using Ha.Agent.Files;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Haproxy;
 

@@ -1,7 +1,5 @@
 using Ha.Agent.Programs;
 using Ha.Agent.Systemd;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Haproxy;
 

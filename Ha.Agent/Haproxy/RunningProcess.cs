@@ -1,7 +1,5 @@
 using System.Buffers.Text;
-using System.Globalization;
 using System.Runtime.InteropServices;
-using System.Text;
 using Ha.Agent.Interop;
 
 namespace Ha.Agent.Haproxy;

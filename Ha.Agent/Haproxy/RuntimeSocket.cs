@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Diagnostics;
 using System.Net.Sockets;
-using System.Text;
 
 namespace Ha.Agent.Haproxy;
 

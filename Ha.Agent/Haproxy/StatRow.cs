@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>

@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using Ha.Core.Findings;
-using Ha.Core.Resources;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Time;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>What is to be done about files that a running HAProxy has not read.</summary>

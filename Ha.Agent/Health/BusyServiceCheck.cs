@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using Ha.Core.Health;
 
 namespace Ha.Agent.Health;
 

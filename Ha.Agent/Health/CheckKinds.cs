@@ -1,6 +1,5 @@
 using Ha.Agent.Programs;
 using Ha.Agent.Systemd;
-using Ha.Core.Health;
 
 namespace Ha.Agent.Health;
 

@@ -1,8 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
-using Ha.Core.Catalog;
-using Ha.Core.Health;
 
 namespace Ha.Agent.Health;
 

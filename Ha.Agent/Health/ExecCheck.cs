@@ -1,7 +1,4 @@
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Health;
 
 namespace Ha.Agent.Health;
 

@@ -1,9 +1,5 @@
 using System.Collections.Concurrent;
-using System.Text;
 using Ha.Agent.Interop;
-using Ha.Core.Catalog;
-using Ha.Core.Health;
-using Ha.Core.Text;
 
 namespace Ha.Agent.Health;
 

@@ -3,10 +3,6 @@ using System.Diagnostics;
 using System.Net.Sockets;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Effects;
-using Ha.Core.Health;
-using Ha.Core.Inputs;
 
 namespace Ha.Agent.Health;
 

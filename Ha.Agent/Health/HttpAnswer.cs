@@ -1,7 +1,3 @@
-using System.Globalization;
-using System.Text;
-using Ha.Core.Catalog;
-
 namespace Ha.Agent.Health;
 
 /// <summary>

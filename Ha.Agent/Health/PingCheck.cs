@@ -2,8 +2,6 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
-using Ha.Core.Catalog;
-using Ha.Core.Health;
 
 namespace Ha.Agent.Health;
 

@@ -1,5 +1,3 @@
-using Ha.Core.Catalog;
-
 namespace Ha.Agent.Health;
 
 /// <summary>A probe could not run because of a temporary condition, so it has no result.</summary>

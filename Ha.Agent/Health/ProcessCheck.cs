@@ -1,8 +1,4 @@
-using System.Globalization;
-using System.Text;
 using Ha.Agent.Interop;
-using Ha.Core.Catalog;
-using Ha.Core.Health;
 
 namespace Ha.Agent.Health;
 

@@ -1,8 +1,5 @@
 using Ha.Agent.Loop;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Health;
 

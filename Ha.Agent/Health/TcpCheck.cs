@@ -1,8 +1,5 @@
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using Ha.Core.Catalog;
-using Ha.Core.Health;
 
 namespace Ha.Agent.Health;
 

@@ -1,10 +1,7 @@
-using System.Globalization;
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Ha.Core.Catalog;
-using Ha.Core.Health;
 
 namespace Ha.Agent.Health;
 

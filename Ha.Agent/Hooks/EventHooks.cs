@@ -1,10 +1,6 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
 
 namespace Ha.Agent.Hooks;
 

@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text;
 using System.Text.Json;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Hooks;
 

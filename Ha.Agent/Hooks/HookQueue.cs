@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
-using Ha.Core.Contracts;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Hooks;

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Hosting;
 

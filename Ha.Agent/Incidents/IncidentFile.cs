@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Ha.Agent.State;
-using Ha.Core.Incidents;
+using Ha.Core.Monitoring.Incidents;
 
 namespace Ha.Agent.Incidents;
 

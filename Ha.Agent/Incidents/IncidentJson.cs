@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Ha.Core.Incidents;
+using Ha.Core.Monitoring.Incidents;
 
 namespace Ha.Agent.Incidents;
 

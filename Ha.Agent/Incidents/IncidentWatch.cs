@@ -1,12 +1,8 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Text.Json;
 using Ha.Agent.Connectivity;
 using Ha.Agent.Loop;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Incidents;
-using Ha.Core.Inputs;
+using Ha.Core.Monitoring.Incidents;
 
 namespace Ha.Agent.Incidents;
 

@@ -1,10 +1,8 @@
 using System.Buffers;
 using System.Buffers.Text;
-using System.Globalization;
 using System.Text.Json;
 using Ha.Agent.Interop;
 using Ha.Agent.State;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Journal;
 

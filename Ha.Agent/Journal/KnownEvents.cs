@@ -1,6 +1,3 @@
-using System.Globalization;
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Journal;
 
 /// <summary>

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Ha.Core.ClusterConfiguration.LoadBalancer;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
+using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.LoadBalancer;
 

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.LoadBalancer;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.LoadBalancer;
 

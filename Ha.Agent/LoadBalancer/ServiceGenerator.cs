@@ -1,13 +1,9 @@
-using System.Collections.Immutable;
 using System.Net;
-using System.Text;
 using Ha.Agent.Files;
 using Ha.Agent.Rollouts;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.LoadBalancer;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Contracts;
-using Ha.Core.Findings;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.LoadBalancer;
 

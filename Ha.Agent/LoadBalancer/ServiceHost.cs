@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.Net;
 using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.LoadBalancer;
 

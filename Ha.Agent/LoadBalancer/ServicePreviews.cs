@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using Ha.Agent.Files;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.LoadBalancer;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.LoadBalancer;
 

@@ -1,10 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
 using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
-using Ha.Core.ClusterConfiguration.LoadBalancer;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.LoadBalancer;
 

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using Ha.Agent.Files;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.LocalInstall;
 

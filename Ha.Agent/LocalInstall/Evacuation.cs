@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.LocalInstall;
 
 /// <summary>Restarts a warm HAProxy without cutting connections, by a short standby of this node.</summary>

@@ -1,8 +1,7 @@
 using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Interop;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration;
 
 namespace Ha.Agent.LocalInstall;
 

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
 using Ha.Agent.State;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.LocalInstall;
 

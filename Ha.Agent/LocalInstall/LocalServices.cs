@@ -1,7 +1,6 @@
 using Ha.Agent.Haproxy;
 using Ha.Agent.Programs;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration;
 
 namespace Ha.Agent.LocalInstall;
 

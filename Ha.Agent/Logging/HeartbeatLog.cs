@@ -1,9 +1,6 @@
 using System.Diagnostics;
-using System.Text;
 using Ha.Agent.State;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Logging;
 

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Agent.Logging;
 
 /// <summary>Heartbeat's line formats (docs/configuration.md).</summary>

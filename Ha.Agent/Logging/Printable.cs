@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Text;
-
 namespace Ha.Agent.Logging;
 
 /// <summary>Makes text from users and other programs safe for terminals and logs.</summary>

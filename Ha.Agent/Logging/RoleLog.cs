@@ -1,6 +1,3 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Logging;
 
 /// <summary>

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Net;
 using System.Security.Cryptography;
-using System.Text;
 using Ha.Agent.Interop;
 using Microsoft.Win32.SafeHandles;
 

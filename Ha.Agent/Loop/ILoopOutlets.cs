@@ -1,10 +1,3 @@
-using System.Collections.Immutable;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
-
 namespace Ha.Agent.Loop;
 
 /// <summary>Where effects go that are not datagrams. None of these may wait.</summary>

@@ -1,6 +1,3 @@
-using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Loop;

@@ -1,5 +1,4 @@
 using Ha.Agent.Interop;
-using Ha.Core.Inputs;
 
 namespace Ha.Agent.Loop;
 

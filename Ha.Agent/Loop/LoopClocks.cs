@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Loop;
 

@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
 using Ha.Agent.Interop;
 using Ha.Agent.Media;
 using Ha.Agent.Netlink;
-using Ha.Core.Effects;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Loop;
 

@@ -1,8 +1,4 @@
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
 using Ha.Core.Engine;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Loop;
 

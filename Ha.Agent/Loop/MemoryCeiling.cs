@@ -1,4 +1,3 @@
-using System.Text;
 using Ha.Agent.Hosting;
 using Ha.Agent.Interop;
 

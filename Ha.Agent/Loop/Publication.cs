@@ -1,5 +1,4 @@
 using Ha.Agent.Interop;
-using Ha.Core.Contracts;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Loop;

@@ -1,5 +1,3 @@
-using Ha.Core.Time;
-
 namespace Ha.Agent.Loop;
 
 /// <summary>

@@ -1,5 +1,4 @@
-using Ha.Core.Jitter;
-using Ha.Core.Time;
+using Ha.Core.Monitoring.Jitter;
 
 namespace Ha.Agent.Loop;
 

@@ -1,5 +1,4 @@
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Time;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Media;
 

@@ -1,7 +1,6 @@
-using System.Collections.Immutable;
 using System.Net;
 using Ha.Agent.Interop;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Media;
 

@@ -1,8 +1,7 @@
 using System.Runtime.InteropServices;
 using Ha.Agent.Interop;
-using Ha.Core.Heartbeat;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Time;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Agent.Media;
 

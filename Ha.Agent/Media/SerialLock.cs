@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ha.Agent.Interop;
 
 namespace Ha.Agent.Media;

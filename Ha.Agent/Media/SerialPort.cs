@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 using Ha.Agent.Interop;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Media;
 

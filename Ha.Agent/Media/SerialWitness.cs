@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Media;
 
 /// <summary>Tells a line that carries nothing from a node that is dead: that one is silent everywhere.</summary>

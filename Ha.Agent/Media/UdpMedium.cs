@@ -1,8 +1,7 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using Ha.Agent.Interop;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Time;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Media;
 

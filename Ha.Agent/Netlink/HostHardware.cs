@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Ha.Agent.Netlink;
 
 /// <summary>By which hardware addresses other nodes know this host.</summary>

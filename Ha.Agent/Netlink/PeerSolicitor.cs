@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Net;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Time;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Netlink;
 

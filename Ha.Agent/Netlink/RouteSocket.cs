@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
-using System.Text;
 using Ha.Agent.Interop;
 
 namespace Ha.Agent.Netlink;

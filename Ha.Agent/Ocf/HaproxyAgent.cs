@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Ocf;
 

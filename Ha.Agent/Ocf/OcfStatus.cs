@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Ocf;
 
 /// <summary>Exit codes of the OCF resource agent API 1.1, as this program answers when it is an agent itself.</summary>

@@ -1,11 +1,8 @@
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
 using Ha.Agent.Vips;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Ocf;
 

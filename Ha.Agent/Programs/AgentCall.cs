@@ -1,6 +1,3 @@
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
-
 namespace Ha.Agent.Programs;
 
 /// <summary>One operation, as an agent class is asked to carry it out.</summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Programs;
 
 /// <summary>Why a resource agent or script cannot be run. Findings show the two parts separately.</summary>

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Agent.Programs;
 
 /// <summary>Keeps the first and the last part of a program's output, however long it is.</summary>

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text;
 using Ha.Agent.Interop;
 
 namespace Ha.Agent.Programs;

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Programs;
 

@@ -1,6 +1,4 @@
 using Ha.Agent.Interop;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Programs;
 

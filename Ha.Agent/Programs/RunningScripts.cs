@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
-using System.Text;
 using Ha.Agent.Interop;
 using Microsoft.Win32.SafeHandles;
 

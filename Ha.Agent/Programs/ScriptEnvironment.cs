@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
-using System.Text;
 using Ha.Agent.Hosting;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
 
 namespace Ha.Agent.Programs;
 

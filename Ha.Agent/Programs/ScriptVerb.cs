@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Programs;
 
 /// <summary>The word that a script gets for an operation.</summary>

@@ -1,8 +1,5 @@
 using System.Diagnostics;
 using Ha.Agent.Interop;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
 
 namespace Ha.Agent.Programs;
 

@@ -1,7 +1,5 @@
 using System.Runtime.InteropServices;
-using System.Text;
 using Ha.Agent.Interop;
-using Ha.Core.Text;
 
 namespace Ha.Agent.Programs;
 

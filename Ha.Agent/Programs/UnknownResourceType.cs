@@ -1,5 +1,3 @@
-using Ha.Core.Resources;
-
 namespace Ha.Agent.Programs;
 
 internal static class UnknownResourceType

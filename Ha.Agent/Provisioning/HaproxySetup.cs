@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Resources;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Provisioning;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Provisioning;

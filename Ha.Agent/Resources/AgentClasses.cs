@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
 using Ha.Agent.Programs;
 using Ha.Agent.Systemd;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Resources;
 

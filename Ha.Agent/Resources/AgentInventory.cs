@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Resources;
 

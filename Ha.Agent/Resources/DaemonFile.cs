@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text;
 using Ha.Agent.Programs;
 
 namespace Ha.Agent.Resources;

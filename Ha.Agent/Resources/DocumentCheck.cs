@@ -1,12 +1,9 @@
-using System.Collections.Immutable;
 using Ha.Agent.Arbiter;
 using Ha.Agent.Fencing;
 using Ha.Agent.Health;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Findings;
-using Ha.Core.Health;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Resources;
 

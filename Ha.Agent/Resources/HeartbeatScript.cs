@@ -1,6 +1,5 @@
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Resources;
 

@@ -3,11 +3,6 @@ using System.Net.Sockets;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 using Ha.Agent.Vips;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Resources;
 

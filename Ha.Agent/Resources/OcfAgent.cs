@@ -1,10 +1,6 @@
 using System.Collections.Concurrent;
-using System.Globalization;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Resources;
 

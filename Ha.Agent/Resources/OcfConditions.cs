@@ -1,6 +1,3 @@
-using Ha.Core.Catalog;
-using Ha.Core.Resources;
-
 namespace Ha.Agent.Resources;
 
 /// <summary>

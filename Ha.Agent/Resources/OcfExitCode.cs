@@ -1,6 +1,4 @@
-using System.Globalization;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Resources;
 

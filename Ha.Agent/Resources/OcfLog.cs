@@ -1,4 +1,3 @@
-using System.Text;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 

@@ -1,9 +1,5 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Resources;
 

@@ -1,9 +1,6 @@
 using System.Diagnostics;
-using System.Globalization;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Resources;
 

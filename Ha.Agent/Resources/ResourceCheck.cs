@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using Ha.Agent.Configuration;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Programs;
-using Ha.Core.Findings;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Resources;
 

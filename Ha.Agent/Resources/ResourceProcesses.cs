@@ -1,7 +1,6 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Programs;
 using Ha.Agent.Service;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Resources;
 

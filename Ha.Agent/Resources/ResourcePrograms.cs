@@ -1,9 +1,6 @@
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Findings;
-using Ha.Core.Health;
-using Ha.Core.Resources;
+using Ha.Core.Configuration;
 
 namespace Ha.Agent.Resources;
 

@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ha.Agent.State;
-using Ha.Core.Catalog;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Resources;
 

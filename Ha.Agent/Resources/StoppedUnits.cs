@@ -1,10 +1,7 @@
-using System.Collections.Immutable;
 using Ha.Agent.Configuration;
 using Ha.Agent.Programs;
 using Ha.Agent.Systemd;
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration;
 
 namespace Ha.Agent.Resources;
 

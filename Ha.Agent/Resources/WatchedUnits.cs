@@ -3,10 +3,6 @@ using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
 using Ha.Agent.Systemd;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Resources;

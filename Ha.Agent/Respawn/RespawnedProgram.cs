@@ -1,9 +1,7 @@
 using System.Diagnostics;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Respawn;
 

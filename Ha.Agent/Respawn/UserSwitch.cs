@@ -1,5 +1,5 @@
 using Ha.Agent.Programs;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Respawn;
 

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Ha.Core.Time;
-
 namespace Ha.Agent.Rollouts;
 
 /// <summary>

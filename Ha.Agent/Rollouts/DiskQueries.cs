@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using Ha.Agent.Files;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Rollouts;
 

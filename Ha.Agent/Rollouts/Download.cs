@@ -1,6 +1,3 @@
-using Ha.Core.Contracts;
-using Ha.Core.Time;
-
 namespace Ha.Agent.Rollouts;
 
 /// <summary>Assembles and verifies the missing blobs of one <see cref="BlobTransfer.Fetch"/>.</summary>

@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
-using System.Text;
 using System.Text.Unicode;
 using Ha.Agent.Files;
-using Ha.Core.Contracts;
-using Ha.Core.Text;
 
 namespace Ha.Agent.Rollouts;
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Ha.Agent.Files;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Rollouts;
 

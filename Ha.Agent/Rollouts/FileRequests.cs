@@ -1,5 +1,4 @@
 using Ha.Agent.Files;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Rollouts;
 

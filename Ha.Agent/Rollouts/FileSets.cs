@@ -1,13 +1,7 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using Ha.Agent.Files;
 using Ha.Agent.Loop;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Text;
-using Ha.Core.Time;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Rollouts;
 

@@ -1,6 +1,4 @@
 using System.Text.Json;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Rollouts;
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Rollouts;
 

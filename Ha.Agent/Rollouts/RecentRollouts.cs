@@ -1,9 +1,5 @@
-using System.Collections.Immutable;
-using System.Text;
 using Ha.Agent.Files;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Rollouts;
 

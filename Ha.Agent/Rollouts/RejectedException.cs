@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Rollouts;
 
 /// <summary>Ends a request about managed files with a rejection.</summary>

@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Agent.Files;
 using Ha.Agent.State;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Rollouts;
 

@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
 using Ha.Agent.Files;
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Rollouts;
 

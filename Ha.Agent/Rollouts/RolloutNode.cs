@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
-
 namespace Ha.Agent.Rollouts;
 
 /// <summary>

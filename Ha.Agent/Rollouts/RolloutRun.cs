@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
-
 namespace Ha.Agent.Rollouts;
 
 /// <summary>One rollout on the coordinator. It lives within one membership, and nothing of it is stored.</summary>

@@ -1,7 +1,4 @@
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Rollouts;
 

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using Ha.Agent.Files;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Rollouts;
 

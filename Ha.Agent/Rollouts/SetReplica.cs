@@ -1,6 +1,4 @@
 using Ha.Agent.Files;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Rollouts;
 

@@ -1,7 +1,6 @@
 using System.Net;
 using Ha.Agent.Haproxy;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Resources;
+using Ha.Core.Configuration;
 
 namespace Ha.Agent.Service;
 

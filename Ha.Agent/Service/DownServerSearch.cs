@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-
 namespace Ha.Agent.Service;
 
 /// <summary>Finds the backend servers that fail HAProxy's check, and reports the changes. Belongs to one thread.

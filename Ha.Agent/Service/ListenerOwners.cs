@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Interop;

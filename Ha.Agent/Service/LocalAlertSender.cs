@@ -1,5 +1,4 @@
 using Ha.Agent.Logging;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Service;
 

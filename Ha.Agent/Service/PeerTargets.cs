@@ -1,7 +1,4 @@
 using System.Net;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
 
 namespace Ha.Agent.Service;
 

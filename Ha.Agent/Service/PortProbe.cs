@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Service;
 
 /// <summary>The circumstances in which an attempt began.</summary>

@@ -1,9 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Interop;
-using Ha.Core.Catalog;
 
 namespace Ha.Agent.Service;
 

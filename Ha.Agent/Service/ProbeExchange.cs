@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Service;
 

@@ -1,12 +1,7 @@
-using System.Collections.Immutable;
 using System.Net;
 using Ha.Agent.Haproxy;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Resources;
-using Ha.Core.Verdict;
+using Ha.Core.Configuration;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Service;
 

@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Service;
 

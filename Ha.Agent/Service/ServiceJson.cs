@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Service;
 

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Ha.Agent.Service;
 
 /// <summary>The values of <see cref="Core.Contracts.ServiceProbe.Protocol"/>.</summary>

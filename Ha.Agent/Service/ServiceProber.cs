@@ -1,13 +1,8 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Diagnostics;
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
 
 namespace Ha.Agent.Service;
 

@@ -1,14 +1,9 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Interop;
 using Ha.Agent.Logging;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
 
 namespace Ha.Agent.Service;
 

@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Agent.Loop;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Service;
 

@@ -1,11 +1,6 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using Ha.Agent.Loop;
 using Ha.Agent.Vips;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Service;
 

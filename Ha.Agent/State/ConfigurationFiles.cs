@@ -1,12 +1,9 @@
-using System.Collections.Immutable;
 using System.Text.Json;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Contracts;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.State;
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Ha.Agent.Interop;
-using Ha.Core.Findings;
 
 namespace Ha.Agent.State;
 

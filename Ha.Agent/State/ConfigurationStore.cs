@@ -1,6 +1,4 @@
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.State;
 

@@ -1,5 +1,5 @@
 using Ha.Agent.Hosting;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.State;
 

@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.State;
 

@@ -1,6 +1,5 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Systemd;
 

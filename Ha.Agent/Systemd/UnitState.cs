@@ -1,7 +1,5 @@
-using System.Globalization;
 using Ha.Agent.Configuration;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Systemd;
 

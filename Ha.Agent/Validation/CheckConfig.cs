@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ha.Agent.Arbiter;
@@ -7,9 +6,7 @@ using Ha.Agent.Haproxy;
 using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Agent.State;
-using Ha.Core.Contracts;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Validation;
 

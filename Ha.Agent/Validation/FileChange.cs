@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Text;
 using Ha.Agent.Configuration;
 using Ha.Agent.Hosting;
 using Ha.Agent.State;

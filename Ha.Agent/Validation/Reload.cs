@@ -33,7 +33,7 @@ internal static class Reload
         var reading = BootstrapFiles.Read(paths.ConfigDirectory, node);
         if (reading.Configuration is not { } configuration)
         {
-            var first = reading.Findings.First(one => one.Severity == Ha.Core.Findings.FindingSeverity.Error);
+            var first = reading.Findings.First(one => one.Severity == Ha.Core.Primitives.FindingSeverity.Error);
             return $"not reloaded, because the configuration has errors; {first}; "
                 + "run `ha-agent check-config` to list all of them";
         }

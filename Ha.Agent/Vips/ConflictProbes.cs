@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
 using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Vips;
 

@@ -1,7 +1,6 @@
 using Ha.Agent.Loop;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Contracts;
-using Ha.Core.Transitions;
+using Ha.Core.Configuration;
+using Ha.Core.Scheduling;
 
 namespace Ha.Agent.Vips;
 

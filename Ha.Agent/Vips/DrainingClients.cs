@@ -1,6 +1,4 @@
 using Ha.Agent.Netlink;
-using Ha.Core.Catalog;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Vips;
 

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using Ha.Agent.Netlink;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Vips;
 

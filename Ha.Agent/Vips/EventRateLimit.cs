@@ -1,7 +1,4 @@
 using Ha.Agent.Loop;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Vips;
 

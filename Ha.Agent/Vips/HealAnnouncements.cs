@@ -1,6 +1,3 @@
-using Ha.Core.Contracts;
-using Ha.Core.Time;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>

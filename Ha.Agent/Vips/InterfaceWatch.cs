@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
 using System.Net;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Vips;
 

@@ -1,6 +1,5 @@
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Vips;
 

@@ -1,8 +1,5 @@
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
-using Ha.Core.Inputs;
-using Ha.Core.Resources;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Vips;
 

@@ -1,10 +1,6 @@
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Vips;
 

@@ -2,10 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Vips;
 

@@ -1,9 +1,6 @@
 using System.Net.Sockets;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Vips;
 

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Netlink;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Vips;
 

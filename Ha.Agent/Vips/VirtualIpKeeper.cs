@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
 
 namespace Ha.Agent.Vips;
 

@@ -3,7 +3,6 @@ using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
-using Ha.Core.Catalog;
 
 namespace Ha.Agent.Vips;
 

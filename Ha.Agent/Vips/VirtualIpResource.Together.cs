@@ -1,10 +1,7 @@
-using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Interop;
 using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Vips;
 

@@ -4,7 +4,6 @@ using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Vips;
 

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Vips;
 

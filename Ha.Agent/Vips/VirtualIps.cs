@@ -1,12 +1,6 @@
-using System.Collections.Immutable;
 using System.Net;
 using Ha.Agent.Programs;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
-using Ha.Core.Resources;
-using Ha.Core.Transitions;
+using Ha.Core.Scheduling;
 
 namespace Ha.Agent.Vips;
 

@@ -1,9 +1,9 @@
 using System.Text;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Transitions;
-using Ha.Core.WhatIf;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Scheduling;
+using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Api.Agent;
 

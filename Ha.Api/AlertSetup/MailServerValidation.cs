@@ -2,7 +2,6 @@ using System.Net.Mail;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Webhooks;
 

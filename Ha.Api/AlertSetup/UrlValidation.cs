@@ -1,5 +1,5 @@
 using Ha.Api.Webhooks;
-using Ha.Core.Resources;
+using Ha.Core.Model;
 
 namespace Ha.Api.AlertSetup;
 

@@ -1,7 +1,6 @@
-using System.Text.Json;
 using Ha.Api.Agent;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Versions;
 
 namespace Ha.Api.Audit;
 

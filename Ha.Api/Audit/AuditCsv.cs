@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Api.Audit;
 
 /// <summary>The audit log as CSV. New columns go to the end, because clients may read them by position.</summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using Ha.Api.Agent;
 using Ha.Api.Masking;

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Api.Audit;
 
 /// <summary>The cluster-wide identity of an audit log entry, and its position in the log.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Ha.Api.Audit;
 
 /// <summary>A message between the APIs about the audit log. Version 0.1.0 ignores its topic.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Ha.Api.Audit;
 
 /// <summary>What an endpoint contributes to the audit log entry of its request.</summary>

@@ -1,6 +1,6 @@
 using Ha.Api.Agent;
 using Ha.Api.AlertSettings;
-using Ha.Core.Resources;
+using Ha.Core.Model;
 
 namespace Ha.Api.CheckIns;
 

@@ -3,7 +3,7 @@ using Ha.Api.Documentation;
 using Ha.Api.Operations;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Cluster;

@@ -4,8 +4,8 @@ using Ha.Api.Operations;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Users;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Configuration;

@@ -1,6 +1,6 @@
 using System.Reflection;
 using Ha.Api.Masking;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration.Documents;
 using Microsoft.AspNetCore.Http.Metadata;
 
 namespace Ha.Api.Configuration;

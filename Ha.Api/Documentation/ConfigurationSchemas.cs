@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 using Microsoft.OpenApi;
 using Swashbuckle.AspNetCore.SwaggerGen;
 using Document = Microsoft.OpenApi.OpenApiDocument;

@@ -1,5 +1,4 @@
 using Ha.Api.Agent;
-using Ha.Core.Text;
 
 namespace Ha.Api.Haproxy;
 

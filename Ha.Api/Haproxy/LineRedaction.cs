@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Ha.Core.Resources;
+using Ha.Core.Model;
 
 namespace Ha.Api.Haproxy;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ha.Api.Requests;
 
 namespace Ha.Api.Incidents;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ha.Api.Sharing;
 using Ha.Api.Storage;

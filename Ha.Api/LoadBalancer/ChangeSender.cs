@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text.Json;
 using Ha.Api.Agent;
 using Ha.Api.Audit;
 using Ha.Api.Masking;

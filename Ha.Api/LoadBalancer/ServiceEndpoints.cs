@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ha.Api.Audit;
 using Ha.Api.Configuration;
 using Ha.Api.Documentation;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Ha.Core.Resources;
+using Ha.Core.Model;
 
 namespace Ha.Api.Masking;
 

@@ -1,8 +1,6 @@
 using System.Collections.Frozen;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
-using Ha.Core.Catalog;
 
 namespace Ha.Api.Masking;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Ha.Core.Resources;
+using Ha.Core.Model;
 
 namespace Ha.Api.Masking;
 

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Ha.Api.Masking;
 
 /// <summary>Masks secrets for callers without the permission <c>configure</c>, and in alerts. Immutable.</summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Catalog;
-
 namespace Ha.Api.Metrics;
 
 /// <summary>Groups transitions into moves: a replanned or follow-up transition continues the move before it.</summary>

@@ -5,7 +5,6 @@ using Ha.Api.Hosting;
 using Ha.Api.Masking;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
-using Ha.Core.Text;
 using Microsoft.AspNetCore.Http.Metadata;
 
 namespace Ha.Api.Operations;

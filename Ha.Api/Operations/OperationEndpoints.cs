@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Storage;

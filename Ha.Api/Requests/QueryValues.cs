@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
-
 namespace Ha.Api.Requests;
 
 /// <summary>Parses query values: enum words as the JSON spells them, limits and times.</summary>

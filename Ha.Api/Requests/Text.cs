@@ -1,5 +1,4 @@
 using System.Buffers;
-using Ha.Api.Problems;
 
 namespace Ha.Api.Requests;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net.Http.Headers;
 using System.Text;
-using System.Text.Json;
 using System.Threading.RateLimiting;
 using Ha.Api.Users;
 using Microsoft.IdentityModel.JsonWebTokens;

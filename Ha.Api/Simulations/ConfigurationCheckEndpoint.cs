@@ -3,10 +3,9 @@ using Ha.Api.Configuration;
 using Ha.Api.Masking;
 using Ha.Api.Problems;
 using Ha.Api.Users;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Findings;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Versions;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Simulations;

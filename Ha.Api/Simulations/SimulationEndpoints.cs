@@ -3,7 +3,7 @@ using Ha.Api.Configuration;
 using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Users;
-using Ha.Core.WhatIf;
+using Ha.Core.Scheduling.WhatIf;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Simulations;

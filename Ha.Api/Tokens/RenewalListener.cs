@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ha.Api.Agent;
 
 namespace Ha.Api.Tokens;

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text.Json;
 using Ha.Api.Agent;
 using Ha.Api.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using System.Text;
 using Ha.Api.Agent;
 using Ha.Api.Hosting;
 using Ha.Api.Sharing;

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Text.Json;
 using Ha.Api.Agent;
 using Ha.Api.Hosting;
 using Ha.Api.Sharing;

@@ -1,5 +1,4 @@
 using Ha.Api.Webhooks.Services;
-using Ha.Core.Text;
 
 namespace Ha.Api.Webhooks;
 

@@ -5,7 +5,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Ha.Api.AlertSettings;
 using Ha.Api.Hosting;
-using Ha.Core.Resources;
+using Ha.Core.Model;
 using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ha.Api.Agent;
 using Ha.Api.Hosting;
 using Ha.Api.Storage;

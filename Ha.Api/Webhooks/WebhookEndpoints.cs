@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ha.Api.Agent;
 using Ha.Api.Operations;
 using Ha.Api.Problems;

@@ -1,7 +1,6 @@
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
 using Ha.Api.Webhooks.Services;
 
 namespace Ha.Api.Webhooks;

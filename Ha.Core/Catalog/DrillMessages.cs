@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ha.Core.Contracts;
 
 namespace Ha.Core.Catalog;
 

@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Core.Catalog;
 
 /// <summary>Separates the events that operators read from routine detail, which is shown only on request.</summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Core.Catalog;
 
 /// <summary>Reads the catalog's data from an event. An event of an older node has a text, but no such data.</summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Core.Catalog;
 
 /// <summary>Folds consecutive repeats of an event, so that they are displayed once.</summary>

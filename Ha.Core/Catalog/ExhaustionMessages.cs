@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Core.Catalog;
 
 /// <summary>Messages about a node that has run out of a system resource.</summary>

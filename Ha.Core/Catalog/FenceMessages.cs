@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Core.Catalog;
 
 /// <summary>Events about fencing a node and about fence devices.</summary>

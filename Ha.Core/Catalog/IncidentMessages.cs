@@ -1,5 +1,3 @@
-using Ha.Core.Text;
-
 namespace Ha.Core.Catalog;
 
 /// <summary>The causes, effects and events of incidents.</summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Core.Catalog;
 
 /// <summary>Messages about operators' requests, and about requested states that reach their end time.</summary>

@@ -59,7 +59,7 @@ public sealed class Message : IEquatable<Message>
         {
             // A shortened value would be wrong, and might end in the middle of a secret that the API has to mask.
             if (data.Count < MaxEventFacts && value.Length <= MaxFactLength)
-                data.TryAdd(name, Ha.Core.Text.OneLine.Of(value));
+                data.TryAdd(name, Ha.Core.Primitives.OneLine.Of(value));
         }
 
         return data.ToImmutable();

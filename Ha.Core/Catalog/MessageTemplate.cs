@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text;
-using Ha.Core.Text;
 
 namespace Ha.Core.Catalog;
 

@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-using Ha.Core.Text;
 using static Ha.Core.Catalog.Clauses;
 
 namespace Ha.Core.Catalog;

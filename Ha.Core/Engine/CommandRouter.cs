@@ -1,18 +1,10 @@
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Engine.Configuration;
 using Ha.Core.Engine.Controller;
 using Ha.Core.Engine.Fencing;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
-using Ha.Core.Messages;
-using Ha.Core.Text;
-using Ha.Core.Time;
-using static Ha.Core.Text.TimeText;
+using Ha.Core.Protocol.Packets;
+using static Ha.Core.Primitives.TimeText;
 
 namespace Ha.Core.Engine;
 

@@ -1,6 +1,3 @@
-using Ha.Core.Engine.State;
-using Ha.Core.Time;
-
 namespace Ha.Core.Engine;
 
 /// <summary>How far the graceful stop of this node has come.</summary>

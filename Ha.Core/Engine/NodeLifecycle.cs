@@ -1,17 +1,10 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
 using Ha.Core.Engine.Configuration;
 using Ha.Core.Engine.Controller;
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Fencing;
 using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
-using Ha.Core.Time;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine;
 

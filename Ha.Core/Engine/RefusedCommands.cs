@@ -1,10 +1,4 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Text;
-using Ha.Core.Time;
 
 namespace Ha.Core.Engine;
 

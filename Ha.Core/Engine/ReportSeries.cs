@@ -1,9 +1,5 @@
 using System.Text.Json;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Messages;
-using Ha.Core.Time;
 
 namespace Ha.Core.Engine;
 

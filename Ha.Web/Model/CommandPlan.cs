@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 using Ha.Web.Client;
 
 namespace Ha.Web.Model;

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Ha.Core.Health;
+using Ha.Core.Model;
 
 namespace Ha.Web.Model;
 

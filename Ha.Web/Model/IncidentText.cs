@@ -1,4 +1,4 @@
-using Ha.Core.Text;
+using Ha.Core.Primitives;
 
 namespace Ha.Web.Model;
 

@@ -1,4 +1,4 @@
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Web.Model;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Ha.Core.Text;
+using Ha.Core.Primitives;
 using static Ha.Web.Model.ConfigurationTree;
 
 namespace Ha.Web.Model;

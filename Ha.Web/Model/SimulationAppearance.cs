@@ -1,5 +1,3 @@
-using Ha.Core.WhatIf;
-
 namespace Ha.Web.Model;
 
 /// <summary>The appearance of a simulation.</summary>

@@ -1,9 +1,5 @@
-using System.Diagnostics;
 using System.Globalization;
-using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Commands;
-using Ha.Agent.Control;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 

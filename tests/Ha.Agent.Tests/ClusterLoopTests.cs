@@ -1,6 +1,6 @@
 using Ha.Agent.Loop;
 using Ha.Core.Contracts;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 using Ha.Tests;
 
 namespace Ha.Agent.Tests;
@@ -145,7 +145,7 @@ public sealed class ClusterLoopTests
     public void Lateness_ForgetsTheWorstAfterAMinute()
     {
         var lateness = new Lateness();
-        var start = new Core.Time.MonotonicTime(100_000_000);
+        var start = new Core.Primitives.MonotonicTime(100_000_000);
         lateness.Record(start, start + TimeSpan.FromMilliseconds(30));
 
         Assert.Equal(30, lateness.WorstOfLastMinute(start + TimeSpan.FromSeconds(50)).TotalMilliseconds);

@@ -4,7 +4,7 @@ using Ha.Agent.Commands;
 using Ha.Agent.Logging;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Tests;
 

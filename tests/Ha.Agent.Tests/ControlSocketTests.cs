@@ -1,7 +1,7 @@
 using System.Text;
 using Ha.Agent.Control;
 using Ha.Core.Contracts;
-using Ha.Core.Findings;
+using Ha.Core.Primitives;
 using Ha.Tests;
 
 namespace Ha.Agent.Tests;

@@ -4,7 +4,7 @@ using Ha.Agent.Commands;
 using Ha.Agent.Hosting;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
-using Ha.Core.Text;
+using Ha.Core.Primitives;
 using static Ha.Agent.Tests.ScriptedAgent;
 
 namespace Ha.Agent.Tests;

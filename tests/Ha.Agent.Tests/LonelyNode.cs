@@ -1,7 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using Ha.Agent.Control;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;

@@ -1,8 +1,7 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
-using Ha.Core.Resources;
+using Ha.Core.Driver;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests;
 

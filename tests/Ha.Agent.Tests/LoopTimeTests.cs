@@ -1,5 +1,5 @@
 using Ha.Agent.Loop;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Tests;
 

@@ -2,10 +2,9 @@ using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Loop;
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.Effects;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Driver;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests;
 

@@ -5,12 +5,10 @@ using System.Net.Sockets;
 using Ha.Agent.Daemon;
 using Ha.Agent.Loop;
 using Ha.Agent.Tests.Hosts;
+using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Engine.Transport;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
+using Ha.Core.Driver;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests;
 

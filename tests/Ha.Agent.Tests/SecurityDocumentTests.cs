@@ -1,6 +1,6 @@
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Control;
-using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests;

@@ -2,7 +2,7 @@ using Ha.Agent.Commands;
 using Ha.Agent.Hosting;
 using Ha.Agent.Rollouts;
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 using static Ha.Agent.Tests.ScriptedAgent;
 

@@ -7,11 +7,10 @@ using Ha.Agent.Loop;
 using Ha.Agent.Programs;
 using Ha.Agent.Service;
 using Ha.Agent.Tests.Service;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Verdict;
+using Ha.Core.Driver;
+using Ha.Core.Monitoring.Health;
 using static Ha.Agent.Tests.Service.HaproxySamples;
 
 namespace Ha.Agent.Tests;

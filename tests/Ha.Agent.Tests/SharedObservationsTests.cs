@@ -4,9 +4,8 @@ using Ha.Agent.Service;
 using Ha.Agent.Tests.Resources;
 using Ha.Agent.Vips;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
+using Ha.Core.Driver;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests;
 

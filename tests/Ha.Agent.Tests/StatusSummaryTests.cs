@@ -1,6 +1,6 @@
 using Ha.Agent.Commands;
 using Ha.Core.Contracts;
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Tests;
 

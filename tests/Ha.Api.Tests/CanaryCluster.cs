@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using Ha.Api.Tests.LoadBalancer;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 
 namespace Ha.Api.Tests;
 

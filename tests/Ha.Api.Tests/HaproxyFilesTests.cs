@@ -1,6 +1,6 @@
 using Ha.Api.Haproxy;
 using Ha.Api.Masking;
-using Ha.Core.Text;
+using Ha.Core.Primitives;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Ha.Api.Tests;

@@ -4,8 +4,8 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Ha.Api.Masking;
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 

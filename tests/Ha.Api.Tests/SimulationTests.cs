@@ -1,9 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Resources;
-using Ha.Core.Transitions;
-using Ha.Core.WhatIf;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Api.Tests;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using BenchmarkDotNet.Attributes;
-using Ha.Core.Heartbeat;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Benchmarks;
 

@@ -7,10 +7,8 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("Ha.Co
 {
     protected override IReadOnlyList<string> Layers =>
     [
-        "Time", "Contracts", "Text", "Findings", "Catalog", "Heartbeat", "Policy", "Health", "Resources", "Safety",
-        "Membership", "ClusterConfiguration", "Cib", "Inputs", "Effects", "Messages", "Fencing", "LocalResources",
-        "Connectivity", "HeartbeatFiles", "HeartbeatPeer", "Transitions", "Jitter", "Engine", "Verdict", "WhatIf",
-        "Drills", "Incidents",
+        "Contracts", "Primitives", "Catalog", "Policy", "Model", "Configuration", "Protocol", "Driver", "Scheduling",
+        "Compatibility", "Monitoring",
     ];
 
     [Fact]

@@ -1,8 +1,7 @@
 using System.Text;
-using Ha.Core.Cib.Import;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Resources;
+using Ha.Core.Compatibility.Pacemaker.Import;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Model;
 using Ha.Core.Tests.ClusterConfiguration;
 using Ha.Core.Tests.HeartbeatFiles;
 using Ha.Tests;

@@ -5,7 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Core.Contracts;
-using Ha.Core.Messages;
+using Ha.Core.Protocol;
 
 namespace Ha.Core.Tests;
 

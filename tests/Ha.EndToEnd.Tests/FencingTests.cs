@@ -2,8 +2,6 @@ using System.Text.Json.Nodes;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Lab;
-using Ha.Lab.Clusters;
-using Ha.Lab.Hosts;
 using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;

@@ -1,5 +1,4 @@
 using Ha.Core.Contracts;
-using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Xunit.Abstractions;

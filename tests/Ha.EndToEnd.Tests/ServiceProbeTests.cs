@@ -1,5 +1,5 @@
 using Ha.Core.Contracts;
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 using Ha.Lab.Clusters;
 using Xunit.Abstractions;
 

@@ -1,5 +1,5 @@
 using System.Xml.Linq;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 
 namespace Ha.Policy.Tests;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Ha.Core.Cib;
+using Ha.Core.Compatibility.Pacemaker;
 using Ha.Core.Policy;
 
 namespace Ha.Policy.Tests;

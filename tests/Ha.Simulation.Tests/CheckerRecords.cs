@@ -1,7 +1,7 @@
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Resources;
+using Ha.Core.Driver;
+using Ha.Core.Model;
 using Ha.Simulation.Oracle;
 using Ha.Simulation.World;
 

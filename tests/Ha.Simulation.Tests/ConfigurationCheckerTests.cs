@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 using Ha.Simulation.Oracle;
 using Ha.Simulation.World;
 
@@ -102,7 +101,7 @@ public sealed class ConfigurationCheckerTests
         var command = new OperatorCommand
         {
             Id = "change-1", Kind = CommandKind.Configure, Actor = "simulation", ExpectedVersion = "1.0",
-            Document = Core.ClusterConfiguration.Documents.ConfigurationText.Write(mistaken),
+            Document = Core.Configuration.Documents.ConfigurationText.Write(mistaken),
         };
 
         var broken = CheckerRecords.Broken(() => books.Checker.Steps.StepDone(

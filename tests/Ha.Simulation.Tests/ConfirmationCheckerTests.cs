@@ -1,7 +1,6 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 using Ha.Simulation.Oracle;
 
 namespace Ha.Simulation.Tests;

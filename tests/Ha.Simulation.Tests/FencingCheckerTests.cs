@@ -1,8 +1,7 @@
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Fencing;
+using Ha.Core.Driver;
+using Ha.Core.Model.Safety;
 using Ha.Core.Policy.Model;
-using Ha.Core.Safety;
 using Ha.Simulation.Oracle;
 using Ha.Simulation.World;
 

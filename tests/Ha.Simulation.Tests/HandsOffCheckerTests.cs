@@ -1,5 +1,4 @@
 using Ha.Core.Contracts;
-using Ha.Core.Transitions;
 using Ha.Simulation.World;
 
 namespace Ha.Simulation.Tests;

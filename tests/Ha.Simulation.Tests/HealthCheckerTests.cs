@@ -1,5 +1,5 @@
 using Ha.Core.Contracts;
-using Ha.Core.Health;
+using Ha.Core.Model;
 using Ha.Simulation.World;
 
 namespace Ha.Simulation.Tests;

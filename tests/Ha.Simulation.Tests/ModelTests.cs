@@ -1,8 +1,7 @@
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Fencing;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Driver;
+using Ha.Core.Model.Safety;
+using Ha.Core.Primitives;
 using Ha.Simulation.Faults;
 using Ha.Simulation.World;
 

@@ -1,6 +1,6 @@
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Resources;
+using Ha.Core.Model;
 using Ha.Simulation.Faults;
 using Ha.Simulation.Oracle;
 using Ha.Simulation.World;

@@ -1,5 +1,5 @@
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 using Ha.Simulation.Faults;
 using Ha.Simulation.Oracle;
 using Ha.Simulation.World;

@@ -1,8 +1,8 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Resources;
-using Ha.Core.Time;
+using Ha.Core.Driver;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 using Ha.Simulation.Faults;
 using Ha.Simulation.World;
 

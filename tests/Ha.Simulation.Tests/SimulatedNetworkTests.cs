@@ -1,5 +1,5 @@
-using Ha.Core.Heartbeat;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 using Ha.Simulation.Faults;
 using Ha.Simulation.Oracle;
 using Ha.Simulation.World;

@@ -1,4 +1,4 @@
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 using Ha.Simulation.Oracle;
 using Ha.Simulation.World;
 
@@ -59,8 +59,8 @@ public sealed class StateDirectoryTests
         {
             var (profile, _) = SimulationRun.Draw(seed, new SeedOptions());
             var document = profile.Document();
-            var reading = Core.ClusterConfiguration.Reading.ConfigurationReader.Read(
-                Core.ClusterConfiguration.Documents.ConfigurationText.Write(document), profile.Facts);
+            var reading = Core.Configuration.Reading.ConfigurationReader.Read(
+                Core.Configuration.Documents.ConfigurationText.Write(document), profile.Facts);
 
             Assert.True(reading.Document is not null, string.Join("; ", reading.Findings));
             Assert.Equal(profile.Safety.Watchdog, reading.Active!.Safety.Watchdog);

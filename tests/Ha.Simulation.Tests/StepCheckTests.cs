@@ -1,6 +1,5 @@
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 using Ha.Simulation.Oracle;
 
 namespace Ha.Simulation.Tests;

@@ -1,8 +1,7 @@
-using Ha.Core.Effects;
+using Ha.Core.Driver;
 using Ha.Core.Engine;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 using Ha.Simulation.Oracle;
 using Ha.Simulation.World;
 

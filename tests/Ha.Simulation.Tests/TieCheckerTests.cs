@@ -80,7 +80,7 @@ public sealed class TieCheckerTests
         Assert.True(books.Checker.Ties.LacksRoom(1));
     }
 
-    private static Core.Resources.ResourceDefinition Follower(CheckerRecords books) =>
+    private static Core.Model.ResourceDefinition Follower(CheckerRecords books) =>
         books.Profile.Groups[1].Resources[0];
 
     private static CheckerRecords Probed()

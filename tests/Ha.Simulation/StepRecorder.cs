@@ -1,8 +1,7 @@
 using System.Text;
-using Ha.Core.Effects;
+using Ha.Core.Driver;
 using Ha.Core.Engine;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 
 namespace Ha.Simulation;
 

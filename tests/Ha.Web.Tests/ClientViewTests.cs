@@ -1,4 +1,4 @@
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 using Ha.Web.Components.Live;
 using Ha.Web.Components.Nodes;
 using Ha.Web.Components.Overview;

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.LoadBalancer;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Health;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Versions;
+using Ha.Core.Model;
 using Ha.Web.Model;
 using static Ha.Web.Model.ConfigurationTree;
 using static Ha.Web.Tests.SampleConfigurations;

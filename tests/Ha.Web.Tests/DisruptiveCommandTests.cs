@@ -1,4 +1,4 @@
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 using Ha.Web.Model;
 
 namespace Ha.Web.Tests;

@@ -1,6 +1,5 @@
 using Ha.Core.Catalog;
 using Ha.Web.Components.Nodes;
-using Ha.Web.Model;
 using Microsoft.Playwright;
 using static Ha.Core.Catalog.HealthCheckMessages;
 using static Ha.Web.Tests.RenderedPage;

@@ -1,5 +1,4 @@
 using Ha.Core.Catalog;
-using Ha.Core.WhatIf;
 using Ha.Web.Client;
 using Ha.Web.Model;
 using Microsoft.AspNetCore.Http;

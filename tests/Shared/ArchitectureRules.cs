@@ -2,7 +2,7 @@ using System.Reflection;
 
 namespace Ha.Tests;
 
-/// <summary>The structure that each of the four projects keeps. A namespace is a folder.</summary>
+/// <summary>The structure that each project keeps. A namespace is a folder.</summary>
 /// <param name="assembly">The project.</param>
 /// <param name="root">Its root namespace, which may use every folder.</param>
 public abstract class ArchitectureRules(Assembly assembly, string root)
@@ -44,6 +44,10 @@ public abstract class ArchitectureRules(Assembly assembly, string root)
         assembly.GetReferencedAssemblies(), static other => other.Name is "ha-agent" or "ha-api" or "ha-web");
 
     [Fact]
+    public void OnlyTheAgent_ReferencesTheEngine() => Assert.Equal(
+        root == "Ha.Agent", assembly.GetReferencedAssemblies().Any(static other => other.Name == "Ha.Core.Engine"));
+
+    [Fact]
     public void Constructors_TakeAtMostEightCollaborators()
     {
         // Records are data.
@@ -57,5 +61,5 @@ public abstract class ArchitectureRules(Assembly assembly, string root)
 
     private bool IsOwn(Type type) => $"{type.Namespace}.".StartsWith($"{root}.", StringComparison.Ordinal);
 
-    private string FolderOf(Type type) => type.Namespace![root.Length..].TrimStart('.').Split('.')[0];
+    protected string FolderOf(Type type) => type.Namespace![root.Length..].TrimStart('.').Split('.')[0];
 }

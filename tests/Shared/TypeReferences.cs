@@ -18,6 +18,17 @@ internal static class TypeReferences
             .Select(used => (Outermost(type), Outermost(used))))
         .Distinct();
 
+    /// <summary>The property setters that each type calls.</summary>
+    public static IEnumerable<(Type From, MemberInfo Setter)> WritesIn(Assembly assembly) =>
+        from type in assembly.GetTypes()
+        from method in MethodsOf(type)
+        from member in NamedIn(method)
+        where member.Name.StartsWith("set_", StringComparison.Ordinal)
+        select (Outermost(type), member);
+
+    private static MethodBase[] MethodsOf(Type type) =>
+        [.. type.GetMethods(Declared), .. type.GetConstructors(Declared)];
+
     private static Type Outermost(Type type) => type.DeclaringType is { } outer ? Outermost(outer) : type;
 
     /// <summary>A type, or the types that an array or a generic type is made of.</summary>
@@ -33,19 +44,25 @@ internal static class TypeReferences
         if (type.BaseType is { } ancestor) yield return ancestor;
         foreach (var one in type.GetInterfaces()) yield return one;
         foreach (var one in type.GetFields(Declared)) yield return one.FieldType;
-        foreach (var method in type.GetMethods(Declared).Cast<MethodBase>().Concat(type.GetConstructors(Declared)))
+        foreach (var method in MethodsOf(type))
         {
             if (method is MethodInfo { ReturnType: var result }) yield return result;
             foreach (var one in method.GetParameters()) yield return one.ParameterType;
             if (method.GetMethodBody() is not { } body) continue;
             foreach (var one in body.LocalVariables) yield return one.LocalType;
-            foreach (var one in NamedIn(method, body.GetILAsByteArray()!)) yield return one;
+            foreach (var member in NamedIn(method))
+            {
+                if ((member as Type ?? member.DeclaringType) is { } named) yield return named;
+                if (member is MethodInfo { IsGenericMethod: true } generic)
+                    foreach (var one in generic.GetGenericArguments()) yield return one;
+            }
         }
     }
 
-    /// <summary>The types that a method's instructions name, by themselves or by a member.</summary>
-    private static IEnumerable<Type> NamedIn(MethodBase method, byte[] code)
+    /// <summary>The types and members that a method's instructions name.</summary>
+    private static IEnumerable<MemberInfo> NamedIn(MethodBase method)
     {
+        var code = method.GetMethodBody()?.GetILAsByteArray() ?? [];
         var ofType = method.DeclaringType!.GetGenericArguments();
         var ofMethod = method.IsGenericMethod ? method.GetGenericArguments() : [];
         for (var at = 0; at < code.Length;)
@@ -55,10 +72,7 @@ internal static class TypeReferences
             if (operand is OperandType.InlineType or OperandType.InlineMethod or OperandType.InlineField
                 or OperandType.InlineTok)
             {
-                var member = method.Module.ResolveMember(BitConverter.ToInt32(code, at), ofType, ofMethod);
-                if ((member as Type ?? member?.DeclaringType) is { } named) yield return named;
-                if (member is MethodInfo { IsGenericMethod: true } generic)
-                    foreach (var one in generic.GetGenericArguments()) yield return one;
+                yield return method.Module.ResolveMember(BitConverter.ToInt32(code, at), ofType, ofMethod)!;
             }
 
             at += operand switch

@@ -3,8 +3,7 @@ using Ha.Agent.Configuration;
 using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Findings;
+using Ha.Core.Configuration;
 
 namespace Ha.Agent.Commands.Backups;
 

@@ -1,7 +1,5 @@
-using System.Text;
 using Ha.Agent.Backups;
 using Ha.Agent.Hosting;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands.Backups;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using Ha.Agent.Backups;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Configuration;
@@ -7,8 +6,7 @@ using Ha.Agent.Control;
 using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Resources;
+using Ha.Core.Configuration;
 
 namespace Ha.Agent.Commands.Backups;
 

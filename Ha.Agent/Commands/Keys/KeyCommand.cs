@@ -3,7 +3,6 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Control;
@@ -11,8 +10,6 @@ using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Agent.Validation;
-using Ha.Core.Contracts;
-using Ha.Core.Findings;
 
 namespace Ha.Agent.Commands.Keys;
 

@@ -1,7 +1,7 @@
 using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Policy.Model;
 
 namespace Ha.Agent.Commands.Nodes;

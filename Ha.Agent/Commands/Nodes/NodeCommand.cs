@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Net;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Configuration;
@@ -6,8 +5,7 @@ using Ha.Agent.Control;
 using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.Validation;
-using Ha.Core.Contracts;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Commands.Nodes;
 

@@ -1,11 +1,7 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Health;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Policy.Model;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Commands.Setup;
 

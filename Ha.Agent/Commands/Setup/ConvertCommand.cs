@@ -1,10 +1,7 @@
-using System.Text;
 using Ha.Agent.Control;
 using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Contracts;
-using Ha.Core.Findings;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -1,9 +1,8 @@
-using System.Collections.Immutable;
 using System.Net;
 using System.Net.NetworkInformation;
 using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Commands.Setup;
 

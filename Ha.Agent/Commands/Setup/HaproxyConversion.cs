@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using Ha.Agent.Configuration;
 using Ha.Agent.Provisioning;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Resources;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Configuration;
@@ -7,10 +6,8 @@ using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.Rollouts;
 using Ha.Agent.State;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Health;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Resources;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -3,9 +3,7 @@ using Ha.Agent.Control;
 using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -1,12 +1,9 @@
-using System.Collections.Immutable;
 using Ha.Agent.Configuration;
 using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Resources;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands.Setup;
 

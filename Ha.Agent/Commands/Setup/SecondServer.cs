@@ -3,7 +3,7 @@ using Ha.Agent.Configuration;
 using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -1,10 +1,9 @@
-using System.Text;
 using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Agent.Validation;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using Ha.Agent.Provisioning;
 
 namespace Ha.Agent.Commands.Setup;

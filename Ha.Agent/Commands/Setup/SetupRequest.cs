@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Ha.Agent.Commands.Setup;
 
 /// <summary>What was said on the command line of <c>setup</c>.</summary>

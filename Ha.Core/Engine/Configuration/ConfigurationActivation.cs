@@ -1,10 +1,7 @@
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Effects;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Fencing;
-using Ha.Core.Engine.State;
 
 namespace Ha.Core.Engine.Configuration;
 

@@ -1,7 +1,6 @@
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 
 namespace Ha.Core.Engine.Configuration;
 

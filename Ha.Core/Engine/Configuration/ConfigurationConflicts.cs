@@ -1,11 +1,6 @@
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Membership;
 
 namespace Ha.Core.Engine.Configuration;
 

@@ -1,16 +1,8 @@
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Membership;
-using Ha.Core.Messages;
-using Ha.Core.Text;
-using Ha.Core.Time;
 
 namespace Ha.Core.Engine.Configuration;
 

@@ -1,15 +1,10 @@
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Engine.Controller;
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Fencing;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
-using Ha.Core.Messages;
-using Ha.Core.Time;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Configuration;
 

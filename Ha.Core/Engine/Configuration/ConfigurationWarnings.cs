@@ -1,5 +1,4 @@
 using Ha.Core.Engine.Executor;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
 
 namespace Ha.Core.Engine.Configuration;

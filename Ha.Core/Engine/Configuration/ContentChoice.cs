@@ -1,9 +1,6 @@
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
+using Ha.Core.Configuration.Versions;
+using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Transport;
-using Ha.Core.LocalResources;
-using Ha.Core.Messages;
 
 namespace Ha.Core.Engine.Configuration;
 

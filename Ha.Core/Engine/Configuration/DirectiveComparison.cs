@@ -1,10 +1,5 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
+using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Engine.Transport;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Inputs;
-using Ha.Core.Membership;
 
 namespace Ha.Core.Engine.Configuration;
 

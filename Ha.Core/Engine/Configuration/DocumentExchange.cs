@@ -1,12 +1,8 @@
 using System.Text.Json;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Effects;
-using Ha.Core.Engine.State;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Messages;
 
 namespace Ha.Core.Engine.Configuration;
 

@@ -1,7 +1,4 @@
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-using Ha.Core.Health;
+using Ha.Core.Configuration;
 
 namespace Ha.Core.Engine.Configuration;
 

@@ -1,15 +1,10 @@
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Contracts;
+using Ha.Core.Compatibility.HeartbeatPeer;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Engine.Controller;
-using Ha.Core.Engine.State;
-using Ha.Core.HeartbeatPeer;
-using Ha.Core.Inputs;
-using Ha.Core.Messages;
-using Ha.Core.Time;
-using static Ha.Core.Text.TimeText;
+using static Ha.Core.Primitives.TimeText;
 
 namespace Ha.Core.Engine.Configuration;
 

@@ -1,10 +1,6 @@
-using Ha.Core.Contracts;
+using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Fencing;
 using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.State;
-using Ha.Core.LocalResources;
-using Ha.Core.Membership;
-using Ha.Core.Messages;
 
 namespace Ha.Core.Engine.Controller;
 

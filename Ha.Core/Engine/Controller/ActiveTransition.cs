@@ -1,12 +1,6 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
+using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
-using Ha.Core.Messages;
-using Ha.Core.Time;
-using Ha.Core.Transitions;
+using Ha.Core.Scheduling;
 
 namespace Ha.Core.Engine.Controller;
 

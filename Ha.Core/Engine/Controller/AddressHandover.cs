@@ -1,8 +1,4 @@
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
-using Ha.Core.Transitions;
+using Ha.Core.Scheduling;
 
 namespace Ha.Core.Engine.Controller;
 

@@ -1,15 +1,8 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Fencing;
 using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
-using Ha.Core.Messages;
-using Ha.Core.Time;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Controller;
 

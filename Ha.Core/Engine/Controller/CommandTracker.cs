@@ -1,13 +1,7 @@
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Engine.Fencing;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.LocalResources;
-using Ha.Core.Messages;
-using Ha.Core.Time;
-using Ha.Core.Transitions;
+using Ha.Core.Scheduling;
 
 namespace Ha.Core.Engine.Controller;
 

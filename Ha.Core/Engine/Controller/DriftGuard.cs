@@ -1,9 +1,5 @@
-using Ha.Core.Contracts;
 using Ha.Core.Engine.Executor;
-using Ha.Core.Engine.State;
-using Ha.Core.Inputs;
-using Ha.Core.Resources;
-using Ha.Core.Transitions;
+using Ha.Core.Scheduling;
 
 namespace Ha.Core.Engine.Controller;
 

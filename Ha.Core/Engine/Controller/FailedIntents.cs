@@ -1,6 +1,3 @@
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
-
 namespace Ha.Core.Engine.Controller;
 
 /// <summary>

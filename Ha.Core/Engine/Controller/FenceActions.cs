@@ -1,6 +1,4 @@
-using Ha.Core.Contracts;
 using Ha.Core.Engine.Fencing;
-using Ha.Core.Engine.State;
 
 namespace Ha.Core.Engine.Controller;
 

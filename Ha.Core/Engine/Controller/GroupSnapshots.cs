@@ -1,12 +1,7 @@
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Contracts;
+using Ha.Core.Configuration;
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.State;
 using Ha.Core.Policy.Model;
-using Ha.Core.Resources;
-using Ha.Core.Time;
 
 namespace Ha.Core.Engine.Controller;
 

@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Core.Engine.Controller;
 
 /// <summary>Remembers since when each group has been in its current state.</summary>

@@ -1,7 +1,4 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-using Ha.Core.HeartbeatPeer;
+using Ha.Core.Compatibility.HeartbeatPeer;
 
 namespace Ha.Core.Engine.Controller;
 

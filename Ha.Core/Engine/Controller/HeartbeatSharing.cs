@@ -1,16 +1,9 @@
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Contracts;
+using Ha.Core.Compatibility.HeartbeatPeer;
+using Ha.Core.Configuration;
 using Ha.Core.Engine.Executor;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Heartbeat;
-using Ha.Core.HeartbeatPeer;
-using Ha.Core.Inputs;
-using Ha.Core.Messages;
 using Ha.Core.Policy.Model;
-using Ha.Core.Resources;
-using Ha.Core.Time;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Controller;
 

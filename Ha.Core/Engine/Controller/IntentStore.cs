@@ -1,9 +1,5 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 using Ha.Core.Engine.Executor;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Time;
 
 namespace Ha.Core.Engine.Controller;
 

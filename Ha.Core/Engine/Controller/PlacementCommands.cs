@@ -1,6 +1,3 @@
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-
 namespace Ha.Core.Engine.Controller;
 
 /// <summary>Validates the commands that change the intents, and applies them on the coordinator.</summary>

@@ -1,8 +1,3 @@
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
-
 namespace Ha.Core.Engine.Controller;
 
 /// <summary>

@@ -1,7 +1,5 @@
-using Ha.Core.Contracts;
 using Ha.Core.Engine.Fencing;
-using Ha.Core.Engine.State;
-using Ha.Core.Transitions;
+using Ha.Core.Scheduling;
 
 namespace Ha.Core.Engine.Controller;
 

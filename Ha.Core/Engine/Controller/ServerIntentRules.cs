@@ -1,6 +1,4 @@
 using System.Buffers;
-using Ha.Core.Contracts;
-using Ha.Core.Resources;
 
 namespace Ha.Core.Engine.Controller;
 

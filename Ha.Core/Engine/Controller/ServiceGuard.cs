@@ -1,11 +1,6 @@
-using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
+using Ha.Core.Configuration;
 using Ha.Core.Policy.Model;
-using Ha.Core.Resources;
-using Ha.Core.Time;
-using Ha.Core.Transitions;
+using Ha.Core.Scheduling;
 
 namespace Ha.Core.Engine.Controller;
 

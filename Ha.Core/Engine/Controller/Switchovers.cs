@@ -1,10 +1,5 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-using Ha.Core.LocalResources;
 using Ha.Core.Policy.Model;
-using Ha.Core.Resources;
-using Ha.Core.Transitions;
+using Ha.Core.Scheduling;
 
 namespace Ha.Core.Engine.Controller;
 

@@ -1,9 +1,4 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.State;
-using Ha.Core.Membership;
-using Ha.Core.Messages;
 
 namespace Ha.Core.Engine.Controller;
 

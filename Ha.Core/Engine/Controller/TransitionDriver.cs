@@ -1,8 +1,5 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Transitions;
+using Ha.Core.Scheduling;
 
 namespace Ha.Core.Engine.Controller;
 

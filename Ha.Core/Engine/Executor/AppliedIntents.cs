@@ -1,9 +1,4 @@
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Engine.State;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
+using Ha.Core.Configuration;
 
 namespace Ha.Core.Engine.Executor;
 

@@ -1,7 +1,3 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.LocalResources;
-
 namespace Ha.Core.Engine.Executor;
 
 /// <summary>

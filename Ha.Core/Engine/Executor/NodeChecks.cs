@@ -1,14 +1,5 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Health;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
-using Ha.Core.Messages;
-using Ha.Core.Time;
-using static Ha.Core.Text.TimeText;
+using static Ha.Core.Primitives.TimeText;
 
 namespace Ha.Core.Engine.Executor;
 

@@ -1,10 +1,5 @@
 using System.Text.Json;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
 
 namespace Ha.Core.Engine.Executor;
 

@@ -1,12 +1,5 @@
 using System.Diagnostics;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
-using Ha.Core.Messages;
-using Ha.Core.Time;
 
 namespace Ha.Core.Engine.Executor;
 

@@ -1,11 +1,5 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
 using Ha.Core.Policy.Model;
-using Ha.Core.Resources;
 
 namespace Ha.Core.Engine.Executor;
 

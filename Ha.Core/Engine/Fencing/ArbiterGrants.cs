@@ -1,12 +1,5 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Fencing;
-using Ha.Core.Inputs;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Engine.Fencing;
 

@@ -1,13 +1,6 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Engine.State;
-using Ha.Core.Fencing;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
+using Ha.Core.Engine.Executor;
+using Ha.Core.Model.Safety;
 using Ha.Core.Policy.Model;
-using Ha.Core.Safety;
-using Ha.Core.Time;
 
 namespace Ha.Core.Engine.Fencing;
 

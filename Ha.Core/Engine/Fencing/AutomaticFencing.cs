@@ -1,9 +1,5 @@
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-using Ha.Core.Fencing;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
-using Ha.Core.Safety;
+using Ha.Core.Engine.Executor;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Engine.Fencing;
 

@@ -1,17 +1,10 @@
 using System.Diagnostics;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
+using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Fencing;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
-using Ha.Core.Messages;
+using Ha.Core.Model.Safety;
 using Ha.Core.Policy.Model;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Fencing;
 

@@ -1,8 +1,4 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-using Ha.Core.Fencing;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Engine.Fencing;
 

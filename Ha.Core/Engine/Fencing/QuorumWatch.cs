@@ -1,11 +1,4 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Fencing;
-using Ha.Core.Inputs;
-using Ha.Core.Membership;
 
 namespace Ha.Core.Engine.Fencing;
 

@@ -1,16 +1,7 @@
-using Ha.Core.Catalog;
-using Ha.Core.Connectivity;
-using Ha.Core.Contracts;
+using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Fencing;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
-using Ha.Core.Membership;
-using Ha.Core.Messages;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Engine.Fencing;
 

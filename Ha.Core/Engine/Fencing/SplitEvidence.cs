@@ -1,8 +1,4 @@
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
-using Ha.Core.Time;
+using Ha.Core.Engine.Executor;
 
 namespace Ha.Core.Engine.Fencing;
 

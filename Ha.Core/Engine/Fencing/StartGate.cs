@@ -1,11 +1,5 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 using Ha.Core.Engine.Membership;
-using Ha.Core.Engine.State;
-using Ha.Core.Fencing;
-using Ha.Core.Inputs;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Engine.Fencing;
 

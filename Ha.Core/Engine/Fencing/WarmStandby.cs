@@ -1,7 +1,4 @@
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-using Ha.Core.LocalResources;
-using Ha.Core.Messages;
+using Ha.Core.Engine.Executor;
 
 namespace Ha.Core.Engine.Fencing;
 

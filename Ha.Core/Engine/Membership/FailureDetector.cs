@@ -1,11 +1,5 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
-using Ha.Core.Messages;
-using Ha.Core.Time;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Membership;
 

@@ -1,9 +1,3 @@
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-using Ha.Core.Inputs;
-using Ha.Core.Membership;
-using Ha.Core.Messages;
-
 namespace Ha.Core.Engine.Membership;
 
 /// <summary>Decides which peers may be members, and which must be waited for.</summary>

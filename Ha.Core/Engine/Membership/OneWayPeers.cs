@@ -1,10 +1,5 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
+using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
-using Ha.Core.Time;
 
 namespace Ha.Core.Engine.Membership;
 
@@ -47,7 +42,7 @@ internal sealed class OneWayPeers(EngineOptions options, EngineStep step, NodeTa
 
     // Its own time of service ended when it could not be reached any more: where nothing else decides, who was reached
     // keeps what both hold.
-    private void CountItsServiceAsOurs(Messages.NodeReport report, TimeSpan age)
+    private void CountItsServiceAsOurs(NodeReport report, TimeSpan age)
     {
         foreach (var resource in local.All)
         {

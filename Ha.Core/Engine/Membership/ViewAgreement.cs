@@ -1,12 +1,7 @@
 using System.Text;
-using Ha.Core.Engine.State;
+using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
-using Ha.Core.LocalResources;
-using Ha.Core.Membership;
-using Ha.Core.Messages;
-using Ha.Core.Time;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Membership;
 

@@ -1,8 +1,3 @@
-using Ha.Core.Engine.State;
-using Ha.Core.Inputs;
-using Ha.Core.Membership;
-using Ha.Core.Time;
-
 namespace Ha.Core.Engine.Membership;
 
 /// <summary>Which members have said in a status that they are in the view that this node has installed.</summary>

@@ -1,8 +1,3 @@
-using Ha.Core.Catalog;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
-
 namespace Ha.Core.Engine.State;
 
 /// <summary>

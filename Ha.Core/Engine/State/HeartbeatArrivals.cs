@@ -1,5 +1,3 @@
-using Ha.Core.Time;
-
 namespace Ha.Core.Engine.State;
 
 /// <summary>When the statuses of a peer came in: its silence counts from the last one.</summary>

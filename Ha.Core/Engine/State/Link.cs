@@ -1,6 +1,3 @@
-using Ha.Core.Contracts;
-using Ha.Core.Time;
-
 namespace Ha.Core.Engine.State;
 
 /// <summary>One medium over which one peer is heard. Any authentic packet of the peer keeps it up.</summary>

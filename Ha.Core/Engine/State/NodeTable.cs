@@ -1,11 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
-using Ha.Core.Contracts;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
-using Ha.Core.Membership;
-using Ha.Core.Messages;
-using Ha.Core.Time;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.State;
 

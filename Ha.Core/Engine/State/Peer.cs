@@ -1,10 +1,6 @@
 using System.Text;
-using Ha.Core.Contracts;
-using Ha.Core.Heartbeat;
-using Ha.Core.Membership;
-using Ha.Core.Messages;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Model.Safety;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.State;
 

@@ -1,6 +1,3 @@
-using Ha.Core.Messages;
-using Ha.Core.Time;
-
 namespace Ha.Core.Engine.State;
 
 /// <summary>What is left of a peer's life that is over: how it ended, and what it ran.</summary>

@@ -1,6 +1,5 @@
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Messages;
-using Ha.Core.Safety;
+using Ha.Core.Configuration;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Engine.State;
 

@@ -1,6 +1,3 @@
-using Ha.Core.Inputs;
-using Ha.Core.Time;
-
 namespace Ha.Core.Engine.State;
 
 /// <summary>

@@ -1,14 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.Json.Serialization.Metadata;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Engine.State;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
-using Ha.Core.Messages;
-using Ha.Core.Time;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Transport;
 

@@ -1,6 +1,4 @@
 using System.Net;
-using Ha.Core.Engine.State;
-using Ha.Core.Time;
 
 namespace Ha.Core.Engine.Transport;
 

@@ -1,7 +1,5 @@
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-using Ha.Core.Heartbeat;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Transport;
 

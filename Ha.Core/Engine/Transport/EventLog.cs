@@ -1,12 +1,3 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Engine.State;
-using Ha.Core.Inputs;
-using Ha.Core.Messages;
-using Ha.Core.Text;
-using Ha.Core.Time;
-
 namespace Ha.Core.Engine.Transport;
 
 /// <summary>

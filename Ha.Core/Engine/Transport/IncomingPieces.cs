@@ -1,7 +1,5 @@
 using System.IO.Compression;
-using Ha.Core.Heartbeat;
-using Ha.Core.Membership;
-using Ha.Core.Messages;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Transport;
 

@@ -1,9 +1,4 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-using Ha.Core.Inputs;
-using Ha.Core.Jitter;
-using Ha.Core.Time;
+using Ha.Core.Monitoring.Jitter;
 
 namespace Ha.Core.Engine.Transport;
 

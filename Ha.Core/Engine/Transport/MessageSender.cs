@@ -2,11 +2,7 @@ using System.IO.Compression;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using Ha.Core.Engine.State;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
-using Ha.Core.Messages;
-using Ha.Core.Time;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Transport;
 

@@ -1,6 +1,4 @@
-using Ha.Core.Engine.State;
-using Ha.Core.Heartbeat;
-using Ha.Core.Time;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Transport;
 

@@ -1,9 +1,4 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-using Ha.Core.Engine.State;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
-using Ha.Core.Messages;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Transport;
 

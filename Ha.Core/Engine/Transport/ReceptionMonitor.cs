@@ -1,5 +1,4 @@
 using System.Numerics;
-using Ha.Core.Time;
 
 namespace Ha.Core.Engine.Transport;
 

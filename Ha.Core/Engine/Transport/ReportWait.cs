@@ -1,6 +1,3 @@
-using Ha.Core.Membership;
-using Ha.Core.Time;
-
 namespace Ha.Core.Engine.Transport;
 
 /// <summary>

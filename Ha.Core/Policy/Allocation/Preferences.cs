@@ -1,4 +1,3 @@
-using Ha.Core.Catalog;
 using Ha.Core.Policy.Actions;
 using Ha.Core.Policy.History;
 using Ha.Core.Policy.Model;

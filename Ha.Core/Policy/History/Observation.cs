@@ -1,4 +1,3 @@
-using Ha.Core.Catalog;
 using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Working;
 

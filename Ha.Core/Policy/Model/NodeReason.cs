@@ -1,5 +1,3 @@
-using Ha.Core.Catalog;
-
 namespace Ha.Core.Policy.Model;
 
 /// <summary>A reason for or against running a resource on a node. It becomes text only for output.</summary>

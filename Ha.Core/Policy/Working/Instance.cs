@@ -1,4 +1,3 @@
-using Ha.Core.Catalog;
 using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Policy.Working;

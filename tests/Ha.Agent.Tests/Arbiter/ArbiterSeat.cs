@@ -2,10 +2,9 @@ using System.Collections.Concurrent;
 using Ha.Agent.Arbiter;
 using Ha.Agent.Loop;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Driver;
+using Ha.Core.Model.Safety;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Arbiter;
 

@@ -1,7 +1,7 @@
 using Ha.Agent.Arbiter;
 using Ha.Agent.Loop;
 using Ha.Core.Contracts;
-using Ha.Core.Findings;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Arbiter;
 

@@ -4,8 +4,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Ha.Agent.Arbiter;
 using Ha.Agent.Interop;
-using Ha.Agent.Loop;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Tests.Arbiter;
 

@@ -1,6 +1,6 @@
 using Ha.Agent.Clients;
 using Ha.Agent.Netlink;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 using static Ha.Agent.Tests.Clients.Connections;
 
 namespace Ha.Agent.Tests.Clients;

@@ -1,5 +1,5 @@
 using Ha.Agent.Clients;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 using Ha.Tests;
 
 namespace Ha.Agent.Tests.Clients;

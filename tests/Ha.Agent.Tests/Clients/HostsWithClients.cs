@@ -6,8 +6,7 @@ using Ha.Agent.Netlink;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Vips;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Tests.Clients;
 

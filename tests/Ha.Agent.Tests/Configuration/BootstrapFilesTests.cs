@@ -1,6 +1,6 @@
 using Ha.Agent.Configuration;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Configuration;
 

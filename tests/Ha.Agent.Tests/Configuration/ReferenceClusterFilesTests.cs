@@ -1,5 +1,5 @@
 using Ha.Agent.Configuration;
-using Ha.Core.Findings;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Configuration;
 

@@ -3,7 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Connectivity;
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Tests.Connectivity;
 

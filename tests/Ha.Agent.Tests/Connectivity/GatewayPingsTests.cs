@@ -1,7 +1,6 @@
 using System.Net;
 using Ha.Agent.Connectivity;
-using Ha.Core.Contracts;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Connectivity;
 

@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Ha.Agent.Connectivity;
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Inputs;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Tests.Connectivity;
 

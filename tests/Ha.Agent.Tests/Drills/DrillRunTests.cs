@@ -3,7 +3,7 @@ using System.Net.Sockets;
 using Ha.Agent.Drills;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Drills;
+using Ha.Core.Monitoring.Drills;
 
 namespace Ha.Agent.Tests.Drills;
 

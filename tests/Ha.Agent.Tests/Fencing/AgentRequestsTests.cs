@@ -3,7 +3,7 @@ using Ha.Agent.Control;
 using Ha.Agent.Fencing;
 using Ha.Agent.Resources;
 using Ha.Agent.Tests.Resources;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests.Fencing;

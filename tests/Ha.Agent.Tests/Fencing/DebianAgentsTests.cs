@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Xml.Linq;
 using Ha.Core.Contracts;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 using static Ha.Agent.Tests.Fencing.FencePlace;
 
 namespace Ha.Agent.Tests.Fencing;

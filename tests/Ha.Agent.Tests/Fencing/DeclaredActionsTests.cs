@@ -1,7 +1,7 @@
 using Ha.Agent.Fencing;
 using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Safety;
+using Ha.Core.Driver;
+using Ha.Core.Model.Safety;
 using static Ha.Agent.Tests.Fencing.FencePlace;
 
 namespace Ha.Agent.Tests.Fencing;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
-using Ha.Core.HeartbeatFiles;
 using static Ha.Agent.Tests.Fencing.FencePlace;
 
 namespace Ha.Agent.Tests.Fencing;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Ha.Agent.Fencing;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Fencing;
 

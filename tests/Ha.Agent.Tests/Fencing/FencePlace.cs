@@ -3,9 +3,8 @@ using System.Collections.Immutable;
 using Ha.Agent.Fencing;
 using Ha.Agent.Tests.Resources;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
-using Ha.Core.Safety;
+using Ha.Core.Driver;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Tests.Fencing;
 

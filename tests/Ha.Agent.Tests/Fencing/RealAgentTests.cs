@@ -2,9 +2,9 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using Ha.Agent.Fencing;
 using Ha.Agent.Tests.Hosts;
+using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 using static Ha.Agent.Tests.Fencing.FencePlace;
 
 namespace Ha.Agent.Tests.Fencing;

@@ -3,10 +3,10 @@ using Ha.Agent.Fencing;
 using Ha.Agent.State;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Safety;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model.Safety;
+using Ha.Core.Primitives;
 using static Ha.Agent.Tests.Fencing.FakeWatchdogDriver;
 
 namespace Ha.Agent.Tests.Fencing;

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Tests.Haproxy;
 

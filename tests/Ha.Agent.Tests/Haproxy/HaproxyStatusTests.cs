@@ -3,8 +3,7 @@ using Ha.Agent.Haproxy;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Tests.Haproxy;
 

@@ -1,9 +1,9 @@
 using System.Text;
 using Ha.Agent.Haproxy;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Haproxy;
 

@@ -1,6 +1,6 @@
 using Ha.Agent.Health;
 using Ha.Core.Catalog;
-using Ha.Core.Health;
+using Ha.Core.Model;
 using static Ha.Agent.Tests.Health.Looking;
 using static Ha.Core.Catalog.CheckResultMessages;
 

@@ -2,9 +2,9 @@ using System.Text;
 using Ha.Agent.Fencing;
 using Ha.Agent.Resources;
 using Ha.Agent.Tests.Resources;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Findings;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Health;
 

@@ -4,7 +4,7 @@ using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Health;
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.Health;
+using Ha.Core.Model;
 using static Ha.Agent.Tests.Health.Looking;
 using static Ha.Core.Catalog.CheckResultMessages;
 

@@ -3,9 +3,8 @@ using System.Net.Sockets;
 using Ha.Agent.Health;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
-using Ha.Core.Effects;
-using Ha.Core.Health;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
+using Ha.Core.Model;
 using static Ha.Agent.Tests.Health.Looking;
 
 namespace Ha.Agent.Tests.Health;

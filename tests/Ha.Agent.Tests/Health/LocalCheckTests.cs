@@ -5,7 +5,7 @@ using Ha.Agent.Interop;
 using Ha.Agent.Systemd;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Tests.Resources;
-using Ha.Core.Health;
+using Ha.Core.Model;
 using static Ha.Agent.Tests.Health.Looking;
 using static Ha.Core.Catalog.CheckResultMessages;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Ha.Agent.Health;
 using Ha.Core.Catalog;
-using Ha.Core.Health;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Health;
 
@@ -53,7 +53,7 @@ internal static class Looking
             found = new CheckFinding(completed.IsGood, completed.Output);
             end.Set();
         });
-        checks.Run(new Ha.Core.Effects.RunCheck { Number = 1, Check = look.Check });
+        checks.Run(new Ha.Core.Driver.RunCheck { Number = 1, Check = look.Check });
         Assert.True(end.Wait(WaitTimeout + WaitTimeout), "the look does not end");
         return found;
     }

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Health;
-using Ha.Core.Health;
+using Ha.Core.Model;
 using static Ha.Agent.Tests.Health.Looking;
 using static Ha.Core.Catalog.CheckResultMessages;
 

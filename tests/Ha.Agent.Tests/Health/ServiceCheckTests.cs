@@ -1,6 +1,6 @@
 using Ha.Agent.Health;
 using Ha.Core.Contracts;
-using Ha.Core.Health;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Health;
 

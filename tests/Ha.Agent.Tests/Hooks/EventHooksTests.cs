@@ -1,11 +1,10 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using Ha.Agent.Hooks;
 using Ha.Agent.Programs;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Tests.Hooks;
 

@@ -1,6 +1,6 @@
 using Ha.Agent.Incidents;
 using Ha.Core.Contracts;
-using Ha.Core.Incidents;
+using Ha.Core.Monitoring.Incidents;
 
 namespace Ha.Agent.Tests.Incidents;
 

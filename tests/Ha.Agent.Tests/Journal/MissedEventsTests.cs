@@ -2,8 +2,7 @@ using System.Collections.Immutable;
 using Ha.Agent.Journal;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Tests.Journal;
 

@@ -7,9 +7,9 @@ using System.Text.Json;
 using Ha.Agent.Commands.Keys;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Provisioning;
-using Ha.Core.Findings;
-using Ha.Core.Heartbeat;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Agent.Tests.Keys;
 

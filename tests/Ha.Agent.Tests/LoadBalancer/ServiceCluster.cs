@@ -5,9 +5,9 @@ using Ha.Agent.Files;
 using Ha.Agent.LoadBalancer;
 using Ha.Agent.Rollouts;
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests.LoadBalancer;

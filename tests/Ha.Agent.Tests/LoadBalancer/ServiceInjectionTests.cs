@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ha.Agent.Haproxy;
-using Ha.Core.ClusterConfiguration.LoadBalancer;
-using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests.LoadBalancer;

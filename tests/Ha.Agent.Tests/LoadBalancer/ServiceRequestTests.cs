@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
 using Ha.Agent.LoadBalancer;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 using Ha.Core.Policy.Model;
 using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Ha.Agent.LoadBalancer;
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.ClusterConfiguration.LoadBalancer;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
 

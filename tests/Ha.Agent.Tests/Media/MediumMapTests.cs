@@ -2,7 +2,7 @@ using System.Net;
 using Ha.Agent.Interop;
 using Ha.Agent.Media;
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Tests.Media;
 

@@ -1,7 +1,7 @@
 using Ha.Agent.Media;
-using Ha.Core.Heartbeat;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Time;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 using Ha.Tests;
 
 namespace Ha.Agent.Tests.Media;

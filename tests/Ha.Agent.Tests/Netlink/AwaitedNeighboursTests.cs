@@ -1,6 +1,6 @@
 using Ha.Agent.Netlink;
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Netlink;
 

@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 using System.Net;
 using Ha.Agent.Netlink;
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Time;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Primitives;
 using Ha.Tests;
 
 namespace Ha.Agent.Tests.Netlink;

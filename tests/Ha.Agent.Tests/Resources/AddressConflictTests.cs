@@ -7,8 +7,7 @@ using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Vips;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Tests.Resources;
 

@@ -4,10 +4,10 @@ using Ha.Agent.Fencing;
 using Ha.Agent.Hosting;
 using Ha.Agent.Programs;
 using Ha.Agent.Resources;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Findings;
-using Ha.Core.Resources;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Resources;
 

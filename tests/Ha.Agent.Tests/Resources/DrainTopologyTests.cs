@@ -1,7 +1,7 @@
 using System.Net;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
-using Ha.Core.Transitions;
+using Ha.Core.Scheduling;
 
 namespace Ha.Agent.Tests.Resources;
 

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Tests.Resources;
 

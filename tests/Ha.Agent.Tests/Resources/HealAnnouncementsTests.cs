@@ -1,7 +1,7 @@
 using System.Net;
 using Ha.Agent.Vips;
 using Ha.Core.Contracts;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Resources;
 

@@ -4,7 +4,7 @@ using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
-using Ha.Core.Resources;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Resources;
 

@@ -2,8 +2,8 @@ using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Resources;
-using Ha.Core.Text;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Resources;
 

@@ -8,10 +8,8 @@ using Ha.Agent.Programs;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Vips;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
-using Ha.Core.Transitions;
+using Ha.Core.Driver;
+using Ha.Core.Scheduling;
 
 namespace Ha.Agent.Tests.Resources;
 

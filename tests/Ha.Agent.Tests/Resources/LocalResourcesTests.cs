@@ -4,9 +4,8 @@ using Ha.Agent.Resources;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Vips;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
-using Ha.Core.Resources;
+using Ha.Core.Driver;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Resources;
 

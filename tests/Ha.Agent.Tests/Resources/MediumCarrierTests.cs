@@ -1,5 +1,5 @@
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Tests.Resources;
 

@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Resources;
+using Ha.Core.Driver;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Resources;
 

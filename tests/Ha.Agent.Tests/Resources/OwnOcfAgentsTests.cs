@@ -2,7 +2,7 @@ using Ha.Agent.Ocf;
 using Ha.Agent.Programs;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
-using Ha.Core.Resources;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Resources;
 
@@ -160,7 +160,8 @@ public sealed class OwnOcfAgentsTests : IDisposable
     {
         var bin = Directory.CreateDirectory(folder.File("bin")).FullName;
         string[] names =
-            ["ha-agent", "ha-agent.dll", "ha-agent.runtimeconfig.json", "Ha.Core.dll", "System.CommandLine.dll"];
+            ["ha-agent", "ha-agent.dll", "ha-agent.runtimeconfig.json", "Ha.Core.dll", "Ha.Core.Engine.dll",
+                "System.CommandLine.dll"];
         // The native build consists of the first file alone.
         var built = Path.GetDirectoryName(AgentProgram.Path)!;
         foreach (var name in names.Where(name => File.Exists(Path.Combine(built, name))))

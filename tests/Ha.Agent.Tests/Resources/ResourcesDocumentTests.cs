@@ -1,7 +1,7 @@
 using System.Text;
 using Ha.Agent.Resources;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Findings;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Resources;
 

@@ -1,7 +1,7 @@
 using Ha.Agent.Programs;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Resources;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Resources;
 

@@ -3,11 +3,10 @@ using System.Net.Sockets;
 using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 using Ha.Agent.Resources;
-using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Resources;
+using Ha.Core.Driver;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Resources;
 

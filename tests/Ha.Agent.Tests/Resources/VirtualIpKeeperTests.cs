@@ -1,11 +1,10 @@
 using System.Text.RegularExpressions;
 using Ha.Agent.Netlink;
-using Ha.Agent.Resources;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Resources;
+using Ha.Core.Driver;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Resources;
 

@@ -1,11 +1,10 @@
-using System.Net;
 using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Vips;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Resources;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Resources;
 

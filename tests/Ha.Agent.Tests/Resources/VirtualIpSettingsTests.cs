@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
 using Ha.Agent.Vips;
-using Ha.Core.Resources;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Resources;
 

@@ -4,8 +4,8 @@ using Ha.Agent.Netlink;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Vips;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Resources;
+using Ha.Core.Driver;
+using Ha.Core.Model;
 using Xunit.Abstractions;
 
 namespace Ha.Agent.Tests.Resources;

@@ -4,8 +4,8 @@ using Ha.Agent.Programs;
 using Ha.Agent.Respawn;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
+using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
-using Ha.Core.HeartbeatFiles;
 
 namespace Ha.Agent.Tests.Respawn;
 

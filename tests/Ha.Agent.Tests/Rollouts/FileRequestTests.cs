@@ -5,8 +5,7 @@ using Ha.Agent.Files;
 using Ha.Agent.Rollouts;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Tests.Rollouts;
 

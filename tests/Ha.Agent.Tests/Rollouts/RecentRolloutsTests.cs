@@ -1,5 +1,5 @@
 using Ha.Agent.Rollouts;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests.Rollouts;

@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 using System.Text;
 using Ha.Agent.Files;
 using Ha.Agent.Rollouts;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
+using Ha.Core.Driver;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Rollouts;
 

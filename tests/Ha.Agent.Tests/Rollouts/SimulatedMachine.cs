@@ -1,6 +1,6 @@
 using Ha.Agent.Files;
 using Ha.Agent.Rollouts;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Rollouts;
 

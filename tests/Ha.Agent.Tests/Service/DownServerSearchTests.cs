@@ -1,7 +1,7 @@
 using Ha.Agent.Service;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 using static Ha.Agent.Tests.Service.HaproxySamples;
 
 namespace Ha.Agent.Tests.Service;

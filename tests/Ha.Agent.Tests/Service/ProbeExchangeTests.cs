@@ -1,6 +1,5 @@
 using Ha.Agent.Service;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
 using static Ha.Agent.Tests.Service.ProbedCluster;
 
 namespace Ha.Agent.Tests.Service;

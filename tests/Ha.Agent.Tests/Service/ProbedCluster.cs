@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text;
 using Ha.Agent.Service;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
-using Ha.Core.Health;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Service;
 

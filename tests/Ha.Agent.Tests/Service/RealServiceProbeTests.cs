@@ -3,9 +3,9 @@ using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Service;
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Transport;
+using Ha.Core.Driver;
 using static Ha.Agent.Tests.Service.ProbedCluster;
 
 namespace Ha.Agent.Tests.Service;

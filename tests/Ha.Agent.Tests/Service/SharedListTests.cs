@@ -1,6 +1,6 @@
 using Ha.Agent.Service;
 using Ha.Core.Contracts;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Service;
 

@@ -6,9 +6,9 @@ using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Resources;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Setup;
 

@@ -5,12 +5,11 @@ using Ha.Agent.Commands.Setup;
 using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.Tests.Hosts;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Health;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Model;
 using Ha.Core.Policy.Model;
-using Ha.Core.Resources;
 
 namespace Ha.Agent.Tests.Setup;
 

@@ -3,9 +3,9 @@ using Ha.Agent.Commands.Setup;
 using Ha.Agent.Configuration;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Health;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Setup;
 

@@ -1,15 +1,13 @@
-using System.Collections.Immutable;
-using System.Text;
 using Ha.Agent.Configuration;
 using Ha.Agent.State;
 using Ha.Agent.Tests.Configuration;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Validation;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.State;
 

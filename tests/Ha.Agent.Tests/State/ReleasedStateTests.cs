@@ -3,8 +3,8 @@ using Ha.Agent.Hosting;
 using Ha.Agent.Journal;
 using Ha.Agent.State;
 using Ha.Agent.Tests.Hosts;
+using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
-using Ha.Core.HeartbeatFiles;
 
 namespace Ha.Agent.Tests.State;
 

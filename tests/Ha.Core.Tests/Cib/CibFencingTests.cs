@@ -1,5 +1,5 @@
-using Ha.Core.Cib.Import;
-using Ha.Core.Resources;
+using Ha.Core.Compatibility.Pacemaker.Import;
+using Ha.Core.Model;
 
 namespace Ha.Core.Tests.Cib;
 

@@ -1,5 +1,5 @@
-using Ha.Core.Cib;
-using Ha.Core.Cib.Import;
+using Ha.Core.Compatibility.Pacemaker;
+using Ha.Core.Compatibility.Pacemaker.Import;
 using Ha.Tests;
 
 namespace Ha.Core.Tests.Cib;

@@ -1,8 +1,8 @@
-using Ha.Core.Cib;
-using Ha.Core.Cib.Import;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Compatibility.Pacemaker;
+using Ha.Core.Compatibility.Pacemaker.Import;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Policy;
 using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Working;

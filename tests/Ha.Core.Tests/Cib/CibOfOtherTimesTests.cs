@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using Ha.Core.Cib.Import;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Compatibility.Pacemaker.Import;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Core.Tests.Cib;
 

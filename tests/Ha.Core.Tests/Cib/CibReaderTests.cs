@@ -1,4 +1,4 @@
-using Ha.Core.Cib;
+using Ha.Core.Compatibility.Pacemaker;
 using Ha.Core.Policy;
 using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;

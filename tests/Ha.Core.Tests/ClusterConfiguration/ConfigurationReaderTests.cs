@@ -1,11 +1,9 @@
 using System.Text;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Findings;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
-using Ha.Core.Text;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.ClusterConfiguration;
 

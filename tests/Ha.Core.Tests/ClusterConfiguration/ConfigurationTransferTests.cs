@@ -1,8 +1,7 @@
 using System.Text;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Time;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.ClusterConfiguration;
 

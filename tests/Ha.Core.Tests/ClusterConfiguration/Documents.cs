@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Text;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Findings;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Versions;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.ClusterConfiguration;
 

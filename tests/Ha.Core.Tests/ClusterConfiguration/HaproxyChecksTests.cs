@@ -1,4 +1,4 @@
-using Ha.Core.Resources;
+using Ha.Core.Model;
 
 namespace Ha.Core.Tests.ClusterConfiguration;
 

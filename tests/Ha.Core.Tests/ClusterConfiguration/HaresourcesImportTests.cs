@@ -1,14 +1,14 @@
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model;
 using Ha.Core.Policy;
 using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Working;
-using Ha.Core.Resources;
+using Ha.Core.Primitives;
 using Ha.Core.Tests.HeartbeatFiles;
 
 namespace Ha.Core.Tests.ClusterConfiguration;

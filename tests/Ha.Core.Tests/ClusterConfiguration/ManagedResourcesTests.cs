@@ -1,6 +1,6 @@
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Resources;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model;
 using Ha.Core.Tests.Engine;
 
 namespace Ha.Core.Tests.ClusterConfiguration;

@@ -1,6 +1,6 @@
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Findings;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Primitives;
 using Ha.Core.Tests.Engine;
 
 namespace Ha.Core.Tests.ClusterConfiguration;

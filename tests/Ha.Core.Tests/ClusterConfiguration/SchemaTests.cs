@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Core.Tests.ClusterConfiguration;
 

@@ -1,6 +1,6 @@
 using System.Text;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Findings;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.ClusterConfiguration;
 

@@ -1,6 +1,6 @@
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
+using Ha.Core.Primitives;
 using Ha.Core.Tests.Engine;
-using Ha.Core.Time;
 
 namespace Ha.Core.Tests.Connectivity;
 

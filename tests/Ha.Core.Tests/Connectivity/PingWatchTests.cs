@@ -1,8 +1,7 @@
-using Ha.Core.Connectivity;
 using Ha.Core.Contracts;
-using Ha.Core.Fencing;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
+using Ha.Core.Driver;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Primitives;
 using Ha.Tests;
 
 namespace Ha.Core.Tests.Connectivity;

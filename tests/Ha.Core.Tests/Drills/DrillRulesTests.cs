@@ -1,6 +1,6 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Drills;
+using Ha.Core.Monitoring.Drills;
 using Ha.Core.Tests.Verdict;
 
 namespace Ha.Core.Tests.Drills;

@@ -1,6 +1,6 @@
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 using Ha.Core.Tests.ClusterConfiguration;
 
@@ -115,7 +115,7 @@ public sealed class AddressScenarios
         return cluster;
     }
 
-    private static List<(Core.Time.MonotonicTime At, string Resource)> Operations(ScenarioNode node, string kind) =>
+    private static List<(Core.Primitives.MonotonicTime At, string Resource)> Operations(ScenarioNode node, string kind) =>
     [
         .. node.Operations.Where(one => one.Text.StartsWith(kind + " ", StringComparison.Ordinal))
             .Select(one => (one.At, one.Text[(kind.Length + 1)..])),

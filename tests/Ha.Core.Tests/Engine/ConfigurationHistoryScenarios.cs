@@ -1,4 +1,4 @@
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 using static Ha.Core.Tests.Engine.ConfiguredCluster;
 

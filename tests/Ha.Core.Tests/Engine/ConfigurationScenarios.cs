@@ -1,6 +1,6 @@
 using System.Text;
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 using static Ha.Core.Tests.Engine.ConfiguredCluster;
 

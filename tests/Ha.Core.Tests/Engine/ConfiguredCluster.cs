@@ -1,5 +1,5 @@
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 
 namespace Ha.Core.Tests.Engine;

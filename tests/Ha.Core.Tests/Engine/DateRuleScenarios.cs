@@ -1,4 +1,4 @@
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 

@@ -1,5 +1,5 @@
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Policy.Model;
 using static Ha.Core.Tests.Engine.HaproxyCluster;

@@ -1,7 +1,7 @@
 using System.Buffers.Text;
 using System.IO.Compression;
 using System.Text;
-using Ha.Core.Heartbeat;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.Engine;
 

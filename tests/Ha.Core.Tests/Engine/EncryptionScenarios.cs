@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Text;
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
-using Ha.Core.Heartbeat;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.Engine;
 

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 using static Ha.Core.Tests.Engine.ScenarioCluster;
 
 namespace Ha.Core.Tests.Engine;

@@ -1,6 +1,6 @@
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 
 namespace Ha.Core.Tests.Engine;

@@ -1,8 +1,6 @@
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
-using Ha.Core.Resources;
 using Ha.Core.Tests.ClusterConfiguration;
 
 namespace Ha.Core.Tests.Engine;

@@ -1,6 +1,6 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 using static Ha.Core.Tests.Engine.HaproxyCluster;
 
 namespace Ha.Core.Tests.Engine;

@@ -1,5 +1,5 @@
 using Ha.Core.Contracts;
-using Ha.Core.Heartbeat;
+using Ha.Core.Protocol.Packets;
 using static Ha.Core.Tests.Engine.HaproxyCluster;
 
 namespace Ha.Core.Tests.Engine;

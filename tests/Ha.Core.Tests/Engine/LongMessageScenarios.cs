@@ -1,12 +1,12 @@
 using System.Collections.Immutable;
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
+using Ha.Core.Driver;
 using Ha.Core.Engine.State;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Messages;
+using Ha.Core.Protocol;
 
 namespace Ha.Core.Tests.Engine;
 

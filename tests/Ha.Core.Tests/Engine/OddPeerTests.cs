@@ -1,7 +1,6 @@
-using Ha.Core.Effects;
+using Ha.Core.Driver;
 using Ha.Core.Engine;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.Engine;
 

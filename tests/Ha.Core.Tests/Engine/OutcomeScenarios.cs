@@ -1,11 +1,12 @@
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Health;
 using Ha.Core.Policy.Model;
-using Ha.Core.Verdict;
-using static System.StringComparison;
+using Ha.Core.Primitives;
 using static Ha.Core.Tests.Engine.HaproxyCluster;
+using static System.StringComparison;
 
 namespace Ha.Core.Tests.Engine;
 
@@ -223,7 +224,7 @@ public sealed class OutcomeScenarios
     // The cluster has a deadtime of 0.4 s and the default lease of 3 s.
     [Fact]
     public void DeadtimeBreaksTheLeaseRule_TheGuaranteeStatesTheOverlap() => Assert.Contains(
-        Text.TimeText.Exact(TimeSpan.FromMilliseconds(3600)), Warm()["s1"].Snapshot.Promise, StringComparison.Ordinal);
+        TimeText.Exact(TimeSpan.FromMilliseconds(3600)), Warm()["s1"].Snapshot.Promise, StringComparison.Ordinal);
 
     private static ScenarioCluster WarmWithFailureOnS2()
     {

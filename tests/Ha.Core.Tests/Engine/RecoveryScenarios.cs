@@ -1,7 +1,7 @@
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 using static Ha.Core.Tests.Engine.HaproxyCluster;
 using static Ha.Core.Tests.Engine.ServingPair;

@@ -1,7 +1,7 @@
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
 using Ha.Core.Engine.Configuration;
-using Ha.Core.Health;
+using Ha.Core.Model;
 
 namespace Ha.Core.Tests.Engine;
 

@@ -1,5 +1,6 @@
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 using static Ha.Core.Tests.Engine.HaproxyCluster;
 
 namespace Ha.Core.Tests.Engine;
@@ -91,7 +92,7 @@ public sealed class ReplacementScenarios
         }
         """;
 
-    private Time.MonotonicTime First(string node, string operation) =>
+    private MonotonicTime First(string node, string operation) =>
         cluster[node].Operations.First(done => done.Text == operation).At;
 
     private void AssertServedBy(string node)

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Ha.Core.Contracts;
-using Ha.Core.Messages;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol;
 
 namespace Ha.Core.Tests.Engine;
 
@@ -72,7 +72,7 @@ public sealed class ReportChangesTests
                     Id = id, State = ResourceState.Started, ActiveForMs = Age(), WaitsFor = Rarely() ? "a name" : "",
                     History = [new(OperationKind.Start, 0, OperationOutcome.Succeeded, Age(), "", Rarely())],
                 })],
-            Mappings = [.. Some().Select(id => new Core.Resources.AddressMapping(id, "", Rarely()))],
+            Mappings = [.. Some().Select(id => new Core.Model.AddressMapping(id, "", Rarely()))],
             Placements = Rarely() ? null
                 : [.. Some().Select(id => new GroupPlacement(id, [Rarely() ? "s1" : "s2"], false, $"{Rarely()}"))],
             Transition = Rarely() ? null : new(transition, $"why {transition}", [.. Some().Select(id =>

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
+using Ha.Core.Model.Safety;
 using Ha.Core.Policy.Model;
-using Ha.Core.Safety;
 using static Ha.Core.Tests.Engine.ScenarioCluster;
 
 namespace Ha.Core.Tests.Engine;

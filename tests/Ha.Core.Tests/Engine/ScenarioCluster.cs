@@ -1,14 +1,13 @@
 using System.Collections.Immutable;
 using System.Text;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Inputs;
-using Ha.Core.Resources;
-using Ha.Core.Time;
+using Ha.Core.Driver;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.Engine;
 

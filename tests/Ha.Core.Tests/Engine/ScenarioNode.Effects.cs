@@ -1,7 +1,5 @@
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 
 namespace Ha.Core.Tests.Engine;
 

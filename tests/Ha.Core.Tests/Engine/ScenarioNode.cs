@@ -1,15 +1,13 @@
 using System.Collections.Immutable;
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
+using Ha.Core.Driver;
 using Ha.Core.Engine;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
-using Ha.Core.Jitter;
-using Ha.Core.Resources;
-using Ha.Core.Time;
+using Ha.Core.Model;
+using Ha.Core.Monitoring.Jitter;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.Engine;
 

@@ -1,6 +1,6 @@
 using Ha.Core.Contracts;
-using Ha.Core.Heartbeat;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.Engine;
 

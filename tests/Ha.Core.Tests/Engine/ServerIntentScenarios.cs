@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Transitions;
+using Ha.Core.Primitives;
 using static Ha.Core.Tests.Engine.HaproxyCluster;
 
 namespace Ha.Core.Tests.Engine;
@@ -193,7 +193,7 @@ public sealed class ServerIntentScenarios
     }
 
     private static bool HasIntents(
-        (Time.MonotonicTime At, string Resource, ImmutableArray<ServerIntent> Intents) one) =>
+        (MonotonicTime At, string Resource, ImmutableArray<ServerIntent> Intents) one) =>
         one.Resource == Haproxy && one.Intents.Length > 0;
 
     private static ResourceSnapshot Resource(ClusterSnapshot snapshot) =>

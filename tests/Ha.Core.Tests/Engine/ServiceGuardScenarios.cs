@@ -1,6 +1,4 @@
 using Ha.Core.Contracts;
-using Ha.Core.Engine;
-using Ha.Core.Resources;
 
 namespace Ha.Core.Tests.Engine;
 

@@ -1,6 +1,6 @@
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
+using Ha.Core.Driver;
 using static Ha.Core.Tests.Engine.ScenarioCluster;
 
 namespace Ha.Core.Tests.Engine;

@@ -1,5 +1,5 @@
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Inputs;
+using Ha.Core.Configuration;
+using Ha.Core.Driver;
 using static Ha.Core.Tests.Engine.ServingPair;
 using static Ha.Core.Tests.Engine.ScenarioCluster;
 

@@ -1,8 +1,7 @@
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
+using Ha.Core.Driver;
 using Ha.Core.Engine;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 using Ha.Tests;
 
 namespace Ha.Core.Tests.Engine;

@@ -1,12 +1,12 @@
 using System.Collections.Immutable;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
-using Ha.Core.Heartbeat;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 using Ha.Core.Tests.ClusterConfiguration;
-using Ha.Core.Time;
 using static Ha.Core.Tests.Engine.HaproxyCluster;
 
 namespace Ha.Core.Tests.Engine;

@@ -1,5 +1,5 @@
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
 using static Ha.Core.Catalog.NodeReasonKind;
 using static Ha.Core.Catalog.PlacementMessages;

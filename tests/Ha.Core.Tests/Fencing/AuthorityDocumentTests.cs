@@ -1,6 +1,6 @@
 using System.Globalization;
-using Ha.Core.Fencing;
-using Ha.Core.Safety;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Model.Safety;
 using Xunit.Abstractions;
 
 namespace Ha.Core.Tests.Fencing;

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Fencing;
-using Ha.Core.Safety;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Model.Safety;
 using Ha.Core.Tests.Connectivity;
 using Ha.Core.Tests.Engine;
 using static Ha.Core.Tests.Engine.ScenarioCluster;

@@ -1,5 +1,5 @@
 using Ha.Core.Catalog;
-using Ha.Core.Fencing;
+using Ha.Core.Engine.Fencing;
 using Ha.Tests;
 using Xunit.Abstractions;
 

@@ -1,8 +1,8 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Fencing;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Model.Safety;
 using Ha.Core.Policy.Model;
-using Ha.Core.Safety;
 using static Ha.Core.Tests.Fencing.FenceScenario;
 
 namespace Ha.Core.Tests.Fencing;

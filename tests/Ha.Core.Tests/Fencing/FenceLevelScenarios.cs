@@ -1,7 +1,7 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Fencing;
-using Ha.Core.Safety;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Model.Safety;
 using static Ha.Core.Tests.Fencing.FenceScenario;
 
 namespace Ha.Core.Tests.Fencing;

@@ -1,11 +1,10 @@
 using System.Collections.Immutable;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Fencing;
-using Ha.Core.Inputs;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Driver;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Model.Safety;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.Fencing;
 

@@ -1,4 +1,4 @@
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 using static Ha.Core.Tests.Fencing.FenceScenario;
 
 namespace Ha.Core.Tests.Fencing;

@@ -1,10 +1,9 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Fencing;
-using Ha.Core.Inputs;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Driver;
+using Ha.Core.Engine.Fencing;
+using Ha.Core.Model.Safety;
+using Ha.Core.Primitives;
 using Ha.Tests;
 using static Ha.Core.Tests.Fencing.FenceScenario;
 

@@ -1,8 +1,6 @@
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Fencing;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Model.Safety;
+using Ha.Core.Primitives;
 using static Ha.Core.Tests.Fencing.FenceScenario;
 
 namespace Ha.Core.Tests.Fencing;

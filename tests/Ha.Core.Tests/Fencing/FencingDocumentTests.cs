@@ -1,5 +1,5 @@
 using System.Text;
-using Ha.Core.ClusterConfiguration.Reading;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Core.Tests.Fencing;
 

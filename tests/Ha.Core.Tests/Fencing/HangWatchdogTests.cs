@@ -1,4 +1,4 @@
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Tests.Fencing;
 

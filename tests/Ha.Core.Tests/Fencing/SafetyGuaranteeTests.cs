@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using Ha.Core.Model.Safety;
 using Ha.Core.Policy.Model;
-using Ha.Core.Safety;
 using static Ha.Core.Catalog.GuaranteeMessages;
 using static Ha.Core.Tests.Fencing.FenceScenario;
 

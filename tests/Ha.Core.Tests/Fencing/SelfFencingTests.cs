@@ -1,5 +1,5 @@
 using Ha.Core.Catalog;
-using Ha.Core.Safety;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Tests.Fencing;
 

@@ -1,4 +1,4 @@
-using Ha.Core.Fencing;
+using Ha.Core.Engine.Fencing;
 using Xunit.Abstractions;
 using static Ha.Core.Tests.Fencing.AuthorityTableTests;
 

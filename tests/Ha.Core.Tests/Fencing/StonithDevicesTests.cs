@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Resources;
-using Ha.Core.Safety;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Tests.Fencing;
 

@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Versions;
-using Ha.Core.Findings;
-using Ha.Core.Health;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Versions;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 using Ha.Core.Tests.ClusterConfiguration;
 
 namespace Ha.Core.Tests.Health;

@@ -1,7 +1,7 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Health;
-using Ha.Core.Time;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.Health;
 

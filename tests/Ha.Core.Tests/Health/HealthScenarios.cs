@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Health;
+using Ha.Core.Driver;
+using Ha.Core.Model;
 using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 using Ha.Core.Tests.Engine;

@@ -1,10 +1,10 @@
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
-using Ha.Core.Health;
+using Ha.Core.Model;
+using Ha.Core.Monitoring.Health;
 using Ha.Core.Tests.ClusterConfiguration;
 using Ha.Core.Tests.Engine;
-using Ha.Core.Verdict;
 
 namespace Ha.Core.Tests.Health;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using Ha.Core.Catalog;
-using Ha.Core.Heartbeat;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.Heartbeat;
 

@@ -1,6 +1,6 @@
 using System.Text;
-using Ha.Core.Heartbeat;
-using Ha.Core.Messages;
+using Ha.Core.Protocol;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.Heartbeat;
 

@@ -1,5 +1,5 @@
-using Ha.Core.Heartbeat;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.Heartbeat;
 

@@ -1,6 +1,6 @@
 using System.Text;
-using Ha.Core.Heartbeat;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 using Ha.Tests;
 
 namespace Ha.Core.Tests.Heartbeat;

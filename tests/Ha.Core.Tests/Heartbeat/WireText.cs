@@ -1,5 +1,5 @@
 using System.Text;
-using Ha.Core.Heartbeat;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.Heartbeat;
 

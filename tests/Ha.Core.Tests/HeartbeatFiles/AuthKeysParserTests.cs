@@ -1,6 +1,6 @@
-using Ha.Core.Findings;
-using Ha.Core.Heartbeat;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.HeartbeatFiles;
 

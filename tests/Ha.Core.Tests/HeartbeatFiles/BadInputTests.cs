@@ -1,5 +1,4 @@
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.HeartbeatFiles;
 

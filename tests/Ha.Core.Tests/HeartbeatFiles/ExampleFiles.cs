@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.HeartbeatFiles;
 

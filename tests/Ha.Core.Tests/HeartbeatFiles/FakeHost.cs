@@ -1,4 +1,4 @@
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Core.Tests.HeartbeatFiles;
 

@@ -1,5 +1,4 @@
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Primitives;
 using static Ha.Core.Tests.HeartbeatFiles.FoundFiles;
 
 namespace Ha.Core.Tests.HeartbeatFiles;

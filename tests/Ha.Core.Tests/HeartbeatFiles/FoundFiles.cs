@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.HeartbeatFiles;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Resources;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.HeartbeatFiles;
 

@@ -1,7 +1,6 @@
 using System.Text;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Time;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Primitives;
 using Ha.Tests;
 
 namespace Ha.Core.Tests.HeartbeatFiles;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Findings;
-using Ha.Core.Heartbeat;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Resources;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.HeartbeatFiles;
 

@@ -1,9 +1,8 @@
 using System.Text;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Reading;
-using Ha.Core.Findings;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Text;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Primitives;
 using static Ha.Core.Tests.HeartbeatFiles.FoundFiles;
 
 namespace Ha.Core.Tests.HeartbeatFiles;

@@ -1,6 +1,6 @@
-using Ha.Core.HeartbeatPeer;
-using static Ha.Core.HeartbeatPeer.HeldSets;
-using static Ha.Core.HeartbeatPeer.ResourceMessageKind;
+using Ha.Core.Compatibility.HeartbeatPeer;
+using static Ha.Core.Compatibility.HeartbeatPeer.HeldSets;
+using static Ha.Core.Compatibility.HeartbeatPeer.ResourceMessageKind;
 
 namespace Ha.Core.Tests.HeartbeatPeer;
 

@@ -1,7 +1,7 @@
 using Ha.Core.Catalog;
-using Ha.Core.HeartbeatPeer;
-using static Ha.Core.HeartbeatPeer.HeldSets;
-using static Ha.Core.HeartbeatPeer.ResourceMessageKind;
+using Ha.Core.Compatibility.HeartbeatPeer;
+using static Ha.Core.Compatibility.HeartbeatPeer.HeldSets;
+using static Ha.Core.Compatibility.HeartbeatPeer.ResourceMessageKind;
 
 namespace Ha.Core.Tests.HeartbeatPeer;
 

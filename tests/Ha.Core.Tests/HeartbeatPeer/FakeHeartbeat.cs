@@ -1,7 +1,6 @@
-using Ha.Core.Heartbeat;
-using Ha.Core.HeartbeatPeer;
+using Ha.Core.Compatibility.HeartbeatPeer;
+using Ha.Core.Protocol.Packets;
 using Ha.Core.Tests.Engine;
-using Ha.Core.Time;
 
 namespace Ha.Core.Tests.HeartbeatPeer;
 

@@ -1,11 +1,10 @@
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Compatibility.HeartbeatPeer;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
-using Ha.Core.HeartbeatPeer;
-using Ha.Core.Resources;
 using Ha.Core.Tests.Engine;
-using static Ha.Core.HeartbeatPeer.HeldSets;
-using static Ha.Core.HeartbeatPeer.ResourceMessageKind;
+using static Ha.Core.Compatibility.HeartbeatPeer.HeldSets;
+using static Ha.Core.Compatibility.HeartbeatPeer.ResourceMessageKind;
 using static Ha.Core.Tests.Engine.ScenarioCluster;
 
 namespace Ha.Core.Tests.HeartbeatPeer;

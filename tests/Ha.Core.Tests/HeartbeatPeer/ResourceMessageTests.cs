@@ -1,5 +1,5 @@
-using Ha.Core.Heartbeat;
-using Ha.Core.HeartbeatPeer;
+using Ha.Core.Compatibility.HeartbeatPeer;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.HeartbeatPeer;
 

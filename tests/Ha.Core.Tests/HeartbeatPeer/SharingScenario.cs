@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Ha.Core.Catalog;
-using Ha.Core.HeartbeatPeer;
-using Ha.Core.Time;
+using Ha.Core.Compatibility.HeartbeatPeer;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.HeartbeatPeer;
 

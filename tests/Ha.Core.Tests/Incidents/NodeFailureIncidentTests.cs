@@ -1,6 +1,5 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Tests.Engine;
 using Ha.Tests;
 
 namespace Ha.Core.Tests.Incidents;

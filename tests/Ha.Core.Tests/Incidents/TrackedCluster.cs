@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Ha.Core.Contracts;
-using Ha.Core.Incidents;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
+using Ha.Core.Monitoring.Incidents;
 using Ha.Core.Tests.Engine;
 
 namespace Ha.Core.Tests.Incidents;

@@ -1,5 +1,5 @@
 using Ha.Core.Contracts;
-using Ha.Core.Jitter;
+using Ha.Core.Monitoring.Jitter;
 
 namespace Ha.Core.Tests.Jitter;
 

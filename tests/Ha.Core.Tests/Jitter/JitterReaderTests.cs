@@ -1,8 +1,8 @@
 using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Jitter;
+using Ha.Core.Driver;
+using Ha.Core.Monitoring.Jitter;
+using Ha.Core.Primitives;
 using Ha.Core.Tests.Engine;
-using Ha.Core.Time;
 using Ha.Tests;
 
 namespace Ha.Core.Tests.Jitter;

@@ -1,7 +1,7 @@
 using Ha.Core.Contracts;
-using Ha.Core.Jitter;
+using Ha.Core.Monitoring.Jitter;
+using Ha.Core.Primitives;
 using Ha.Core.Tests.Engine;
-using Ha.Core.Time;
 
 namespace Ha.Core.Tests.Jitter;
 

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Ha.Core.Catalog;
-using Ha.Core.Membership;
+using Ha.Core.Model;
+using Ha.Core.Model.Safety;
 using Ha.Core.Policy.Model;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 using Ha.Tests;
 
 namespace Ha.Core.Tests.Membership;

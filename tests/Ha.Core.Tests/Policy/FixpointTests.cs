@@ -1,4 +1,4 @@
-using Ha.Core.Cib;
+using Ha.Core.Compatibility.Pacemaker;
 using Ha.Core.Policy;
 using Ha.Core.Tests.Policy.Random;
 using static Ha.Core.Tests.Policy.SmallCluster;

@@ -1,5 +1,4 @@
 using Ha.Core.Catalog;
-using Ha.Core.Policy;
 using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 using static Ha.Core.Tests.Policy.SmallCluster;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Ha.Core.Findings;
-using Ha.Core.Resources;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.Resources;
 

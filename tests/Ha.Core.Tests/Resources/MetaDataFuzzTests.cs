@@ -1,4 +1,4 @@
-using Ha.Core.Resources;
+using Ha.Core.Model;
 using Ha.Tests;
 
 namespace Ha.Core.Tests.Resources;

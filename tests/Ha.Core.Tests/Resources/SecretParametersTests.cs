@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Ha.Core.Resources;
+using Ha.Core.Model;
 
 namespace Ha.Core.Tests.Resources;
 

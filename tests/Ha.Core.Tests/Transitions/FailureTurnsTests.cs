@@ -1,9 +1,8 @@
 using System.Collections.Immutable;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Resources;
+using Ha.Core.Scheduling;
 using Ha.Core.Tests.ClusterConfiguration;
-using Ha.Core.Transitions;
 
 namespace Ha.Core.Tests.Transitions;
 

@@ -1,5 +1,5 @@
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
 using Ha.Core.Tests.Engine;
 using static Ha.Core.Tests.Engine.ServingPair;

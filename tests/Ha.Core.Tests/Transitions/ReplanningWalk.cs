@@ -1,9 +1,9 @@
 using System.Diagnostics;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
+using Ha.Core.Scheduling;
 using Ha.Core.Tests.ClusterConfiguration;
-using Ha.Core.Time;
-using Ha.Core.Transitions;
 
 namespace Ha.Core.Tests.Transitions;
 

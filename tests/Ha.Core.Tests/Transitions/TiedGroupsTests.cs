@@ -1,10 +1,9 @@
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
 using Ha.Core.Policy.Model;
-using Ha.Core.Resources;
+using Ha.Core.Scheduling;
 using Ha.Core.Tests.ClusterConfiguration;
-using Ha.Core.Transitions;
 
 namespace Ha.Core.Tests.Transitions;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Ha.Core.Contracts;
-using Ha.Core.Time;
-using Ha.Core.Transitions;
+using Ha.Core.Primitives;
+using Ha.Core.Scheduling;
 
 namespace Ha.Core.Tests.Transitions;
 

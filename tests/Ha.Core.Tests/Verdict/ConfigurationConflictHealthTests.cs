@@ -1,6 +1,6 @@
 using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Health;
 using Ha.Core.Tests.Engine;
-using Ha.Core.Verdict;
 using static Ha.Core.Catalog.ClusterHealthMessages;
 using static Ha.Core.Catalog.RemedyMessages;
 using static Ha.Core.Tests.Engine.ConfiguredCluster;

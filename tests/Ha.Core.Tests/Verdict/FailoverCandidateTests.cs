@@ -1,6 +1,6 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 using static Ha.Core.Catalog.ClusterHealthMessages;
 using static Ha.Core.Catalog.FailoverCandidateMessages;
 using static Ha.Core.Tests.Verdict.ExampleSnapshot;

@@ -1,5 +1,5 @@
 using Ha.Core.Contracts;
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 using static Ha.Core.Catalog.ClusterHealthMessages;
 using static Ha.Core.Catalog.RemedyMessages;
 using static Ha.Core.Tests.Verdict.ExampleSnapshot;

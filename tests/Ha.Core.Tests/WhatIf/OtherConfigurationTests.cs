@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
+using Ha.Core.Scheduling.WhatIf;
 using Ha.Core.Tests.ClusterConfiguration;
-using Ha.Core.WhatIf;
 
 namespace Ha.Core.Tests.WhatIf;
 

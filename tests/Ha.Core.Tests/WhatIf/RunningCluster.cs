@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
-using System.Text;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.HeartbeatFiles;
-using Ha.Core.Resources;
-using Ha.Core.WhatIf;
+using Ha.Core.Model;
+using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Core.Tests.WhatIf;
 

@@ -1,12 +1,11 @@
-using System.Text;
 using System.Text.Json;
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.HeartbeatFiles;
+using Ha.Core.Scheduling;
+using Ha.Core.Scheduling.WhatIf;
 using Ha.Core.Tests.ClusterConfiguration;
-using Ha.Core.Transitions;
-using Ha.Core.WhatIf;
 
 namespace Ha.Core.Tests.WhatIf;
 
@@ -195,7 +194,7 @@ public sealed class SimulatedWalkTests
     [Fact]
     public void OtherConfiguration_WithoutTheGroup_StopsIt()
     {
-        var nothing = HaresourcesImport.Configure([], ["s1", "s2"], Core.ClusterConfiguration.AutoFailback.On);
+        var nothing = HaresourcesImport.Configure([], ["s1", "s2"], Core.Configuration.AutoFailback.On);
 
         var walk = SimulatedWalk.Run(nothing, two.State, two.State);
 

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Ha.Core.Contracts;
-using Ha.Lab;
 using Ha.Lab.Clusters;
 using Xunit.Abstractions;
 

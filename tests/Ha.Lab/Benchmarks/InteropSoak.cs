@@ -1,6 +1,5 @@
 using Ha.Core.Contracts;
 using Ha.Lab.Clusters;
-using Ha.Lab.Hosts;
 
 namespace Ha.Lab.Benchmarks;
 

@@ -1,4 +1,3 @@
-using Ha.Core.Contracts;
 using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
 

@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using Ha.Lab.Interop;
-using Ha.Lab.Probing;
 using Ha.Lab.Topologies;
 using Ha.Lab.Watching;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Ha.Core.Contracts;
-using Ha.Core.Verdict;
+using Ha.Core.Monitoring.Health;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 using Ha.Lab.Topologies;
 
 namespace Ha.Lab.Troubles;

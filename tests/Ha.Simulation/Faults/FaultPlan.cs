@@ -1,4 +1,4 @@
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 using Ha.Simulation.World;
 
 namespace Ha.Simulation.Faults;

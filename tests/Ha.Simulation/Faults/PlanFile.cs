@@ -1,7 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Ha.Core.Resources;
+using Ha.Core.Model;
 using Ha.Simulation.World;
 
 namespace Ha.Simulation.Faults;

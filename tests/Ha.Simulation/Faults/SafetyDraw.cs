@@ -1,6 +1,6 @@
+using Ha.Core.Model.Safety;
 using Ha.Core.Policy.Model;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 using Ha.Simulation.Oracle;
 using Ha.Simulation.World;
 

@@ -1,5 +1,5 @@
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 using Ha.Simulation.World;
 

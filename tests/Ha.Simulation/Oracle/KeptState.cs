@@ -1,8 +1,8 @@
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.ClusterConfiguration.Versions;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 
 namespace Ha.Simulation.Oracle;
 

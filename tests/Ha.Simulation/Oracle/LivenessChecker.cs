@@ -163,7 +163,7 @@ public sealed class LivenessChecker
         if (checker.Cluster.IsTied(group)) return WhatIsWrongWithTies(group, owner);
         if (profile.Unattended && nodes[owner].Documents.Newest.Intents.Pins.ContainsKey(told.Id)) return null;
         var preferred = profile.Groups[group].PreferredNode;
-        if (profile.AutoFailback == Core.ClusterConfiguration.AutoFailback.Off || preferred == active) return null;
+        if (profile.AutoFailback == Core.Configuration.AutoFailback.Off || preferred == active) return null;
         return $"runs on {active}, though failback is on and {preferred} is online: {told.Reason}";
     }
 

@@ -1,5 +1,5 @@
 using Ha.Core.Contracts;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 using Ha.Simulation.World;
 
 namespace Ha.Simulation.Oracle;

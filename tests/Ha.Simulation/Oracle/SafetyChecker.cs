@@ -1,5 +1,5 @@
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
+using Ha.Core.Driver;
 using Ha.Simulation.World;
 
 namespace Ha.Simulation.Oracle;

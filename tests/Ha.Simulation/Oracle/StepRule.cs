@@ -1,11 +1,10 @@
 using System.Globalization;
 using System.Text;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
+using Ha.Core.Driver;
 using Ha.Core.Engine.Controller;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
+using Ha.Core.Protocol.Packets;
 using Ha.Simulation.World;
 
 namespace Ha.Simulation.Oracle;

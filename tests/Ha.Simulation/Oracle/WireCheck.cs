@@ -1,4 +1,4 @@
-using Ha.Core.Heartbeat;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Simulation.Oracle;
 

@@ -1,4 +1,4 @@
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration.Documents;
 
 namespace Ha.Simulation.World;
 

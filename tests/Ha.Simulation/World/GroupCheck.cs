@@ -1,6 +1,6 @@
-using Ha.Core.ClusterConfiguration.Documents;
-using Ha.Core.Health;
-using Ha.Core.Time;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Simulation.World;
 

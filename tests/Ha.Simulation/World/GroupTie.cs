@@ -1,7 +1,7 @@
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model;
 using Ha.Core.Policy.Model;
-using Ha.Core.Resources;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 
 namespace Ha.Simulation.World;
 

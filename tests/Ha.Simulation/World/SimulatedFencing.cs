@@ -1,6 +1,6 @@
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Time;
+using Ha.Core.Driver;
+using Ha.Core.Primitives;
 using Ha.Simulation.Faults;
 
 namespace Ha.Simulation.World;

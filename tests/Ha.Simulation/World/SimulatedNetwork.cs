@@ -1,5 +1,5 @@
 using System.Buffers.Text;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 using Ha.Simulation.Faults;
 using Ha.Simulation.Oracle;
 

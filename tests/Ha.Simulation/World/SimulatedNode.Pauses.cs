@@ -1,4 +1,4 @@
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
 using Ha.Simulation.Oracle;
 
 namespace Ha.Simulation.World;

@@ -1,9 +1,9 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using Ha.Core.Driver;
 using Ha.Core.Engine;
-using Ha.Core.Inputs;
-using Ha.Core.Resources;
-using Ha.Core.Time;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 using Ha.Simulation.Oracle;
 
 namespace Ha.Simulation.World;

@@ -1,5 +1,5 @@
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Model.Safety;
+using Ha.Core.Primitives;
 
 namespace Ha.Simulation.World;
 

@@ -1,7 +1,7 @@
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.ClusterConfiguration.Documents;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
+using Ha.Core.Driver;
 using Ha.Simulation.Faults;
 using Ha.Simulation.Oracle;
 

@@ -1,6 +1,5 @@
-using Ha.Core.Effects;
-using Ha.Core.Health;
-using Ha.Core.Inputs;
+using Ha.Core.Driver;
+using Ha.Core.Model;
 
 namespace Ha.Simulation.World;
 

@@ -1,8 +1,7 @@
 using System.Diagnostics;
 using Ha.Core.Contracts;
-using Ha.Core.Effects;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
+using Ha.Core.Driver;
+using Ha.Core.Primitives;
 using Ha.Simulation.Oracle;
 
 namespace Ha.Simulation.World;

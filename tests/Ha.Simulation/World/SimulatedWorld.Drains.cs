@@ -1,7 +1,7 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Inputs;
-using Ha.Core.Time;
+using Ha.Core.Driver;
+using Ha.Core.Primitives;
 using Ha.Simulation.Oracle;
 
 namespace Ha.Simulation.World;

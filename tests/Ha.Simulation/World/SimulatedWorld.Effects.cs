@@ -1,4 +1,4 @@
-using Ha.Core.Effects;
+using Ha.Core.Driver;
 
 namespace Ha.Simulation.World;
 

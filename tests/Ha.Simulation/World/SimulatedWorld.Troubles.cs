@@ -1,6 +1,6 @@
 using Ha.Core.Catalog;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Inputs;
+using Ha.Core.Configuration;
+using Ha.Core.Driver;
 using Ha.Simulation.Faults;
 using Ha.Simulation.Oracle;
 

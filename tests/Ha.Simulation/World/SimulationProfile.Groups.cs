@@ -1,6 +1,6 @@
 using System.Globalization;
-using Ha.Core.Resources;
-using Ha.Core.Time;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Simulation.World;
 

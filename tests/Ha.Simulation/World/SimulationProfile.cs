@@ -1,11 +1,11 @@
 using System.Text;
-using Ha.Core.ClusterConfiguration;
-using Ha.Core.Heartbeat;
-using Ha.Core.Inputs;
+using Ha.Core.Configuration;
+using Ha.Core.Driver;
+using Ha.Core.Model;
+using Ha.Core.Model.Safety;
 using Ha.Core.Policy.Model;
-using Ha.Core.Resources;
-using Ha.Core.Safety;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 using Ha.Simulation.Faults;
 using Ha.Simulation.Oracle;
 

@@ -1,4 +1,4 @@
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.Policy.Random;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Ha.Core.Time;
+using Ha.Core.Primitives;
 
 namespace Ha.Core.Tests.Policy.Random;
 

@@ -1,0 +1,79 @@
+using System.Globalization;
+using Ha.Core.Model;
+using static Ha.Core.Primitives.FileFindings;
+
+namespace Ha.Core.Compatibility.HeartbeatFiles;
+
+/// <summary>
+/// Resources that haresources names more than once. Only the first of a line must be the only one of its kind: it names
+/// the group. A service that two groups name is one for each of them; where both are on one node they share it.
+/// </summary>
+internal sealed class RepeatedResources(FileFindings findings)
+{
+    private readonly Dictionary<string, int> firstUse = new(StringComparer.Ordinal);
+    private readonly HashSet<string> ids = new(StringComparer.Ordinal);
+    private int groupLine;
+
+    /// <summary>Judges the next resource.</summary>
+    /// <param name="line">Its line.</param>
+    /// <param name="word">Its word.</param>
+    /// <param name="resource">The resource.</param>
+    /// <param name="isFirst">Whether it is the first one of its group.</param>
+    /// <param name="accepted">The same with an id of its own; null when it is ignored.</param>
+    /// <returns>False when the file cannot be used so, which is reported.</returns>
+    public bool Accept(
+        int line, string word, ResourceDefinition resource, bool isFirst, out ResourceDefinition? accepted)
+    {
+        accepted = null;
+        if (isFirst) groupLine = line;
+        var identity = resource.Vip is { } vip ? IdentityOf(vip) : word;
+        if (firstUse.TryAdd(identity, line))
+        {
+            accepted = resource with { Id = FreeId(resource.Id) };
+            return true;
+        }
+
+        var before = firstUse[identity];
+        if (isFirst || resource.Class == "systemd")
+        {
+            findings.Error(line, word, $"{Quote(identity)} is already used on line {before}",
+                isFirst ? "start each group with a unique resource, ideally its virtual IP, because it names the group"
+                    : "list each unit only once, and put resources that must move together on the same line");
+            return false;
+        }
+
+        if (resource.IsVip || before >= groupLine)
+        {
+            findings.Warning(line, word, $"{Quote(identity)} is already used on line {before} and is ignored here",
+                resource.IsVip ? "list each virtual IP once, because only one node can own it" : "list it only once");
+            return true;
+        }
+
+        findings.Warning(line, word,
+            $"{Quote(identity)} is also used on line {before}, so each group runs its own instance (groups on "
+                + "the same node share one, which stops when the last of them leaves)",
+            "no action is needed, but merge the two lines if the groups must always run together");
+        accepted = resource with { Id = FreeId(resource.Id) };
+        return true;
+    }
+
+    // A link-local address is unique only on its link. One without an interface may be on any link.
+    private string IdentityOf(VirtualIp vip)
+    {
+        if (!vip.Address.StartsWith("fe80:", StringComparison.Ordinal) || firstUse.ContainsKey(vip.Address))
+            return vip.Address;
+        var scoped = $"{vip.Address}%{vip.Interface}";
+        return vip.Interface is not null ? scoped
+            : firstUse.Keys.FirstOrDefault(used => used.StartsWith(scoped, StringComparison.Ordinal)) ?? vip.Address;
+    }
+
+    private string FreeId(string id)
+    {
+        if (ids.Add(id)) return id;
+        for (var number = 2; ; number++)
+        {
+            var free = string.Create(CultureInfo.InvariantCulture, $"{id}-{number}");
+            if (ids.Add(free)) return free;
+        }
+    }
+}

@@ -1,0 +1,72 @@
+namespace Ha.Core.Compatibility.HeartbeatPeer;
+
+// What the peer says it holds, and what nobody does.
+internal sealed partial class ResourceSharing
+{
+    private void HearHolding(in ResourceMessage message)
+    {
+        // What was lost and sent again is older than what is known.
+        if (message.Sequence < reported.NewestFull) return;
+        if (message.IsFull) reported.NewestFull = message.Sequence;
+        reported.HasSpoken = true;
+        if (message.IsShutdown)
+        {
+            // It holds them until it says that all is down.
+            reported.IsLeaving = true;
+            reported.IsStable = false;
+            EndExchange(HandoverMessages.HandoverPeerStopping(peer));
+            return;
+        }
+
+        var sets = message.Sets.FromTheOtherSide();
+        var theirs = message.IsFull || sets == HeldSets.None ? sets : Theirs | sets;
+        if ((Ours & theirs) != HeldSets.None)
+            Note(HandoverMessages.HandoverConflict(peer, Describe(Ours & theirs)));
+        Hold(Ours & ~theirs, theirs);
+        if (message.IsStable is not { } stable) return;
+        var turns = stable && !reported.IsStable;
+        reported.IsStable = stable;
+        reported.IsLeaving = false;
+        if (stable) HearRest();
+        // It has just started as well, and waits for the word that lets it take its own groups.
+        if (turns || (!stable && phase == Phase.Asking)) Say(Statement);
+    }
+
+    // A stable Heartbeat takes nothing more by itself, not even its own groups.
+    private void TakeWhatNobodyHolds()
+    {
+        var missing = HeldSets.All & ~(Ours | Theirs);
+        if (!IsAtRest || !seen.PeerIsActive || !seen.MayTake || missing == HeldSets.None)
+        {
+            missedSince = null;
+            return;
+        }
+
+        missedSince ??= seen.Now;
+        if (seen.Now - missedSince < takeoverDelay) return;
+        Note(HandoverMessages.HandoverOfUnheldGroups(Describe(missing)));
+        isToFailBack |= missing.HasFlag(HeldSets.Foreign);
+        Hold(Ours | missing, Theirs);
+        Say(Statement);
+    }
+
+    // A Heartbeat counts as its own what it only wanted to start. It does not look again, but starts what it is given.
+    private void GiveWhatNobodyServes()
+    {
+        var idle = seen.Unserved & Theirs;
+        if (!MayDecide || !seen.PeerIsActive || !seen.MayTake || idle == HeldSets.None)
+        {
+            unserved = null;
+            return;
+        }
+
+        unserved ??= new Unserved(seen.Now + MaxWait, MaxWait);
+        if (seen.Now < unserved.GiveAt || !(IsByName || IsAtRest)) return;
+        unserved = new Unserved(seen.Now + (2 * unserved.Pause), 2 * unserved.Pause);
+        Note(HandoverMessages.HandoverOfUnservedGroups(peer, Describe(idle)));
+        if (!IsByName) Give(idle, operation: null);
+        else if (idle.HasFlag(HeldSets.Foreign)) named.Requested.UnionWith(seen.TheirGroups);
+    }
+
+    private sealed record Unserved(MonotonicTime GiveAt, TimeSpan Pause);
+}

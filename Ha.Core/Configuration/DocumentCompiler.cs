@@ -1,0 +1,142 @@
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model;
+using Ha.Core.Policy.Model;
+
+namespace Ha.Core.Configuration;
+
+/// <summary>
+/// Turns a checked document into what the engine runs: references resolved, defaults filled in. A document that was
+/// not checked may make it throw.
+/// </summary>
+public static class DocumentCompiler
+{
+    /// <summary>Compiles a document.</summary>
+    /// <param name="document">A document free of errors.</param>
+    /// <param name="nodes">Nodes of ha.cf, in its order.</param>
+    public static ActiveConfiguration Compile(ConfigurationDocument document, ImmutableArray<string> nodes)
+    {
+        var index = new DocumentIndex(document);
+        var units = Units(index);
+        var definitions = document.Resources.ToDictionary(resource => resource.Id,
+            resource => ResourceCompiler.Define(resource, document.OperationDefaults), StringComparer.Ordinal);
+        var options = document.Options ?? new ConfiguredOptions();
+        return new ActiveConfiguration
+        {
+            Version = document.Version,
+            Hash = ConfigurationText.Hash(document),
+            Model = new ClusterModel
+            {
+                Now = default,
+                Options = Options(options, document.Fencing),
+                Nodes = [.. nodes.Select(name => Node(name, document.Nodes))],
+                Resources = [.. units.Select(unit => unit.Model)],
+                Locations = ConstraintCompiler.Locations(document.Locations),
+                Colocations = ConstraintCompiler.Colocations(document.Colocations),
+                Orders = ConstraintCompiler.Orders(document.Orders),
+                ResourceDefaults = ResourceDefaults(options, document.ResourceDefaults),
+                OperationDefaults = ResourceCompiler.OperationDefaults(document.OperationDefaults),
+            },
+            Groups = [.. units.Select(unit => Group(index, unit, definitions, nodes.Length))],
+            Safety = FencingCompiler.Compile(document.Fencing, nodes.Length),
+            Checks = CheckCompiler.Compile(document),
+            HasServices = !document.Services.IsEmpty,
+            Votes = document.Nodes.Any(node => node.Votes is not null)
+                ? [.. nodes.Select(name => document.Nodes.FirstOrDefault(one => one.Name == name)?.Votes ?? 1)] : [],
+            NodesInMaintenance = [.. document.Nodes.Where(node => node.Maintenance == true).Select(node => node.Name)],
+            BatchLimit = options.BatchLimit ?? 30,
+            RecheckInterval = options.RecheckInterval ?? TimeSpan.FromMinutes(15),
+        };
+    }
+
+    private static ResourceGroup Group(
+        DocumentIndex index, Unit unit, Dictionary<string, ResourceDefinition> definitions, int nodes)
+    {
+        var clone = unit.Copies is not { } configured ? null
+            : new CloneNumbers(configured.CloneMax ?? nodes, configured.CloneNodeMax ?? 1,
+                configured.GloballyUnique == true, configured.Interleave == true);
+        var meta = new EffectiveMeta(index, unit.Primitives[0]);
+        return new ResourceGroup
+        {
+            Id = unit.Model.Id,
+            PreferredNode = index.PreferredNode(unit.Model.Id, unit.Primitives[0]),
+            Resources =
+            [
+                .. unit.Primitives.Select(id =>
+                    new EffectiveMeta(index, id).Complete(definitions[id]) with { CloneOf = clone }),
+            ],
+            Stickiness = meta.Stickiness,
+            KeepsOne = meta.KeepsOne,
+            IsDisabled = unit.Primitives.Any(id => new EffectiveMeta(index, id).IsDisabled),
+            IsClone = unit.Model.Kind == ResourceKind.Clone,
+        };
+    }
+
+    // A unit stands where its first resource stands.
+    private static List<Unit> Units(DocumentIndex index)
+    {
+        var document = index.Document;
+        var models = document.Resources.ToDictionary(
+            resource => resource.Id, resource => ResourceCompiler.Model(resource), StringComparer.Ordinal);
+        var units = new List<Unit>();
+        foreach (var resource in document.Resources)
+        {
+            var group = index.GroupOf(resource.Id);
+            if (group is not null && group.Members[0] != resource.Id) continue;
+            var unit = group is null ? new Unit(models[resource.Id], [resource.Id], null) : new Unit(new ResourceModel
+            {
+                Id = group.Id, Kind = ResourceKind.Group, Meta = ResourceCompiler.Meta(group.Meta),
+                Members = [.. group.Members.Select(member => models[member])],
+            }, group.Members, null);
+            units.Add(index.CloneOf(unit.Model.Id) is not { } clone ? unit : new Unit(new ResourceModel
+            {
+                Id = clone.Id, Kind = ResourceKind.Clone, Meta = ResourceCompiler.Meta(clone), Members = [unit.Model],
+            }, unit.Primitives, clone));
+        }
+
+        return units;
+    }
+
+    private static NodeModel Node(string name, ImmutableArray<ConfiguredNode> nodes)
+    {
+        if (nodes.FirstOrDefault(one => one.Name == name) is not { } node)
+            return new NodeModel { Id = name, Name = name };
+        var values = node.Attributes.ToList();
+        if (node.Standby is { } standby) values.Add(KeyValuePair.Create("standby", standby ? "on" : "off"));
+        if (node.Maintenance is { } maintenance)
+            values.Add(KeyValuePair.Create("maintenance", maintenance ? "true" : "false"));
+        return new NodeModel
+        {
+            Id = name, Name = name, Attributes = values.Count == 0 ? [] : [new AttributeSet("", 0, null, [.. values])],
+        };
+    }
+
+    private static ClusterOptions Options(ConfiguredOptions options, ConfiguredFencing? fencing)
+    {
+        var preset = new ClusterOptions();
+        return new ClusterOptions
+        {
+            NoQuorumPolicy = options.NoQuorumPolicy ?? preset.NoQuorumPolicy,
+            SymmetricCluster = options.SymmetricCluster ?? preset.SymmetricCluster,
+            FencingEnabled = FencingCompiler.IsEnabled(fencing),
+            FencingAction = fencing?.Action is FencingGoal.Off ? "off" : "reboot",
+            StartupFencing = fencing?.StartupFencing ?? preset.StartupFencing,
+            HaveFenceDevices = FencingCompiler.IsEnabled(fencing) && !fencing!.Devices.IsEmpty,
+            HaveWatchdog = fencing?.Watchdog is not null,
+            MaintenanceMode = options.MaintenanceMode ?? preset.MaintenanceMode,
+            StopAllResources = options.StopAllResources ?? preset.StopAllResources,
+            StopOrphanResources = options.StopOrphanResources ?? preset.StopOrphanResources,
+            StopOrphanActions = options.StopOrphanActions ?? preset.StopOrphanActions,
+            StartFailureIsFatal = options.StartFailureIsFatal ?? preset.StartFailureIsFatal,
+            StartupProbes = options.StartupProbes ?? preset.StartupProbes,
+        };
+    }
+
+    // Staying is worth 1 even with failback: it never beats a preference, and a resource that prefers no node does
+    // not wander when one more node comes.
+    private static ImmutableArray<AttributeSet> ResourceDefaults(ConfiguredOptions options, ResourceMeta? defaults) =>
+        ResourceCompiler.Meta(options.Failback is not { } failback ? defaults
+            : (defaults ?? new ResourceMeta()) with { Stickiness = failback ? Score.Stay : Score.Infinity });
+
+    /// <summary>A top-level resource with the ids of its primitives, and the clone that it is.</summary>
+    private sealed record Unit(ResourceModel Model, ImmutableArray<string> Primitives, ConfiguredClone? Copies);
+}

@@ -1,0 +1,46 @@
+namespace Ha.Core.Configuration.Documents;
+
+/// <summary>Version of a configuration: compared epoch first.</summary>
+/// <param name="Epoch">Grows when an operator changes the configuration.</param>
+/// <param name="Update">Grows with what the cluster itself records in it; from 0 in each epoch.</param>
+public readonly record struct ConfigurationVersion(long Epoch, long Update) : IComparable<ConfigurationVersion>
+{
+    /// <summary>Older than any.</summary>
+    public static ConfigurationVersion None => default;
+
+    /// <inheritdoc/>
+    public int CompareTo(ConfigurationVersion other) =>
+        Epoch != other.Epoch ? Epoch.CompareTo(other.Epoch) : Update.CompareTo(other.Update);
+
+    /// <summary>Whether the first is newer.</summary>
+    public static bool operator >(ConfigurationVersion left, ConfigurationVersion right) => left.CompareTo(right) > 0;
+
+    /// <summary>Whether the first is older.</summary>
+    public static bool operator <(ConfigurationVersion left, ConfigurationVersion right) => left.CompareTo(right) < 0;
+
+    /// <summary>Whether the first is newer or the same.</summary>
+    public static bool operator >=(ConfigurationVersion left, ConfigurationVersion right) =>
+        left.CompareTo(right) >= 0;
+
+    /// <summary>Whether the first is older or the same.</summary>
+    public static bool operator <=(ConfigurationVersion left, ConfigurationVersion right) =>
+        left.CompareTo(right) <= 0;
+
+    /// <summary>Reads <c>epoch.update</c>.</summary>
+    public static bool TryParse(string text, out ConfigurationVersion version)
+    {
+        version = None;
+        var dot = text.IndexOf('.', StringComparison.Ordinal);
+        if (dot < 0 || !TryParseNumber(text.AsSpan(0, dot), out var epoch)
+            || !TryParseNumber(text.AsSpan(dot + 1), out var update)) return false;
+        version = new ConfigurationVersion(epoch, update);
+        return true;
+    }
+
+    private static bool TryParseNumber(ReadOnlySpan<char> text, out long number) =>
+        long.TryParse(text, System.Globalization.NumberStyles.None, System.Globalization.CultureInfo.InvariantCulture,
+            out number);
+
+    /// <summary><c>epoch.update</c>.</summary>
+    public override string ToString() => $"{Epoch}.{Update}";
+}

@@ -1,0 +1,74 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Ha.Core.Policy.Model;
+
+namespace Ha.Core.Configuration.Documents;
+
+/// <summary>Scores as the document writes them: whole numbers, <c>"INFINITY"</c> and <c>"-INFINITY"</c>.</summary>
+public static class ScoreText
+{
+    /// <summary>Always, or whatever comes.</summary>
+    public const string Infinity = "INFINITY";
+
+    /// <summary>Never.</summary>
+    public const string MinusInfinity = "-INFINITY";
+
+    /// <summary>A score as Pacemaker's words.</summary>
+    public static string Show(int score) =>
+        score >= Score.Infinity ? Infinity : score <= -Score.Infinity ? MinusInfinity : $"{score}";
+}
+
+/// <summary>Reads and writes durations.</summary>
+internal sealed class DurationConverter : JsonConverter<TimeSpan>
+{
+    public override TimeSpan Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        DurationText.TryParse(reader.GetString() ?? "") ?? throw new JsonException("not a duration");
+
+    public override void Write(Utf8JsonWriter writer, TimeSpan value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(DurationText.Show(value));
+}
+
+/// <summary>Reads and writes scores.</summary>
+internal sealed class ScoreConverter : JsonConverter<int>
+{
+    public override int Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        reader.TokenType == JsonTokenType.Number ? reader.GetInt32() : reader.GetString() switch
+        {
+            ScoreText.Infinity => Score.Infinity,
+            ScoreText.MinusInfinity => -Score.Infinity,
+            _ => throw new JsonException("not a score"),
+        };
+
+    public override void Write(Utf8JsonWriter writer, int value, JsonSerializerOptions options)
+    {
+        if (Math.Abs(value) >= Score.Infinity) writer.WriteStringValue(ScoreText.Show(value));
+        else writer.WriteNumberValue(value);
+    }
+}
+
+/// <summary>Reads and writes names with values, always in the order of their code points.</summary>
+internal sealed class SortedTextConverter : JsonConverter<ImmutableSortedDictionary<string, string>>
+{
+    public override ImmutableSortedDictionary<string, string> Read(
+        ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+    {
+        if (reader.TokenType != JsonTokenType.StartObject) throw new JsonException("not an object");
+        var values = SortedText.Empty.ToBuilder();
+        while (reader.Read() && reader.TokenType != JsonTokenType.EndObject)
+        {
+            var name = reader.GetString()!;
+            reader.Read();
+            values[name] = reader.GetString() ?? throw new JsonException("not a string");
+        }
+
+        return values.ToImmutable();
+    }
+
+    public override void Write(
+        Utf8JsonWriter writer, ImmutableSortedDictionary<string, string> value, JsonSerializerOptions options)
+    {
+        writer.WriteStartObject();
+        foreach (var (name, text) in value) writer.WriteString(name, text);
+        writer.WriteEndObject();
+    }
+}

@@ -1,0 +1,123 @@
+using static Ha.Core.Configuration.LoadBalancer.HaproxyWriter;
+
+namespace Ha.Core.Configuration.LoadBalancer;
+
+/// <summary>The frontend of one address and port. Its listeners agree on the protocol; for ACME it may have none.
+/// </summary>
+internal sealed class FrontendSection(
+    HostPort address, ImmutableArray<ServiceListener> listeners, RenderContext context, HaproxyWriter output)
+{
+    /// <summary>More routes or certificates go into files: rules take linear time, and a line has 64 words.</summary>
+    private const int MaxInline = 8;
+
+    private const string ChallengePath = "/.well-known/acme-challenge/";
+    private const string RequestHost = "req.hdr(host),field(1,:/),rtrim(.),lower";
+
+    private readonly string name = ProxyNames.Frontend(address);
+    private readonly ServiceMode mode = listeners.FirstOrDefault()?.Mode ?? ServiceMode.Http;
+    private readonly bool isTls = listeners.Any(static listener => listener.IsTls);
+
+    private readonly List<ServiceRoute> routes = [.. listeners.SelectMany(static listener => listener.Routes())
+        .OrderBy(static route => route.Match).ThenByDescending(static route => route.Path.Length)];
+
+    /// <summary>The backend for clients that match no rule; null closes their connections.</summary>
+    public string? DefaultBackend =>
+        routes.Find(static route => route.IsDefault)?.Backend ?? (IsHttp ? ProxyNames.NotFound : null);
+
+    private bool IsHttp => mode == ServiceMode.Http;
+
+    public void Write()
+    {
+        var timeout = Longest(listeners.Select(static listener => BackendSection.ClientTimeout(listener.Service))
+            .DefaultIfEmpty(BackendSection.HttpTimeout));
+        var proxy = listeners.Any(static listener => listener.Service.AcceptProxy == true) ? " accept-proxy" : "";
+        output.Begin("frontend", name);
+        if (!IsHttp) output.Line("mode tcp");
+        // With transparent, a standby can bind the virtual IP that it does not have.
+        output.Line($"bind {address} transparent{proxy}{(isTls ? TlsOptions() : "")}");
+        if (context.HasLog) output.Line(IsHttp ? "option httplog" : "option tcplog");
+        output.Line($"timeout client {timeout}");
+        if (IsHttp) WriteHttp(timeout);
+        foreach (var line in listeners.Where(static listener => listener.RedirectPort is null)
+            .SelectMany(static listener => listener.Service.FrontendLines)) output.Line(line);
+        WriteRouting(routes.FindAll(static route => !route.IsDefault));
+        if (DefaultBackend is { } backend) output.Line($"default_backend {backend}");
+    }
+
+    // Clients without a matching SNI name get the first certificate.
+    private string TlsOptions()
+    {
+        var paths = listeners.OrderBy(static listener => !listener.Service.Hosts.IsEmpty)
+            .SelectMany(static listener => listener.Service.Certificates).Distinct()
+            .Select(context.CertificatePath).ToList();
+        var certificates = paths.Count <= MaxInline
+            ? string.Join(' ', paths.Select(static path => $"crt {Quote(path)}"))
+            : $"crt-list {Quote(output.AddFile($"lists/{name}.certificates", string.Join('\n', paths) + '\n'))}";
+        return $" ssl {certificates}{(IsHttp ? " alpn h2,http/1.1" : "")}";
+    }
+
+    private void WriteHttp(string clientTimeout)
+    {
+        output.Line("timeout http-request 30s");
+        output.Line($"timeout http-keep-alive {clientTimeout}");
+        // Otherwise a reload closes idle connections, which fails the requests that are on their way.
+        output.Line("option idle-close-on-response");
+        output.Line("option forwardfor");
+        if (!isTls && context.Acme is { } acme && acme.Addresses.Contains(address))
+        {
+            var hosts = acme.NamesFile is { } names ? $" {{ {RequestHost} -m str -f {Quote(names)} }}" : "";
+            output.Line("http-request return status 200 content-type text/plain "
+                + $"lf-string {Quote($"%[path,field(-1,/)].{acme.Thumbprint}")} if {{ path_beg {ChallengePath} }} "
+                + $"{{ path_reg '^{ChallengePath}[-_A-Za-z0-9]+$' }}{hosts}");
+        }
+
+        output.Line($"http-request set-header X-Forwarded-Proto {(isTls ? "https" : "http")}");
+    }
+
+    private void WriteRouting(List<ServiceRoute> selective)
+    {
+        if (selective.Count == 0) return;
+        if (mode == ServiceMode.Passthrough)
+        {
+            output.Line("tcp-request inspect-delay 5s");
+            output.Line("tcp-request content reject unless { req.ssl_hello_type 1 }");
+        }
+
+        if (selective.Count <= MaxInline) selective.ForEach(WriteRule);
+        else WriteMaps(selective);
+    }
+
+    // The appended slash lets /api/ match /api and /api/users, but not /apiary.
+    private void WriteRule(ServiceRoute route) => output.Line($"use_backend {route.Backend} if"
+        + (route.Match == HostMatch.Any ? "" : $" {{ {HostSample(route.Match)} -m str {Quote(route.Domain)} }}")
+        + (route.HasPath ? $" {{ path,concat(/) -m beg {Quote(route.Path)} }}" : ""));
+
+    private void WriteMaps(List<ServiceRoute> selective)
+    {
+        // The comments make a changed route visible in this file's diff.
+        foreach (var route in selective)
+            output.Line($"# {route.Host}{(route.HasPath ? route.Path : "")} -> {route.Backend}");
+        var rule = IsHttp ? "http-request" : "tcp-request content";
+        var hasPaths = selective.Exists(static route => route.HasPath);
+        if (hasPaths) output.Line("http-request set-var(txn.ha_path) path,concat(/)");
+        var condition = "";
+        foreach (var tier in selective.GroupBy(static route => route.Match))
+        {
+            var map = output.AddFile($"lists/{name}.{tier.Key.ToString().ToLowerInvariant()}.map",
+                string.Concat(tier.Select(route => $"{route.Domain}{(hasPaths ? route.Path : "")} {route.Backend}\n")));
+            var lookup = tier.Key == HostMatch.Any ? "var(txn.ha_path),map_beg"
+                : HostSample(tier.Key) + (hasPaths ? ",concat(,txn.ha_path),map_beg" : ",map_str");
+            output.Line($"{rule} set-var(txn.ha_backend) {Quote($"{lookup}({map})")}{condition}");
+            condition = " unless { var(txn.ha_backend) -m found }";
+        }
+
+        output.Line("use_backend %[var(txn.ha_backend)]");
+    }
+
+    private string HostSample(HostMatch match) => mode switch
+    {
+        ServiceMode.Http => RequestHost,
+        ServiceMode.Tcp => "ssl_fc_sni,lower",
+        ServiceMode.Passthrough => "req.ssl_sni,lower",
+    } + (match == HostMatch.Wildcard ? ",field(2,.,0)" : "");
+}

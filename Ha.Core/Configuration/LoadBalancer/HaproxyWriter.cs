@@ -1,0 +1,54 @@
+using System.Text;
+
+namespace Ha.Core.Configuration.LoadBalancer;
+
+/// <summary>Collects sections and files, and quotes values for HAProxy's parser.</summary>
+internal sealed class HaproxyWriter(string directory)
+{
+    private readonly List<RenderedSection> sections = [];
+    private readonly Dictionary<string, string> files = new(StringComparer.Ordinal);
+    private readonly StringBuilder text = new();
+    private string name = "";
+
+    /// <summary>One word. Single quotes turn off variables, escapes and comments.</summary>
+    public static string Quote(string value) => $"'{value.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+
+    /// <summary>One word that stays literal where HAProxy expects a log format.</summary>
+    public static string Literal(string value) => Quote(value.Replace("%", "%%", StringComparison.Ordinal));
+
+    /// <summary>A duration of the cluster configuration in HAProxy's units.</summary>
+    public static string Duration(string duration) => duration.Replace("min", "m", StringComparison.Ordinal);
+
+    /// <summary>The longest of some durations, in HAProxy's units.</summary>
+    public static string Longest(params IEnumerable<string> durations) =>
+        Duration(durations.MaxBy(DurationText.TryParse)!);
+
+    public void Begin(string keyword, string sectionName = "")
+    {
+        EndSection();
+        name = sectionName;
+        text.Append($"{keyword} {sectionName}".TrimEnd()).Append('\n');
+    }
+
+    public void Line(string line) => text.Append("    ").Append(line).Append('\n');
+
+    /// <summary>Adds a file, and returns its absolute path.</summary>
+    public string AddFile(string relativePath, string content)
+    {
+        var path = $"{directory}/{relativePath.Replace(':', '_')}";
+        files.Add(path, content);
+        return path;
+    }
+
+    public RenderedServices Finish()
+    {
+        EndSection();
+        return new([.. sections], files.ToImmutableSortedDictionary(StringComparer.Ordinal));
+    }
+
+    private void EndSection()
+    {
+        if (text.Length > 0) sections.Add(new(name, text.ToString()));
+        text.Clear();
+    }
+}

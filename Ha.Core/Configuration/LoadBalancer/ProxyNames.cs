@@ -1,0 +1,42 @@
+using System.Text;
+using Ha.Core.Configuration.Documents;
+
+namespace Ha.Core.Configuration.LoadBalancer;
+
+/// <summary>
+/// The names of the generated sections. All begin with <c>ha.</c>. A service's id has no dot or colon, so its backend
+/// cannot clash with another generated proxy.
+/// </summary>
+public static class ProxyNames
+{
+    /// <summary>The peers section.</summary>
+    public const string Peers = "ha.shared.tables";
+
+    internal const string Defaults = "ha.service.defaults";
+    internal const string Resolvers = "ha.system.dns";
+    internal const string NotFound = "ha.not.found";
+    internal const int MaxServerLength = 100;
+
+    /// <summary>The backend of a service.</summary>
+    public static string Backend(ServiceDefinition service) => $"ha.{service.Id}";
+
+    /// <summary>The frontend of an address and port.</summary>
+    public static string Frontend(HostPort listen) => $"ha.{listen.Host}:{listen.Port}";
+
+    /// <summary>The frontends that lead or redirect to a service.</summary>
+    public static ImmutableArray<string> Frontends(ServiceDefinition service) =>
+        [.. ServiceListener.Of(service).Select(static listener => Frontend(listener.Address))];
+
+    /// <summary>A server's name. It does not depend on other servers, so persistence survives their changes.</summary>
+    public static string Server(ServiceServer server)
+    {
+        if (server.Name is { } given) return given;
+        var address = HostPort.Parse(server.Address);
+        var name = $"{address.Host}:{address.Port}";
+        return name.Length <= MaxServerLength ? name : $"{name[..(MaxServerLength / 2)]}-{Digest(name)}";
+    }
+
+    internal static string Redirect(int port) => $"ha.redirect:{port}";
+
+    internal static string Digest(string text) => ConfigurationText.Hash(Encoding.UTF8.GetBytes(text))[..12];
+}

@@ -1,0 +1,35 @@
+namespace Ha.Core.Configuration.LoadBalancer;
+
+/// <summary>What the generated files depend on besides the services.</summary>
+/// <param name="Directory">The absolute directory of the generated files.</param>
+/// <param name="CertificatePath">The file of a managed certificate, by its name.</param>
+/// <param name="ServerStateFile">The file that carries the servers' health and addresses across a reload.</param>
+public sealed record RenderContext(string Directory, Func<string, string> CertificatePath, string ServerStateFile)
+{
+    /// <summary>Whether the user's <c>global</c> section has a log target.</summary>
+    public bool HasLog { get; init; }
+
+    /// <summary>Whether the user's <c>global</c> section sets <c>mworker-max-reloads</c>.</summary>
+    public bool LimitsOldWorkers { get; init; }
+
+    /// <summary>The HAProxies that share their stick tables.</summary>
+    public ImmutableArray<TablePeer> Peers { get; init; } = [];
+
+    /// <summary>The response to ACME's HTTP-01 challenge; null if there is none.</summary>
+    public AcmeResponse? Acme { get; init; }
+
+    /// <summary>The certificate and key with which the peers authenticate each other.</summary>
+    public string PeerSecretPath => $"{Directory}/peers.pem";
+}
+
+/// <summary>The HAProxy of one node in the peers section.</summary>
+/// <param name="Node">The node's name in the cluster.</param>
+/// <param name="Name">The name by which that HAProxy recognizes itself.</param>
+/// <param name="Address">Its IP address and port.</param>
+public sealed record TablePeer(string Node, string Name, string Address);
+
+/// <summary>The stateless response to ACME's HTTP-01 challenge.</summary>
+/// <param name="Thumbprint">The thumbprint of the account key.</param>
+/// <param name="Addresses">Where to respond, even if no service listens there.</param>
+/// <param name="NamesFile">A list of the host names to respond for; null: all.</param>
+public sealed record AcmeResponse(string Thumbprint, ImmutableArray<HostPort> Addresses, string? NamesFile);

@@ -1,0 +1,92 @@
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model;
+using Ha.Core.Policy.Model;
+
+namespace Ha.Core.Configuration.LoadBalancer;
+
+/// <summary>Adds and removes the virtual IPs that are created for services.</summary>
+public static class ServiceAddresses
+{
+    /// <summary>
+    /// Adds a virtual IP with the settings that <c>setup</c> uses. It joins no group, so that its failure does not
+    /// move the other virtual IPs. Its prefix and interface are those of each node's route to it.
+    /// </summary>
+    public static ConfigurationDocument Add(ConfigurationDocument document, string haproxy, string address)
+    {
+        var topology = new ServiceTopology(document);
+        var (id, unit) = (IdOf(address), topology.UnitOf(haproxy));
+        var sibling = topology.AddressesOf(haproxy).Select(known => topology.VirtualIps[known]).FirstOrDefault();
+        var isWarm = document.Clones.Any(clone => clone.Id == unit);
+        document = document with
+        {
+            Resources = document.Resources.Add(Resource(id, address, sibling)),
+            Colocations = document.Colocations.Add(
+                new() { Id = $"{id}-with-{unit}", Resource = id, With = unit, Influence = isWarm ? null : false }),
+            // A mandatory order would remove the virtual IP for each restart of HAProxy.
+            Orders = document.Orders.Add(
+                new() { Id = $"{unit}-before-{id}", First = unit, Then = id, Kind = OrderKind.Optional }),
+        };
+        // It follows a cold HAProxy, which has its own locations and checks.
+        if (!isWarm) return document;
+        var siblingUnit = sibling is null ? null : topology.UnitOf(sibling.Id);
+        return document with
+        {
+            Locations = document.Locations.AddRange(document.Locations
+                .Where(location => topology.UnitOf(location.Resource) == siblingUnit)
+                .Select((location, number) => location with { Id = $"{id}-location-{number + 1}", Resource = id })),
+            Checks = document.Checks.Add(
+                new() { Id = $"{id}-service", Type = CheckKind.Service, Effect = new() { Group = id } }),
+        };
+    }
+
+    /// <summary>Restores the earlier services of an HAProxy, and drops the virtual IPs created since.</summary>
+    public static ConfigurationDocument Revert(
+        ConfigurationDocument document, string haproxy, ConfigurationDocument earlier)
+    {
+        var (now, then) = (new ServiceTopology(document), new ServiceTopology(earlier));
+        var restored = then.ServicesOf(haproxy)
+            .Select(service => now.HaproxyOf(service) is null ? service with { Haproxy = haproxy } : service);
+        var reverted = document with
+        {
+            Services = [.. restored.UnionBy(
+                document.Services.Where(service => now.HaproxyOf(service) != haproxy), static service => service.Id)],
+        };
+        var created = InUse(document).Except(InUse(reverted)).Except(then.VirtualIps.Keys).Select(IdOf)
+            .Where(id => now.UnitOf(id) == id).ToHashSet();
+        bool IsCreated(string? id) => id is not null && created.Contains(id);
+        return reverted with
+        {
+            Resources = document.Resources.RemoveAll(resource => IsCreated(resource.Id)),
+            Locations = document.Locations.RemoveAll(location => IsCreated(location.Resource)),
+            Colocations = document.Colocations.RemoveAll(colocation => IsCreated(colocation.Resource)),
+            Orders = document.Orders.RemoveAll(order => IsCreated(order.Then)),
+            Checks = document.Checks.RemoveAll(check => IsCreated(check.Effect?.Group)),
+        };
+    }
+
+    /// <summary>The addresses on which services listen.</summary>
+    public static IEnumerable<string> InUse(ConfigurationDocument document) =>
+        document.Services.SelectMany(ServiceListener.Of).Select(static listener => listener.Address.Host).Distinct();
+
+    private static string IdOf(string address) => $"vip-{address.Replace(':', '-')}";
+
+    private static ConfiguredResource Resource(string id, string address, ConfiguredResource? sibling)
+    {
+        var parameters = SortedText.Empty.Add(VipParameters.Address, address);
+        // The lease must fit the cluster's deadtime.
+        if (sibling?.Parameters.GetValueOrDefault(VirtualIpNumbers.Lease.Name) is { } lease)
+            parameters = parameters.Add(VirtualIpNumbers.Lease.Name, lease);
+        return new()
+        {
+            Id = id, Type = VipParameters.Type, Parameters = parameters,
+            Meta = new() { MultipleActive = MultipleActivePolicy.StopUnexpected },
+            Operations =
+            [
+                new()
+                {
+                    Name = OperationName.Monitor, Interval = TimeSpan.FromSeconds(1), Timeout = TimeSpan.FromSeconds(5),
+                },
+            ],
+        };
+    }
+}

@@ -1,0 +1,67 @@
+namespace Ha.Core.Configuration.LoadBalancer;
+
+/// <summary>A service's use of one address and port.</summary>
+/// <param name="Service">The service.</param>
+/// <param name="Address">The address and port.</param>
+/// <param name="Field">The JSON pointer, within the service, of the field that asks for it.</param>
+/// <param name="RedirectPort">The HTTPS port to which it redirects; null if it leads to the servers.</param>
+public sealed record ServiceListener(ServiceDefinition Service, HostPort Address, string Field, int? RedirectPort)
+{
+    /// <summary>The port of redirects and of ACME's HTTP-01 challenge.</summary>
+    public const int HttpPort = 80;
+
+    internal const int HttpsPort = 443;
+
+    internal ServiceMode Mode => Service.Mode ?? ServiceMode.Http;
+
+    internal bool IsTls => RedirectPort is null && !Service.Certificates.IsEmpty;
+
+    /// <summary>The listeners of a service. Invalid addresses are skipped.</summary>
+    public static IEnumerable<ServiceListener> Of(ServiceDefinition service)
+    {
+        var direct = new List<ServiceListener>();
+        foreach (var (index, text) in service.Listen.Index())
+        {
+            if (HostPort.TryParse(text) is { IsName: false } address)
+                direct.Add(new(service, address, $"/listen/{index}", RedirectPort: null));
+        }
+
+        if (service.RedirectToHttps != true || service.Certificates.IsEmpty) return direct;
+        return direct.Concat(direct.Select(static listener => listener.Address)
+            .OrderBy(static address => address.Port != HttpsPort).DistinctBy(static address => address.Host)
+            .Select(address =>
+                new ServiceListener(service, address with { Port = HttpPort }, "/redirectToHttps", address.Port)));
+    }
+
+    internal IEnumerable<ServiceRoute> Routes()
+    {
+        var backend = RedirectPort is { } port ? ProxyNames.Redirect(port) : ProxyNames.Backend(Service);
+        return Service.Hosts.DefaultIfEmpty("").SelectMany(_ => Service.Paths.DefaultIfEmpty("/"), (host, path) =>
+            new ServiceRoute(host.ToLowerInvariant(), path.TrimEnd('/') + "/", backend)).Distinct();
+    }
+}
+
+/// <summary>The requests that go to a backend.</summary>
+/// <param name="Host">A host name, a wildcard name, or empty for any.</param>
+/// <param name="Path">A path prefix that ends with a slash.</param>
+/// <param name="Backend">The backend's name.</param>
+internal sealed record ServiceRoute(string Host, string Path, string Backend)
+{
+    public HostMatch Match =>
+        Host switch { "" => HostMatch.Any, ['*', ..] => HostMatch.Wildcard, _ => HostMatch.Exact };
+
+    /// <summary>The host without its wildcard label.</summary>
+    public string Domain => Match == HostMatch.Wildcard ? Host[2..] : Host;
+
+    public bool HasPath => Path != "/";
+
+    public bool IsDefault => Match == HostMatch.Any && !HasPath;
+}
+
+/// <summary>How a route matches the host name, in order of precedence.</summary>
+internal enum HostMatch
+{
+    Exact,
+    Wildcard,
+    Any,
+}

@@ -1,0 +1,99 @@
+using static Ha.Core.Configuration.LoadBalancer.HaproxyWriter;
+
+namespace Ha.Core.Configuration.LoadBalancer;
+
+/// <summary>
+/// Renders validated services for HAProxy 2.6 and later. A frontend only routes; all rules of a service are in its
+/// backend, so services on a shared port do not affect each other.
+/// </summary>
+public static class ServiceRenderer
+{
+    /// <summary>Below the number of old workers at which the master of HAProxy 2.6 loses the current one.</summary>
+    private const int MaxReloads = 150;
+
+    /// <summary>Whether a service has a stick table, which the nodes share.</summary>
+    public static bool HasTable(ServiceDefinition service) =>
+        service.Persistence == SessionPersistence.Source || service.RateLimit is not null;
+
+    /// <summary>Renders the services of one HAProxy. Equal input gives equal output.</summary>
+    public static RenderedServices Render(ImmutableArray<ServiceDefinition> services, RenderContext context)
+    {
+        var output = new HaproxyWriter(context.Directory);
+        var listeners = services.SelectMany(ServiceListener.Of).ToList();
+        var byAddress = listeners.ToLookup(static listener => listener.Address);
+        var frontends = byAddress.Select(static port => port.Key).Union(context.Acme?.Addresses ?? [])
+            .OrderBy(static address => address.Host, StringComparer.Ordinal).ThenBy(static address => address.Port)
+            .Select(address => new FrontendSection(address, [.. byAddress[address]], context, output)).ToList();
+        if (frontends.Count == 0) return output.Finish();
+
+        if (!context.LimitsOldWorkers)
+        {
+            output.Begin("global");
+            output.Line($"mworker-max-reloads {MaxReloads}");
+        }
+
+        if (services.Any(HasDnsName)) WriteResolvers(output);
+        if (!context.Peers.IsEmpty && services.Any(HasTable)) WritePeers(output, context);
+        WriteDefaults(output, context);
+        foreach (var frontend in frontends) frontend.Write();
+        if (frontends.Exists(static frontend => frontend.DefaultBackend == ProxyNames.NotFound))
+        {
+            output.Begin("backend", ProxyNames.NotFound);
+            output.Line("http-request return status 404 default-errorfiles");
+        }
+
+        foreach (var port in listeners.Select(static listener => listener.RedirectPort).OfType<int>().Distinct())
+            WriteRedirect(output, port);
+        foreach (var service in services) new BackendSection(service, context, output).Write();
+        return output.Finish();
+    }
+
+    private static bool HasDnsName(ServiceDefinition service) =>
+        service.Servers.Any(static server => HostPort.Parse(server.Address).IsName);
+
+    private static void WriteResolvers(HaproxyWriter output)
+    {
+        output.Begin("resolvers", ProxyNames.Resolvers);
+        output.Line("parse-resolv-conf");
+        output.Line("accepted_payload_size 4096");
+        output.Line("timeout resolve 5s");
+        // A failing name server says nothing about the backend servers.
+        output.Line("hold timeout 1d");
+        output.Line("hold refused 1d");
+        output.Line("hold other 1d");
+    }
+
+    private static void WritePeers(HaproxyWriter output, RenderContext context)
+    {
+        var secret = Quote(context.PeerSecretPath);
+        var tls = $"ssl crt {secret} ca-file {secret} verify required";
+        output.Begin("peers", ProxyNames.Peers);
+        // With transparent, HAProxy starts even if the node's address has changed.
+        output.Line($"default-bind transparent {tls}");
+        output.Line($"default-server {tls}");
+        foreach (var peer in context.Peers) output.Line($"peer {Quote(peer.Name)} {HostPort.Parse(peer.Address)}");
+    }
+
+    private static void WriteDefaults(HaproxyWriter output, RenderContext context)
+    {
+        output.Begin("defaults", ProxyNames.Defaults);
+        output.Line("mode http");
+        if (context.HasLog)
+        {
+            output.Line("log global");
+            output.Line("option dontlognull");
+        }
+
+        // A server that has just died counts as up until its checks fail.
+        output.Line("option redispatch 1");
+        output.Line("timeout connect 5s");
+        output.Line($"timeout server {Duration(BackendSection.HttpTimeout)}");
+    }
+
+    private static void WriteRedirect(HaproxyWriter output, int port)
+    {
+        var suffix = port == ServiceListener.HttpsPort ? "" : $":{port}";
+        output.Begin("backend", ProxyNames.Redirect(port));
+        output.Line($@"http-request redirect code 308 prefix 'https://%[req.hdr(host),regsub(:\d+$,)]{suffix}'");
+    }
+}

@@ -1,0 +1,165 @@
+using System.Globalization;
+using System.Net;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model;
+using static Ha.Core.Primitives.FileFindings;
+
+namespace Ha.Core.Configuration.Reading;
+
+/// <summary>Parameters of a check outside of a document.</summary>
+public static class CheckedParameters
+{
+    /// <summary>What is wrong with them; empty: nothing.</summary>
+    /// <param name="kind">Kind of the check.</param>
+    /// <param name="parameters">Names and values.</param>
+    public static ImmutableArray<DocumentFinding> Problems(
+        CheckKind kind, ImmutableSortedDictionary<string, string> parameters)
+    {
+        var findings = new DocumentFindings();
+        var check = new ConfiguredCheck { Id = "", Type = kind, Parameters = parameters };
+        new CheckParameterChecks(findings).Run("", check);
+        return findings.ToImmutable();
+    }
+}
+
+/// <summary>Checks the parameters of health checks: what the kind has, what it needs, and each value.</summary>
+internal sealed class CheckParameterChecks(DocumentFindings findings)
+{
+    private const int MaxUrlLength = 1024;
+    private const int MaxHostNameLength = 253;
+    private const int MaxLabelLength = 63;
+
+    /// <summary>Checks one check.</summary>
+    public void Run(string at, ConfiguredCheck check)
+    {
+        var known = CheckParameters.Of(check.Type);
+        var pointer = at + "/parameters";
+        var kind = check.Type.ToString().ToLowerInvariant();
+        foreach (var (name, value) in check.Parameters)
+        {
+            var here = Pointer.To(pointer, name);
+            if (known.FirstOrDefault(one => one.Name == name) is { } parameter)
+                Value(here, parameter, value);
+            else
+                findings.Error(here, $"a health check of type {kind} has no parameter {Quote(name)}",
+                    findings.Nearest(name, known.Select(one => one.Name)) is { } near ? $"rename it to `\"{near}\"`"
+                        : known.IsEmpty ? "remove it"
+                        : $"remove it (allowed parameters: {string.Join(", ", known.Select(one => one.Name))})");
+        }
+
+        foreach (var missing in known.Where(one => one.Required && !check.Parameters.ContainsKey(one.Name)))
+        {
+            findings.Missing(pointer, $"required parameter {Quote(missing.Name)} is missing",
+                $"add `\"{missing.Name}\"`, for example `\"{missing.Example}\"`");
+        }
+
+        if (check.Type == CheckKind.Http) Http(pointer, check.Parameters);
+        if (check.Type == CheckKind.Process) Process(pointer, check.Parameters);
+        if (check.Type == CheckKind.File) File(pointer, check.Parameters);
+        if (check.Type == CheckKind.Dns) Dns(pointer, check.Parameters);
+    }
+
+    private void Value(string at, CheckParameter parameter, string value)
+    {
+        var (good, what) = parameter.Value switch
+        {
+            CheckValue.Text => (value.Length > 0, "a non-empty string"),
+            CheckValue.Address => (IsAddress(value), "an IP address in canonical form"),
+            CheckValue.Interface => (VipChecks.IsInterface(value), "a valid interface name"),
+            CheckValue.Number => (long.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                && number >= parameter.Least && number <= parameter.Most,
+                $"an integer from {parameter.Least} to {parameter.Most}"),
+            CheckValue.Path => (value.StartsWith('/') && value.Length > 1, "an absolute path"),
+            CheckValue.Word => (parameter.Words.Contains(value), $"one of {string.Join(", ", parameter.Words)}"),
+            CheckValue.Duration => (DurationText.TryParse(value) is { Ticks: > 0 }, "a positive duration"),
+            CheckValue.Url => (TryReadUrl(value, out _), "an HTTP or HTTPS URL without credentials or a fragment"),
+            CheckValue.Status => (StatusRanges.TryParse(value) is not null, "a list of status codes from 100 to 599"),
+            CheckValue.HostName => (IsHostName(value), "a valid host name"),
+        };
+        if (!good)
+            findings.Error(at, $"{Quote(value)} is not {what}", $"use a value such as `\"{parameter.Example}\"`");
+    }
+
+    private void Http(string pointer, ImmutableSortedDictionary<string, string> values)
+    {
+        if (!values.TryGetValue(CheckParameters.Url, out var text) || !TryReadUrl(text, out var url)) return;
+        // A probe must not hang on name resolution, and DNS must not change which server it reaches.
+        if (!IPAddress.TryParse(url.IdnHost, out _) && !values.ContainsKey(CheckParameters.Address))
+        {
+            findings.Error(Pointer.To(pointer, CheckParameters.Url),
+                $"{Quote(url.IdnHost)} is a host name, and health checks do not resolve names",
+                "add `\"address\"` with the server's IP address (the name is still sent to the server and verified "
+                    + "against its certificate)");
+        }
+
+        foreach (var name in (string[])[CheckParameters.Verify, CheckParameters.Authority, CheckParameters.Days])
+        {
+            if (values.ContainsKey(name) && url.Scheme != Uri.UriSchemeHttps)
+                findings.Error(Pointer.To(pointer, name), $"`{name}` applies only to HTTPS",
+                    "use an HTTPS URL, or remove the parameter");
+        }
+
+        if (values.ContainsKey(CheckParameters.Authority)
+            && values.GetValueOrDefault(CheckParameters.Verify) == "false")
+            findings.Error(Pointer.To(pointer, CheckParameters.Authority),
+                $"`{CheckParameters.Authority}` has no effect because certificate verification is disabled",
+                $"remove `{CheckParameters.Authority}` or `verify`");
+    }
+
+    private void Process(string pointer, ImmutableSortedDictionary<string, string> values)
+    {
+        var byName = values.ContainsKey(CheckParameters.Name);
+        var byFile = values.ContainsKey(CheckParameters.PidFile);
+        if (byName == byFile)
+            findings.Missing(pointer, byName ? "both a process name and a PID file are specified"
+                : "no process is specified", "specify either `name` or `pidFile`");
+        else if (byFile && values.ContainsKey(CheckParameters.LeastProcesses))
+            findings.Error(Pointer.To(pointer, CheckParameters.LeastProcesses),
+                "a process count cannot be used with a PID file, which identifies one process",
+                "remove the parameter, or use `name` instead of `pidFile`");
+    }
+
+    private void File(string pointer, ImmutableSortedDictionary<string, string> values)
+    {
+        if (values.GetValueOrDefault(CheckParameters.State) != CheckParameters.Absent) return;
+        foreach (var name in (string[])[CheckParameters.MaxAge, CheckParameters.Contains])
+        {
+            if (values.ContainsKey(name))
+                findings.Error(Pointer.To(pointer, name), $"`{name}` does not apply to a file that must be absent",
+                    $"remove `{name}` or `{CheckParameters.State}`");
+        }
+    }
+
+    private void Dns(string pointer, ImmutableSortedDictionary<string, string> values)
+    {
+        if (!values.TryGetValue(CheckParameters.Answer, out var answer) || !IsAddress(answer)) return;
+        var record = values.GetValueOrDefault(CheckParameters.Record, "a");
+        if (record != (answer.Contains(':', StringComparison.Ordinal) ? "aaaa" : "a"))
+            findings.Error(Pointer.To(pointer, CheckParameters.Answer),
+                $"the expected address does not match record type {record}",
+                "correct the address or `record` (for types other than a and aaaa, any response is accepted)");
+    }
+
+    private static bool IsAddress(string text) =>
+        IpText.TryParseV4(text, out var v4) ? v4 != 0 && text == IpText.ShowV4(v4)
+            : IpText.CanonicalV6(text) == text && text != "::";
+
+    private static bool TryReadUrl(string text, out Uri url)
+    {
+        url = null!;
+        if (text.Length > MaxUrlLength || text.Any(c => c is <= ' ' or >= '\u007f' or '"' or '\\')
+            || !Uri.TryCreate(text, UriKind.Absolute, out var parsed)
+            || (parsed.Scheme != Uri.UriSchemeHttp && parsed.Scheme != Uri.UriSchemeHttps)
+            || parsed.IdnHost.Length == 0 || parsed.UserInfo.Length > 0 || parsed.Fragment.Length > 0) return false;
+        url = parsed;
+        return true;
+    }
+
+    private static bool IsHostName(string text)
+    {
+        var name = text.EndsWith('.') ? text[..^1] : text;
+        return name.Length is > 0 and <= MaxHostNameLength && name.Split('.').All(label =>
+            label.Length is > 0 and <= MaxLabelLength
+            && label.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_'));
+    }
+}

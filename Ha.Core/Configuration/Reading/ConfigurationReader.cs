@@ -1,0 +1,126 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Unicode;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model.Safety;
+
+namespace Ha.Core.Configuration.Reading;
+
+/// <summary>What a document must fit: this cluster's ha.cf.</summary>
+/// <param name="Nodes">Nodes of ha.cf, in its order.</param>
+/// <param name="Deadtime">Silence after which a node is lost.</param>
+/// <param name="Keepalive">Time between two heartbeats.</param>
+/// <param name="HasWatchdog">Whether ha.cf enables a watchdog. Without one, watchdog settings are rejected.</param>
+public sealed record ClusterFacts(
+    ImmutableArray<string> Nodes, TimeSpan Deadtime, TimeSpan Keepalive, bool HasWatchdog = true)
+{
+    /// <summary>
+    /// Whether the configuration has been active before. If so, a node that is missing from ha.cf has been removed
+    /// from the cluster: references to it are warnings and have no effect.
+    /// </summary>
+    public bool HeldBefore { get; init; }
+}
+
+/// <summary>What reading a document gave.</summary>
+/// <param name="Document">The document; null when it has an error.</param>
+/// <param name="Active">What the engine runs; null when it has an error.</param>
+/// <param name="Findings">Every error and warning, in the order of the checks.</param>
+public sealed record ConfigurationReading(
+    ConfigurationDocument? Document, ActiveConfiguration? Active, ImmutableArray<DocumentFinding> Findings);
+
+/// <summary>Reads a cluster configuration: completely or not at all, reporting every error. Never throws.</summary>
+public static class ConfigurationReader
+{
+    /// <summary>Greatest size of a document, bytes.</summary>
+    public const int MaxBytes = 4 * 1024 * 1024;
+
+    /// <summary>Deepest nesting.</summary>
+    public const int MaxDepth = 32;
+
+    /// <summary>Reads and checks a document.</summary>
+    /// <param name="text">JSON, UTF-8.</param>
+    /// <param name="facts">The cluster it is for.</param>
+    public static ConfigurationReading Read(ReadOnlyMemory<byte> text, ClusterFacts facts)
+    {
+        var findings = new DocumentFindings();
+        var document = Structure(text, findings);
+        if (document is null) return new(null, null, findings.ToImmutable());
+        Check(document, facts, findings);
+        if (findings.HasErrors) return new(null, null, findings.ToImmutable());
+
+        var active = DocumentCompiler.Compile(document, facts.Nodes);
+        foreach (var finding in SelfFencing.Check(active.Safety, facts.Deadtime, facts.Keepalive))
+            findings.Error(finding.Path, finding.Problem, finding.Advice);
+        // The others would take over counting on a reset that never comes.
+        if (active.Safety.Watchdog is not null && !facts.HasWatchdog)
+            findings.Error("/fencing/watchdog", "this node has no watchdog enabled, so it cannot self-fence",
+                "add `watchdog /dev/watchdog` to ha.cf on every node and restart the agents, or remove this field");
+        return findings.HasErrors ? new(null, null, findings.ToImmutable())
+            : new(document, active, findings.ToImmutable());
+    }
+
+    /// <summary>Checks a service by itself, even one with null fields. The pointers are relative to it.</summary>
+    public static ImmutableArray<DocumentFinding> CheckService(ServiceDefinition service)
+    {
+        const string at = "/services/0";
+        var findings = new DocumentFindings();
+        if (Structure(ConfigurationText.Write(new() { Services = [service] }), findings) is { Services: [var read] })
+            new ServiceFieldChecks(at, read, findings).Run();
+        return [.. findings.ToImmutable().Select(static finding => finding.Within(at) ?? finding)];
+    }
+
+    /// <summary>Checks what the members of a document mean together.</summary>
+    internal static void Check(ConfigurationDocument document, ClusterFacts facts, DocumentFindings findings)
+    {
+        var names = new DocumentNames(document, facts, findings);
+        OptionChecks.Run(document, names);
+        ResourceChecks.Run(document, names);
+        UnitChecks.Run(document, names);
+        ConstraintChecks.Run(document, names);
+        FencingChecks.Run(document, names);
+        HealthChecks.Run(document, names);
+        ServiceChecks.Run(document, findings);
+    }
+
+    // Null if the text cannot be parsed. Invalid values are dropped, so that the rest can still be checked.
+    private static ConfigurationDocument? Structure(ReadOnlyMemory<byte> text, DocumentFindings findings)
+    {
+        if (text.Length > MaxBytes)
+        {
+            findings.Error("", $"the size of {text.Length} bytes exceeds the limit of {MaxBytes >> 20} MiB",
+                "check that the file is a cluster configuration");
+            return null;
+        }
+
+        if (text.Span.StartsWith("\uFEFF"u8)) text = text[3..];
+        if (!Utf8.IsValid(text.Span))
+        {
+            findings.Error("", "the text is not valid UTF-8", "save the file as UTF-8");
+            return null;
+        }
+
+        JsonNode? checkedText;
+        try
+        {
+            if (!DocumentSize.Check(text.Span, findings)) return null;
+            using var json = JsonDocument.Parse(text, new JsonDocumentOptions { MaxDepth = MaxDepth });
+            checkedText = new StructureCheck(findings).Check("", json.RootElement, DocumentShapes.Document);
+        }
+        catch (JsonException e)
+        {
+            findings.Error("",
+                $"invalid JSON at line {(e.LineNumber ?? 0) + 1}, byte {(e.BytePositionInLine ?? 0) + 1}: {Reason(e)}",
+                "fix the syntax (comments and trailing commas are not allowed)");
+            return null;
+        }
+
+        return checkedText.Deserialize(ConfigurationText.TypeInfo);
+    }
+
+    // The parser's message ends with the position, which the finding already states.
+    private static string Reason(JsonException e)
+    {
+        var end = e.Message.IndexOf(" LineNumber:", StringComparison.Ordinal);
+        return FileFindings.Printable((end < 0 ? e.Message : e.Message[..end]).TrimEnd('.', ' '));
+    }
+}

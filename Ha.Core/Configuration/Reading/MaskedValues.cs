@@ -1,0 +1,42 @@
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Model;
+
+namespace Ha.Core.Configuration.Reading;
+
+/// <summary>
+/// Rejects a configuration that was read through the API and still has its masks. The API replaces them by the real
+/// values; submitted in another way, they would overwrite those.
+/// </summary>
+internal static class MaskedValues
+{
+    /// <summary>The reading, with an error for each mask that the present configuration does not contain.</summary>
+    public static ConfigurationReading Reject(ConfigurationReading reading, ConfigurationDocument? present)
+    {
+        if (reading.Document is not { } document) return reading;
+        var accepted = present is null ? [] : Masks(present).Select(static mask => mask.Owner).ToHashSet();
+        ImmutableArray<DocumentFinding> errors =
+        [
+            .. Masks(document).Where(mask => !accepted.Contains(mask.Owner)).Take(DocumentFindings.Limit)
+                .Select(static mask => new DocumentFinding(FindingSeverity.Error, mask.Pointer,
+                    $"a value is masked with {SecretParameters.Hidden}",
+                    "enter the real value, or start from the output of `ha-agent config show`")),
+        ];
+        return errors.IsEmpty ? reading : new(null, null, [.. errors, .. reading.Findings]);
+    }
+
+    private static IEnumerable<(string Owner, string Pointer)> Masks(ConfigurationDocument document) =>
+        Find("/resources", document.Resources, static item => (item.Id, item.Parameters.Values.Concat(item.Arguments)))
+            .Concat(Find("/checks", document.Checks,
+                static item => (item.Id, item.Parameters.Values.Concat(item.Arguments))))
+            .Concat(Find("/fencing/devices", document.Fencing?.Devices ?? [],
+                static item => (item.Id, item.Parameters.Values)))
+            // A service's URL with a masked part is no mask: its values are masked whole.
+            .Concat(Find("/services", document.Services, static item =>
+                (item.Id, ServiceMasks.Secrets(item).Where(static value => value == SecretParameters.Hidden))));
+
+    private static IEnumerable<(string Owner, string Pointer)> Find<T>(
+        string list, ImmutableArray<T> items, Func<T, (string Id, IEnumerable<string> Values)> read) =>
+        items.Select(read).Index().Where(static entry => entry.Item.Values.Any(SecretParameters.IsMask))
+            .Select(entry => ($"{list}/{entry.Item.Id}", Pointer.To(list, entry.Index)));
+}

@@ -1,0 +1,86 @@
+using Ha.Core.Configuration.Documents;
+
+namespace Ha.Core.Configuration.Reading;
+
+/// <summary>
+/// A candidate for the next configuration, from any source: parsed, validated and written in canonical form. That takes
+/// longer than a heartbeat may wait, so a driver does it on another thread.
+/// </summary>
+public sealed class ProposedConfiguration
+{
+    /// <summary>Room for the digits of the version that the cluster assigns.</summary>
+    private const int VersionBytes = 32;
+
+    private ProposedConfiguration(ConfigurationReading reading, int maxBytes)
+    {
+        Reading = reading;
+        if (reading.Document is not { } document) return;
+        var text = ConfigurationText.Write(document);
+        if (text.Length > maxBytes)
+        {
+            Reading = new(null, null, [new(FindingSeverity.Error, "",
+                $"with indentation, the size exceeds the limit of {ConfigurationReader.MaxBytes >> 20} MiB",
+                "remove unneeded fields, or shorten long values")]);
+            return;
+        }
+
+        Text = text;
+        Hash = ConfigurationText.Hash(Text.Span);
+    }
+
+    /// <summary>What reading it gave.</summary>
+    public ConfigurationReading Reading { get; }
+
+    /// <summary>The document in the cluster's own form; empty when it has an error.</summary>
+    public ReadOnlyMemory<byte> Text { get; }
+
+    /// <summary>SHA-256 of <see cref="Text"/>.</summary>
+    public string Hash { get; } = "";
+
+    /// <summary>Why it cannot hold; null when it can.</summary>
+    public CommandRejection? Refusal => Reading.Document is null ? RefusalOf(Reading) : null;
+
+    /// <summary>Reads a document.</summary>
+    /// <param name="text">JSON, UTF-8.</param>
+    /// <param name="facts">The cluster it is for.</param>
+    /// <param name="present">The document that holds; null when there is none.</param>
+    public static ProposedConfiguration Read(
+        ReadOnlyMemory<byte> text, ClusterFacts facts, ConfigurationDocument? present)
+    {
+        // Where the present document names a node that is gone, the next one is mostly made from it.
+        var reading = ConfigurationReader.Read(text, facts with
+        {
+            HeldBefore = facts.HeldBefore || present?.Nodes.Any(node => !facts.Nodes.Contains(node.Name)) == true,
+        });
+        if (reading.Document is { Services.IsEmpty: false } document)
+            reading = reading with { Document = ShareServices(document, present) };
+        return facts.HeldBefore ? new(reading, ConfigurationReader.MaxBytes)
+            : new(MaskedValues.Reject(reading, present), ConfigurationReader.MaxBytes - VersionBytes);
+    }
+
+    // The history retains many versions. Copies of thousands of servers would lengthen every garbage collection.
+    private static ConfigurationDocument ShareServices(ConfigurationDocument document, ConfigurationDocument? present)
+    {
+        var unchanged = ServiceEquality.Unchanged(present, document);
+        return document with
+        {
+            Services = [.. document.Services.Select(service => unchanged.GetValueOrDefault(service.Id, service))],
+        };
+    }
+
+    internal static CommandRejection RefusalOf(ConfigurationReading reading)
+    {
+        ImmutableArray<ProblemError> errors = [.. reading.Findings
+            .Where(one => one.Severity == FindingSeverity.Error)
+            .Select(one => new ProblemError(one.Pointer, $"{one.Problem}; {one.Advice}"))];
+        return new(RejectionCode.InvalidConfiguration,
+            $"the configuration has {errors.Length} {(errors.Length == 1 ? "error" : "errors")} "
+                + $"and was not applied: {FirstErrors(reading)}") { Errors = errors };
+    }
+
+    internal static string FirstErrors(ConfigurationReading reading)
+    {
+        var errors = reading.Findings.Where(one => one.Severity == FindingSeverity.Error).ToList();
+        return string.Join("; ", errors.Take(3)) + (errors.Count > 3 ? $"; and {errors.Count - 3} more" : "");
+    }
+}

@@ -1,0 +1,102 @@
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
+using static Ha.Core.Primitives.FileFindings;
+
+namespace Ha.Core.Configuration.Reading;
+
+/// <summary>Checks the services against the resources and each other. The later of two gets the conflict.</summary>
+internal sealed class ServiceChecks(ServiceTopology topology, DocumentFindings findings)
+{
+    private const int MaxRoutes = 10_000;
+
+    private readonly Dictionary<HostPort, ServiceListener> ports = [];
+    private readonly Dictionary<(HostPort Address, string Host, string Path), string> routes = [];
+
+    public static void Run(ConfigurationDocument document, DocumentFindings findings)
+    {
+        if (document.Services.IsEmpty) return;
+        var checks = new ServiceChecks(new ServiceTopology(document), findings);
+        var ids = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        foreach (var (index, service) in document.Services.Index().TakeWhile(_ => !findings.IsFull))
+        {
+            var at = Pointer.To("/services", index);
+            if (service.Id.Length > 0 && !ids.Add(service.Id))
+                findings.Error(at + "/id", $"duplicate service {Quote(service.Id)}", "choose another ID");
+            new ServiceFieldChecks(at, service, findings).Run();
+            if (!checks.CheckHaproxy(at, service)) continue;
+            foreach (var listener in ServiceListener.Of(service)) checks.CheckListener(at + listener.Field, listener);
+        }
+    }
+
+    private bool CheckHaproxy(string at, ServiceDefinition service)
+    {
+        var haproxy = topology.HaproxyOf(service);
+        if (topology.Haproxies.IsEmpty)
+        {
+            findings.Error(at, "services need a resource of type builtin:haproxy, and the cluster has none",
+                "run `ha-agent setup --convert` if the cluster has systemd:haproxy; otherwise add the resource, or "
+                    + "change HAProxy's type to it, with `ha-agent config edit`");
+        }
+        else if (haproxy is null)
+        {
+            findings.Error(at + "/haproxy", service.Haproxy is { } named
+                    ? $"{Quote(named)} is not a builtin:haproxy resource" : "the cluster has several HAProxy resources",
+                $"name one of {string.Join(", ", topology.Haproxies)}");
+        }
+        else if (haproxy != topology.Haproxies[0] && !service.Certificates.IsEmpty)
+        {
+            findings.Error(at + "/certificates", "managed certificates belong to the first HAProxy resource",
+                $"move the service to {topology.Haproxies[0]}");
+        }
+
+        return haproxy is not null;
+    }
+
+    private void CheckListener(string at, ServiceListener listener)
+    {
+        var address = listener.Address;
+        if (listener.RedirectPort is null && !topology.VirtualIps.ContainsKey(address.Host))
+        {
+            findings.Error(at, $"{address.Host} is not a virtual IP of the cluster",
+                "add a builtin:vip resource for it, or use `ha-agent service add`, which creates one");
+        }
+        else if (!ports.TryAdd(address, listener) && Describe(ports[address], listener) is { } use)
+        {
+            findings.Error(at, $"service {Quote(ports[address].Service.Id)} uses {address} {use}",
+                "choose another port or virtual IP, or give the services the same settings");
+        }
+        else CheckRoutes(at, listener);
+    }
+
+    // How the first user of a port differs from another; null if they can share it.
+    private string? Describe(ServiceListener first, ServiceListener other)
+    {
+        if (topology.HaproxyOf(first.Service) != topology.HaproxyOf(other.Service)) return "in another HAProxy";
+        if (first.Mode != other.Mode) return $"in the mode `{first.Mode.ToString().ToLowerInvariant()}`";
+        if (first.IsTls != other.IsTls) return first.IsTls ? "with TLS" : "without TLS";
+        var acceptsProxy = first.Service.AcceptProxy == true;
+        return acceptsProxy == (other.Service.AcceptProxy == true) ? null
+            : $"{(acceptsProxy ? "with" : "without")} the PROXY protocol";
+    }
+
+    private void CheckRoutes(string at, ServiceListener listener)
+    {
+        foreach (var route in listener.Routes())
+        {
+            if (routes.Count == MaxRoutes)
+            {
+                findings.Error(at, $"the services have more than {MaxRoutes} combinations of port, host and path",
+                    "use wildcard names or fewer paths");
+                return;
+            }
+
+            var key = (listener.Address, route.Host, route.Path);
+            if (routes.TryAdd(key, listener.Service.Id)) continue;
+            var traffic = route.IsDefault ? "all traffic" : Quote(route.Host + (route.HasPath ? route.Path : ""));
+            findings.Error(at, $"service {Quote(routes[key])} already gets {traffic} on {listener.Address}",
+                listener is { Mode: ServiceMode.Tcp, IsTls: false } ? "choose another port or virtual IP"
+                    : "choose another host name, path or port");
+            return;
+        }
+    }
+}

@@ -1,0 +1,142 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Model;
+
+namespace Ha.Core.Configuration.Versions;
+
+/// <summary>One difference between two documents.</summary>
+/// <param name="Pointer">JSON pointer: into the newer document, for what is gone into the older one.</param>
+/// <param name="Old">JSON before, shortened; null when it was not there.</param>
+/// <param name="New">JSON after, shortened; null when it is gone.</param>
+public sealed record ConfigurationChange(string Pointer, string? Old, string? New)
+{
+    /// <summary><c>POINTER: old -> new</c>.</summary>
+    public override string ToString() => $"{Pointer}: {Old ?? "nothing"} -> {New ?? "nothing"}";
+}
+
+/// <summary>
+/// Finds what changed from one document to another. Items with an id or a name are compared with their namesakes
+/// wherever those stand. Passwords and keys are not shown.
+/// </summary>
+public static class ConfigurationDiff
+{
+    /// <summary>Most changes that are listed.</summary>
+    public const int Limit = 1000;
+
+    private const int MaxValueLength = 500;
+
+    /// <summary>Lists the changes, in the order of the newer document; the version is not one. At most
+    /// <see cref="Limit"/>.</summary>
+    public static ImmutableArray<ConfigurationChange> Between(ConfigurationDocument old, ConfigurationDocument @new)
+    {
+        var changes = ImmutableArray.CreateBuilder<ConfigurationChange>();
+        var unchanged = ServiceEquality.Unchanged(old, @new);
+        Compare("", Tree(old, unchanged), Tree(@new, unchanged), changes);
+        return changes.ToImmutable();
+    }
+
+    // Of an unchanged service only the position matters, which spares a tree of thousands of servers.
+    private static JsonNode Tree(ConfigurationDocument document, Dictionary<string, ServiceDefinition> unchanged) =>
+        JsonSerializer.SerializeToNode(document with
+        {
+            Version = default,
+            Services = [.. document.Services.Select(service =>
+                unchanged.ContainsKey(service.Id) ? new ServiceDefinition { Id = service.Id } : service)],
+        }, ConfigurationText.TypeInfo)!;
+
+    private static void Compare(
+        string pointer, JsonNode? old, JsonNode? @new, ImmutableArray<ConfigurationChange>.Builder changes)
+    {
+        if (changes.Count >= Limit || JsonNode.DeepEquals(old, @new)) return;
+        switch (old, @new)
+        {
+            case (JsonObject before, JsonObject after):
+                foreach (var (name, value) in before)
+                {
+                    if (!after.ContainsKey(name)) Compare(Pointer.To(pointer, name), value, null, changes);
+                }
+
+                foreach (var (name, value) in after) Compare(Pointer.To(pointer, name), before[name], value, changes);
+                break;
+            case (JsonArray before, JsonArray after) when Keys(before) is { } first && Keys(after) is { } second:
+                CompareItems(pointer, (before, first), (after, second), changes);
+                break;
+            default:
+                changes.Add(new ConfigurationChange(pointer, Show(pointer, old), Show(pointer, @new)));
+                break;
+        }
+    }
+
+    private static void CompareItems(string pointer, (JsonArray Items, List<string> Keys) old,
+        (JsonArray Items, List<string> Keys) @new, ImmutableArray<ConfigurationChange>.Builder changes)
+    {
+        for (var i = 0; i < old.Keys.Count; i++)
+        {
+            if (!@new.Keys.Contains(old.Keys[i])) Compare(Pointer.To(pointer, i), old.Items[i], null, changes);
+        }
+
+        for (var i = 0; i < @new.Keys.Count; i++)
+        {
+            var before = old.Keys.IndexOf(@new.Keys[i]);
+            Compare(Pointer.To(pointer, i), before < 0 ? null : old.Items[before], @new.Items[i], changes);
+        }
+
+        var kept = old.Keys.Where(@new.Keys.Contains).ToList();
+        var now = @new.Keys.Where(old.Keys.Contains).ToList();
+        if (changes.Count < Limit && !kept.SequenceEqual(now))
+        {
+            changes.Add(new ConfigurationChange(
+                pointer, Shorten($"order {string.Join(", ", kept)}"), Shorten($"order {string.Join(", ", now)}")));
+        }
+    }
+
+    // Null when the items have no names of their own, or one name twice: the list changes as a whole then.
+    private static List<string>? Keys(JsonArray items)
+    {
+        var keys = new List<string>(items.Count);
+        foreach (var item in items)
+        {
+            if (item is not JsonObject known
+                || (known["id"] ?? known["name"] ?? known["address"]) is not JsonValue name) return null;
+            // Of monitors there may be several, of different intervals.
+            var interval = known["id"] is null ? known["interval"] : null;
+            keys.Add($"{name}{(interval is null ? "" : $" {interval}")}");
+        }
+
+        return keys.Distinct(StringComparer.Ordinal).Count() == keys.Count ? keys : null;
+    }
+
+    private static string? Show(string pointer, JsonNode? value)
+    {
+        if (value is null) return null;
+        var names = pointer.Split('/');
+        var inService = names is [_, "services", ..];
+        if (IsSecret(names[^1], names is [_, .., "parameters", _], inService)) return $"\"{SecretParameters.Hidden}\"";
+        var shown = value.DeepClone();
+        Hide(shown, isParameters: names[^1] == "parameters", inService);
+        return Shorten(shown.ToJsonString(ConfigurationText.TypeInfo.Options));
+    }
+
+    // In a service, only headers have a field named value.
+    private static bool IsSecret(string name, bool isParameter, bool inService) => inService
+        ? name is "value" or "frontendLines" or "backendLines" : isParameter && SecretParameters.IsSecret(name);
+
+    private static void Hide(JsonNode? value, bool isParameters, bool inService)
+    {
+        if (value is JsonArray items)
+        {
+            foreach (var item in items) Hide(item, isParameters: false, inService);
+        }
+
+        if (value is not JsonObject known) return;
+        foreach (var (name, member) in known.ToList())
+        {
+            if (IsSecret(name, isParameters, inService)) known[name] = SecretParameters.Hidden;
+            else Hide(member, name == "parameters", inService);
+        }
+    }
+
+    private static string Shorten(string text) => text.Length > MaxValueLength ? text[..MaxValueLength] + "..." : text;
+}

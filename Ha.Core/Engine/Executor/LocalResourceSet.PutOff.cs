@@ -1,0 +1,138 @@
+namespace Ha.Core.Engine.Executor;
+
+/// <summary>
+/// Operations that wait for a condition say nothing about their resource, and are retried. A resource whose stop has
+/// failed is monitored and stopped again without an operator.
+/// </summary>
+internal sealed partial class LocalResourceSet
+{
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>How often it is looked whether what could not be stopped runs still.</summary>
+    private static readonly TimeSpan LookPause = TimeSpan.FromSeconds(5);
+
+    /// <summary>Records the condition that the driver has observed for a resource.</summary>
+    /// <returns>True when that is new.</returns>
+    public bool NoteCondition(string id, WaitCondition waitsFor)
+    {
+        if (Find(id) is not { } resource) return false;
+        var before = (resource.Condition.Current, resource.Condition.ForEvents);
+        resource.Condition.Observe(waitsFor);
+        if ((resource.Condition.Current, resource.Condition.ForEvents) == before) return false;
+        Changed = true;
+        return true;
+    }
+
+    /// <summary>
+    /// Whether a start may begin now: nothing is missing, and after failures that follow each other quickly there is a
+    /// pause, so that what lasts for a moment does not use up all tries.
+    /// </summary>
+    public static bool MayStart(LocalResource resource, MonotonicTime now) =>
+        resource.Condition.Current.IsNone && resource.History.StartAgainAt <= now;
+
+    private EndedOperation PutOff(LocalResource resource, LocalOperation operation, OperationCompleted done,
+        MonotonicTime now, EffectList effects)
+    {
+        switch (operation.Kind)
+        {
+            case OperationKind.Monitor:
+                PutOffMonitor(resource, operation, now);
+                break;
+            case OperationKind.Start:
+                SetState(resource, ResourceState.Stopped, now);
+                resource.Detail = "";
+                resource.Condition.DeferStart(done.WaitsFor, now);
+                End(resource, operation, OperationOutcome.Cancelled);
+                break;
+            case OperationKind.Probe or OperationKind.Stop:
+                // A stop is meant until it is done, and none of its attempts is used up.
+                resource.Detail = ResourceMessages.ResourceOperationWaiting(
+                    operation.Kind, resource.Definition.Id, OperationText.Shorten(done.WaitsFor.Description.Text)).Text;
+                resource.RetryAt = now + RetryInterval;
+                resource.InRetry = operation;
+                // Others wait for this node to join: it says what it does not know instead.
+                JudgeProbes();
+                Changed = true;
+                return new EndedOperation(
+                    resource, operation, done.Outcome, done.Duration, WillRetry: true, IsNews: false);
+            case OperationKind.Announce:
+                End(resource, operation, OperationOutcome.Succeeded);
+                break;
+            default:
+                throw new System.Diagnostics.UnreachableException($"operation {operation.Kind}");
+        }
+
+        Continue(resource, now, effects);
+        return new EndedOperation(resource, operation, done.Outcome, done.Duration, WillRetry: false, IsNews: false);
+    }
+
+    // What was known goes on; whoever ordered to watch it learns that it is watched.
+    private void PutOffMonitor(LocalResource resource, LocalOperation operation, MonotonicTime now)
+    {
+        if (resource.Watches.Find(one => one.IntervalMs == operation.IntervalMs) is { } watch)
+        {
+            var interval = watch.Definition.Interval;
+            watch.Due = now + (interval < RetryInterval ? interval : RetryInterval);
+        }
+
+        if (operation.Token is null) return;
+        resource.History.Record(OperationKind.Monitor, operation.IntervalMs, OperationOutcome.Succeeded, failed: false,
+            resource.RunsAs, "", now);
+        End(resource, operation, OperationOutcome.Succeeded);
+    }
+
+    private void End(LocalResource resource, LocalOperation operation, OperationOutcome outcome)
+    {
+        if (operation.Token is { } token) resource.End(token, outcome);
+        Changed = true;
+    }
+
+    /// <summary>Who has joined may run what could not be stopped here: that need not wait for the next look.</summary>
+    public void LookAtBlockedNow(MonotonicTime now)
+    {
+        foreach (var resource in resources)
+        {
+            if (resource.StopFailure is not null) resource.LookAt = now;
+        }
+    }
+
+    // It is asked whether it runs still, and told to stop when it does. To everybody else it is blocked until that has
+    // come to something: nobody waits for the answer.
+    private void LookAtBlocked(LocalResource resource, MonotonicTime now, EffectList effects)
+    {
+        var kind = resource.LooksBy == OperationKind.Monitor && resource.Definition.TriesAgain
+            ? OperationKind.Stop : OperationKind.Monitor;
+        resource.LookAt = now + LookPause;
+        resource.Busy = new LocalOperation(++lastNumber, OperationKind.Monitor, 0, Token: null, Attempt: 1);
+        resource.LooksBy = kind;
+        effects.Add(new RunOperation(
+            lastNumber, resource.RunsAs, kind, resource.Definition.Timeout(kind), Urgent: false));
+    }
+
+    private static bool IsLook(LocalResource resource, LocalOperation operation) =>
+        resource.StopFailure is not null && operation.IntervalMs == 0;
+
+    private static bool IsFoundStopped(LocalResource resource, OperationOutcome outcome) =>
+        resource.LooksBy == OperationKind.Stop
+            ? !OperationText.IsFailure(OperationKind.Stop, outcome) : outcome == OperationOutcome.NotRunning;
+
+    // What runs still is told to stop at once: another node may have it, too.
+    private static MonotonicTime NextLook(LocalResource resource, MonotonicTime now) =>
+        resource.LooksBy == OperationKind.Monitor && resource.Definition.TriesAgain ? now : now + LookPause;
+
+    // What could not be stopped has stopped: nothing is left that would be in anybody's way.
+    private EndedOperation Unblock(LocalResource resource, LocalOperation operation, OperationCompleted done,
+        MonotonicTime now, EffectList effects)
+    {
+        resource.History.ForgetFailures();
+        SettleStopped(resource, now);
+        resource.Detail = "";
+        resource.Watches.Clear();
+        resource.History.Record(OperationKind.Probe, 0, OperationOutcome.NotRunning, failed: false, resource.Definition,
+            "", now);
+        Changed = true;
+        Continue(resource, now, effects);
+        return new EndedOperation(resource, operation with { Kind = OperationKind.Probe }, OperationOutcome.NotRunning,
+            done.Duration, WillRetry: false, IsNews: true);
+    }
+}

@@ -1,0 +1,145 @@
+namespace Ha.Core.Engine.Executor;
+
+/// <summary>
+/// What gets another id goes on: a new resource that is configured like one that is gone is looked for under its new id
+/// before the former is touched. Until the answer nobody hears of the former. Found running, it is the same; if not,
+/// the former is stopped like everything that is no longer configured, and the new one is started after that. The same
+/// order applies to a new resource that controls the same address or service with other parameters.
+/// </summary>
+internal sealed partial class LocalResourceSet
+{
+    private readonly List<(LocalResource Former, LocalResource Resource)> renamed = [];
+
+    /// <summary>
+    /// Takes another configuration: what is new is probed, what is gone is kept until it has stopped, what runs is
+    /// stopped as what it was started.
+    /// </summary>
+    public void Adopt(ImmutableArray<ResourceGroup> groups, bool stopsRemoved, MonotonicTime now, EffectList effects)
+    {
+        KeepFormer();
+        var former = resources.ToList();
+        resources.Clear();
+        places.Clear();
+        var unknown = new List<LocalResource>();
+        foreach (var group in groups)
+        {
+            foreach (var definition in group.Resources)
+            {
+                var resource = former.Find(one => one.Definition.Id == definition.Id);
+                if (resource is not null) former.Remove(resource);
+                else resource = Succeed(new LocalResource(group.Id, definition), former, groups);
+                // What has failed, has failed with the parameters that it had.
+                var isOther = resource.Definition.Digest != definition.Digest;
+                if (isOther) ForgetFailures(resource);
+                (resource.Group, resource.Definition, resource.IsOrphan) = (group.Id, definition, false);
+                resources.Add(resource);
+                var isStopped = resource is { State: ResourceState.Stopped, IsIdle: true };
+                if (isStopped) resource.RunsAs = definition;
+                // The driver tells what an address lacks: from now on at its new place.
+                var isElsewhere = isOther && isStopped && definition.IsVip;
+                if (isElsewhere || resource is { State: ResourceState.Unknown, IsIdle: true }) unknown.Add(resource);
+            }
+        }
+
+        var stopping = stopsRemoved && former.TrueForAll(static gone => gone.StopFailure is null) ? former : [];
+        foreach (var resource in unknown) ProbeOrAwaitRemoved(resource, stopping, now, effects);
+        foreach (var gone in former.Where(static one => !one.IsOver))
+        {
+            gone.IsOrphan = true;
+            resources.Add(gone);
+        }
+
+        // A member stays one: of what is new the coordinator waits for the probe, resource by resource.
+        JudgeProbes();
+        Changed = true;
+    }
+
+    // A name of its own in the new configuration means that it is something else there.
+    private LocalResource Succeed(
+        LocalResource resource, List<LocalResource> former, ImmutableArray<ResourceGroup> groups)
+    {
+        var before = former.Find(one => one is { State: ResourceState.Started, StopFailure: null }
+            && one.Busy is null or { Kind: OperationKind.Monitor } && one.RunsAs.GoesOnAs(resource.Definition)
+            && !groups.Any(group => group.IndexOf(one.Definition.Id) >= 0));
+        if (before is null) return resource;
+        former.Remove(before);
+        renamed.Add((before, resource));
+        return resource;
+    }
+
+    // A probe would find what the removed resource runs, and both would control it until that one stops it. So the new
+    // resource counts as stopped, and is probed after that stop.
+    private void ProbeOrAwaitRemoved(
+        LocalResource resource, List<LocalResource> removed, MonotonicTime now, EffectList effects)
+    {
+        if (resource.State != ResourceState.Unknown || FormerIdOf(resource).Length > 0
+            || removed.Find(gone => gone.MayRun && Replacement.Overlaps(gone.RunsAs, resource.Definition))
+                is not { } old)
+        {
+            Probe(resource, effects);
+            return;
+        }
+
+        (resource.Replaces, resource.State) = (old, ResourceState.Stopped);
+        resource.History.Record(
+            OperationKind.Probe, 0, OperationOutcome.NotRunning, failed: false, resource.Definition, "", now);
+    }
+
+    // A failed stop also holds up the stops behind it: then every successor must find out what still runs.
+    private void ProbeSuccessors(LocalResource stopped, EffectList effects)
+    {
+        foreach (var resource in resources)
+        {
+            if (resource is { Replaces: { } old, State: ResourceState.Stopped, IsIdle: true }
+                && (old == stopped || (stopped.StopFailure is not null && old.MayRun))) Probe(resource, effects);
+        }
+    }
+
+    private string FormerIdOf(LocalResource resource) =>
+        renamed.Find(one => one.Resource == resource).Former?.Definition.Id ?? "";
+
+    // The first look at it has ended.
+    private void GoOnAs(LocalResource resource)
+    {
+        var at = renamed.FindIndex(one => one.Resource == resource);
+        if (at < 0) return;
+        var former = renamed[at].Former;
+        if (resource.State == ResourceState.Started)
+        {
+            resource.ActiveSince = former.ActiveSince;
+            if (former.Busy is null) renamed.RemoveAt(at);
+            return;
+        }
+
+        renamed.RemoveAt(at);
+        Keep(former, resource);
+    }
+
+    // Whoever needs to know all that may run here cannot wait for the answer.
+    private void KeepFormer()
+    {
+        foreach (var (former, resource) in renamed.Where(static one => one.Resource.State != ResourceState.Started))
+            Keep(former, resource);
+        renamed.RemoveAll(static one => one.Resource.State != ResourceState.Started);
+    }
+
+    private void Keep(LocalResource former, LocalResource resource)
+    {
+        former.IsOrphan = true;
+        resource.Replaces = former;
+        resources.Add(former);
+        Changed = true;
+    }
+
+    // A monitor of what goes on under another id says nothing any more.
+    private EndedOperation? CompleteFormer(OperationCompleted done)
+    {
+        var at = renamed.FindIndex(one => one.Former.Busy?.Number == done.Number);
+        if (at < 0) return null;
+        var (former, resource) = renamed[at];
+        var operation = former.Busy!;
+        former.Busy = null;
+        if (resource.State == ResourceState.Started) renamed.RemoveAt(at);
+        return new EndedOperation(former, operation, done.Outcome, done.Duration, WillRetry: false, IsNews: false);
+    }
+}

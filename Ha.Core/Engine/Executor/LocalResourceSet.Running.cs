@@ -1,0 +1,72 @@
+namespace Ha.Core.Engine.Executor;
+
+// One operation after the other.
+internal sealed partial class LocalResourceSet
+{
+    private void Retry(LocalResource resource, EffectList effects)
+    {
+        resource.RetryAt = MonotonicTime.Never;
+        var last = resource.InRetry
+            ?? throw new InvalidOperationException($"{resource.Definition.Id} has no operation to retry");
+        resource.InRetry = null;
+        Begin(resource, last, urgent: last.Kind == OperationKind.Stop, effects);
+    }
+
+    private void Continue(LocalResource resource, MonotonicTime now, EffectList effects)
+    {
+        if (Releasing)
+        {
+            ContinueRelease(effects);
+        }
+        else if (resource.Next is { } next)
+        {
+            resource.Next = null;
+            Run(resource, next, now, effects);
+        }
+    }
+
+    private void Run(LocalResource resource, PendingOrder order, MonotonicTime now, EffectList effects)
+    {
+        if (order.Kind == OperationKind.Monitor)
+        {
+            RunOrderedWatch(resource, order, now, effects);
+            return;
+        }
+
+        if (order.Kind == OperationKind.Announce && resource.State != ResourceState.Started)
+        {
+            // It was ordered before its end was known: who does not hold an address tells nobody that he does.
+            resource.End(order.Token, OperationOutcome.Cancelled);
+            Changed = true;
+            return;
+        }
+
+        if (order.Kind == OperationKind.Start) resource.RunsAs = resource.Definition;
+        Begin(resource, new LocalOperation(0, order.Kind, 0, order.Token, Attempt: 1), order.Urgent, effects,
+            order.Counterpart);
+    }
+
+    private void Probe(LocalResource resource, EffectList effects) =>
+        Begin(resource, new LocalOperation(0, OperationKind.Probe, 0, Token: null, Attempt: 1), urgent: false, effects);
+
+    private void Begin(LocalResource resource, LocalOperation operation, bool urgent, EffectList effects,
+        string? counterpart = null)
+    {
+        resource.Busy = operation with { Number = ++lastNumber };
+        // A probe may be asked while the state is known (clean-up): it does not make it less known.
+        if (operation.Kind == OperationKind.Start) resource.State = ResourceState.Starting;
+        if (operation.Kind == OperationKind.Stop)
+        {
+            resource.State = ResourceState.Stopping;
+            resource.Watches.Clear();
+        }
+
+        Changed = true;
+        effects.Add(new RunOperation(lastNumber, resource.RunsAs, operation.Kind,
+            resource.Definition.Timeout(operation.Kind), urgent)
+        {
+            FormerId = operation.Kind == OperationKind.Probe ? FormerIdOf(resource) : "",
+            Counterpart = counterpart,
+        });
+    }
+}

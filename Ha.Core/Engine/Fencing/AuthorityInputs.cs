@@ -1,0 +1,144 @@
+using Ha.Core.Model.Safety;
+
+namespace Ha.Core.Engine.Fencing;
+
+// Each value is one bit: a node's inputs have exactly one bit per enum set, a row of the table has all that it matches.
+
+/// <summary>What is known of the peer.</summary>
+[Flags]
+public enum PeerEvidence
+{
+    /// <summary>Nothing; matches no row.</summary>
+    None = 0,
+
+    /// <summary>Its heartbeats arrive, and a recent echo shows that it receives this node's.</summary>
+    Ok = 1,
+
+    /// <summary>
+    /// Heartbeats pass in one direction only, on every link; both sides treat the other as unreachable.
+    /// </summary>
+    Half = 2,
+
+    /// <summary>Silent for longer than its deadtime.</summary>
+    Lost = 4,
+
+    /// <summary>This generation has announced that it left or released all resources.</summary>
+    Left = 8,
+}
+
+/// <summary>What is known of fencing the peer; see <see cref="Fencer.EvidenceFor"/>.</summary>
+[Flags]
+public enum FencingEvidence
+{
+    /// <summary>Nothing; matches no row.</summary>
+    None = 0,
+
+    /// <summary>Its current generation is fenced or confirmed off.</summary>
+    Confirmed = 1,
+
+    /// <summary>A device is there to be tried.</summary>
+    Try = 2,
+
+    /// <summary>Devices are configured; none has worked, or none can be believed.</summary>
+    Unreachable = 4,
+
+    /// <summary>No device can fence the peer.</summary>
+    NotConfigured = 8,
+}
+
+/// <summary>What the arbiter last said, within the validity of its answer.</summary>
+[Flags]
+public enum ArbiterEvidence
+{
+    /// <summary>Nothing; matches no row.</summary>
+    None = 0,
+
+    /// <summary>This node holds the grant.</summary>
+    Mine = 1,
+
+    /// <summary>The peer holds it.</summary>
+    Others = 2,
+
+    /// <summary>The arbiter does not answer.</summary>
+    Unknown = 4,
+
+    /// <summary>There is no arbiter.</summary>
+    NotConfigured = 8,
+}
+
+/// <summary>What this node sees of the ping nodes.</summary>
+[Flags]
+public enum PingEvidence
+{
+    /// <summary>Nothing; matches no row.</summary>
+    None = 0,
+
+    /// <summary>At least one answers.</summary>
+    Some = 1,
+
+    /// <summary>None answers: this node's own uplink is likely dead.</summary>
+    Lost = 2,
+
+    /// <summary>There are no ping nodes.</summary>
+    NotConfigured = 4,
+}
+
+/// <summary>An answer of yes or no, as a column of the table.</summary>
+[Flags]
+public enum YesNo
+{
+    /// <summary>Nothing; matches no row.</summary>
+    None = 0,
+
+    /// <summary>No.</summary>
+    No = 1,
+
+    /// <summary>Yes.</summary>
+    Yes = 2,
+}
+
+/// <summary>The mode of a cluster without fencing and arbiter, as a column of the table.</summary>
+[Flags]
+public enum UnprotectedMode
+{
+    /// <summary>Nothing; matches no row.</summary>
+    None = 0,
+
+    /// <summary><see cref="UnprotectedTakeover.Classic"/>.</summary>
+    Classic = 1,
+
+    /// <summary><see cref="UnprotectedTakeover.Veto"/>.</summary>
+    Veto = 2,
+}
+
+/// <summary>The inputs of the decision table, as of the node's running time. Exactly one bit per field.</summary>
+public readonly record struct AuthorityInputs
+{
+    /// <summary>The peer.</summary>
+    public required PeerEvidence Peer { get; init; }
+
+    /// <summary>Fencing of the peer.</summary>
+    public required FencingEvidence Fencing { get; init; }
+
+    /// <summary>
+    /// Whether both nodes have an armed watchdog and the inequality holds with both sides' values
+    /// (<see cref="SelfFencing.AgainstPeer"/>).
+    /// </summary>
+    public required YesNo Watchdog { get; init; }
+
+    /// <summary>The arbiter.</summary>
+    public required ArbiterEvidence Arbiter { get; init; }
+
+    /// <summary>The ping nodes.</summary>
+    public required PingEvidence Ping { get; init; }
+
+    /// <summary>Whether this node holds resources that must run only once.</summary>
+    public required YesNo Holds { get; init; }
+
+    /// <summary>Whether it has been in a view of all nodes since its boot
+    /// (<see cref="Model.Quorum.SeenFullView"/>).</summary>
+    public required YesNo SeenFullView { get; init; }
+
+    /// <summary>The mode without fencing and arbiter.</summary>
+    public required UnprotectedMode Mode { get; init; }
+}

@@ -1,0 +1,95 @@
+using static Ha.Core.Catalog.AuthorityMessages;
+using static Ha.Core.Engine.Fencing.ArbiterEvidence;
+using static Ha.Core.Engine.Fencing.AuthorityAction;
+using static Ha.Core.Engine.Fencing.FencingEvidence;
+
+namespace Ha.Core.Engine.Fencing;
+
+/// <summary>
+/// Who of two nodes may act: the decision table of docs/authority.md. The first row that matches decides; every
+/// combination of inputs has one. A column that a row does not name matches everything.
+/// </summary>
+/// <remarks>
+/// To be asked after every step in which an input changed, before anything is started, and again when the wait that the
+/// row asks for is over: a row gives permission for the moment, never for later. It allocates nothing.
+/// </remarks>
+public static class AuthorityTable
+{
+    // What "lost" means to both sides: this is what the echo is for.
+    private const PeerEvidence Gone = PeerEvidence.Half | PeerEvidence.Lost;
+    private const ArbiterEvidence NotOthers = Mine | ArbiterEvidence.Unknown | ArbiterEvidence.NotConfigured;
+
+    /// <summary>The rows, in the order in which they are tried.</summary>
+    public static readonly ImmutableArray<AuthorityRow> Rows =
+    [
+        new("1", NormalPolicy, AuthorityNormal)
+        { Peer = PeerEvidence.Ok },
+        new("2", TakeOverNow, AuthorityPeerLeft)
+        { Peer = PeerEvidence.Left },
+        new("3", TakeOverNow, AuthorityPeerFenced)
+        { Peer = Gone, Fencing = Confirmed },
+        new("4", WaitForAll, AuthorityWaitsForPeer)
+        { Peer = Gone, SeenFullView = YesNo.No, Reason = AuthorityPeerNotSeen() },
+
+        new("5", ReleaseNow, AuthorityReleasesToGrantHolder)
+        { Peer = Gone, Arbiter = Others, Holds = YesNo.Yes, Reason = AuthorityPeerHoldsGrant() },
+        new("6", StayPassive, AuthorityYieldsToGrantHolder)
+        { Peer = Gone, Arbiter = Others, Holds = YesNo.No, Reason = AuthorityPeerHoldsGrant() },
+
+        new("7", KeepAndFence, AuthorityKeepsAndFences)
+        { Peer = Gone, Fencing = Try, Arbiter = NotOthers, Holds = YesNo.Yes },
+        new("8", Wait, AuthorityIsolatedDoesNotFence)
+        { Peer = Gone, Fencing = Try, Arbiter = ArbiterEvidence.Unknown | ArbiterEvidence.NotConfigured,
+            Ping = PingEvidence.Lost, Holds = YesNo.No, Reason = AuthorityNoPingNode() },
+        new("9", FenceThenTakeOver, AuthorityFencesThenTakesOver)
+        { Peer = Gone, Fencing = Try, Arbiter = NotOthers, Holds = YesNo.No },
+        new("10", KeepAndRetryFencing, AuthorityKeepsAndRetriesFencing)
+        { Peer = Gone, Fencing = Unreachable, Arbiter = NotOthers, Holds = YesNo.Yes },
+        new("11", WaitAndRetryFencing, AuthorityBlockedByFencing)
+        { Peer = Gone, Fencing = Unreachable, Arbiter = NotOthers, Holds = YesNo.No },
+
+        new("12", KeepWhileGranted, AuthorityKeepsWithGrant)
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = Mine, Holds = YesNo.Yes },
+        new("13", TakeOverAfterDelay, AuthorityTakesOverAfterWatchdog)
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = Mine, Watchdog = YesNo.Yes,
+            Holds = YesNo.No },
+        new("14", TakeOverAfterLease, AuthorityTakesOverAfterLease)
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = Mine, Watchdog = YesNo.No,
+            Holds = YesNo.No },
+        new("15", ReleaseAtAuthorityEnd, AuthorityReleasesOnExpiry)
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.Unknown,
+            Holds = YesNo.Yes, Reason = AuthorityNoArbiter() },
+        new("16", StayPassive, AuthorityPassiveWithoutArbiter)
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.Unknown, Holds = YesNo.No,
+            Reason = AuthorityNoArbiter() },
+
+        new("17 veto", ReleaseNow, AuthorityIsolatedReleases)
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
+            Ping = PingEvidence.Lost, Holds = YesNo.Yes, Mode = UnprotectedMode.Veto, Reason = AuthorityNoPingNode() },
+        new("17", KeepUnprotected, AuthorityIsolatedKeeps)
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
+            Ping = PingEvidence.Lost, Holds = YesNo.Yes },
+        new("18 veto", Wait, AuthorityIsolatedWaits)
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
+            Ping = PingEvidence.Lost, Holds = YesNo.No, Mode = UnprotectedMode.Veto, Reason = AuthorityNoPingNode() },
+        new("19", KeepUnprotected, AuthorityKeepsUnprotected)
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
+            Holds = YesNo.Yes },
+        new("20", TakeOverUnprotected, AuthorityTakesOverUnprotected)
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
+            Holds = YesNo.No },
+    ];
+
+    /// <summary>The row that decides.</summary>
+    /// <param name="inputs">What the node knows; exactly one bit per field.</param>
+    /// <exception cref="ArgumentException">No row matches: a field is not set to exactly one value.</exception>
+    public static AuthorityRow Decide(in AuthorityInputs inputs)
+    {
+        foreach (var row in Rows)
+        {
+            if (row.Matches(inputs)) return row;
+        }
+
+        throw new ArgumentException($"no row of the authority table matches {inputs}", nameof(inputs));
+    }
+}

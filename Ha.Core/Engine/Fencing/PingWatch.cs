@@ -1,0 +1,197 @@
+namespace Ha.Core.Engine.Fencing;
+
+/// <summary>
+/// The ping nodes as this node sees them: which answer, which are dead, and for how long that has been so.
+/// </summary>
+/// <remarks>
+/// The engine hands every <see cref="PingHeard"/> to <see cref="Hear"/>, and each pause of this node to
+/// <see cref="ForgivePause"/>. Nothing here runs by the clock: a ping node is dead when it was asked again and again
+/// for deadping, not when nobody found the time to ask. What comes and goes is relied on again only after a while,
+/// which doubles with each time. Only <see cref="Report"/> allocates.
+/// </remarks>
+internal sealed class PingWatch
+{
+    /// <summary>So many questions in a row must be lost before silence is death.</summary>
+    private const int MinMisses = 3;
+
+    /// <summary>How often the time until a ping node is relied on again is doubled.</summary>
+    private const int MaxDoublings = 4;
+
+    private readonly TimeSpan deadping;
+    private readonly PingNodeState[] nodes;
+    private MonotonicTime steadySince;
+
+    /// <summary>Creates the watch; nothing is known yet.</summary>
+    /// <param name="names">The ping nodes.</param>
+    /// <param name="deadping">Silence after which one is dead.</param>
+    public PingWatch(ImmutableArray<string> names, TimeSpan deadping)
+    {
+        this.deadping = deadping;
+        nodes = [.. names.Select(name => new PingNodeState(name))];
+    }
+
+    /// <summary>Whether there are any.</summary>
+    public bool Any => nodes.Length > 0;
+
+    /// <summary>Whether the network behind this node is known to be gone: ping nodes have answered, and none does.
+    /// </summary>
+    public bool AllDead
+    {
+        get
+        {
+            var any = false;
+            foreach (var node in nodes)
+            {
+                if (node.State is PingState.Own or PingState.Unknown || !node.HasAnswered) continue;
+                if (node.State != PingState.Dead) return false;
+                any = true;
+            }
+
+            return any;
+        }
+    }
+
+    /// <summary>The first that can be relied on; null when there is none.</summary>
+    public string? Answering
+    {
+        get
+        {
+            foreach (var node in nodes)
+            {
+                if (node.State is PingState.Answers or PingState.Late) return node.Name;
+            }
+
+            return null;
+        }
+    }
+
+    /// <summary>Takes what became of a question.</summary>
+    /// <returns>The state before; null when it has not changed.</returns>
+    public PingState? Hear(PingHeard heard, ClusterTime now)
+    {
+        var node = nodes[heard.Node];
+        var before = node.State;
+        node.State = heard.Sight switch
+        {
+            PingSight.Answered => Answer(node, now.Monotonic),
+            PingSight.Missed => Miss(node, now.Monotonic),
+            PingSight.Own => PingState.Own,
+        };
+        if (node.State == before) return null;
+        node.Since = now.UnixMilliseconds;
+        // Late is a doubt, not a change.
+        if (!(IsSeen(before) && IsSeen(node.State))) steadySince = now.Monotonic;
+        return before;
+    }
+
+    /// <summary>This node did not run for a while: silence during it does not count.</summary>
+    public void ForgivePause(TimeSpan gap)
+    {
+        foreach (var node in nodes) node.HeardAt += gap;
+    }
+
+    /// <summary>For the authority table: whether this node may take itself for connected.</summary>
+    /// <param name="needsProof">
+    /// True: a ping node must answer reliably. False: all that have ever answered must be dead to say no, so that one
+    /// that never answers anybody decides nothing.
+    /// </param>
+    public PingEvidence Evidence(bool needsProof)
+    {
+        if (Answering is not null) return PingEvidence.Some;
+        if (!needsProof) return AllDead ? PingEvidence.Lost : PingEvidence.NotConfigured;
+        foreach (var node in nodes)
+        {
+            if (node.State != PingState.Own) return PingEvidence.Lost;
+        }
+
+        return PingEvidence.NotConfigured;
+    }
+
+    /// <summary>For the others.</summary>
+    /// <param name="moves">Whether groups shall move by it.</param>
+    /// <param name="now">The time.</param>
+    public ConnectivityReport Report(bool moves, MonotonicTime now) => new(
+        moves, (long)(now - steadySince).TotalMilliseconds,
+        [.. nodes.Select(static node => new PingReport(node.Name, node.State,
+            node.Since == 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(node.Since)))]);
+
+    /// <summary>Name of a ping node.</summary>
+    public string NameOf(int node) => nodes[node].Name;
+
+    /// <summary>What is seen of a ping node.</summary>
+    public PingState StateOf(int node) => nodes[node].State;
+
+    private static bool IsSeen(PingState state) => state is PingState.Answers or PingState.Late;
+
+    private PingState Answer(PingNodeState node, MonotonicTime now)
+    {
+        node.HeardAt = now;
+        node.Misses = 0;
+        node.HasAnswered = true;
+        switch (node.State)
+        {
+            case PingState.Dead:
+                node.ReturnedAt = now;
+                return PingState.Returning;
+            case PingState.Returning when now - node.ReturnedAt < Trial(node):
+                return PingState.Returning;
+            case PingState.Returning:
+                node.ReturnedAt = now;
+                return PingState.Answers;
+            default:
+                // Each quiet while takes one doubling back.
+                if (node.Doublings > 0 && now - node.ReturnedAt >= 2 * Trial(node))
+                {
+                    node.Doublings--;
+                    node.ReturnedAt = now;
+                }
+
+                return PingState.Answers;
+        }
+    }
+
+    private PingState Miss(PingNodeState node, MonotonicTime now)
+    {
+        if (node.State is PingState.Unknown or PingState.Own)
+        {
+            node.HeardAt = now;
+            node.Misses = 0;
+            return PingState.Awaited;
+        }
+
+        if (node.State == PingState.Dead || ++node.Misses < MinMisses) return node.State;
+        var silence = now - node.HeardAt;
+        if (silence < deadping)
+            return node.State == PingState.Answers && silence >= deadping / 2 ? PingState.Late : node.State;
+        // Gone again before it was trusted, or soon after.
+        if (node.ReturnedAt != default && now - node.ReturnedAt < 2 * Trial(node) + deadping)
+            node.Doublings = Math.Min(node.Doublings + 1, MaxDoublings);
+        return PingState.Dead;
+    }
+
+    private TimeSpan Trial(PingNodeState node) => deadping * (1 << node.Doublings);
+
+    private sealed class PingNodeState(string name)
+    {
+        public string Name { get; } = name;
+
+        public PingState State { get; set; }
+
+        /// <summary>Wall clock of the last change, ms; 0: none yet.</summary>
+        public long Since { get; set; }
+
+        /// <summary>When it answered last, or was asked first.</summary>
+        public MonotonicTime HeardAt { get; set; }
+
+        /// <summary>Questions in a row without an answer.</summary>
+        public int Misses { get; set; }
+
+        public bool HasAnswered { get; set; }
+
+        /// <summary>When it came back last, or was relied on again since; default: it never was away.</summary>
+        public MonotonicTime ReturnedAt { get; set; }
+
+        /// <summary>How often the time until it is relied on again has doubled.</summary>
+        public int Doublings { get; set; }
+    }
+}

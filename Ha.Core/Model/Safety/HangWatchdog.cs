@@ -1,0 +1,32 @@
+namespace Ha.Core.Model.Safety;
+
+/// <summary>
+/// The timeout of a watchdog that only ha.cf configures: it resets a hung node, and no failover relies on it. Heartbeat
+/// uses a little more than deadtime, so the old owner reboots after the failover; this timeout resets it before, where
+/// deadtime allows.
+/// </summary>
+public static class HangWatchdog
+{
+    /// <summary>The maximum: a hung node serves no clients.</summary>
+    public static readonly TimeSpan MaxTimeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>Shortest that a busy machine survives.</summary>
+    public static readonly TimeSpan MinTimeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>What is asked for where no timeout is short enough.</summary>
+    public static readonly TimeSpan Unprotected = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan ResetLatency = TimeSpan.FromSeconds(1);
+
+    /// <summary>The settings.</summary>
+    /// <param name="deadtime">Silence after which the others take over.</param>
+    /// <param name="keepalive">Time between two heartbeats: the last one is so old at most when a node hangs.</param>
+    /// <param name="isInTime">Whether a node that hangs is gone before the others take over.</param>
+    public static WatchdogSettings Settings(TimeSpan deadtime, TimeSpan keepalive, out bool isInTime)
+    {
+        var longest = SelfFencing.LongestWatchdog(deadtime, keepalive, ResetLatency);
+        isInTime = longest >= MinTimeout;
+        return new WatchdogSettings(
+            !isInTime ? Unprotected : longest < MaxTimeout ? longest : MaxTimeout, ResetLatency);
+    }
+}

@@ -1,0 +1,22 @@
+namespace Ha.Core.Model.Safety;
+
+/// <summary>
+/// The kernel removes the virtual IPs of a frozen agent when their leases end. Another node must not take them over
+/// before that (docs/virtual-ips.md).
+/// </summary>
+public static class LeaseRule
+{
+    // The kernel checks the lifetimes of addresses about once a second.
+    private static readonly TimeSpan KernelDelay = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long a frozen agent and its successor can both hold an address; zero if the rule is kept.</summary>
+    /// <returns><see cref="TimeSpan.MaxValue"/> for an address without a lease.</returns>
+    public static TimeSpan Overlap(int leaseSeconds, TimeSpan deadtime) => leaseSeconds == 0 ? TimeSpan.MaxValue
+        : TimeSpan.FromTicks(Math.Max(0, (TimeSpan.FromSeconds(leaseSeconds) + KernelDelay - deadtime).Ticks));
+
+    /// <summary>The longest overlap among the virtual IPs of these groups.</summary>
+    public static TimeSpan Overlap(ImmutableArray<ResourceGroup> groups, TimeSpan deadtime) => groups
+        .Where(static group => !group.IsClone).SelectMany(static group => group.Resources)
+        .Where(static resource => resource.IsVip)
+        .Select(resource => Overlap(VirtualIpNumbers.LeaseOf(resource.Parameters), deadtime)).DefaultIfEmpty().Max();
+}

@@ -1,0 +1,169 @@
+using static Ha.Core.Catalog.FailoverCandidateMessages;
+using static Ha.Core.Catalog.RemedyMessages;
+
+namespace Ha.Core.Monitoring.Health;
+
+/// <summary>A failover candidate: a node that does not run a group, and whether it could.</summary>
+/// <param name="Node">The node name.</param>
+/// <param name="Obstacle">Why the node could not take over; null if it is ready.</param>
+public sealed record FailoverCandidate(string Node, Message? Obstacle)
+{
+    /// <summary>The text of the obstacle; null if the node is ready.</summary>
+    public string? Against => Obstacle?.Text;
+
+    /// <summary>How an operator removes the obstacle; null if there is no way, or if it is temporary.</summary>
+    public Message? Remedy { get; init; }
+
+    /// <summary>The API request that is equivalent to the remedy; null if none.</summary>
+    public VerdictAction? Action { get; init; }
+
+    /// <summary>Whether the node is online with a faulty service: a warning even if a third node is ready.</summary>
+    public bool NeedsRepair { get; init; }
+
+    /// <summary>Whether the obstacle is the result of an operator's action, and not of a failure.</summary>
+    public bool IsPlanned { get; init; }
+
+    /// <summary>Whether a forced switchover overrides the obstacle: differing or invalid service files.</summary>
+    public bool CanBeForced { get; init; }
+}
+
+/// <summary>Determines which nodes are ready for the failover of a group, and why the others are not.</summary>
+public static class FailoverCandidates
+{
+    /// <summary>Evaluates every node that does not run the group, in the order of ha.cf.</summary>
+    public static ImmutableArray<FailoverCandidate> Of(ClusterSnapshot cluster, GroupSnapshot group) =>
+        [.. cluster.Nodes.Where(node => !group.ActiveOn.Contains(node.Name)).Select(node => Of(cluster, group, node))];
+
+    private static FailoverCandidate Of(ClusterSnapshot cluster, GroupSnapshot group, NodeSnapshot node)
+    {
+        List<GroupSnapshot> clones = group.Needs.IsEmpty ? []
+            : [.. cluster.Groups.Where(other => group.Needs.Contains(other.Id))];
+        return Membership(node) ?? Resources(group, node.Name)
+            ?? clones.Select(clone => Instance(clone, node.Name) ?? Resources(clone, node.Name))
+                .FirstOrDefault(static found => found is not null)
+            ?? clones.Prepend(group)
+                .Select(part => Files(part, group.ActiveOn, node.Name) ?? Servers(cluster, part, node.Name))
+                .FirstOrDefault(static found => found is not null)
+            ?? Listeners(cluster, group, node.Name)
+            ?? clones.Prepend(group).Select(part => Checks(cluster, part, node.Name))
+                .FirstOrDefault(static found => found is not null)
+            ?? new FailoverCandidate(node.Name, null);
+    }
+
+    /// <summary>The obstacle that applies to every group; null if none.</summary>
+    internal static FailoverCandidate? Membership(NodeSnapshot node) => node.State switch
+    {
+        NodeState.Online when node.Mode == NodeMode.Standby => new(node.Name, CandidateInStandby(node.Name))
+        {
+            Remedy = RemedyBringOnline(node.Name), Action = VerdictAction.SetOnline, IsPlanned = true,
+        },
+        NodeState.Online => null,
+        NodeState.Dead when NodeStates.IsFenced(node) => Absent(node.Name, CandidateFenced(node.Name)),
+        NodeState.Dead => Absent(node.Name, CandidateUnreachable(node.Name)),
+        NodeState.HalfConnected => Absent(node.Name, CandidateOneWay(node.Name)),
+        NodeState.Left => new(node.Name, CandidateLeft(node.Name))
+        {
+            Remedy = RemedyStartAgent(node.Name), IsPlanned = true,
+        },
+        NodeState.Leaving => new(node.Name, CandidateLeaving(node.Name)) { IsPlanned = true },
+        NodeState.Joining => new(node.Name, CandidateJoining(node.Name)) { IsPlanned = true },
+        NodeState.Unknown => Absent(node.Name, CandidateNeverSeen(node.Name)),
+    };
+
+    private static FailoverCandidate Absent(string node, Message obstacle) =>
+        new(node, obstacle) { Remedy = RemedyCheckNode(node) };
+
+    private static FailoverCandidate? Resources(GroupSnapshot group, string node)
+    {
+        foreach (var resource in group.Resources)
+        {
+            if (resource.Nodes.FirstOrDefault(one => one.Node == node) is not { } there) continue;
+            if (there.Configuration is { Problem.Length: > 0 } configuration)
+            {
+                var error = BrokenFile.Of(configuration.Problem);
+                return new(node, CandidateConfigurationInvalid(node, Service(resource), error))
+                {
+                    Remedy = RemedyFixServiceAndCleanUp(Service(resource), node, group.Id),
+                    Action = VerdictAction.TryAgain, CanBeForced = true,
+                };
+            }
+
+            if (there.WaitsFor is { } missing) return new(node, CandidateWaiting(node, missing));
+            if (there.State == ResourceState.Failed)
+            {
+                return new(node, CandidateResourceFailed(node, resource.Id, OneLine(there.Detail)))
+                {
+                    Remedy = RemedyCleanUp(group.Id), Action = VerdictAction.TryAgain,
+                };
+            }
+        }
+
+        return null;
+    }
+
+    private static FailoverCandidate? Instance(GroupSnapshot clone, string node)
+    {
+        if (clone.Resources.FirstOrDefault(resource => !resource.Nodes.Any(there =>
+            there.Node == node && there.State == ResourceState.Started)) is not { } missing) return null;
+        var cause = Resources(clone, node);
+        // Without a failure the configuration may keep the clone from this node.
+        var hasFailed = cause is not null || clone.NextTry?.Node == node;
+        return new(node, cause?.Obstacle ?? CandidateInstanceStopped(node, Service(missing)))
+        {
+            NeedsRepair = hasFailed, IsPlanned = !hasFailed,
+            Remedy = cause?.Remedy ?? (hasFailed ? RemedyCleanUpAfterEvents(clone.Id) : null),
+        };
+    }
+
+    private static FailoverCandidate? Files(GroupSnapshot group, ImmutableArray<string> owners, string node)
+    {
+        foreach (var resource in group.Resources.Where(static resource => resource.ConfigurationDrift is not null))
+        {
+            string HashOn(string name) =>
+                resource.Nodes.FirstOrDefault(there => there.Node == name)?.Configuration?.Hash ?? "";
+            if (HashOn(node) is not { Length: > 0 } own || owners.FirstOrDefault(owner =>
+                HashOn(owner) is { Length: > 0 } hash && hash != own) is not { } serving) continue;
+            return new(node, CandidateConfigurationDiffers(node, Service(resource), serving))
+            {
+                NeedsRepair = true, CanBeForced = true,
+                Remedy = RemedySynchronizeFiles(node, serving),
+            };
+        }
+
+        return null;
+    }
+
+    private static FailoverCandidate? Servers(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
+        cluster.EmptyBackends
+        .Where(empty => empty.Node == node && group.Resources.Any(one => one.Id == empty.Resource))
+        .Select(empty => new FailoverCandidate(node, CandidateBackendEmpty(node, empty.Resource, empty.Backend))
+        {
+            Remedy = RemedyCheckServers(node),
+        }).FirstOrDefault();
+
+    private static FailoverCandidate? Checks(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
+        cluster.Checks
+        .Where(check => check.Group == group.Id && check.Nodes.Any(one => one.Node == node && IsUnhealthy(one.State)))
+        .Select(check => new FailoverCandidate(node, CandidateCheckFailing(node, check.Id))
+        {
+            Remedy = RemedyCheckTarget(check.Target, node),
+        }).FirstOrDefault();
+
+    private static FailoverCandidate? Listeners(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
+        ProbeResults.OfStandby(cluster, group, node).Find(ProbeResults.IsFailure) is not { } failed ? null
+        : new(node, CandidatePortFailing(node, failed.Port, failed.Problem!))
+        {
+            NeedsRepair = true, Remedy = RemedyCheckService([node]),
+        };
+
+    /// <summary>The display name of a resource: HAProxy, or the resource id.</summary>
+    internal static string Service(ResourceSnapshot resource) =>
+        resource.Type == "builtin:haproxy" && resource.Id == "haproxy" ? "HAProxy" : resource.Id;
+
+    /// <summary>Whether a check in this state keeps its group off the node.</summary>
+    public static bool IsUnhealthy(CheckState state) =>
+        state is CheckState.Unhealthy or CheckState.Recovering or CheckState.Flapping;
+
+    /// <summary>The output of a process as one line.</summary>
+    internal static string OneLine(string text) => text.ReplaceLineEndings(" / ");
+}

@@ -1,0 +1,13 @@
+namespace Ha.Core.Monitoring.Health;
+
+/// <summary>Turns what the nodes have found about their own services into warnings of the verdict.</summary>
+internal static class FindingProblems
+{
+    /// <summary>One warning for each finding. A second instance comes first, because it takes clients now.</summary>
+    public static IEnumerable<VerdictProblem> Of(ClusterSnapshot cluster) => cluster.ServiceFindings
+        .OrderBy(static finding => finding.Kind != ServiceFinding.SecondInstance)
+        .Select(static finding =>
+            Problems.Warning(finding.Resource, ClusterHealthMessages.HealthServiceFinding(finding.Sentence))
+                .About(finding.Kind).On(finding.Node)
+                with { Remedy = finding.Remedy, Topic = $"{finding.Kind}/{finding.Resource}" });
+}

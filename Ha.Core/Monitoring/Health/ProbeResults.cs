@@ -1,0 +1,42 @@
+namespace Ha.Core.Monitoring.Health;
+
+/// <summary>Combines the service probes of all nodes into one result for each port.</summary>
+public static class ProbeResults
+{
+    /// <summary>One result for each port of a group's virtual IPs.</summary>
+    public static List<ServiceProbe> OfService(ClusterSnapshot cluster, GroupSnapshot group) =>
+    [
+        // A result from before a move does not apply to the new holder.
+        .. ByPort(All(cluster, group).Where(probe => !probe.IsStandby
+            && (group.State != GroupState.Active || group.ActiveOn.Contains(probe.On!)))).Select(CombineService),
+    ];
+
+    /// <summary>One result for each port that a node would serve if it took the group over.</summary>
+    public static List<ServiceProbe> OfStandby(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
+        [.. ByPort(All(cluster, group).Where(probe => probe.IsStandby && probe.On == node)).Select(CombineStandby)];
+
+    /// <summary>Whether a result shows that clients fail.</summary>
+    public static bool IsFailure(ServiceProbe probe) => probe is { Problem: not null, IsNeverReached: false };
+
+    private static IEnumerable<IEnumerable<ServiceProbe>> ByPort(IEnumerable<ServiceProbe> probes) =>
+        probes.GroupBy(static probe => (probe.Address, probe.Port));
+
+    // Another node sees what clients see, so its result outranks a local one. One success outranks any failure, which
+    // may then be a fault of the probing node.
+    private static ServiceProbe CombineService(IEnumerable<ServiceProbe> port) => port.MinBy(
+        static probe => (probe.IsNeverReached, probe.From == probe.On, probe.Problem is not null, probe.Since))!;
+
+    // Only the local probe sends requests, and only the active node's probe passes the firewall: both must succeed.
+    private static ServiceProbe CombineStandby(IEnumerable<ServiceProbe> port) =>
+        port.MinBy(static probe => (!IsFailure(probe), probe.IsNeverReached, probe.From != probe.On))!;
+
+    // An older node reports one result for each group, without times.
+    private static IEnumerable<ServiceProbe> All(ClusterSnapshot cluster, GroupSnapshot group) =>
+        cluster.ServiceProbes.Where(probe => probe.Group == group.Id).Concat(cluster.ClientLooks
+            .Where(look => look.Group == group.Id && group.State == GroupState.Active
+                && !cluster.ServiceProbes.Any(probe => probe.From == look.From))
+            .Select(static look => new ServiceProbe(look.From, look.Group, look.On, "", 0, look.Problem)
+            {
+                IsNeverReached = look.IsCutOff,
+            }));
+}

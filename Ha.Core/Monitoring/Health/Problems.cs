@@ -1,0 +1,28 @@
+namespace Ha.Core.Monitoring.Health;
+
+/// <summary>Creates the problems of cluster health from catalog messages.</summary>
+internal static class Problems
+{
+    public static VerdictProblem Warning(string subject, Message message, Message? remedy = null) =>
+        Of(VerdictLevel.Warning, subject, message, remedy);
+
+    public static VerdictProblem Down(string subject, Message message, Message? remedy = null) =>
+        Of(VerdictLevel.Down, subject, message, remedy);
+
+    public static VerdictProblem Unknown(string subject, Message message, Message? remedy = null) =>
+        Of(VerdictLevel.Unknown, subject, message, remedy);
+
+    /// <summary>Distinguishes the problem from others with the same code and subject.</summary>
+    public static VerdictProblem About(this VerdictProblem problem, string detail) =>
+        problem with { Id = $"{problem.Id}/{detail}" };
+
+    /// <summary>Attributes the problem to a node.</summary>
+    public static VerdictProblem On(this VerdictProblem problem, string node) =>
+        (problem.Subject == node ? problem : problem.About(node)) with { Node = node };
+
+    /// <summary>Whether the catalog entry with this method name describes the problem.</summary>
+    public static bool Is(this VerdictProblem problem, string entry) => problem.Code == Message.CodeOf(entry);
+
+    private static VerdictProblem Of(VerdictLevel level, string subject, Message message, Message? remedy) =>
+        new(level, subject, message.Text, remedy?.Text) { Code = message.Code, Id = $"{message.Code}/{subject}" };
+}

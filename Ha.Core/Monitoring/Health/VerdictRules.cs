@@ -1,0 +1,257 @@
+using static Ha.Core.Catalog.ClusterHealthMessages;
+using static Ha.Core.Catalog.RemedyMessages;
+
+namespace Ha.Core.Monitoring.Health;
+
+/// <summary>
+/// Computes cluster health from a snapshot. <c>ha-agent status</c>, the REST API and the dashboard all use this pure
+/// function, so they agree.
+/// </summary>
+public static class VerdictRules
+{
+    /// <summary>The age at which a snapshot is stale.</summary>
+    public static readonly TimeSpan Stale = TimeSpan.FromSeconds(3);
+
+    private static readonly TimeSpan LongMove = TimeSpan.FromSeconds(3);
+
+    /// <summary>Evaluates a snapshot.</summary>
+    /// <param name="cluster">The snapshot.</param>
+    /// <param name="now">The current time, by the clock of the snapshot's node.</param>
+    public static ClusterVerdict Of(ClusterSnapshot cluster, DateTimeOffset now)
+    {
+        var problems = new List<VerdictProblem>();
+        Freshness(problems, cluster, now - cluster.TakenAt);
+        Maintenance(problems, cluster);
+        problems.AddRange(ClientProblems.Duplicates(cluster));
+        problems.AddRange(cluster.Groups.Select(group => Service(cluster, group, now))
+            .Append(ClientProblems.Isolation(cluster))
+            .Concat(cluster.EmptyBackends.Select(empty => ClientProblems.Backend(cluster, empty)))
+            .Concat(cluster.Checks.Select(check => ClientProblems.Check(cluster, check))).OfType<VerdictProblem>());
+        foreach (var group in cluster.Groups) Probes(problems, cluster, group);
+        Configuration(problems, cluster);
+        problems.AddRange(FindingProblems.Of(cluster));
+        foreach (var group in cluster.Groups) Restart(problems, group);
+        AbsentNodes(problems, cluster, reported: Redundancy.Check(problems, cluster));
+        problems.AddRange(ClientProblems.DownServers(cluster));
+        Devices(problems, cluster);
+        problems.AddRange(AlertProblems.Of(cluster));
+        if (cluster.Groups.IsEmpty && problems.Count == 0)
+        {
+            problems.Add(
+                Problems.Warning("cluster", HealthNoResources(), RemedyAddResource()) with { Topic = "resources" });
+        }
+
+        var starts = cluster.ProblemStarts.ToLookup(static start => start.Id);
+        ImmutableArray<VerdictProblem> sorted =
+        [
+            .. problems.OrderByDescending(Rank).Select(problem =>
+                starts[problem.Id!].FirstOrDefault() is not { } start ? problem : problem with
+                {
+                    Since = start.Since, Incident = start.Incident, IsPlanned = problem.IsPlanned || start.IsPlanned,
+                }),
+        ];
+        return new ClusterVerdict(
+            sorted.IsEmpty ? VerdictLevel.Well : sorted[0].Level, Summary(cluster, sorted), sorted);
+    }
+
+    // Stale state puts every other problem in doubt, but one group's unknown state must not hide another's outage.
+    private static int Rank(VerdictProblem problem) => problem.Level switch
+    {
+        VerdictLevel.Unknown when problem.Group is null => 3,
+        VerdictLevel.Down => 2,
+        VerdictLevel.Unknown => 1,
+        VerdictLevel.Warning or VerdictLevel.Well => 0,
+    };
+
+    private static void Configuration(List<VerdictProblem> problems, ClusterSnapshot cluster)
+    {
+        if (cluster.HasConfigurationConflict) Add(HealthConfigurationConflict(), RemedyChooseConfiguration());
+        if (cluster.HasDifferingFiles) Add(HealthFilesDiffer(), RemedyAlignClusterFiles());
+
+        void Add(Message message, Message remedy) =>
+            problems.Add(Problems.Warning("cluster", message, remedy) with { Topic = "configuration" });
+    }
+
+    private static void Freshness(List<VerdictProblem> problems, ClusterSnapshot cluster, TimeSpan age)
+    {
+        if (age > Stale)
+        {
+            problems.Add(
+                Problems.Unknown(cluster.Node, HealthStateStale(cluster.Node, age), RemedyCheckAgent(cluster.Node)));
+        }
+        else if (cluster.View is null)
+        {
+            problems.Add(Problems.Unknown(cluster.Node, HealthNotJoined(cluster.Node)));
+        }
+    }
+
+    private static VerdictProblem? Service(ClusterSnapshot cluster, GroupSnapshot group, DateTimeOffset now)
+    {
+        if (cluster.View is null) return null;
+        // An instance of a clone that fails where no client comes is a matter of redundancy.
+        if (group.State is GroupState.Failed or GroupState.Partial or GroupState.Moving
+            && Redundancy.ServesFollowers(cluster, group)) return null;
+        var name = ServiceName.Of(group);
+        var problem = group.State switch
+        {
+            GroupState.Active => null,
+            GroupState.Moving => Moving(cluster, group, now),
+            GroupState.Unknown => Problems.Unknown(group.Id, HealthGroupUnknown(name)),
+            GroupState.Stopped or GroupState.Failed => Problems.Down(group.Id, HealthGroupDown(name, group.Reason)),
+            GroupState.Blocked =>
+                Problems.Down(group.Id, HealthGroupBlocked(name, group.Reason), RemedyStopManually(group.Id))
+                    with { Action = VerdictAction.TryAgain, Target = group.Id },
+            GroupState.Conflict => Problems.Down(
+                group.Id, HealthGroupConflict(name, group.ActiveOn, group.Reason), RemedyStopExtraInstances(group.Id)),
+            GroupState.Partial => Problems.Down(group.Id, HealthGroupPartial(name, group.ActiveOn, Missing(group))),
+        };
+        if (problem is null) return null;
+        var isMissed = group.State is GroupState.Stopped or GroupState.Failed or GroupState.Partial;
+        return (isMissed ? Remedied(problem, cluster, group) : problem)
+            with { Group = group.Id, IsPlanned = Deliberate.IsStopped(cluster, group) };
+    }
+
+    // Without probes, only the time shows that clients are waiting for a start.
+    private static VerdictProblem Moving(ClusterSnapshot cluster, GroupSnapshot group, DateTimeOffset now)
+    {
+        var name = ServiceName.Of(group);
+        return now - group.Since > LongMove && !Redundancy.Followers(cluster, group).Any()
+            && ServiceCondition.Of(cluster, group) is { Node: null, Probes.Count: 0 }
+            ? Problems.Down(group.Id, HealthGroupInterrupted(name), RemedyFindPendingOperation())
+            : Problems.Warning(group.Id,
+                group.PlacedOn is { } target ? HealthGroupMoving(name, target) : HealthGroupStopping(name));
+    }
+
+    // A known fault of the service is more specific than a failed probe, and replaces it.
+    private static void Probes(List<VerdictProblem> problems, ClusterSnapshot cluster, GroupSnapshot group)
+    {
+        if (ClientProblems.Probes(cluster, group) is { } failed && !problems.Exists(known =>
+            known.Level == VerdictLevel.Down && (known.Group == group.Id || group.Needs.Contains(known.Group!)
+                || (known.Is(nameof(HealthBackendEmpty)) && group.ActiveOn.Contains(known.Node!)))))
+            problems.Add(failed);
+    }
+
+    /// <summary>
+    /// The command that started maintenance mode; null if it is off or the command is no longer listed.
+    /// </summary>
+    public static CommandSnapshot? MaintenanceOf(ClusterSnapshot cluster) => !cluster.Maintenance ? null
+        : cluster.Operations.FirstOrDefault(static one =>
+            one is { Kind: CommandKind.Maintenance, Command.Enabled: not false, State: CommandState.Succeeded });
+
+    private static void Maintenance(List<VerdictProblem> problems, ClusterSnapshot cluster)
+    {
+        if (!cluster.Maintenance) return;
+        var command = MaintenanceOf(cluster);
+        var message = HealthMaintenance(cluster.MaintenanceUntil, command?.Actor, command?.Reason ?? "");
+        problems.Add(Problems.Warning("cluster", message, RemedyEndMaintenance())
+            with { Action = VerdictAction.EndMaintenance, IsPlanned = true });
+    }
+
+    // A running service does not notice that its files have become invalid, so warn before the next restart.
+    private static void Restart(List<VerdictProblem> problems, GroupSnapshot group)
+    {
+        foreach (var resource in group.Resources)
+        {
+            foreach (var there in resource.Nodes.Where(one => group.ActiveOn.Contains(one.Node)))
+            {
+                if (there is not { State: ResourceState.Started, Configuration: { Problem.Length: > 0 } broken })
+                    continue;
+                var service = FailoverCandidates.Service(resource);
+                problems.Add(Problems.Warning(resource.Id,
+                    HealthRestartWouldFail(service, there.Node, BrokenFile.Of(broken.Problem)),
+                    RemedyFixService(service, there.Node)).On(there.Node));
+            }
+        }
+    }
+
+    // With a third node a failover is still possible, but the absent node needs attention.
+    private static void AbsentNodes(List<VerdictProblem> problems, ClusterSnapshot cluster, HashSet<string> reported)
+    {
+        foreach (var node in cluster.Nodes)
+        {
+            if (node.State is not (NodeState.Dead or NodeState.HalfConnected) || reported.Contains(node.Name)) continue;
+            if (FailoverCandidates.Membership(node) is { Obstacle: { } obstacle } absent)
+                problems.Add(Problems.Warning(node.Name, obstacle, absent.Remedy).On(node.Name));
+        }
+    }
+
+    private static void Devices(List<VerdictProblem> problems, ClusterSnapshot cluster)
+    {
+        foreach (var target in cluster.Fencing?.Nodes ?? [])
+        {
+            if (!target.IsFrozen && !target.IsQuarantined) continue;
+            problems.Add(
+                Problems.Warning(target.Target, HealthFencingNeedsOperator(target.Sentence), RemedyReviewFencing())
+                    .On(target.Target));
+        }
+
+        var failed = (cluster.Fencing?.Devices ?? []).Where(static one => !one.Answers);
+        foreach (var device in failed.GroupBy(static one => one.Device))
+        {
+            var first = device.First();
+            problems.Add(Problems.Warning(device.Key,
+                HealthFenceDeviceFailed(device.Key, first.By, FailoverCandidates.OneLine(first.Detail)),
+                RemedyQueryFenceDevice(first.Target)));
+        }
+    }
+
+    // The summary always includes the first problem, so the dashboard does not repeat it.
+    private static string Summary(ClusterSnapshot cluster, ImmutableArray<VerdictProblem> problems)
+    {
+        if (!problems.IsEmpty && problems[0].Level != VerdictLevel.Warning)
+        {
+            return problems.Length == 1
+                ? problems[0].Sentence : HealthSeveralProblems(problems[0].Sentence, problems.Length - 1).Text;
+        }
+
+        // In maintenance mode nothing is monitored, so the summary does not claim that a service is active.
+        var moving = cluster.Groups.Any(static group => group.State == GroupState.Moving);
+        if (!problems.IsEmpty && (moving || cluster.Maintenance || cluster.Groups.IsEmpty)) return problems[0].Sentence;
+        var placement = Placement(cluster);
+        return problems.IsEmpty
+            ? HealthOk(placement, ReadyNodes(cluster)).Text : HealthWarning(placement, problems[0].Sentence).Text;
+    }
+
+    private static Message Placement(ClusterSnapshot cluster)
+    {
+        var groups = Redundancy.Movable(cluster);
+        if (groups.Count == 0) return HealthClonesActive();
+        var nodes = groups.SelectMany(static group => group.ActiveOn).Distinct().ToList();
+        if (groups.Count > 1) return HealthGroupsActive(groups.Count, nodes);
+        var isProbed = ProbeResults.OfService(cluster, groups[0]).Exists(static probe => probe.Problem is null);
+        return HealthServiceActive(ServiceName.Of(groups[0]), nodes, isProbed);
+    }
+
+    private static List<string> ReadyNodes(ClusterSnapshot cluster) =>
+    [
+        .. Redundancy.Movable(cluster).SelectMany(group => FailoverCandidates.Of(cluster, group))
+            .Where(static candidate => candidate.Obstacle is null)
+            .Select(static candidate => candidate.Node).Distinct(),
+    ];
+
+    private static VerdictProblem Remedied(VerdictProblem problem, ClusterSnapshot cluster, GroupSnapshot group) =>
+        group.NextTry is not null ? problem with { Remedy = RemedyFixBeforeRetry().Text }
+        : cluster.Nodes.FirstOrDefault(static node => node is { State: NodeState.Online, Mode: NodeMode.Standby })
+            is { } idle ? problem with
+            {
+                Remedy = RemedyBringOnline(idle.Name).Text, Action = VerdictAction.SetOnline, Target = idle.Name,
+            }
+            : OnlyWaits(group) ? problem with { Remedy = RemedyMeetCondition().Text }
+            : problem with
+            {
+                Remedy = RemedyCleanUpAfterStatus(group.Id).Text, Action = VerdictAction.TryAgain, Target = group.Id,
+            };
+
+    private static bool OnlyWaits(GroupSnapshot group)
+    {
+        var places = group.Resources.SelectMany(static one => one.Nodes).ToList();
+        return places.Exists(static one => one.WaitsFor is not null)
+            && !places.Exists(static one => one.State == ResourceState.Failed);
+    }
+
+    private static List<string> Missing(GroupSnapshot group) =>
+    [
+        .. group.Resources.Where(static resource => resource.Nodes.All(static on => on.State != ResourceState.Started))
+            .Select(static resource => resource.Id),
+    ];
+}

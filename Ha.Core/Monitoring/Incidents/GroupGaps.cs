@@ -1,0 +1,179 @@
+using Ha.Core.Monitoring.Health;
+
+namespace Ha.Core.Monitoring.Incidents;
+
+/// <summary>Follows whether one group is served, as the local node sees it, and records the gaps.</summary>
+/// <param name="causes">Finds the cause of a gap.</param>
+internal sealed class GroupGaps(OutageCauses causes)
+{
+    /// <summary>How long a service may take to respond after a planned start.</summary>
+    private static readonly TimeSpan StartAllowance = TimeSpan.FromSeconds(5);
+
+    /// <summary>How long a planned stop may last after a transition has failed to end it.</summary>
+    private static readonly TimeSpan StopAllowance = TimeSpan.FromSeconds(20);
+
+    /// <summary>How late the result of a probe can become known. An incident stays open for longer.</summary>
+    private static readonly TimeSpan ProbeDelay = TimeSpan.FromSeconds(8);
+
+    private readonly List<ServiceOutage> gaps = [];
+    private string? holder;
+    private DateTimeOffset runningChangedAt;
+    private DateTimeOffset? abandonedAt;
+    private bool isRunning;
+    private OutageEvidence evidence = OutageEvidence.Absence;
+
+    /// <summary>The gaps, oldest first. Only the last one can be open.</summary>
+    public List<ServiceOutage> Gaps => gaps;
+
+    /// <summary>Whether the group is served. A group that has never been served has no gaps.</summary>
+    public bool IsServed => (holder is not null || Interruption is not null) && Current is null;
+
+    /// <summary>The time in which this node did not run, until the state of the group is known again.</summary>
+    public Interruption? Interruption { get; set; }
+
+    private ServiceOutage? Current => gaps is [.., { To: null } open] ? open : null;
+
+    /// <summary>Evaluates the group in a snapshot.</summary>
+    /// <param name="cluster">The snapshot.</param>
+    /// <param name="group">The group.</param>
+    /// <param name="hasTimeline">Whether a node records a timeline. Older releases and Heartbeat do not.</param>
+    /// <param name="now">The current time.</param>
+    public void Observe(ClusterSnapshot cluster, GroupSnapshot group, Predicate<string> hasTimeline, DateTimeOffset now)
+    {
+        var condition = ServiceCondition.Of(cluster, group);
+        var runs = condition.Node is not null;
+        var hasJumped = runs && isRunning && condition.Node != holder && Current is null;
+        FollowResources(cluster, group, runs, now);
+        var isConfirmed = !runs && condition.IsConfirmedAfter(runningChangedAt);
+        if (!runs && !isConfirmed && condition.Fault is null && IsUnknown(cluster, group)) return;
+
+        var isServed = isConfirmed || (runs && condition.Fault is null);
+        // A service that another node runs, or that has outlived the agent, has probably been running all the time.
+        if (Interruption is { } away && (!isServed || (away.HasRebooted && condition.Node == cluster.Node)))
+            Resume(cluster, group, away, now);
+        Interruption = null;
+        // A virtual IP can fail over between two snapshots.
+        if (hasJumped && causes.OfFailover(cluster, holder, now) is { } failover) Open(group, failover, now);
+        if (isServed) Close(condition, isConfirmed, hasTimeline, now);
+        else Extend(cluster, group, causes.Of(cluster, group, condition, holder, now), now);
+        holder = condition.Node ?? holder;
+    }
+
+    /// <summary>The local node has stalled. If it held the group, its lease has expired or its machine has paused.
+    /// </summary>
+    public void Stall(GroupSnapshot group, string localNode, Period stall, bool isPlanned)
+    {
+        if (holder != localNode) return;
+        var text = IncidentMessages.OutageNodeStalled(localNode).Text;
+        Open(group, new(text, stall.From, OutageEvidence.Absence) { IsPlanned = isPlanned }, stall.To);
+    }
+
+    /// <summary>A planned transition has become known after it has stopped the group.</summary>
+    public void MarkPlanned(DateTimeOffset now)
+    {
+        if (evidence == OutageEvidence.Stop && gaps is [.., var last]
+            && now - last.From <= OutageCauses.TransitionDelay) gaps[^1] = last with { IsPlanned = true };
+    }
+
+    /// <summary>The group is no longer configured.</summary>
+    public void Remove(DateTimeOffset now)
+    {
+        if (Current is { } open) gaps[^1] = open with { To = Period.Later(open.From, now) };
+        (holder, Interruption) = (null, null);
+    }
+
+    // Reports are missing after a view change or a restart of the agent, and states are stale in maintenance mode.
+    private bool IsUnknown(ClusterSnapshot cluster, GroupSnapshot group) => cluster.Maintenance || cluster.Nodes
+        .Where(node => node.Name == (holder ?? node.Name)
+            && node.State is NodeState.Online or NodeState.Joining or NodeState.Leaving)
+        .Any(node => Redundancy.WithClones(cluster, group).SelectMany(static part => part.Resources).Any(resource =>
+            resource.Nodes.Any(there => there.Node == node.Name && there.State == ResourceState.Unknown)));
+
+    private void FollowResources(ClusterSnapshot cluster, GroupSnapshot group, bool runs, DateTimeOffset now)
+    {
+        if (runs != isRunning || runningChangedAt == default) (isRunning, runningChangedAt) = (runs, now);
+        if (runs || Deliberate.IsStopped(cluster, group)) abandonedAt = null;
+        else if (cluster.Transition is null) abandonedAt ??= now;
+    }
+
+    private void Resume(ClusterSnapshot cluster, GroupSnapshot group, Interruption away, DateTimeOffset now) =>
+        Open(group, new(IncidentMessages.OutageClusterDown().Text, away.From, OutageEvidence.Absence)
+        {
+            IsPlanned = away.IsPlanned || Deliberate.IsStopped(cluster, group),
+        }, now);
+
+    private void Extend(ClusterSnapshot cluster, GroupSnapshot group, OutageCause cause, DateTimeOffset now)
+    {
+        if (Current is { } open) Continue(open, cause, HasFailed(cluster, group, cause, now), now);
+        else if (holder is not null || isRunning) Open(group, cause, now);
+    }
+
+    private void Open(GroupSnapshot group, OutageCause cause, DateTimeOffset now)
+    {
+        if (Current is not null) return;
+        // A probe can show late that the service did not return when its resources did.
+        if (gaps is [.., { To: { } end } last] && cause.From <= end && end <= now)
+        {
+            if (now - end <= ProbeDelay)
+            {
+                gaps[^1] = last with { To = null, After = null };
+                return;
+            }
+
+            cause = cause with { From = cause.Evidence == OutageEvidence.Absence ? end : now };
+        }
+
+        evidence = cause.Evidence;
+        gaps.Add(new ServiceOutage(group.Id, cause.From, null)
+        {
+            Addresses = [.. ServiceName.AddressesOf(group)], IsPlanned = cause.IsPlanned, Cause = cause.Text,
+            Before = holder,
+        });
+    }
+
+    // Whether a planned outage is a failure from now on.
+    private bool HasFailed(ClusterSnapshot cluster, GroupSnapshot group, OutageCause cause, DateTimeOffset now) =>
+        !Deliberate.IsStopped(cluster, group) && (isRunning ? now - runningChangedAt > StartAllowance
+            : cause.Evidence >= OutageEvidence.Failure || group.State is GroupState.Failed or GroupState.Blocked
+                || (cluster.Transition is null && now - abandonedAt > StopAllowance));
+
+    private void Continue(ServiceOutage open, OutageCause cause, bool hasFailed, DateTimeOffset now)
+    {
+        if (open.IsPlanned && hasFailed)
+        {
+            gaps[^1] = open with { To = now };
+            gaps.Add(open with { From = now, IsPlanned = false, Cause = cause.Text });
+            evidence = cause.Evidence;
+        }
+        else if (!open.IsPlanned)
+        {
+            var earliest = gaps.Count > 1 ? gaps[^2].To!.Value : DateTimeOffset.MinValue;
+            var isExplained = evidence < OutageEvidence.Failure && cause.Evidence >= OutageEvidence.Failure;
+            if (isExplained) evidence = cause.Evidence;
+            gaps[^1] = open with
+            {
+                From = Period.Earlier(open.From, Period.Later(earliest, cause.From)),
+                Cause = isExplained ? cause.Text : open.Cause,
+            };
+        }
+    }
+
+    private void Close(ServiceCondition condition, bool isConfirmed, Predicate<string> hasTimeline, DateTimeOffset now)
+    {
+        if (Current is not { } open) return;
+        var first = condition.FirstSuccess;
+        var end = isConfirmed ? first!.Value : first > open.From && first > now - ProbeDelay ? first.Value : now;
+        end = Period.Earlier(end, now);
+        // A node that has served in this one's absence would refute the gap if it had a timeline.
+        var isRefuted = evidence == OutageEvidence.Absence && condition.Node is { } server && !hasTimeline(server);
+        // If the probes never failed while the resources seemed to be stopped, there was no outage either.
+        if (isRefuted || end <= open.From) gaps.RemoveAt(gaps.Count - 1);
+        else gaps[^1] = open with { To = end, After = condition.Node ?? holder };
+    }
+}
+
+/// <summary>The time between two runs of the local agent.</summary>
+/// <param name="From">The last observation of the earlier run.</param>
+/// <param name="HasRebooted">Whether the machine has restarted too.</param>
+/// <param name="IsPlanned">Whether the earlier run ended gracefully.</param>
+internal sealed record Interruption(DateTimeOffset From, bool HasRebooted, bool IsPlanned);

@@ -1,0 +1,179 @@
+using static Ha.Core.Monitoring.Incidents.IncidentGrouping;
+
+namespace Ha.Core.Monitoring.Incidents;
+
+/// <summary>One pass of the leader over the incidents: applies the current problems and outages to them.</summary>
+/// <param name="before">The incidents, oldest first.</param>
+/// <param name="cluster">The current snapshot.</param>
+/// <param name="drills">The periods of drills.</param>
+/// <param name="now">The current time.</param>
+internal sealed class IncidentRevision(
+    ImmutableArray<Incident> before, ClusterSnapshot cluster, List<Period> drills, DateTimeOffset now)
+{
+    private const int MaxOpen = 64;
+    private const int MaxProblemsOfOneCode = 16;
+    private const int MaxEndedProblems = 24;
+    private const int MaxOutages = 2 * TimelineRecorder.MaxGroups;
+
+    /// <summary>A probe can refute a gap for this long, so an open one gets no incident of its own before.</summary>
+    private static readonly TimeSpan Unconfirmed = TimeSpan.FromSeconds(2);
+
+    private readonly List<Incident> incidents = [.. before];
+
+    /// <summary>Merges the incidents that the sides of a partition have opened for one cause.</summary>
+    public void MergeDuplicates()
+    {
+        for (var first = 0; first < incidents.Count; first++)
+        {
+            for (var second = incidents.Count - 1; second > first; second--)
+            {
+                var (earlier, later) = (incidents[first], incidents[second]);
+                if (!AreDuplicates(earlier, later)) continue;
+                var added = later.Problems.Where(entry => !earlier.Problems.Any(known =>
+                    known.Problem.Id == entry.Problem.Id && PeriodOf(known).Meets(PeriodOf(entry))));
+                incidents[first] = earlier with
+                {
+                    Problems = Bounded([.. earlier.Problems, .. added]),
+                    Outages = [.. earlier.Outages, .. later.Outages],
+                    MergedIds = [.. earlier.MergedIds, later.Id, .. later.MergedIds],
+                    EndedAt = later.EndedAt is null ? null : earlier.EndedAt,
+                    IsClosed = earlier.IsClosed && later.IsClosed,
+                };
+                incidents.RemoveAt(second);
+            }
+        }
+    }
+
+    /// <summary>Replaces the outages that end after the horizon, which may still be corrected.</summary>
+    public void Apply(List<ServiceOutage> outages, DateTimeOffset horizon)
+    {
+        var byHost = outages.Where(outage => !(outage.To <= horizon)).ToLookup(outage => incidents.FindIndex(incident =>
+            Suits(incident, KindOf(outage)) && incident.Outages.Any(known =>
+                known.Group == outage.Group && PeriodOf(known).Meets(PeriodOf(outage)))));
+        for (var at = 0; at < incidents.Count; at++)
+        {
+            ImmutableArray<ServiceOutage> current =
+                [.. incidents[at].Outages.Where(outage => outage.To <= horizon), .. byHost[at]];
+            if (!IncidentStore.AreEqual(current, incidents[at].Outages))
+                Change(at, incidents[at] with { Outages = current });
+        }
+
+        foreach (var outage in byHost[-1]) Add(outage);
+    }
+
+    /// <summary>Ends the problems that have disappeared, and updates the others.</summary>
+    /// <returns>The active problems that belong to no incident.</returns>
+    public List<ActiveProblem> Update(List<ActiveProblem> active)
+    {
+        var unassigned = active.ToDictionary(static entry => entry.Problem.Id!);
+        for (var at = 0; at < incidents.Count; at++)
+        {
+            var incident = incidents[at];
+            if (incident.IsClosed) continue;
+            incidents[at] = incident with
+            {
+                Problems = [.. incident.Problems.Select(entry => entry.EndedAt is not null ? entry
+                    : unassigned.TryGetValue(entry.Problem.Id!, out var current) && !HasOutlived(incident, current)
+                        && unassigned.Remove(entry.Problem.Id!)
+                        ? entry with { Problem = current.Problem }
+                        : entry with { EndedAt = Period.Later(entry.StartedAt, now) })],
+            };
+        }
+
+        return [.. active.Where(entry => unassigned.ContainsKey(entry.Problem.Id!))];
+    }
+
+    /// <summary>Adds a problem to the incident of its cause, or opens one if the problem has lasted.</summary>
+    public void Add(ActiveProblem active)
+    {
+        var (problem, since) = (active.Problem, active.Since);
+        var kind = problem.Topic is null && drills.Exists(drill => drill.Contains(since) && drill.Contains(now))
+            ? IncidentKind.Drill : problem.IsPlanned ? IncidentKind.Maintenance : IncidentKind.Failure;
+        var host = incidents.FindLastIndex(incident => !incident.IsClosed
+            && (incident.Kind == kind || (active.HasLasted && Suits(incident, kind)))
+            && (Overflows(incident, problem)
+                || Accepts(incident, problem.Topic, since, problem.Level == VerdictLevel.Down)));
+        if (host < 0 && active.HasLasted) host = Open(kind, since);
+        if (host < 0 || Overflows(incidents[host], problem)) return;
+        Change(host, incidents[host] with
+        {
+            Kind = kind, Problems = Bounded([.. incidents[host].Problems, new(problem, since, null)]),
+        });
+    }
+
+    /// <summary>Updates the derived fields of the incidents, and returns them.</summary>
+    /// <param name="mayAlert">Whether the state is complete enough to release alerts.</param>
+    public List<Incident> Finish(bool mayAlert)
+    {
+        for (var at = 0; at < incidents.Count; at++)
+        {
+            if (incidents[at].IsClosed && before.Contains(incidents[at], ReferenceEqualityComparer.Instance)) continue;
+            var incident = IncidentSummary.Of(incidents[at], cluster, now);
+            var isDue = mayAlert && incident.Kind != IncidentKind.Switchover && Periods(incident).Any()
+                && now - incident.StartedAt >= IncidentSummary.Lasting && !IncidentSummary.MayBecomeCritical(incident);
+            incidents[at] = incident with
+            {
+                AlertSeverity = isDue ? incident.Severity : incident.AlertSeverity,
+                IsClosed = incident.EndedAt is { } end && (incident.IsClosed || (mayAlert && now - end >= Quiet)),
+            };
+        }
+
+        return incidents;
+    }
+
+    private void Add(ServiceOutage outage)
+    {
+        var kind = KindOf(outage);
+        var host = incidents.FindLastIndex(incident => Suits(incident, kind)
+            && (incident.IsClosed ? incident.StartedAt <= outage.From && outage.To <= incident.EndedAt
+                : Accepts(incident, topic: null, outage.From, isCritical: true))
+            && incident.Outages.Length < MaxOutages);
+        if (host < 0 && (outage.To is not null || now - outage.From >= Unconfirmed)) host = Open(kind, outage.From);
+        if (host < 0) return;
+        Change(host, incidents[host] with
+        {
+            Outages = [.. incidents[host].Outages.Append(outage).OrderBy(static known => known.From)],
+        });
+    }
+
+    private void Change(int at, Incident incident) => incidents[at] = IncidentSummary.Of(incident, cluster, now);
+
+    private int Open(IncidentKind kind, DateTimeOffset at)
+    {
+        if (incidents.Count(static incident => !incident.IsClosed) >= MaxOpen) return -1;
+        var stem = $"{now.UtcDateTime:yyyyMMdd-HHmmss}-{cluster.Node}";
+        var id = Enumerable.Range(1, incidents.Count + 1).Select(number => number == 1 ? stem : $"{stem}-{number}")
+            .First(id => !incidents.Exists(incident => incident.Id == id));
+        incidents.Add(new Incident { Id = id, Kind = kind, Severity = EventSeverity.Info, StartedAt = at });
+        return incidents.Count - 1;
+    }
+
+    private IncidentKind KindOf(ServiceOutage outage) => Outages.IsDrill(outage, drills, now) ? IncidentKind.Drill
+        : outage.IsPlanned ? IncidentKind.Switchover : IncidentKind.Failure;
+
+    // Planned work that turns into a failure gets an incident of its own, which pages.
+    private bool HasOutlived(Incident incident, ActiveProblem current) => incident.Kind switch
+    {
+        IncidentKind.Failure => false,
+        IncidentKind.Drill => !drills.Exists(drill => drill.Contains(now)),
+        IncidentKind.Maintenance or IncidentKind.Switchover => current is { Problem.IsPlanned: false, HasLasted: true },
+    };
+
+    // The interruption with which planned work begins is a part of that work.
+    private static bool Suits(Incident incident, IncidentKind kind) => incident.Kind == kind
+        || (incident.Kind, kind) is (IncidentKind.Maintenance, IncidentKind.Switchover)
+            or (IncidentKind.Switchover, IncidentKind.Maintenance);
+
+    // One failure can affect thousands of groups or backends. The first few stand for the others.
+    private static bool Overflows(Incident incident, VerdictProblem problem) => incident.Problems
+        .Count(entry => entry.EndedAt is null && entry.Problem.Code == problem.Code) >= MaxProblemsOfOneCode;
+
+    // The first problem gives the title, and critical ones give the severity, so others are dropped first.
+    private static ImmutableArray<IncidentProblem> Bounded(List<IncidentProblem> problems)
+    {
+        var sorted = problems.OrderBy(static entry => entry.StartedAt).ToList();
+        var dropped = sorted.Skip(1).Where(static entry => entry.EndedAt is not null)
+            .OrderBy(static entry => entry.Problem.Level == VerdictLevel.Down).SkipLast(MaxEndedProblems);
+        return [.. sorted.Except(dropped)];
+    }
+}

@@ -1,0 +1,218 @@
+using System.Globalization;
+using Ha.Core.Driver;
+
+namespace Ha.Core.Monitoring.Incidents;
+
+/// <summary>
+/// Turns one node's snapshots into outages and incidents. Every node records what it observes; the leader combines the
+/// records and writes the incidents, and the others keep copies. The tracker affects no decision of the engine.
+/// </summary>
+/// <param name="localNode">The name of this node.</param>
+/// <param name="deadping">The silence after which a ping node is down.</param>
+public sealed class IncidentTracker(string localNode, TimeSpan deadping)
+{
+    /// <summary>The subject of the events that report critical incidents.</summary>
+    public const string EventSubject = "cluster-health";
+
+    /// <summary>A virtual IP outlasts a stall that is shorter than this or than the deadtime.</summary>
+    private static readonly TimeSpan MinStall = TimeSpan.FromSeconds(2);
+
+    /// <summary>A drill ends after this time even if the event of its end is lost.</summary>
+    private static readonly TimeSpan MaxDrill = TimeSpan.FromMinutes(5);
+
+    /// <summary>Within this time, a leader has seen every gap that a follower has seen.</summary>
+    private static readonly TimeSpan LeaderDelay = TimeSpan.FromSeconds(10);
+
+    /// <summary>All delays of the tracker end within this time after an input. It then does no work.</summary>
+    private static readonly TimeSpan Activity = TimeSpan.FromSeconds(25);
+
+    private readonly TimelineRecorder recorder = new(localNode, new OutageCauses(deadping));
+    private readonly Leadership leadership = new(localNode);
+    private readonly ActiveProblems problems = new();
+    private readonly IncidentStore book = new();
+    private readonly Dictionary<string, NodeTimeline> others = new(StringComparer.Ordinal);
+    private List<ActiveProblem> active = [];
+    private HashSet<string> critical = [];
+    private ClusterSnapshot? latest;
+    private DateTimeOffset? observedFrom;
+    private DateTimeOffset updatedAt;
+    private DateTimeOffset activeUntil;
+    private bool hasInput;
+    private bool isClosing;
+    private bool mayHaveDuplicates;
+
+    /// <summary>Increases whenever an incident changes, and when a service is first observed.</summary>
+    public long Version => book.Version + (observedFrom is null ? 0 : 1);
+
+    /// <summary>Whether the last update had nothing to do.</summary>
+    public bool IsIdle { get; private set; }
+
+    /// <summary>Increases whenever members are added, who then need the whole <see cref="State"/>.</summary>
+    public int Joins => leadership.Joins;
+
+    /// <summary>Whether this node writes the incidents.</summary>
+    public bool IsLeader => leadership.Leader == localNode;
+
+    /// <summary>Everything that other nodes may need. The local timeline comes first.</summary>
+    public IncidentState State =>
+        new([recorder.Timeline, .. others.Values], book.Incidents, observedFrom, book.EvictedUntil);
+
+    /// <summary>The state to store.</summary>
+    public StoredIncidents Stored => new(localNode, State, [.. recorder.Served],
+        HasLeft: latest?.Nodes.Any(static node => node is { IsLocal: true, State: NodeState.Leaving }) == true);
+
+    /// <summary>The start and the incident of each active problem.</summary>
+    public ImmutableArray<ProblemStart> ProblemStarts
+    {
+        get
+        {
+            var recorded = book.Incidents.SelectMany(static incident => incident.Problems
+                .Where(static entry => entry.EndedAt is null).Select(entry =>
+                    new ProblemStart(entry.Problem.Id!, entry.StartedAt, incident.Id)
+                    {
+                        IsPlanned = incident.Kind != IncidentKind.Failure,
+                    })).ToLookup(static start => start.Id);
+            return [.. active.Select(entry => recorded[entry.Problem.Id!].FirstOrDefault()
+                ?? new(entry.Problem.Id!, entry.Since, null) { IsPlanned = entry.Problem.IsPlanned })];
+        }
+    }
+
+    /// <summary>Continues from the state of the agent's previous run. Call it before anything else.</summary>
+    /// <param name="stored">That state.</param>
+    /// <param name="lastAlive">When that run is last known to have observed the cluster.</param>
+    /// <param name="hasRebooted">Whether the machine has restarted too.</param>
+    public void Restore(StoredIncidents stored, DateTimeOffset lastAlive, bool hasRebooted)
+    {
+        Receive(stored.Node, stored.State);
+        if (stored.State.Timelines.FirstOrDefault(timeline => timeline.Node == localNode) is not { } own) return;
+        var isOwn = stored.Node == localNode;
+        recorder.Restore(own, isOwn ? stored.Served : [], new Interruption(
+            isOwn ? Period.Later(own.ObservedUntil, lastAlive) : own.ObservedUntil, hasRebooted, stored.HasLeft));
+    }
+
+    /// <summary>Merges the state that another node has sent.</summary>
+    public void Receive(string node, IncidentState state)
+    {
+        hasInput = true;
+        foreach (var timeline in state.Timelines.Where(timeline => timeline.Node != localNode))
+        {
+            var isOutdated = others.GetValueOrDefault(timeline.Node)?.ObservedUntil > timeline.ObservedUntil;
+            if (timeline.Node == node || !isOutdated) leadership.Add(others[timeline.Node] = timeline);
+        }
+
+        if (!(observedFrom <= state.ObservedFrom)) observedFrom = state.ObservedFrom ?? observedFrom;
+        var before = book.Version;
+        book.Merge(state, winsTies: node == leadership.Leader);
+        mayHaveDuplicates |= book.Version != before;
+    }
+
+    /// <summary>Whether the tracker needs events of this kind.</summary>
+    public static bool Uses(EventKind kind) => kind is EventKind.DrillBegan or EventKind.DrillEnded
+        or EventKind.LoopStalled or EventKind.TransitionStarted;
+
+    /// <summary>Takes an event of any node.</summary>
+    /// <param name="happened">The event.</param>
+    /// <param name="now">When it arrived.</param>
+    public void Observe(ClusterEvent happened, DateTimeOffset now)
+    {
+        hasInput = true;
+        if (happened.Kind == EventKind.TransitionStarted)
+        {
+            recorder.Transition(happened, now);
+        }
+        else if (DrillReport.Of(happened) is { } drill)
+        {
+            recorder.Drill(new(drill.StartedAt, drill.EndedAt + IncidentGrouping.Quiet ?? drill.StartedAt + MaxDrill));
+        }
+        else if (happened.Kind == EventKind.LoopStalled && happened.Node == localNode && latest is not null
+            && long.TryParse(happened.Fact("stallMs"), CultureInfo.InvariantCulture, out var milliseconds)
+            && TimeSpan.FromMilliseconds(milliseconds) is var stall && stall >= MinStall
+            && latest.Nodes.Any(node => node.IsLocal && node.DeadtimeMs <= milliseconds))
+        {
+            recorder.Stall(latest, new(now - stall, now));
+            leadership.Stall();
+        }
+    }
+
+    /// <summary>Takes a snapshot. Call it for each new one, so that short outages are measured.</summary>
+    public void Observe(ClusterSnapshot cluster, DateTimeOffset now)
+    {
+        (latest, hasInput) = (cluster, true);
+        if (cluster.View is { } view) Record(cluster, view, now);
+    }
+
+    /// <summary>Updates the incidents from what was observed. Call it several times a second.</summary>
+    /// <returns>The events to raise.</returns>
+    public IReadOnlyList<ShellReported> Update(DateTimeOffset now)
+    {
+        if (latest is not { View: { } view } cluster) return [];
+        // A step of the clock is an input too.
+        if (hasInput || recorder.IsDrill(now) || !new Period(updatedAt, updatedAt + Activity).Contains(now))
+            (activeUntil, hasInput) = (now + Activity, false);
+        updatedAt = now;
+        IsIdle = now > activeUntil && !isClosing;
+        if (IsIdle)
+        {
+            recorder.Continue(now, leadership.VouchesFrom);
+            return [];
+        }
+
+        Record(cluster, view, now);
+        recorder.Trim(now);
+        foreach (var removed in others.Keys.Where(node => !cluster.Nodes.Any(known => known.Name == node)).ToList())
+            others.Remove(removed);
+        active = problems.Update(cluster, recorder.Timeline.Gaps, now);
+        if (IsLeader) Revise(cluster, now);
+        else if (others.GetValueOrDefault(leadership.Leader ?? "")?.Term is { } term)
+            recorder.Yield(term with { To = now - LeaderDelay });
+        isClosing = book.Incidents.Any(static incident => incident is { EndedAt: not null, IsClosed: false });
+        return CriticalChanges();
+    }
+
+    private void Record(ClusterSnapshot cluster, ViewSnapshot view, DateTimeOffset now)
+    {
+        recorder.Observe(cluster, node => node == localNode || others.ContainsKey(node), now);
+        leadership.Observe(cluster, view, now);
+        recorder.Continue(now, leadership.VouchesFrom);
+        if (observedFrom is null && recorder.Served.Any()) observedFrom = now;
+    }
+
+    private void Revise(ClusterSnapshot cluster, DateTimeOffset now)
+    {
+        List<NodeTimeline> timelines = [recorder.Timeline, .. others.Values];
+        var revision = new IncidentRevision(book.Incidents, cluster, Outages.DrillsOf(timelines), now);
+        var isSettled = !leadership.IsSettling;
+        if (isSettled && mayHaveDuplicates) revision.MergeDuplicates();
+        mayHaveDuplicates &= !isSettled;
+        var unassigned = revision.Update(active);
+        if (isSettled)
+        {
+            var horizon = Period.Later(book.EvictedUntil, timelines.Max(static timeline => timeline.CompleteFrom));
+            revision.Apply(Outages.Of(timelines[0], others.Values), horizon);
+            foreach (var problem in unassigned) revision.Add(problem);
+        }
+
+        book.Commit(revision.Finish(mayAlert: isSettled));
+    }
+
+    // Followers keep the set too, so that a new leader reports the recovery and does not repeat the failure.
+    private List<ShellReported> CriticalChanges()
+    {
+        var before = critical;
+        critical = [.. book.Incidents.Where(IncidentSummary.IsCritical).Select(static incident => incident.Id)];
+        if (!IsLeader) return [];
+        return
+        [
+            .. book.Incidents.Where(incident =>
+                    critical.Contains(incident.Id) != incident.MergedIds.Append(incident.Id).Any(before.Contains))
+                .Select(incident => critical.Contains(incident.Id)
+                    ? Event(EventKind.CheckFailed, EventSeverity.Critical,
+                        IncidentMessages.IncidentCritical(incident.Id, incident.Title, incident.Effect))
+                    : Event(EventKind.CheckRecovered, EventSeverity.Info,
+                        IncidentMessages.IncidentRecovered(incident.Id, incident.Effect))),
+        ];
+    }
+
+    private static ShellReported Event(EventKind kind, EventSeverity severity, Message message) =>
+        new() { Kind = kind, Severity = severity, Subject = EventSubject, Message = message };
+}

@@ -1,0 +1,72 @@
+namespace Ha.Core.Monitoring.Incidents;
+
+/// <summary>
+/// Decides which member writes the incidents: the coordinator or, if its release tracks none, the first member that
+/// does.
+/// </summary>
+internal sealed class Leadership(string localNode)
+{
+    /// <summary>The time in which new members send their timelines and incidents.</summary>
+    private static readonly TimeSpan Exchange = TimeSpan.FromSeconds(4);
+
+    /// <summary>Members that come and go delay alerts at most this long.</summary>
+    private static readonly TimeSpan MaxSettling = TimeSpan.FromSeconds(10);
+
+    /// <summary>Two leaders both vouch for this long, so that a handover leaves no period without evidence.</summary>
+    private static readonly TimeSpan Overlap = TimeSpan.FromSeconds(3);
+
+    private readonly Dictionary<string, long> trackers = [];
+    private List<(string Name, long Generation)> members = [];
+    private Period settling;
+    private DateTimeOffset? reliableFrom;
+    private Period? term;
+
+    /// <summary>The leading node; null until this node has joined.</summary>
+    public string? Leader { get; private set; }
+
+    /// <summary>Whether a new member may still send evidence that changes the incidents.</summary>
+    public bool IsSettling { get; private set; }
+
+    /// <summary>The start of the period for which this node currently vouches; null if it does not.</summary>
+    public DateTimeOffset? VouchesFrom { get; private set; }
+
+    /// <summary>Increases whenever members are added or restart, who then need the whole state.</summary>
+    public int Joins { get; private set; }
+
+    /// <summary>A node has sent its timeline, so this generation of its agent tracks incidents.</summary>
+    public void Add(NodeTimeline timeline) => trackers[timeline.Node] = timeline.Generation;
+
+    /// <summary>This node has stalled, and knows nothing about that time.</summary>
+    public void Stall() => (reliableFrom, term, members) = (null, null, []);
+
+    /// <summary>Follows the membership.</summary>
+    public void Observe(ClusterSnapshot cluster, ViewSnapshot view, DateTimeOffset now)
+    {
+        List<(string Name, long Generation)> current = [.. cluster.Nodes.Where(node => view.Members.Contains(node.Name))
+            .OrderBy(node => node.Name != view.Coordinator).Select(static node => (node.Name, node.Generation))];
+        if (current.Except(members).Any(member => member.Name != localNode))
+        {
+            var from = settling.Contains(now) ? settling.From : now;
+            (settling, Joins) = (new(from, Period.Earlier(now + Exchange, from + MaxSettling)), Joins + 1);
+        }
+
+        members = current;
+        IsSettling = settling.Contains(now);
+        // A node that has just joined others lacks their reports and probe results.
+        reliableFrom ??= members.Count > 1 ? now + Exchange : now;
+        var previous = cluster.Nodes.FirstOrDefault(node => node.Name == Leader);
+        Leader = IsSettling ? view.Coordinator : members.Find(member =>
+            member.Name == localNode || trackers.GetValueOrDefault(member.Name, -1) == member.Generation).Name;
+        if (Leader == localNode)
+        {
+            var from = Period.Later(reliableFrom.Value, Period.Earlier(previous?.LastHeardAt ?? now, now) - Overlap);
+            term = new(term?.From ?? from, now);
+        }
+        else if (now - term?.To > Overlap + Exchange)
+        {
+            term = null;
+        }
+
+        VouchesFrom = term?.From;
+    }
+}

@@ -1,0 +1,129 @@
+using Ha.Core.Monitoring.Health;
+using Ha.Core.Scheduling;
+using static Ha.Core.Catalog.FailoverCandidateMessages;
+using static Ha.Core.Catalog.IncidentMessages;
+
+namespace Ha.Core.Monitoring.Incidents;
+
+/// <summary>Why a group is not served, and from when.</summary>
+/// <param name="Text">The cause.</param>
+/// <param name="From">The last time at which the group is known to have been served.</param>
+/// <param name="Evidence">What the cause rests on.</param>
+internal sealed record OutageCause(string Text, DateTimeOffset From, OutageEvidence Evidence)
+{
+    public bool IsPlanned { get; init; }
+}
+
+/// <summary>What the cause of an outage rests on. A failure replaces the others when it becomes known.</summary>
+internal enum OutageEvidence
+{
+    /// <summary>The group has stopped.</summary>
+    Stop,
+
+    /// <summary>A probe fails.</summary>
+    Probe,
+
+    /// <summary>A node, resource, backend or health check has failed.</summary>
+    Failure,
+
+    /// <summary>The local node was isolated, stalled or not running, so another node may have served.</summary>
+    Absence,
+}
+
+/// <summary>Finds the causes of outages. An outage is planned only if something shows that it is.</summary>
+/// <param name="deadping">The silence after which a ping node is down.</param>
+internal sealed class OutageCauses(TimeSpan deadping)
+{
+    /// <summary>A follower learns of a transition at most this long before or after its first effect.</summary>
+    public static readonly TimeSpan TransitionDelay = TimeSpan.FromSeconds(1);
+
+    // Probes and pings are intermittent, so other evidence within this time is more precise.
+    private static readonly TimeSpan Precision = TimeSpan.FromMilliseconds(1500);
+
+    private DateTimeOffset transitionAt;
+    private string transitionText = "";
+
+    /// <summary>Whether an operator or a failback caused the last transition; null if that is not known.</summary>
+    public bool? IsTransitionPlanned { get; private set; }
+
+    /// <summary>Takes the event of a transition's start.</summary>
+    public void Note(ClusterEvent started, DateTimeOffset now)
+    {
+        (transitionAt, transitionText) = (now, started.Sentence.TrimEnd('.'));
+        var isKnown = Enum.TryParse<CauseKind>(started.Fact("cause"), ignoreCase: true, out var kind);
+        if (kind == CauseKind.Replanned) return;
+        IsTransitionPlanned = !isKnown ? null : kind == CauseKind.HeartbeatPeer
+            || MoveClassifier.KindOf(new(kind, "", Message.None)) is MoveKind.Switchover or MoveKind.Failback;
+    }
+
+    /// <summary>Finds the cause.</summary>
+    /// <param name="cluster">The snapshot.</param>
+    /// <param name="group">The group.</param>
+    /// <param name="condition">The group's condition in the snapshot.</param>
+    /// <param name="holder">The node that served last; null if it is unknown.</param>
+    /// <param name="now">The current time.</param>
+    public OutageCause Of(
+        ClusterSnapshot cluster, GroupSnapshot group, ServiceCondition condition, string? holder, DateTimeOffset now)
+    {
+        var cause = Isolation(cluster, now)
+            ?? (condition.Node is null && !cluster.Maintenance ? Stopped(cluster, group, holder, now) : null)
+            ?? new(condition.Fault?.Sentence ?? "", condition.LastSuccess ?? now,
+                condition.IsSymptom ? OutageEvidence.Probe : OutageEvidence.Failure);
+        var from = condition.LastSuccess < cause.From - Precision ? condition.LastSuccess.Value : cause.From;
+        return cause with
+        {
+            From = Period.Earlier(from, now), IsPlanned = cause.IsPlanned || Deliberate.IsStopped(cluster, group),
+        };
+    }
+
+    /// <summary>The cause of a move that no snapshot has shown in progress; null unless it was a failover.</summary>
+    public OutageCause? OfFailover(ClusterSnapshot cluster, string? holder, DateTimeOffset now) =>
+        Unreachable(cluster, holder, now) ?? (IsTransitionPlanned == false && now - transitionAt <= TransitionDelay
+            ? new(transitionText, transitionAt, OutageEvidence.Failure) : null);
+
+    private static OutageCause? Unreachable(ClusterSnapshot cluster, string? holder, DateTimeOffset now) =>
+        cluster.Nodes.FirstOrDefault(node => node.Name == holder)
+            is { State: NodeState.Dead or NodeState.HalfConnected } node
+            ? new(OutageNodeUnreachable(node.Name).Text, node.LastHeardAt ?? now, OutageEvidence.Failure) : null;
+
+    private OutageCause? Isolation(ClusterSnapshot cluster, DateTimeOffset now)
+    {
+        if (ClientProblems.Isolation(cluster) is not { } isolated) return null;
+        var heartbeat = cluster.Nodes.Max(static node => node.LastHeardAt);
+        var ping = cluster.GatewayLoss?.LastReplyAt ?? cluster.PingNodes.SelectMany(static ping => ping.Nodes)
+            .Where(on => on.Node == cluster.Node).Max(on => on.Since - deadping);
+        var lastContact = ping > heartbeat + Precision ? ping : heartbeat ?? ping;
+        return new(isolated.Sentence, lastContact ?? now, OutageEvidence.Absence);
+    }
+
+    private OutageCause Stopped(ClusterSnapshot cluster, GroupSnapshot group, string? holder, DateTimeOffset now)
+    {
+        if (Unreachable(cluster, holder, now) is { } unreachable) return unreachable;
+        var node = cluster.Nodes.FirstOrDefault(node => node.Name == holder);
+        if (node is not null && Failure(cluster, group, node.Name) is { } failure)
+            return new(failure.Text, now, OutageEvidence.Failure);
+        // The events of older coordinators do not name the cause.
+        var isOrdered = (cluster.Transition is not null || now - transitionAt <= TransitionDelay)
+            && (IsTransitionPlanned ?? cluster.Operations.Any(static command => command.State == CommandState.Running));
+        var text = cluster.Transition?.Why.TrimEnd('.')
+            ?? OutageGroupStopped(ServiceName.Of(group), group.Reason).Text;
+        return new(text, now, OutageEvidence.Stop)
+        {
+            IsPlanned = (isOrdered || node is { State: NodeState.Leaving or NodeState.Left })
+                && group.State is not (GroupState.Failed or GroupState.Blocked),
+        };
+    }
+
+    private static Message? Failure(ClusterSnapshot cluster, GroupSnapshot group, string node)
+    {
+        foreach (var resource in Redundancy.WithClones(cluster, group).SelectMany(static part => part.Resources))
+        {
+            var there = resource.Nodes.FirstOrDefault(there => there.Node == node);
+            if (there?.WaitsFor is { } missing) return CandidateWaiting(node, missing);
+            if (there?.State == ResourceState.Failed)
+                return CandidateResourceFailed(node, resource.Id, FailoverCandidates.OneLine(there.Detail));
+        }
+
+        return null;
+    }
+}

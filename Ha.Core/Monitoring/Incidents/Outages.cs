@@ -1,0 +1,80 @@
+namespace Ha.Core.Monitoring.Incidents;
+
+/// <summary>
+/// Derives the cluster's outages from the nodes' timelines. An outage is a gap that some node has seen and for which no
+/// leader vouches. A node that was cut off or frozen therefore causes no outage if another node served meanwhile.
+/// </summary>
+internal static class Outages
+{
+    /// <summary>The last heartbeat, and thus the start of an outage, can precede the drill that causes it.</summary>
+    private static readonly TimeSpan BeforeDrill = TimeSpan.FromSeconds(5);
+
+    /// <summary>The outages, in the order of their starts.</summary>
+    /// <param name="own">The local timeline. Only its open gaps are known to last.</param>
+    /// <param name="others">The last known timelines of the other nodes.</param>
+    public static List<ServiceOutage> Of(NodeTimeline own, IEnumerable<NodeTimeline> others)
+    {
+        List<NodeTimeline> timelines = [own, .. others.Select(Ended)];
+        var drills = DrillsOf(timelines);
+        return
+        [
+            .. timelines.SelectMany(static timeline => timeline.Gaps).Select(static gap => gap.Group).Distinct()
+                .SelectMany(group => OfGroup(group, timelines))
+                .Select(outage => outage with
+                {
+                    IsPlanned = outage.IsPlanned || IsDrill(outage, drills, own.ObservedUntil),
+                })
+                .OrderBy(static outage => outage.From).ThenBy(static outage => outage.Group, StringComparer.Ordinal),
+        ];
+    }
+
+    /// <summary>The drills. A node that has missed the end of a drill knows only its time limit.</summary>
+    public static List<Period> DrillsOf(IEnumerable<NodeTimeline> timelines) =>
+    [
+        .. timelines.SelectMany(static timeline => timeline.Drills).GroupBy(static drill => drill.From)
+            .Select(static same => same.MinBy(static drill => drill.To)),
+    ];
+
+    /// <summary>Whether an outage lies within a drill.</summary>
+    public static bool IsDrill(ServiceOutage outage, List<Period> drills, DateTimeOffset now) =>
+        drills.Exists(drill => outage.From >= drill.From - BeforeDrill && drill.Contains(outage.To ?? now));
+
+    private static List<ServiceOutage> OfGroup(string group, List<NodeTimeline> timelines)
+    {
+        List<Period> covered = [.. timelines.SelectMany(timeline => timeline.Led.SelectMany(period =>
+            period.Without(timeline.Gaps.Where(gap => gap.Group == group).Select(PeriodOf))))];
+        var pieces = new List<ServiceOutage>();
+        // A leader knows the cause best, because it has issued the transition.
+        foreach (var (gap, _) in timelines
+            .SelectMany(timeline => timeline.Gaps.Where(gap => gap.Group == group)
+                .Select(gap => (Gap: gap, IsLed: timeline.Led.Any(period => period.Contains(gap.From)))))
+            .OrderBy(static seen => (!seen.IsLed, !seen.Gap.IsPlanned, seen.Gap.From)))
+        {
+            pieces.AddRange(PeriodOf(gap).Without(covered)
+                .Select(part => gap with { From = part.From, To = part.To == Period.Open ? null : part.To }));
+            covered.Add(PeriodOf(gap));
+        }
+
+        return Joined(pieces);
+    }
+
+    private static List<ServiceOutage> Joined(List<ServiceOutage> pieces)
+    {
+        var joined = new List<ServiceOutage>();
+        foreach (var piece in pieces.OrderBy(static piece => piece.From))
+        {
+            if (joined is [.., var last] && last.To == piece.From && last.IsPlanned == piece.IsPlanned)
+                joined[^1] = last with { To = piece.To, After = piece.After };
+            else joined.Add(piece);
+        }
+
+        return joined;
+    }
+
+    private static Period PeriodOf(ServiceOutage gap) => Period.Of(gap.From, gap.To);
+
+    private static NodeTimeline Ended(NodeTimeline other) => other with
+    {
+        Gaps = [.. other.Gaps.Select(gap => gap with { To = gap.To ?? other.ObservedUntil })],
+    };
+}

@@ -1,0 +1,28 @@
+using System.Text;
+
+namespace Ha.Core.Primitives;
+
+/// <summary>
+/// What people write, as one line that reads the same everywhere: in terminals, logs, hooks and browsers. Line breaks
+/// would forge entries, escapes would color or erase them, and direction marks would reverse adjacent text.
+/// </summary>
+public static class OneLine
+{
+    /// <summary>The command with its free words cleaned.</summary>
+    public static OperatorCommand Of(OperatorCommand command) =>
+        command with { Actor = Of(command.Actor), Reason = Of(command.Reason) };
+
+    /// <summary>The text with a blank for each character that is none, and without marks of direction.</summary>
+    public static string Of(string text)
+    {
+        if (!text.EnumerateRunes().Any(static rune => rune.Value == Rune.ReplacementChar.Value || IsBreak(rune)
+            || TurnsText(rune))) return text;
+        return string.Concat(text.EnumerateRunes().Where(static rune => !TurnsText(rune))
+            .Select(static rune => IsBreak(rune) ? " " : rune.ToString())).Trim();
+    }
+
+    private static bool IsBreak(Rune rune) => Rune.IsControl(rune) || rune.Value is 0x2028 or 0x2029;
+
+    private static bool TurnsText(Rune rune) =>
+        rune.Value is 0x061C or 0x200E or 0x200F or (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069) or 0xFEFF;
+}

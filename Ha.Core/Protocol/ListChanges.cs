@@ -1,0 +1,37 @@
+using System.Runtime.InteropServices;
+
+namespace Ha.Core.Protocol;
+
+/// <summary>A list as far as it differs from an earlier one, place by place.</summary>
+/// <param name="Length">How long it is.</param>
+/// <param name="Places">Where it differs, from 0.</param>
+/// <param name="Values">What stands at each of these places.</param>
+internal sealed record ListChanges<T>(int Length, ImmutableArray<int> Places, ImmutableArray<T> Values)
+    where T : class
+{
+    /// <summary>Compares two lists.</summary>
+    public static ListChanges<T> Between(ImmutableArray<T> before, ImmutableArray<T> now, Func<T, T, bool> isSame)
+    {
+        ImmutableArray<int> places = before == now ? []
+            : [.. Enumerable.Range(0, now.Length).Where(at => at >= before.Length || !isSame(before[at], now[at]))];
+        return new(now.Length, places, [.. places.Select(at => now[at])]);
+    }
+
+    /// <summary>Makes the list; null when these are no changes of that one.</summary>
+    public ImmutableArray<T>? ApplyTo(ImmutableArray<T> before)
+    {
+        if (Places.IsDefault || Values.IsDefault || Places.Length != Values.Length
+            || Length < 0 || Length > before.Length + Values.Length) return null;
+        if (Places.IsEmpty && Length == before.Length) return before;
+        var now = new T[Length];
+        before.CopyTo(0, now, 0, Math.Min(Length, before.Length));
+        for (var i = 0; i < Places.Length; i++)
+        {
+            if (Places[i] < 0 || Places[i] >= Length) return null;
+            now[Places[i]] = Values[i];
+        }
+
+        if (Array.Exists(now, static one => one is null)) return null;
+        return ImmutableCollectionsMarshal.AsImmutableArray(now);
+    }
+}

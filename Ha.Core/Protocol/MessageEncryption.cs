@@ -1,0 +1,88 @@
+using System.Buffers.Binary;
+using System.IO.Compression;
+using Ha.Core.Protocol.Packets;
+
+namespace Ha.Core.Protocol;
+
+/// <summary>
+/// The encrypted form of this product's messages (docs/wire-format.md): <c>ha_report</c> becomes <c>ha_enc_report</c>
+/// with all its fields in one ciphertext. Older nodes and Heartbeat ignore these types.
+/// </summary>
+/// <param name="keys">The keys of authkeys.</param>
+internal sealed class MessageEncryption(AuthenticationKeys keys)
+{
+    /// <summary>Bytes that the encrypted form adds at most.</summary>
+    public const int Overhead = MessageCipher.Overhead + 48;
+
+    private const int CompressionQuality = 1;
+    private const int CompressionWindow = 16;
+
+    private readonly Dictionary<int, MessageCipher?> ciphers =
+        keys.All.ToDictionary(static key => key.Id, MessageCipher.Of);
+
+    private readonly FieldPosition[] fields = new FieldPosition[MessageDecoder.MaxFields];
+
+    /// <summary>Whether the active key has a secret to encrypt with.</summary>
+    public bool IsPossible => ciphers[keys.Active.Id] is not null;
+
+    private static ReadOnlySpan<byte> Prefix => "ha_enc_"u8;
+
+    /// <summary>Whether a message type is that of an encrypted message.</summary>
+    public static bool IsEncrypted(ReadOnlySpan<byte> type) => type.StartsWith(Prefix);
+
+    /// <summary>Replaces the message that is being written by its encrypted form.</summary>
+    /// <param name="encoder">Holds the message, without control fields.</param>
+    /// <param name="type">Its type.</param>
+    /// <param name="compress">Whether to compress it first; a ciphertext cannot be compressed.</param>
+    /// <param name="occasion">Any bytes that differ between messages.</param>
+    /// <returns>The new type.</returns>
+    public byte[] Encrypt(MessageEncoder encoder, ReadOnlySpan<byte> type, bool compress, ReadOnlySpan<byte> occasion)
+    {
+        var plain = encoder.Written;
+        var plainLength = 0;
+        if (compress && new byte[plain.Length] is var packed
+            && BrotliEncoder.TryCompress(plain, packed, out var length, CompressionQuality, CompressionWindow))
+        {
+            plainLength = plain.Length;
+            plain = packed.AsSpan(0, length);
+        }
+
+        var encrypted = ciphers[keys.Active.Id]!.Encrypt(plain, Associated(plainLength), occasion);
+        byte[] outer = [.. Prefix, .. type[ClusterMessageTypes.Prefix.Length..]];
+        encoder.Begin();
+        encoder.Add(FieldNames.Type, outer);
+        if (plainLength > 0) encoder.AddHex(ClusterFields.PlainLength, (ulong)plainLength);
+        encoder.AddBinary(ClusterFields.Ciphertext, encrypted);
+        return outer;
+    }
+
+    /// <summary>Reads an encrypted message.</summary>
+    /// <param name="message">An authentic message.</param>
+    /// <param name="signedWith">The key of its signature. During a key change that is not the active one.</param>
+    /// <param name="plain">The message inside, without control fields; valid until the next call.</param>
+    public bool TryDecrypt(scoped in HeartbeatMessage message, AuthenticationKey signedWith, out HeartbeatMessage plain)
+    {
+        plain = default;
+        message.TryGetHex(ClusterFields.PlainLength, out var plainLength);
+        if (plainLength > MessageEncoder.MaxLength || !message.TryGet(ClusterFields.Ciphertext, out var encrypted)
+            || ciphers[signedWith.Id]?.Decrypt(encrypted, Associated((int)plainLength)) is not { } text) return false;
+        if (plainLength > 0)
+        {
+            var packed = text;
+            text = new byte[plainLength];
+            if (!BrotliDecoder.TryDecompress(packed, text, out var written) || written != text.Length) return false;
+        }
+
+        // Neither pieces nor another ciphertext: reading must end here.
+        return HeartbeatMessage.TryReadFields(text, fields, out plain)
+            && plain.Type.StartsWith(ClusterMessageTypes.Prefix) && !IsEncrypted(plain.Type)
+            && !plain.TryGet(ClusterFields.PieceCount, out _);
+    }
+
+    private static byte[] Associated(int plainLength)
+    {
+        var bytes = new byte[sizeof(int)];
+        BinaryPrimitives.WriteInt32BigEndian(bytes, plainLength);
+        return bytes;
+    }
+}

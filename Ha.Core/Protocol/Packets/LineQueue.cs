@@ -1,0 +1,141 @@
+namespace Ha.Core.Protocol.Packets;
+
+/// <summary>
+/// What waits to leave over a line that carries little: 19,200 baud are 1,920 bytes a second. Messages leave at the
+/// line's pace, so that none is old when it arrives. A heartbeat is never late for others; of several only the newest
+/// waits. What finds no room is dropped: it goes over the network, or is asked for again.
+/// </summary>
+/// <remarks>
+/// <see cref="Offer"/> each message, and write what <see cref="TryTake"/> gives when <see cref="NextTake"/> has come.
+/// Allocates nothing after its creation.
+/// </remarks>
+public sealed class LineQueue
+{
+    /// <summary>Longest message, bytes, on any line.</summary>
+    public const int MaxLength = 8192;
+
+    private const int BitsPerByte = 10; // with start and stop bit
+    private const int SecondsPerMessage = 2;
+    private const int SecondsWaiting = 2;
+    private const int MaxWaiting = 64;
+    private const int Remembered = 32;
+
+    // A repetition that was asked for before the first one can have arrived is none.
+    private static readonly TimeSpan OnTheWay = TimeSpan.FromSeconds(1);
+
+    private readonly int bytesPerSecond;
+    private readonly TimeSpan statusWithin;
+    private readonly byte[] status;
+    private readonly byte[] request;
+    private readonly byte[] taken;
+    private readonly byte[] others;
+    private readonly (int Length, ulong Sequence)[] waiting = new (int, ulong)[MaxWaiting];
+    private readonly (ulong Sequence, MonotonicTime Until)[] left = new (ulong, MonotonicTime)[Remembered];
+    private int statusLength;
+    private int requestLength;
+    private int othersLength;
+    private int count;
+    private int nextLeft;
+    private ulong newestStatus;
+    private MonotonicTime statusTaken;
+    private MonotonicTime freeAt;
+
+    /// <summary>Creates the queue of a line on which nothing waits.</summary>
+    /// <param name="baud">Bits a second.</param>
+    /// <param name="statusWithin">A heartbeat leaves before everything else when the last one is that old.</param>
+    public LineQueue(int baud, TimeSpan statusWithin)
+    {
+        bytesPerSecond = baud / BitsPerByte;
+        this.statusWithin = statusWithin;
+        Longest = Math.Min(MaxLength, bytesPerSecond * SecondsPerMessage);
+        status = new byte[Longest];
+        request = new byte[Longest];
+        taken = new byte[Longest];
+        others = new byte[Math.Min(4 * MaxLength, bytesPerSecond * SecondsWaiting)];
+    }
+
+    /// <summary>Longest message that this line takes, bytes.</summary>
+    public int Longest { get; }
+
+    /// <summary>When the next message can leave; never while none waits.</summary>
+    public MonotonicTime NextTake => statusLength + requestLength + count == 0 ? MonotonicTime.Never : freeAt;
+
+    /// <summary>How long a number of bytes takes on the line.</summary>
+    public TimeSpan TimeOf(int bytes) => TimeSpan.FromMicroseconds(bytes * 1_000_000L / bytesPerSecond);
+
+    /// <summary>Puts a message into the queue.</summary>
+    /// <param name="message">Its bytes; they are copied.</param>
+    /// <param name="isStatus">Whether it is a heartbeat.</param>
+    /// <param name="sequence">Its number; 0 when it has none.</param>
+    /// <param name="now">The time.</param>
+    /// <returns>False when there is no room for it.</returns>
+    public bool Offer(ReadOnlySpan<byte> message, bool isStatus, ulong sequence, MonotonicTime now)
+    {
+        if (message.Length > Longest) return false;
+        if (isStatus && sequence > newestStatus)
+        {
+            newestStatus = sequence;
+            message.CopyTo(status);
+            statusLength = message.Length;
+            return true;
+        }
+
+        if (sequence == 0)
+        {
+            message.CopyTo(request);
+            requestLength = message.Length;
+            return true;
+        }
+
+        if (IsOnItsWay(sequence, now)) return true;
+        if (count == MaxWaiting || message.Length > others.Length - othersLength) return false;
+        message.CopyTo(others.AsSpan(othersLength));
+        othersLength += message.Length;
+        waiting[count++] = (message.Length, sequence);
+        return true;
+    }
+
+    /// <summary>Takes the message that leaves now.</summary>
+    /// <param name="now">The time.</param>
+    /// <param name="message">Its bytes, valid until the next call.</param>
+    /// <returns>False when the line is busy or nothing waits.</returns>
+    public bool TryTake(MonotonicTime now, out ReadOnlySpan<byte> message)
+    {
+        message = default;
+        if (now < NextTake) return false;
+        var isStatus = statusLength > 0 && (count == 0 || now - statusTaken >= statusWithin);
+        var (length, sequence) = isStatus ? (statusLength, newestStatus) : count > 0 ? waiting[0] : (requestLength, 0);
+        if (sequence == 0)
+        {
+            request.AsSpan(0, length).CopyTo(taken);
+            requestLength = 0;
+        }
+        else if (isStatus)
+        {
+            status.AsSpan(0, length).CopyTo(taken);
+            statusLength = 0;
+            statusTaken = now;
+        }
+        else
+        {
+            others.AsSpan(0, length).CopyTo(taken);
+            othersLength -= length;
+            others.AsSpan(length, othersLength).CopyTo(others);
+            waiting.AsSpan(1, --count).CopyTo(waiting);
+        }
+
+        freeAt = now + TimeOf(length);
+        left[nextLeft++ % Remembered] = (sequence, freeAt + OnTheWay);
+        message = taken.AsSpan(0, length);
+        return true;
+    }
+
+    private bool IsOnItsWay(ulong sequence, MonotonicTime now)
+    {
+        foreach (var (_, one) in waiting.AsSpan(0, count))
+            if (one == sequence) return true;
+        foreach (var (one, until) in left)
+            if (one == sequence && now < until) return true;
+        return false;
+    }
+}

@@ -1,0 +1,293 @@
+using Ha.Core.Configuration;
+using Ha.Core.Driver;
+using Ha.Core.Model;
+using Ha.Core.Policy.History;
+using Ha.Core.Policy.Plan;
+using Ha.Core.Policy.Working;
+
+namespace Ha.Core.Scheduling;
+
+/// <summary>
+/// Turns one plan into a graph of orders. What is stopped whatever the plan wants comes first,
+/// and so does what is under way already.
+/// </summary>
+internal sealed class GraphBuilder(
+    ActiveConfiguration configuration, ClusterState state, List<(string Node, string Resource)> stopped)
+{
+    private static readonly ILookup<string, TransitionAction> NoActions =
+        Enumerable.Empty<TransitionAction>().ToLookup(static action => action.Group);
+
+    private readonly List<TransitionAction> actions = [];
+
+    // Number of a step -> numbers of the actions that stand for it.
+    private readonly Dictionary<int, ImmutableArray<int>> standsFor = [];
+
+    // What is done or looked for whatever the plan says, by group; the probes among it by their number.
+    private readonly Dictionary<(string Node, string Resource), int> probes = [];
+    private ILookup<string, TransitionAction> underWay = NoActions;
+    private ILookup<string, TransitionAction> underWayByResource = NoActions;
+    private GroupRelations? relations;
+
+    // The first stop of each resource on each node, and the announcement of each address.
+    private readonly Dictionary<(string Node, string Resource), int> stops = [];
+    private readonly Dictionary<string, int?> announcements = new(StringComparer.Ordinal);
+
+    // What the plan starts or stops.
+    private HashSet<(string Node, string Resource)> changed = [];
+
+    public TransitionGraph Build(ClusterPlan plan)
+    {
+        plan = plan with { Steps = Named(plan.Steps) };
+        StopWhateverThePlan();
+        AwaitProbes();
+        underWay = actions.Where(one => one.Kind != OperationKind.Announce)
+            .ToLookup(one => one.Group, StringComparer.Ordinal);
+        underWayByResource = underWay.SelectMany(static group => group)
+            .ToLookup(static action => action.Resource, StringComparer.Ordinal);
+        var undisturbed = AddressesTogether.Undisturbed(plan, state, configuration, Relations);
+        changed = [.. plan.Steps.Where(one => one.Kind is ActionKind.Start or ActionKind.Stop)
+            .Select(one => (one.Node, one.Resource)).Except(undisturbed)];
+        var stuck = new SurplusOwners(configuration, state, plan).FindStuck()
+            .SelectMany(group => group.Resources).Select(one => one.Id).ToHashSet(StringComparer.Ordinal);
+        StopFormer(plan);
+        foreach (var step in plan.Steps)
+        {
+            if (standsFor.ContainsKey(step.Number)) continue;
+            ImmutableArray<int> after = [.. step.After.SelectMany(one => standsFor[one]).Distinct().Order()];
+            if (KindOf(step.Kind) is not { } kind || IsDoneByFencing(step) || IsWatchedAlready(step)
+                || stuck.Contains(step.Resource)
+                || (kind is OperationKind.Start or OperationKind.Stop
+                    && undisturbed.Contains((step.Node, step.Resource))))
+            {
+                // Nothing to order: whatever waits for it waits for what it waits for.
+                standsFor[step.Number] = after;
+                continue;
+            }
+
+            if (kind == OperationKind.Probe && probes.TryGetValue((step.Node, step.Resource), out var asked))
+            {
+                standsFor[step.Number] = [asked];
+                continue;
+            }
+
+            standsFor[step.Number] = [Add(kind, step.Node, step.Resource, step.IntervalMs,
+                [.. UnderWayBefore(step, kind, after).Union(StopOfFormer(step, kind)).Union(after).Order()],
+                IsUnderWay(step, kind))];
+        }
+
+        AnnounceKept();
+        return new TransitionGraph(
+            AddressesTogether.Apply(ReadyFirst.Apply(actions, configuration, state), configuration));
+    }
+
+    // Before any node has told of a clone, the plan speaks of its copies by number; nodes know it by its name alone.
+    private ImmutableArray<PlanStep> Named(ImmutableArray<PlanStep> steps) => ImmutableArray.CreateRange(steps, step =>
+        configuration.Find(step.Resource) is null && HistoryReader.PlainName(step.Resource) is var plain
+        && configuration.Find(plain) is not null ? step with { Resource = plain } : step);
+
+    // Of one group on one node in the order of the list; an address that is kept elsewhere waits for that only.
+    private void StopWhateverThePlan()
+    {
+        if (stopped.Count == 0) return;
+        var stopping = stopped.ToLookup(static one => one.Resource, static one => one.Node, StringComparer.Ordinal);
+        // The stops that no later one waits for yet.
+        var open = new Dictionary<(string Node, string Group), List<int>>();
+        foreach (var (node, resource) in stopped)
+        {
+            var key = (node, configuration.GroupOf(resource)?.Id ?? "");
+            if (!open.TryGetValue(key, out var earlier)) open.Add(key, earlier = []);
+            var announced = AnnounceFirst(resource, stopping[resource]);
+            var stop = Add(OperationKind.Stop, node, resource, 0, announced is { } first ? [first] : [.. earlier],
+                underWay: ReportOf(node, resource)?.Busy == OperationKind.Stop);
+            if (announced is null) earlier.Clear();
+            earlier.Add(stop);
+        }
+    }
+
+    // What is no longer configured stops as it would have before: from last to first, and nothing before what needs it
+    // has ended.
+    private void StopFormer(ClusterPlan plan)
+    {
+        ILookup<(string, string), PlanStep>? planned = null;
+        foreach (var node in state.Nodes.Where(node => node.Presence == NodePresence.Member))
+        {
+            foreach (var group in node.Resources.Where(one => one.FormerGroup.Length > 0)
+                .GroupBy(one => one.FormerGroup, StringComparer.Ordinal))
+            {
+                ImmutableArray<int> after = [];
+                var isHeld = false;
+                foreach (var report in group.Reverse())
+                {
+                    if (stops.TryGetValue((node.Name, report.Id), out var begun)) after = [begun];
+                    isHeld |= report.StopFailure is not null;
+                    planned ??= plan.Steps.Where(static one => one.Kind == ActionKind.Stop)
+                        .ToLookup(static one => (one.Node, one.Resource));
+                    if (planned[(node.Name, report.Id)].FirstOrDefault() is not { After.IsEmpty: true } step) continue;
+                    if (!isHeld)
+                    {
+                        after = [Add(OperationKind.Stop, node.Name, report.Id, 0, after,
+                            report.Busy == OperationKind.Stop)];
+                    }
+
+                    standsFor[step.Number] = after;
+                }
+            }
+        }
+    }
+
+    // Somebody looks again (clean-up), or must, because the failure of what had failed is forgotten: nothing of the
+    // group, or of one that follows it, is started before the answer is there, and nothing is stopped that carries
+    // what may be found running.
+    private void AwaitProbes()
+    {
+        foreach (var node in state.Nodes.Where(node => node.Presence == NodePresence.Member))
+        {
+            foreach (var report in node.Resources)
+            {
+                var isAsked = report.Busy == OperationKind.Probe;
+                if (!isAsked && !IsOpen(node, report)) continue;
+                probes.TryAdd((node.Name, report.Id),
+                    Add(OperationKind.Probe, node.Name, report.Id, 0, [], isAsked));
+            }
+        }
+    }
+
+    // It had failed when it was last looked at, and nothing that the plan is made from says so.
+    private bool IsOpen(NodeSituation node, ResourceReport report) =>
+        report is { State: ResourceState.Failed, Busy: null, StopFailure: null }
+        && configuration.Find(report.Id) is { IsManaged: true, InMaintenance: false }
+        && !state.Intents.Maintenance && !configuration.NodesInMaintenance.Contains(node.Name)
+        && !report.History.Any(one => !one.IsLastFailure && OperationText.IsFailure(one.Kind, one.Outcome));
+
+    // A step inherits the waits of the member before it, or each probe would be an edge of every member.
+    private IEnumerable<int> UnderWayBefore(PlanStep step, OperationKind kind, ImmutableArray<int> after)
+    {
+        if (underWay.Count == 0 || kind is not (OperationKind.Start or OperationKind.Stop)) return [];
+        var group = configuration.GroupOf(step.Resource);
+        var sibling = after.Select(number => actions[number]).LastOrDefault(
+            action => action.Kind == kind && action.Node == step.Node && action.Group == group?.Id);
+        var first = kind == OperationKind.Start ? UnderWayBeforeStart(step, group, sibling)
+            : group is not null ? UnderWayBeforeStop(step, group, sibling) : [];
+        return first.Select(one => one.Number);
+    }
+
+    // A resource whose stop is still under way starts nowhere before its end. Of what runs on every node only the
+    // copy beside it counts.
+    private IEnumerable<TransitionAction> UnderWayBeforeStart(
+        PlanStep step, ResourceGroup? group, TransitionAction? sibling) =>
+        sibling is not null ? underWayByResource[step.Resource]
+            : underWay[group?.Id ?? ""].Where(one => one.Kind == OperationKind.Probe || one.Resource == step.Resource)
+                .Concat(Of(group is null ? [] : Relations.FollowedBy(group.Id)).Where(one =>
+                    one.Kind == OperationKind.Probe
+                    && (one.Node == step.Node || configuration.GroupOf(one.Resource) is { IsClone: false })));
+
+    // The same service under its former id would be in the way: on any node, unless the new one is a clone.
+    private IEnumerable<int> StopOfFormer(PlanStep step, OperationKind kind) =>
+        kind != OperationKind.Start || stops.Count == 0 ? [] : state.Nodes
+            .Where(node => node.Name == step.Node || configuration.GroupOf(step.Resource) is { IsClone: false })
+            .Select(node => stops.GetValueOrDefault(
+                (node.Name, configuration.ReportOf(step.Resource, node.Resources)?.Replaces ?? ""), -1))
+            .Where(static stop => stop >= 0);
+
+    // Nothing stops before what started after it has, or is known to run no more; nor before the answer of a probe of
+    // its own: a node that has both orders at once drops the first.
+    private IEnumerable<TransitionAction> UnderWayBeforeStop(
+        PlanStep step, ResourceGroup group, TransitionAction? sibling)
+    {
+        var first = configuration.PositionOf(group.Resources[0].Id);
+        var own = configuration.PositionOf(step.Resource) - first;
+        var last = sibling is null ? group.Resources.Length - 1 : configuration.PositionOf(sibling.Resource) - first;
+        var followers = sibling is null ? Relations.StoppedBefore(group.Id).Where(other => other != group.Id) : [];
+        return group.Resources.Take(last + 1).Skip(own + 1).SelectMany(later => underWayByResource[later.Id])
+            .Concat(underWayByResource[step.Resource].Where(static one => one.Kind == OperationKind.Probe))
+            .Concat(Of(followers)).Where(one => one.Node == step.Node);
+    }
+
+    private IEnumerable<TransitionAction> Of(IEnumerable<string> groups) =>
+        groups.SelectMany(one => underWay[one]);
+
+    private GroupRelations Relations => relations ??= new GroupRelations(configuration);
+
+    // Forgetting happens where the resource stops; unfencing and reloading have no agents here.
+    private static OperationKind? KindOf(ActionKind kind) => kind switch
+    {
+        ActionKind.Probe => OperationKind.Probe,
+        ActionKind.Start => OperationKind.Start,
+        ActionKind.Stop => OperationKind.Stop,
+        ActionKind.Monitor => OperationKind.Monitor,
+        ActionKind.Cancel => OperationKind.Cancel,
+        ActionKind.Fence => OperationKind.Fence,
+        ActionKind.Reload or ActionKind.Delete or ActionKind.Unfence or ActionKind.Milestone => null,
+    };
+
+    // What ran on a node that is not there ends with the node.
+    private bool IsDoneByFencing(PlanStep step) => step.Kind != ActionKind.Fence
+        && !state.Nodes.Any(node => node.Name == step.Node && node.Presence == NodePresence.Member);
+
+    // A copy that goes on while surplus ones are stopped counts as started anew in the plan; nothing happens to it.
+    // Nor where a monitor has failed and nothing may be done about it: its node goes on watching at its interval,
+    // and ordered anew it would be run, and fail, at once, without end.
+    private bool IsWatchedAlready(PlanStep step) => step.Kind == ActionKind.Monitor
+        && ReportOf(step.Node, step.Resource) is { } report
+        && report.History.Any(one => one is { Kind: OperationKind.Monitor, IsLastFailure: false }
+            && one.IntervalMs == step.IntervalMs
+            && (one.Outcome == OperationOutcome.Succeeded ? report.State == ResourceState.Started
+                : one.Digest == configuration.Find(step.Resource)?.Digest))
+        && !changed.Contains((step.Node, step.Resource));
+
+    private bool IsUnderWay(PlanStep step, OperationKind kind) =>
+        kind is OperationKind.Probe or OperationKind.Start or OperationKind.Stop
+        && ReportOf(step.Node, step.Resource)?.Busy == kind;
+
+    // Two nodes answer for the address: the network hears who keeps it, so that clients have left the other before
+    // anything is stopped there.
+    private int? AnnounceFirst(string resource, IEnumerable<string> stopping)
+    {
+        if (configuration.Find(resource) is not { IsVip: true }) return null;
+        if (announcements.TryGetValue(resource, out var announced)) return announced;
+        return announcements[resource] = KeeperOf(resource, [.. stopping]) is { } keeper
+            ? Add(OperationKind.Announce, keeper, resource, 0, [], underWay: false) : null;
+    }
+
+    // And once more when the other has let go, for it may have spoken last.
+    private void AnnounceKept()
+    {
+        var planned = actions.ToLookup(static one => one.Resource, StringComparer.Ordinal);
+        foreach (var group in configuration.Groups)
+        {
+            foreach (var resource in group.Resources)
+            {
+                if (!resource.IsVip || group.IsClone) continue;
+                var ending = planned[resource.Id].Where(static one => one.Kind == OperationKind.Stop).ToList();
+                if (ending.Count == 0 || planned[resource.Id].Any(one => one.Kind == OperationKind.Start)) continue;
+                if (KeeperOf(resource.Id, [.. ending.Select(stop => stop.Node)]) is { } keeper)
+                    Add(OperationKind.Announce, keeper, resource.Id, 0, [.. ending.Select(stop => stop.Number)],
+                        underWay: false);
+            }
+        }
+    }
+
+    private string? KeeperOf(string resource, ImmutableArray<string> stopping) =>
+        state.Nodes.FirstOrDefault(node => node.Presence == NodePresence.Member && !stopping.Contains(node.Name)
+            && ReportOf(node.Name, resource)?.State == ResourceState.Started)?.Name;
+
+    private ResourceReport? ReportOf(string node, string resource) => configuration.ReportOf(resource, state, node);
+
+    private int Add(OperationKind kind, string node, string resource, long intervalMs, ImmutableArray<int> after,
+        bool underWay)
+    {
+        if (kind == OperationKind.Stop) stops.TryAdd((node, resource), actions.Count);
+        actions.Add(new TransitionAction
+        {
+            Number = actions.Count,
+            Node = node,
+            Group = configuration.GroupOf(resource)?.Id ?? "",
+            Resource = resource,
+            Kind = kind,
+            IntervalMs = intervalMs,
+            After = after,
+            UnderWay = underWay,
+        });
+        return actions.Count - 1;
+    }
+}

@@ -1,0 +1,170 @@
+using Ha.Core.Configuration;
+using Ha.Core.Model;
+using Ha.Core.Policy.Model;
+
+namespace Ha.Core.Scheduling;
+
+/// <summary>Why a group stays away from a node.</summary>
+public enum HealthBanCause
+{
+    /// <summary>The check is unhealthy there.</summary>
+    Unhealthy,
+
+    /// <summary>It has begun to fail there: what failed elsewhere may just be failing here, too.</summary>
+    Failing,
+
+    /// <summary>It has not passed there yet.</summary>
+    Unknown,
+}
+
+/// <summary>A node that a group stays away from because of a health check.</summary>
+/// <param name="Group">Id of the group.</param>
+/// <param name="Node">The node.</param>
+/// <param name="Check">Id of the check.</param>
+/// <param name="Cause">Why.</param>
+/// <param name="Detail">What it found; may be empty.</param>
+public sealed record HealthBan(string Group, string Node, string Check, HealthBanCause Cause, string Detail)
+{
+    /// <summary>The ban as the policy engine knows it.</summary>
+    public LocationConstraint ToConstraint() => new()
+    {
+        Id = $"check-{Check}", Resource = Group, Node = Node, Score = -Score.Infinity, Why = Why,
+    };
+
+    private NodeReason Why => Cause switch
+    {
+        HealthBanCause.Unhealthy => new(NodeReasonKind.CheckUnhealthy, Check, Detail),
+        HealthBanCause.Failing => new(NodeReasonKind.CheckFailing, Check, Detail),
+        HealthBanCause.Unknown => new(NodeReasonKind.CheckUnknown, Check),
+    };
+}
+
+/// <summary>
+/// Where groups do not belong because of their health checks. A node that has not been seen to be healthy takes no
+/// group from one that is, nor does one that begins to fail. Bans are lifted when the group would run nowhere: a check
+/// that fails everywhere may be wrong itself, and bad service is better than none. Then it stays where it is, unless
+/// another node passes a check more.
+/// </summary>
+internal static class HealthBans
+{
+    /// <summary>Finds all bans.</summary>
+    public static ImmutableArray<HealthBan> Find(ActiveConfiguration configuration, ClusterState state)
+    {
+        var bans = ImmutableArray.CreateBuilder<HealthBan>();
+        foreach (var check in configuration.Checks)
+        {
+            if (configuration.Groups.FirstOrDefault(group => group.Id == check.Group) is not { } group) continue;
+            var serves = check.Where == CheckPlace.Everywhere && state.Nodes.Any(node =>
+                node.Presence == NodePresence.Member && Verdict(node, check) == CheckVerdict.Healthy
+                && Runs(configuration, node, group));
+            var owners = state.Nodes
+                .Where(node => node.Presence == NodePresence.Member && MayServe(configuration, node, group))
+                .Select(static node => node.Name).ToList();
+            foreach (var node in state.Nodes)
+            {
+                if (node.Presence != NodePresence.Member || !check.IsFor(node.Name)) continue;
+                var isStandby = owners.Count > 0 && !owners.Contains(node.Name);
+                if (CauseOf(node, check, Runs(configuration, node, group), isStandby, serves) is { } cause)
+                    bans.Add(new HealthBan(group.Id, node.Name, check.Id, cause, Report(node, check)?.Detail ?? ""));
+            }
+        }
+
+        return bans.ToImmutable();
+    }
+
+    private static HealthBanCause? CauseOf(
+        NodeSituation node, CheckDefinition check, bool runsThere, bool isStandby, bool servesElsewhere) =>
+        Report(node, check)?.State switch
+        {
+            CheckState.Unhealthy or CheckState.Recovering or CheckState.Flapping => HealthBanCause.Unhealthy,
+            CheckState.Failing => runsThere ? null : HealthBanCause.Failing,
+            CheckState.Healthy => null,
+            CheckState.Unknown when isStandby && HasOnlyFailed(node, check) => HealthBanCause.Failing,
+            CheckState.Unknown or null => servesElsewhere && !runsThere ? HealthBanCause.Unknown : null,
+        };
+
+    // One success would have made an unknown check healthy, so a result means a failure. Without this rule a new check
+    // that is broken everywhere drives the group away from the node that reaches its verdict first.
+    private static bool HasOnlyFailed(NodeSituation node, CheckDefinition check) =>
+        check.Where == CheckPlace.Everywhere && Report(node, check) is { Detail.Length: > 0 };
+
+    /// <summary>Which bans are to be lifted after a plan that leaves groups nowhere; empty: none.</summary>
+    /// <param name="configuration">What is configured.</param>
+    /// <param name="state">What is.</param>
+    /// <param name="bans">The bans that the plan was made with.</param>
+    /// <param name="nowhere">The groups that it leaves without a node, by id.</param>
+    public static ImmutableArray<HealthBan> Lift(ActiveConfiguration configuration, ClusterState state,
+        ImmutableArray<HealthBan> bans, IReadOnlyDictionary<string, ResourceGroup> nowhere)
+    {
+        var lifted = ImmutableArray.CreateBuilder<HealthBan>();
+        foreach (var own in bans.GroupBy(static ban => ban.Group))
+        {
+            if (!nowhere.TryGetValue(own.Key, out var group)) continue;
+            // First to where nothing is known against it, then where it is, then anywhere.
+            var unknown = own.Where(static ban => ban.Cause == HealthBanCause.Unknown).ToList();
+            var best = OfBestNodes(configuration, state, own);
+            var serving = state.Nodes.Where(node => MayServe(configuration, node, group)).Select(node => node.Name)
+                .ToList();
+            var here = best.FindAll(ban => serving.Contains(ban.Node));
+            lifted.AddRange(unknown.Count > 0 ? unknown : here.Count > 0 ? here : best);
+        }
+
+        return lifted.ToImmutable();
+    }
+
+    // A node waits for a later round when another one fails only some of its checks, and passes the rest. So a check
+    // that fails everywhere overrules only itself, and the other checks still decide.
+    private static List<HealthBan> OfBestNodes(
+        ActiveConfiguration configuration, ClusterState state, IEnumerable<HealthBan> bans)
+    {
+        var nodes = bans.GroupBy(static ban => ban.Node).Select(own => (
+            Node: state.Nodes.First(node => node.Name == own.Key), Bans: own,
+            Checks: own.Select(static ban => ban.Check).ToHashSet())).ToList();
+        return [.. nodes.Where(node => !nodes.Exists(other => other.Checks.IsProperSubsetOf(node.Checks)
+                && configuration.Checks.All(check =>
+                    !node.Checks.Contains(check.Id) || other.Checks.Contains(check.Id) || Passes(other.Node, check))))
+            .SelectMany(static node => node.Bans)];
+    }
+
+    // A check that does not run on a node cannot speak against it. One that has no result yet may be about to fail.
+    private static bool Passes(NodeSituation node, CheckDefinition check) => !check.IsFor(node.Name)
+        || check.Where == CheckPlace.Active || Verdict(node, check) == CheckVerdict.Healthy;
+
+    /// <summary>The attributes that checks give a node.</summary>
+    public static ImmutableArray<AttributeSet> Attributes(ActiveConfiguration configuration, NodeSituation node)
+    {
+        var values = ImmutableArray.CreateBuilder<KeyValuePair<string, string>>();
+        foreach (var check in configuration.Checks)
+        {
+            if (check.Attribute is not { } attribute || !check.IsFor(node.Name)) continue;
+            var verdict = Verdict(node, check);
+            if (verdict == CheckVerdict.None) continue;
+            values.Add(KeyValuePair.Create(attribute.Name,
+                verdict == CheckVerdict.Healthy ? attribute.Healthy : attribute.Unhealthy));
+        }
+
+        return values.Count == 0 ? [] : [new AttributeSet("", 0, null, values.ToImmutable())];
+    }
+
+    private static CheckReport? Report(NodeSituation node, CheckDefinition check)
+    {
+        foreach (var report in node.Checks)
+        {
+            if (report.Id == check.Id) return report;
+        }
+
+        return null;
+    }
+
+    private static CheckVerdict Verdict(NodeSituation node, CheckDefinition check) =>
+        Report(node, check)?.Verdict ?? CheckVerdict.None;
+
+    private static bool MayServe(ActiveConfiguration configuration, NodeSituation node, ResourceGroup group) =>
+        group.Resources.Any(resource => IsStarted(configuration, node, resource));
+
+    private static bool Runs(ActiveConfiguration configuration, NodeSituation node, ResourceGroup group) =>
+        group.Resources.All(resource => IsStarted(configuration, node, resource));
+
+    private static bool IsStarted(ActiveConfiguration configuration, NodeSituation node, ResourceDefinition resource) =>
+        configuration.ReportOf(resource.Id, node.Resources) is { State: ResourceState.Started };
+}

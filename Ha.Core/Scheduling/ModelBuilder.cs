@@ -1,0 +1,232 @@
+using Ha.Core.Configuration;
+using Ha.Core.Driver;
+using Ha.Core.Model;
+using Ha.Core.Policy.Model;
+using Ha.Core.Policy.Rules;
+
+namespace Ha.Core.Scheduling;
+
+/// <summary>
+/// Puts configuration and state together into what the policy engine decides from: histories from reports, standby and
+/// pins as what they mean to it.
+/// </summary>
+internal static class ModelBuilder
+{
+    private const string Standby = "standby";
+    private const string Stickiness = "resource-stickiness";
+
+    /// <summary>Makes the model.</summary>
+    /// <param name="configuration">What is configured.</param>
+    /// <param name="state">What is.</param>
+    /// <param name="stopped">Resources (with their node) whose stop is under way and counts as done.</param>
+    /// <param name="bans">Where groups do not belong for now, and which failures are passed over.</param>
+    public static ClusterModel Build(ActiveConfiguration configuration, ClusterState state,
+        HashSet<(string Node, string Resource)> stopped, NodeBans bans)
+    {
+        var model = configuration.Model;
+        var pins = Pins(configuration, state).ToList();
+        var loose = MovingTogether(configuration, [.. pins.Select(static pin => pin.Resource)]);
+        return model with
+        {
+            Options = model.Options with
+            {
+                HaveQuorum = state.HaveQuorum,
+                HaveFenceDevices = !configuration.Safety.Devices.IsEmpty,
+                MaintenanceMode = model.Options.MaintenanceMode || state.Intents.Maintenance,
+            },
+            Nodes = [.. state.Nodes.Select(node => DescribeNode(configuration, node, state.Intents))],
+            Resources =
+                [.. model.Resources.Select(resource => loose.Contains(resource.Id) ? Loosen(resource) : resource)],
+            Locations =
+            [
+                .. model.Locations, .. pins, .. SplitOwners.Find(configuration, state),
+                .. bans.Constraints, .. HeldElsewhere(state),
+            ],
+            Orders = bans.Orders,
+            Settled = state.Settled.Where(placement => placement.Node is not null)
+                .ToImmutableSortedDictionary(one => one.Group, one => one.Node!, StringComparer.Ordinal),
+            // What a node ran that is off is no more.
+            History = [.. state.Nodes.Where(node => node.Presence != NodePresence.Off)
+                .SelectMany(node => Histories(configuration, node, state.At, stopped, bans))],
+            FailCounts = [.. state.Nodes.SelectMany(node => FailCounts(node, state.At, bans))],
+            Now = state.At,
+        };
+    }
+
+    private static NodeModel DescribeNode(
+        ActiveConfiguration configuration, NodeSituation node, ClusterIntents intents)
+    {
+        var configured = configuration.Model.Nodes.FirstOrDefault(one => one.Name == node.Name)
+            ?? new NodeModel { Id = node.Name, Name = node.Name };
+        var member = node.Presence == NodePresence.Member;
+        return configured with
+        {
+            Seen = node.Presence != NodePresence.NeverSeen,
+            InMembership = member,
+            AgentOnline = member,
+            Join = member ? NodeJoin.Member : NodeJoin.Down,
+            Expected = node.Presence is NodePresence.Member or NodePresence.Lost,
+            WhyAbsent = node.WhyAbsent.Length > 0 ? node.WhyAbsent : null,
+            ShuttingDown = node.Leaving,
+            IsCoordinator = node.IsCoordinator,
+            Attributes = intents.Standby.Contains(node.Name)
+                ? [.. configured.Attributes, AttributeSet.Of(KeyValuePair.Create(Standby, "true"))]
+                : configured.Attributes,
+            TransientAttributes = member ? HealthBans.Attributes(configuration, node) : [],
+        };
+    }
+
+    // The pinned groups, what they need and what follows them. Mandatory colocations pass stickiness on, and without
+    // failback it is as infinite as the pin.
+    private static HashSet<string> MovingTogether(ActiveConfiguration configuration, List<string> pinned)
+    {
+        if (pinned.Count == 0) return [];
+        var ties = configuration.Model.Colocations.Where(static tie => tie.Score >= Score.Infinity)
+            .Select(tie => (Dependent: TopOf(tie.Dependent), Primary: TopOf(tie.Primary))).ToList();
+        var needed = Reach(ties.ToLookup(static tie => tie.Dependent, static tie => tie.Primary));
+        needed.UnionWith(Reach(ties.ToLookup(static tie => tie.Primary, static tie => tie.Dependent)));
+        return needed;
+
+        string TopOf(string id) => configuration.GroupNamed(id)?.Id ?? id;
+
+        HashSet<string> Reach(ILookup<string, string> next)
+        {
+            var (reached, open) = (pinned.ToHashSet(StringComparer.Ordinal), new Queue<string>(pinned));
+            while (open.TryDequeue(out var id))
+            {
+                foreach (var other in next[id].Where(reached.Add)) open.Enqueue(other);
+            }
+
+            return reached;
+        }
+    }
+
+    // An operator's wish replaces stickiness: otherwise nothing could be moved that shall stay where it is.
+    private static ResourceModel Loosen(ResourceModel resource) => resource with
+    {
+        Meta = [new AttributeSet("", Score.Infinity, null, [KeyValuePair.Create(Stickiness, "1")]), .. resource.Meta],
+        Members = [.. resource.Members.Select(Loosen)],
+    };
+
+    private static IEnumerable<LocationConstraint> HeldElsewhere(ClusterState state) =>
+        from @group in state.HeldByHeartbeat
+        from node in state.Nodes
+        where node.Presence == NodePresence.Member
+        select new LocationConstraint
+        {
+            Id = $"heartbeat-{@group}", Resource = @group, Node = node.Name, Score = -Score.Infinity,
+            Why = new NodeReason(NodeReasonKind.HeldByHeartbeat),
+        };
+
+    private static IEnumerable<LocationConstraint> Pins(ActiveConfiguration configuration, ClusterState state) =>
+        configuration.Groups.Where(group => IsPinned(group, state))
+            .Select(group => new LocationConstraint
+            {
+                Id = $"pin-{group.Id}", Resource = group.Id, Node = state.Intents.Pins[group.Id],
+                Score = Score.Infinity, Why = new NodeReason(NodeReasonKind.Pinned),
+            });
+
+    // A takeover names all groups, but what runs on every node has nowhere to go. Drawn to one node, its copies would
+    // change places when one fails, and nothing that follows them could be moved away.
+    private static bool IsPinned(ResourceGroup group, ClusterState state) => state.Intents.Pins.ContainsKey(group.Id)
+        && !(group.Resources[0].CloneOf?.Max >= state.Nodes.Length);
+
+    private static IEnumerable<ResourceHistory> Histories(ActiveConfiguration configuration, NodeSituation node,
+        DateTimeOffset at, HashSet<(string Node, string Resource)> stopped, NodeBans bans)
+    {
+        foreach (var report in node.Resources)
+        {
+            var definition = configuration.Find(report.Id);
+            var operations = stopped.Contains((node.Name, report.Id))
+                ? [Stopped(at)]
+                : Operations(bans.Forgives(node.Name, report.Id) ? WithoutFailures(report) : report,
+                    definition?.Digest ?? "", node, at);
+            if (operations.IsEmpty) continue;
+            yield return new ResourceHistory
+            {
+                NodeId = node.Name,
+                Resource = report.Id,
+                Agent = definition is null
+                    ? AgentName.None : new AgentName(definition.Class, definition.Provider, definition.Type),
+                Operations = operations,
+            };
+        }
+    }
+
+    // As after a clean-up; but what may run still must be stopped first.
+    private static ResourceReport WithoutFailures(ResourceReport report)
+    {
+        if (report.State is not (ResourceState.Stopped or ResourceState.Starting or ResourceState.Started))
+            return report;
+        ImmutableArray<OperationReport> left = [.. report.History
+            .Where(one => !one.IsLastFailure && !OperationText.IsFailure(one.Kind, one.Outcome))];
+        return report with
+        {
+            History = !left.IsEmpty || report.State != ResourceState.Stopped ? left
+                : [new OperationReport(OperationKind.Stop, 0, OperationOutcome.Succeeded, 0, "", IsLastFailure: false)],
+        };
+    }
+
+    private static ImmutableArray<OperationRecord> Operations(
+        ResourceReport report, string digest, NodeSituation node, DateTimeOffset at)
+    {
+        var records = ImmutableArray.CreateBuilder<OperationRecord>(report.History.Length + 1);
+        foreach (var operation in report.History)
+            records.Add(Record(operation, records.Count + 1, node.ReportAgeMs, at));
+        if (report.Busy == OperationKind.Start)
+        {
+            records.Add(new OperationRecord
+            {
+                Name = "start", IntervalMs = 0, Status = OperationStatus.Pending, ExitCode = 0, CallId = -1,
+                Digest = digest,
+            });
+        }
+
+        return records.ToImmutable();
+    }
+
+    private static OperationRecord Record(OperationReport operation, int call, long reportAgeMs, DateTimeOffset at) =>
+        new()
+        {
+            Name = operation.Kind switch
+            {
+                OperationKind.Start => "start",
+                OperationKind.Stop => "stop",
+                OperationKind.Probe or OperationKind.Monitor => "monitor",
+                OperationKind.Announce or OperationKind.Cancel or OperationKind.Fence =>
+                    throw new System.Diagnostics.UnreachableException($"{operation.Kind} has no history"),
+            },
+            IntervalMs = operation.IntervalMs,
+            Status = StatusOf(operation.Outcome),
+            ExitCode = (int)operation.Outcome < (int)OperationOutcome.TimedOut ? (int)operation.Outcome : 1,
+            ExpectedExitCode = operation.Kind == OperationKind.Probe ? (int)OperationOutcome.NotRunning : 0,
+            CallId = call,
+            IsLastFailure = operation.IsLastFailure,
+            LastChange = at - TimeSpan.FromMilliseconds(operation.AgeMs + reportAgeMs),
+            Digest = operation.Digest,
+        };
+
+    private static OperationStatus StatusOf(OperationOutcome outcome) => outcome switch
+    {
+        OperationOutcome.TimedOut => OperationStatus.TimedOut,
+        OperationOutcome.Cancelled => OperationStatus.Cancelled,
+        OperationOutcome.NotInstalled => OperationStatus.NotInstalled,
+        OperationOutcome.Succeeded or OperationOutcome.NotRunning or OperationOutcome.Failed
+            or OperationOutcome.InvalidParameters or OperationOutcome.NotImplemented or OperationOutcome.NotPermitted
+            or OperationOutcome.NotConfigured => OperationStatus.Done,
+    };
+
+    private static OperationRecord Stopped(DateTimeOffset at) => new()
+    {
+        Name = "stop", IntervalMs = 0, Status = OperationStatus.Done, ExitCode = 0, ExpectedExitCode = 0, CallId = 1,
+        LastChange = at,
+    };
+
+    private static IEnumerable<FailCount> FailCounts(NodeSituation node, DateTimeOffset at, NodeBans bans) =>
+        from report in node.Resources
+        where !report.Failures.IsEmpty && !bans.Forgives(node.Name, report.Id)
+        from failure in report.Failures
+        where !failure.IsCondition
+        select new FailCount(node.Name, report.Id, failure.Operation, failure.Count,
+            at - TimeSpan.FromMilliseconds(failure.AgeMs + node.ReportAgeMs)) { Detail = failure.Detail };
+}

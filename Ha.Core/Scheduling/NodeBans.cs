@@ -1,0 +1,204 @@
+using Ha.Core.Configuration;
+using Ha.Core.Model;
+using Ha.Core.Policy.Model;
+using Ha.Core.Policy.Plan;
+
+namespace Ha.Core.Scheduling;
+
+/// <summary>A node that tries again what has failed there, because no other one is left.</summary>
+/// <param name="Group">Id of the group.</param>
+/// <param name="Node">The node.</param>
+/// <param name="WaitMs">How long it is until then, ms; 0: it tries now.</param>
+public sealed record NextTry(string Group, string Node, long WaitMs);
+
+/// <summary>
+/// What keeps groups from nodes besides the constraints of the configuration: health checks, what is missing and comes
+/// by itself, a network that works better elsewhere, an HAProxy that is being started again, and failures. All of that
+/// holds only as long as another node is left; what is given up then, and in which order, is decided here.
+/// </summary>
+/// <remarks>
+/// Callers plan with <see cref="Constraints"/>, <see cref="Orders"/> and <see cref="Forgives"/>, then ask
+/// <see cref="Lift"/>, and plan again as long as that lifts anything; <see cref="Tries"/> belongs to the last plan.
+/// </remarks>
+internal sealed class NodeBans
+{
+    /// <summary>Of nodes whose turns are that close, the one goes on that has begun.</summary>
+    private const long SameTurnMs = 1_000;
+
+    private readonly ActiveConfiguration configuration;
+    private readonly ClusterState state;
+    private readonly ImmutableArray<HealthBan> allHealth;
+    private readonly ImmutableArray<FailureBan> failures;
+    private readonly HashSet<(string Group, string Node)> retried = [];
+    private readonly HashSet<(string Node, string Resource)> forgiven = [];
+    private readonly HashSet<(string Group, string Node)> failed;
+    private readonly HashSet<string> clones;
+    private HashSet<(string Group, string Node)> waiting;
+    private ImmutableArray<ConditionBan> conditions;
+    private ImmutableArray<ConnectivityBan> connectivity;
+    private ImmutableArray<Detour> detours;
+
+    public NodeBans(ActiveConfiguration configuration, ClusterState state)
+    {
+        (this.configuration, this.state) = (configuration, state);
+        allHealth = HealthBans.Find(configuration, state);
+        conditions = ConditionBans.Find(configuration, state);
+        failures = FailureBans.Find(configuration, state);
+        connectivity = ConnectivityBans.Find(configuration, state);
+        detours = Detours.Find(configuration, state);
+        failed = [.. failures.Select(static ban => (ban.Group, ban.Node))];
+        waiting = [.. conditions.Select(static ban => (ban.Group, ban.Node))];
+        clones = [.. configuration.Groups.Where(static group => group.IsClone).Select(static group => group.Id)];
+        foreach (var ban in failures)
+        {
+            if (IsFreeAtOnce(ban)) Forgive(ban);
+        }
+    }
+
+    /// <summary>Bans by health checks that do not hold, because their groups would run nowhere.</summary>
+    public ImmutableArray<HealthBan> Overruled { get; private set; } = [];
+
+    /// <summary>Bans by health checks that hold.</summary>
+    public ImmutableArray<HealthBan> Health => allHealth.RemoveRange(Overruled);
+
+    /// <summary>The bans as the policy engine knows them.</summary>
+    public IEnumerable<LocationConstraint> Constraints => Health.Select(ban => ban.ToConstraint())
+        .Concat(conditions.Select(ban => ban.ToConstraint()))
+        .Concat(connectivity.Select(ban => ban.ToConstraint()))
+        .Concat(failures.Where(ban => ban.Resources.IsEmpty && !retried.Contains((ban.Group, ban.Node)))
+            .Select(ban => new LocationConstraint
+            {
+                Id = $"failures-{ban.Group}", Resource = ban.Group, Node = ban.Node, Score = -Score.Infinity,
+                Why = ban.Why,
+            }))
+        .Concat(detours.SelectMany(static detour => detour.Bans).Where(ban => !IsCoveredByFailure(ban)));
+
+    /// <summary>The orders of the configuration that hold.</summary>
+    public ImmutableArray<OrderConstraint> Orders => detours.IsEmpty ? configuration.Model.Orders
+        : configuration.Model.Orders
+            .RemoveAll(detours.SelectMany(static detour => detour.Skipped).ToHashSet().Contains);
+
+    /// <summary>Whether what failed before with a resource on a node is passed over.</summary>
+    public bool Forgives(string node, string resource) => forgiven.Count > 0 && forgiven.Contains((node, resource));
+
+    /// <summary>Lifts bans of groups that a plan leaves nowhere: one reason after the other, the best node first.
+    /// </summary>
+    /// <returns>False when nothing is left to lift, and the plan stands.</returns>
+    public bool Lift(ClusterPlan plan)
+    {
+        if (allHealth.IsEmpty && failures.IsEmpty && conditions.IsEmpty && connectivity.IsEmpty && detours.IsEmpty)
+            return false;
+        var nowhere = FindNowhere(plan);
+        if (LiftDetours(nowhere) || LiftConnectivity(nowhere)) return true;
+        if (HealthBans.Lift(configuration, state, Health, nowhere) is { IsEmpty: false } lifted)
+        {
+            Overruled = [.. Overruled, .. lifted];
+            return true;
+        }
+
+        return LiftFailures(nowhere) || LiftConditions(nowhere);
+    }
+
+    /// <summary>Who tries again, or will, after the last plan.</summary>
+    public ImmutableArray<NextTry> Tries(ClusterPlan plan)
+    {
+        if (failures.IsEmpty) return [];
+        var tries = ImmutableArray.CreateBuilder<NextTry>();
+        var (nowhere, placements) = (FindNowhere(plan), PlacementsByGroup(plan));
+        foreach (var own in failures.Where(ban => !ban.Works).GroupBy(ban => ban.Group))
+        {
+            if (clones.Contains(own.Key))
+            {
+                tries.AddRange(own.Where(IsEligible).Select(ban => new NextTry(ban.Group, ban.Node, ban.WaitMs)));
+            }
+            else if (nowhere.ContainsKey(own.Key))
+            {
+                if (own.Where(IsEligible).Where(ban => ban.WaitMs > 0).MinBy(ban => ban.WaitMs) is { } next)
+                    tries.Add(new NextTry(next.Group, next.Node, next.WaitMs));
+            }
+            else if (own.FirstOrDefault(ban => retried.Contains((ban.Group, ban.Node))
+                && placements[own.Key].Any(placement => placement.Node == ban.Node)) is { } now)
+            {
+                tries.Add(new NextTry(now.Group, now.Node, 0));
+            }
+        }
+
+        return tries.ToImmutable();
+    }
+
+    // The groups that a plan leaves without a node, wholly or in part.
+    private Dictionary<string, ResourceGroup> FindNowhere(ClusterPlan plan)
+    {
+        var placements = PlacementsByGroup(plan);
+        return configuration.Groups
+            .Where(group => group.IsClone ? placements[group.Id].All(static placement => placement.Node is null)
+                : placements[group.Id].Any(static placement => placement is { Node: null, Blocked: false }))
+            .ToDictionary(static group => group.Id, StringComparer.Ordinal);
+    }
+
+    private ILookup<string?, Placement> PlacementsByGroup(ClusterPlan plan) =>
+        plan.Placements.ToLookup(placement => GroupPlacements.GroupOf(configuration, placement)?.Id);
+
+    // What works is left where it is. A copy of a clone does not compete with the others: it has its own turn.
+    private bool IsFreeAtOnce(FailureBan ban) => ban.Resources.IsEmpty ? ban is { Works: true, RunsThere: true }
+        : ban.Works || (ban.WaitMs == 0 && clones.Contains(ban.Group));
+
+    private bool LiftFailures(Dictionary<string, ResourceGroup> nowhere)
+    {
+        var any = false;
+        foreach (var own in failures.Where(ban => !retried.Contains((ban.Group, ban.Node)) && ban.WaitMs == 0)
+            .GroupBy(ban => ban.Group).ToList())
+        {
+            if (!nowhere.TryGetValue(own.Key, out var group) || group.IsClone) continue;
+            if (own.Where(IsEligible).MinBy(ban => ban.PauseMs - ban.AgeMs - (HasBegun(ban, group) ? SameTurnMs : 0))
+                is not { } next) continue;
+            foreach (var ban in own.Where(one => one.Node == next.Node)) Forgive(ban);
+            any = true;
+        }
+
+        return any;
+    }
+
+    // Whatever else speaks against the other nodes weighs more than a short wait.
+    private bool LiftDetours(Dictionary<string, ResourceGroup> nowhere)
+    {
+        var before = detours.Length;
+        detours = detours.RemoveAll(detour => nowhere.ContainsKey(detour.Group));
+        return detours.Length < before;
+    }
+
+    // The failures that bar the node say more.
+    private bool IsCoveredByFailure(LocationConstraint ban) =>
+        !retried.Contains((ban.Resource, ban.Node!)) && failed.Contains((ban.Resource, ban.Node!));
+
+    // A better network is a reason to move, never one not to run.
+    private bool LiftConnectivity(Dictionary<string, ResourceGroup> nowhere)
+    {
+        var before = connectivity.Length;
+        connectivity = connectivity.RemoveAll(ban => nowhere.ContainsKey(ban.Group));
+        return connectivity.Length < before;
+    }
+
+    // It stays where it is although it is not well there: nobody else can do better.
+    private bool LiftConditions(Dictionary<string, ResourceGroup> nowhere)
+    {
+        var before = conditions.Length;
+        conditions = conditions.RemoveAll(ban => ban.IsLiftable && nowhere.ContainsKey(ban.Group));
+        waiting = [.. conditions.Select(static ban => (ban.Group, ban.Node))];
+        return conditions.Length < before;
+    }
+
+    private void Forgive(FailureBan ban)
+    {
+        retried.Add((ban.Group, ban.Node));
+        foreach (var resource in ban.Resources) forgiven.Add((ban.Node, resource));
+    }
+
+    private bool IsEligible(FailureBan ban) => !state.Intents.Standby.Contains(ban.Node)
+        && !state.Nodes.Any(node => node.Name == ban.Node && node.Leaving)
+        && !waiting.Contains((ban.Group, ban.Node));
+
+    private bool HasBegun(FailureBan ban, ResourceGroup group) => state.Nodes.Any(node => node.Name == ban.Node
+        && group.Resources.Any(resource => configuration.ReportOf(resource.Id, node.Resources)
+            is { State: ResourceState.Started or ResourceState.Starting }));
+}

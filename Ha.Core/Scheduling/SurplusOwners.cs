@@ -1,0 +1,97 @@
+using Ha.Core.Configuration;
+using Ha.Core.Model;
+using Ha.Core.Policy.Plan;
+using Ha.Core.Policy.Working;
+
+namespace Ha.Core.Scheduling;
+
+/// <summary>
+/// After a split a group may run on several nodes. Where the configuration wants one of them to go on (multiple-active
+/// stop_unexpected), what runs on the others is surplus: it is stopped there, and nobody else notices. Where a stop
+/// has failed nothing more is tried. Addresses that go on elsewhere are the first to go, so that nobody is led to a
+/// copy that is about to end.
+/// </summary>
+internal sealed class SurplusOwners(ActiveConfiguration configuration, ClusterState state, ClusterPlan plan)
+{
+    /// <summary>What is to be stopped, per node: virtual IPs that the keeper has, then the rest in reverse start order.
+    /// </summary>
+    /// <param name="stopped">What ends in any case: whoever has nothing else of a group is no owner.</param>
+    public IEnumerable<(string Node, string Resource)> Find(HashSet<(string Node, string Resource)> stopped)
+    {
+        var allStuck = FindStuck().Select(static group => group.Id).ToHashSet();
+        ILookup<string, Placement>? placements = null;
+        HashSet<(string Node, string? Group)>? stopping = null;
+        foreach (var group in configuration.Groups)
+        {
+            if (group.IsClone) continue;
+            var stuck = allStuck.Contains(group.Id);
+            if (!group.KeepsOne && !stuck) continue;
+            var owners = state.Nodes.Where(node => node.Presence == NodePresence.Member
+                && Owns(node, group, stopped)).ToList();
+            if (!stuck && owners.Count < 2) continue;
+            placements ??= plan.Placements.ToLookup(static placement => placement.Group, StringComparer.Ordinal);
+            stopping ??= [.. plan.Steps.Where(static step => step.Kind == ActionKind.Stop)
+                .Select(step => (step.Node, configuration.GroupOf(step.Resource)?.Id))];
+            var keeper = stuck ? KeeperOfStuck(group, owners)
+                : owners.Find(owner => owner.Name == PlaceOf(group.Resources[0], placements))
+                    ?? Left(group, owners, stopping);
+            if (!stuck && keeper is null) continue;
+            foreach (var owner in owners.Where(one => one != keeper && !IsStuck(one, group)))
+            {
+                foreach (var resource in group.Resources.Reverse().OrderByDescending(one => IsKept(one, keeper)))
+                {
+                    if (Report(owner, resource) is { State: not ResourceState.Stopped }
+                        && !IsLeftAlone(owner, resource)
+                        && (stuck || PlaceOf(resource, placements) != owner.Name))
+                        yield return (owner.Name, resource.Id);
+                }
+            }
+        }
+    }
+
+    /// <summary>
+    /// The groups of which a member's stop failed and nothing can be done about it: then it is left where it is,
+    /// nothing of the group is started, and at most one other copy goes on.
+    /// </summary>
+    public List<ResourceGroup> FindStuck() =>
+    [
+        .. plan.Placements.Where(static one => one.Blocked).Select(one => configuration.GroupOf(one.Group))
+            .OfType<ResourceGroup>().DistinctBy(static group => group.Id)
+            .Where(group => state.Nodes.Any(node => node.Presence == NodePresence.Member && IsStuck(node, group))),
+    ];
+
+    private bool IsKept(ResourceDefinition resource, NodeSituation? keeper) => resource.IsVip
+        && keeper is not null && Report(keeper, resource) is { State: ResourceState.Started };
+
+    // In maintenance, or not managed: whoever runs it as well, an operator sees to it.
+    private bool IsLeftAlone(NodeSituation owner, ResourceDefinition resource) =>
+        !resource.IsManaged || state.Intents.Maintenance || configuration.NodesInMaintenance.Contains(owner.Name);
+
+    // All of a group are put where its first member is, but for those that follow one that nobody may touch: stopped as
+    // surplus they would be started again by the next plan.
+    private static string? PlaceOf(ResourceDefinition resource, ILookup<string, Placement> placements) =>
+        placements[resource.Id].First().Node;
+
+    // It belongs elsewhere, but what it would take along may not be stopped: until then one copy is enough.
+    private NodeSituation? Left(
+        ResourceGroup group, List<NodeSituation> owners, HashSet<(string Node, string? Group)> stopping)
+    {
+        var left = owners.FindAll(owner => !stopping.Contains((owner.Name, group.Id)));
+        return left.Count < 2 ? null : KeeperOfStuck(group, left);
+    }
+
+    private NodeSituation? KeeperOfStuck(ResourceGroup group, List<NodeSituation> owners) =>
+        owners.Where(owner => !IsStuck(owner, group) && !owner.Leaving && !state.Intents.Standby.Contains(owner.Name))
+            .OrderByDescending(owner => group.Resources.Max(one => Report(owner, one)?.ActiveForMs ?? 0))
+            .FirstOrDefault();
+
+    private bool Owns(NodeSituation node, ResourceGroup group, HashSet<(string Node, string Resource)> stopped) =>
+        group.Resources.Any(resource => !stopped.Contains((node.Name, resource.Id))
+            && Report(node, resource) is { State: not (ResourceState.Stopped or ResourceState.Unknown) });
+
+    private bool IsStuck(NodeSituation node, ResourceGroup group) =>
+        group.Resources.Any(resource => Report(node, resource)?.StopFailure is not null);
+
+    private ResourceReport? Report(NodeSituation node, ResourceDefinition resource) =>
+        configuration.ReportOf(resource.Id, node.Resources);
+}

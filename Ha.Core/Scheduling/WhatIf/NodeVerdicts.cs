@@ -1,0 +1,38 @@
+using Ha.Core.Model;
+using Ha.Core.Policy.History;
+using Ha.Core.Policy.Plan;
+
+namespace Ha.Core.Scheduling.WhatIf;
+
+/// <summary>Evaluates nodes for a group.</summary>
+public static class NodeVerdicts
+{
+    /// <summary>Evaluates every node for a group as a whole: what one member cannot, the group cannot.</summary>
+    /// <param name="group">The group.</param>
+    /// <param name="plan">The decision.</param>
+    public static ImmutableArray<NodeVerdict> Of(ResourceGroup group, ClusterPlan plan)
+    {
+        var members = plan.Placements.Where(one => group.Resources.Any(resource =>
+            one.Group == resource.Id || HistoryReader.PlainName(one.Group) == resource.Id)).ToList();
+        if (members.Count == 0) return [];
+        var nodes = members[0].Candidates.Select(one => one.Node);
+        return [.. nodes.Select(node => Evaluate(node, members))];
+    }
+
+    private static NodeVerdict Evaluate(string node, List<Placement> members)
+    {
+        var own = members.Select(one => (Placement: one, Candidate: one.Candidates.First(two => two.Node == node)))
+            .ToList();
+        var chosen = own.Any(one => one.Placement.Node == node);
+        var against = own.Where(one => one.Candidate.Score < 0).Select(one => one.Candidate).ToList();
+        if (chosen || against.Count == 0) return new NodeVerdict(node, chosen, CanRun: true, own[0].Candidate.Reasons);
+        // A missing colocated resource only follows from the reason that keeps that resource away.
+        var reasons = against.SelectMany(one => one.Against).Distinct().ToList();
+        var causes = reasons.FindAll(static reason => reason.Kind != NodeReasonKind.LacksPrimary);
+        // Only that its fellows go elsewhere keeps it away: they could all go there.
+        if (causes.Count == 0 && own[0].Candidate.Score >= 0)
+            return new NodeVerdict(node, IsChosen: false, CanRun: true, own[0].Candidate.Reasons);
+        return new NodeVerdict(node, IsChosen: false, CanRun: false,
+            [.. (causes.Count > 0 ? causes : reasons).Select(static reason => reason.Describe().Text)]);
+    }
+}

@@ -1,0 +1,50 @@
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
+using Ha.Core.Model;
+
+namespace Ha.Core.Scheduling.WhatIf;
+
+/// <summary>
+/// What runs now and would stop for good because another document does not have it any more: mostly a document that was
+/// written as if it were added to the present one.
+/// </summary>
+public static class StoppedGroups
+{
+    /// <summary>Finds them; empty when all that runs goes on, be it in another group or under another id.</summary>
+    /// <param name="present">The configuration that holds.</param>
+    /// <param name="next">The one that is to take its place.</param>
+    /// <param name="state">What runs where.</param>
+    public static ImmutableArray<string> Find(
+        ActiveConfiguration present, ActiveConfiguration next, ClusterState state) =>
+        [.. present.Groups.Where(group => Runs(group, state) && !GoesOn(group, next)).Select(group => group.Id)];
+
+    /// <summary>Why a document is not taken unless it is forced; null when it may be.</summary>
+    /// <param name="present">The configuration that holds.</param>
+    /// <param name="next">The one that is to take its place.</param>
+    /// <param name="state">What runs where.</param>
+    /// <param name="history">Earlier documents: going back to one may stop what came after it, but never everything.
+    /// </param>
+    public static CommandRejection? Refuse(
+        ActiveConfiguration present, ConfigurationDocument next, ClusterState state, ConfigurationHistory history)
+    {
+        var compiled = DocumentCompiler.Compile(next, [.. state.Nodes.Select(node => node.Name)]);
+        var stopped = Find(present, compiled, state);
+        if (stopped.IsEmpty) return null;
+        var all = stopped.Length == present.Groups.Count(group => Runs(group, state));
+        var returns = history.Records.Any(record => ConfigurationDiff.Between(record.Document, next).IsEmpty);
+        if (returns && !all) return null;
+        return new(RejectionCode.ServiceWouldStop,
+            $"{(all ? "all running groups" : "running groups")} would stop because the new configuration omits them: "
+            + $"{string.Join(", ", stopped)}. Nothing was changed. A submitted configuration replaces the whole "
+            + "current one, so edit a copy of the current configuration, or force the change if this is intended");
+    }
+
+    private static bool Runs(ResourceGroup group, ClusterState state) => state.Nodes.Any(node =>
+        node.Presence == NodePresence.Member && group.Resources.Any(resource =>
+            state.Find(node.Name, resource.Id) is { State: ResourceState.Started or ResourceState.Failed }));
+
+    private static bool GoesOn(ResourceGroup group, ActiveConfiguration next) =>
+        next.Groups.Any(one => one.Id == group.Id) || group.Resources.Any(resource => next.Find(resource.Id) is not null
+            || next.Groups.Any(one => one.Resources.Any(other => Replacement.Overlaps(resource, other))));
+}

@@ -1,0 +1,41 @@
+using Ha.Core.Engine;
+using Ha.Tests;
+
+namespace Ha.Core.Tests;
+
+public sealed class EngineArchitectureTests() : ArchitectureRules(typeof(ClusterEngine).Assembly, "Ha.Core.Engine")
+{
+    protected override IReadOnlyList<string> Layers =>
+        ["State", "Transport", "Executor", "Membership", "Fencing", "Controller", "Configuration"];
+
+    [Theory]
+    [InlineData("Transport", "ClusterTransport",
+        "Arrival EventLog LinkWatch MessageSender NodeIdentity ReceptionMonitor Retransmission")]
+    [InlineData("Executor", "ResourceExecutor",
+        "LocalOperation LocalResource LocalResourceSet PendingOrder ServiceFiles")]
+    [InlineData("Membership", "ClusterMembership", "LocalStalls ViewChange")]
+    [InlineData("Fencing", "ClusterFencing", "Fencer ManualFencing QuorumWatch Reachability")]
+    [InlineData("Controller", "ClusterController",
+        "AwaitedDocument CommandTracker ForwardedCommand HeartbeatSharing KnownCluster PlacementCommands")]
+    [InlineData("Configuration", "ConfigurationStore", "Submissions")]
+    public void Component_IsUsedOnlyThroughItsEntryTypeAndItsExports(string component, string entry, string exports)
+    {
+        var used = References.Where(use => FolderOf(use.To) == component && FolderOf(use.From) != component)
+            .Select(static use => use.To.Name).Except([entry]).Order(StringComparer.Ordinal);
+
+        Assert.Equal(exports.Split(' '), used);
+    }
+
+    [Theory]
+    [InlineData("NodeTable", "Membership")]
+    [InlineData("RunningConfiguration", "Configuration")]
+    [InlineData("PlanRequests", "Controller")]
+    [InlineData("ReportRequests", "")]
+    public void SharedState_IsWrittenOnlyByItsOwner(string state, string owner)
+    {
+        var writers = TypeReferences.WritesIn(typeof(ClusterEngine).Assembly)
+            .Where(write => write.Setter.DeclaringType!.Name == state).Select(write => FolderOf(write.From));
+
+        Assert.Equal([owner], writers.Except(["State"]));
+    }
+}
