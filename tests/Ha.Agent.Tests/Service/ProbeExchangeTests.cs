@@ -1,5 +1,6 @@
 using Ha.Agent.Service;
 using Ha.Core.Contracts;
+using Ha.Core.Driver;
 using static Ha.Agent.Tests.Service.ProbedCluster;
 
 namespace Ha.Agent.Tests.Service;

@@ -75,9 +75,9 @@ public sealed class LongMessageScenarios
     {
         var step = new EngineStep();
         var options = new ScenarioCluster().Options("s1", 5);
-        var peers = new PeerTable(options);
-        var sender = new MessageSender(options, step, peers);
-        var old = peers[0];
+        var nodes = new NodeTable(options);
+        var sender = new MessageSender(options, step, nodes);
+        var old = nodes.Peers[0];
         old.Heard.CannotDecrypt = true;
         var text = string.Concat(Enumerable.Range(0, 2000).Select(number => $"{number * 7919 % 10007}"));
 
@@ -97,7 +97,7 @@ public sealed class LongMessageScenarios
     private static int Datagrams(MessageSender sender, EngineStep step, string text)
     {
         var effects = new EffectList();
-        step.Begin(new ScenarioCluster().Clock, effects);
+        step.Begin(new ScenarioCluster().Clock, TimeAdvanced.Instance, effects);
         sender.Begin(ClusterMessageTypes.Report);
         sender.Encoder.Add(ClusterFields.Body, text);
         sender.Send();

@@ -1,6 +1,7 @@
 using Ha.Core.Configuration;
 using Ha.Core.Contracts;
 using Ha.Core.Engine.Configuration;
+using Ha.Core.Engine.State;
 using Ha.Core.Model;
 
 namespace Ha.Core.Tests.Engine;
@@ -15,7 +16,7 @@ public sealed class ReleaseSupportTests
     public void FirstService_IsRejectedWhileAnOlderReleaseRuns(bool isOlder, NodeState state, bool isRejected)
     {
         var options = new ScenarioCluster().Options("s1", 1);
-        var peers = new PeerTable(options);
+        var peers = new NodeTable(options).Peers;
         var peer = peers.Single();
         (peer.State, peer.Product, peer.Heard.LacksManagedFiles) = (state, NodeProduct.HaAppliance, isOlder);
 
@@ -35,7 +36,7 @@ public sealed class ReleaseSupportTests
         bool isOlder, NodeState state, CheckKind present, CheckKind wanted, bool isRejected)
     {
         var options = new ScenarioCluster().Options("s1", 1);
-        var peers = new PeerTable(options);
+        var peers = new NodeTable(options).Peers;
         var peer = peers.Single();
         (peer.State, peer.Product, peer.Heard.CannotDecrypt) = (state, NodeProduct.HaAppliance, isOlder);
         ActiveConfiguration With(CheckKind kind) =>
