@@ -36,9 +36,10 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
     {
         if (book.All.Any(one => one.Id == id && one.State != CommandState.Queued)) return;
         book.Remember(CommandTracker.Describe(new CommandMessage(id, command, requestedAt), CommandState.Running));
-        if (command.Kind == CommandKind.Fence)
+        var typed = Command.Of(command);
+        if (typed is Command.Fence fence)
         {
-            fencing.Manual.Begin(id, command);
+            fencing.Manual.Begin(id, fence);
             return;
         }
 
@@ -46,20 +47,20 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
         step.NoteCause(IntentMessages.IntentRequestedCause(
             command.Kind, command.Actor, CommandText.Title(command), command.Group ?? command.Node ?? ""));
         step.Report();
-        switch (command.Kind)
+        switch (typed)
         {
-            case CommandKind.StartAlone:
-                fencing.Quorum.StartAlone(command);
+            case Command.StartAlone alone:
+                fencing.Quorum.StartAlone(alone);
                 book.End(id, CommandState.Succeeded, $"{command.Node} is no longer waiting for its peers");
                 break;
-            case CommandKind.ConfirmOff:
-                if (fencing.Manual.Confirm(command) is { } why) book.End(id, CommandState.Failed, why);
+            case Command.ConfirmOff confirmation:
+                if (fencing.Manual.Confirm(confirmation) is { } why) book.End(id, CommandState.Failed, why);
                 break;
-            case CommandKind.Configure or CommandKind.RollBack:
+            case Command.Reconfigure:
                 configuration.Submissions.Begin(id, command);
                 break;
             default:
-                controller.Placement.Begin(id, command);
+                controller.Placement.Begin(id, typed);
                 break;
         }
     }
@@ -160,18 +161,18 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
 
     private CommandRejection? Refuse(OperatorCommand command)
     {
-        if (CommandRules.Check(command, nodes.Names, configuration.Active.Groups) is { } malformed) return malformed;
+        if (Command.Check(command, nodes.Names, configuration.Active.Groups) is { } malformed) return malformed;
         if (nodes.View is null || nodes.IsLeaving)
             return new(RejectionCode.NotReady,
                 $"{nodes.LocalName} is {(nodes.IsLeaving ? "leaving" : "not a member of")} "
                 + "the cluster; use another node, or retry when it has joined");
         if (book.Forwarded.Count >= MaxForwarded || book.All.Count(one => !CommandTracker.IsFinal(one)) >= MaxForwarded)
             return new(RejectionCode.Busy, $"{MaxForwarded} commands are in progress; retry when one has finished");
-        return command.Kind switch
+        return Command.Of(command) switch
         {
-            CommandKind.ConfirmOff => fencing.Manual.RefuseConfirmation(command),
-            CommandKind.Fence => fencing.Manual.RefuseOrder(command),
-            CommandKind.StartAlone => fencing.Quorum.Refuse(command),
+            Command.ConfirmOff confirmation => fencing.Manual.Refuse(confirmation),
+            Command.Fence fence => fencing.Manual.Refuse(fence),
+            Command.StartAlone alone => fencing.Quorum.Refuse(alone),
             _ => controller.Placement.Refuse(command),
         };
     }

@@ -32,7 +32,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     public List<CommandSnapshot> All { get; } = [];
 
     /// <summary>A command is about to change the intents.</summary>
-    public void NoteStart(string id, OperatorCommand command)
+    public void NoteStart(string id, Command command)
     {
         ForgetEnded();
         wantedBefore[id] = intents.Current;
@@ -53,7 +53,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         if (switchovers.RollBackAfter(placements)) return;
         foreach (var operation in Running())
         {
-            if (operation.Command is { } command && (switchovers.FindFailure(operation.Id, command, placements)
+            if (CommandOf(operation) is { } command && (switchovers.FindFailure(operation.Id, command, placements)
                 ?? Shortfall(command, placements)) is { } shortfall)
                 End(operation.Id, CommandState.Failed, shortfall);
             else
@@ -66,7 +66,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     {
         foreach (var operation in Running())
         {
-            if (operation.Command is { Kind: not (CommandKind.Configure or CommandKind.RollBack) } command
+            if (CommandOf(operation) is { } command and not Command.Reconfigure
                 && Shortfall(command, placements) is { } shortfall) End(operation.Id, CommandState.Failed, shortfall);
         }
     }
@@ -151,7 +151,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
             data: ImmutableSortedDictionary<string, string>.Empty
                 .Add("command", Message.CodeOf(ended.Kind.ToString())));
         wantedBefore.Remove(id, out var before);
-        if (state == CommandState.Failed && nodes.IsCoordinator && ended.Command is { } command)
+        if (state == CommandState.Failed && nodes.IsCoordinator && CommandOf(ended) is { } command)
             Withdraw(command, before ?? ClusterIntents.None);
     }
 
@@ -167,6 +167,9 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     public bool IsReported(CommandSnapshot operation) =>
         operation.Kind is not (CommandKind.Fence or CommandKind.StartAlone)
         && (!IsFinal(operation) || All.IndexOf(operation) < MaxReportedOperations);
+
+    private static Command? CommandOf(CommandSnapshot operation) =>
+        operation.Command is { } wire ? Command.Of(wire) : null;
 
     // A configuration change has failed if a member cannot run the new version.
     private Message? FindRejections()
@@ -189,25 +192,24 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         id => !All.Exists(operation => operation.Id == id && operation.State == CommandState.Running));
 
     // What is missing from what was asked for; null when nothing is.
-    private Message? Shortfall(OperatorCommand command, ImmutableArray<GroupPlacement> placements)
+    private Message? Shortfall(Command command, ImmutableArray<GroupPlacement> placements)
     {
-        if (command.Kind is CommandKind.Configure or CommandKind.RollBack) return FindRejections();
-        var node = command.Kind == CommandKind.Move ? command.To! : command.Node!;
+        if (command is Command.Reconfigure) return FindRejections();
         foreach (var group in CommandRules.GroupsConcerned(command, running.Active.Groups))
         {
             var reason = placements.FirstOrDefault(one => one.Group == group.Id)?.Reason
                 ?? PlacementMessages.PlacementPending().Text;
-            var missing = command.Kind switch
+            var missing = command switch
             {
-                CommandKind.Standby => cluster.IsActive(group.Id, node)
-                    ? CommandResultMessages.CommandResultStillRunning(group.Id, node, reason) : null,
-                CommandKind.Takeover or CommandKind.Move => cluster.IsComplete(group.Id, node)
-                    ? null : CommandResultMessages.CommandResultNotRunning(group.Id, node, reason),
-                CommandKind.Cleanup => placements.Any(one => one.Group == group.Id && (one.Node is null || one.Blocked))
-                    ? CommandResultMessages.CommandResultStillFailed(group.Id, reason) : null,
-                CommandKind.Online or CommandKind.Maintenance or CommandKind.Configure or CommandKind.RollBack
-                    or CommandKind.SetServer or CommandKind.ConfirmOff or CommandKind.Fence
-                    or CommandKind.StartAlone => null,
+                Command.Standby { Node: var node } when cluster.IsActive(group.Id, node) =>
+                    CommandResultMessages.CommandResultStillRunning(group.Id, node, reason),
+                Command.Takeover { Node: var node } when !cluster.IsComplete(group.Id, node) =>
+                    CommandResultMessages.CommandResultNotRunning(group.Id, node, reason),
+                Command.Move { To: var node } when !cluster.IsComplete(group.Id, node) =>
+                    CommandResultMessages.CommandResultNotRunning(group.Id, node, reason),
+                Command.Cleanup when placements.Any(one => one.Group == group.Id && (one.Node is null || one.Blocked))
+                    => CommandResultMessages.CommandResultStillFailed(group.Id, reason),
+                _ => null,
             };
             if (missing is not null) return missing;
         }
@@ -221,11 +223,12 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     {
         for (var i = 0; i < All.Count; i++)
         {
-            if (All[i] is not { State: CommandState.Running, Command: { } command } operation) continue;
+            if (All[i] is not { State: CommandState.Running } operation || CommandOf(operation) is not { } command)
+                continue;
             var concerned = CommandRules.GroupsConcerned(command, running.Active.Groups);
             var steps = operation.Steps;
             // What is no longer configured is in no group: it stops because the configuration was changed.
-            var isChange = command.Kind is CommandKind.Configure or CommandKind.RollBack;
+            var isChange = command is Command.Reconfigure;
             foreach (var action in actions.Where(action => action.Group.Length == 0 ? isChange
                 : concerned.Any(group => group.Id == action.Group)))
             {
@@ -238,7 +241,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         }
     }
 
-    private void Withdraw(OperatorCommand failed, ClusterIntents before)
+    private void Withdraw(Command failed, ClusterIntents before)
     {
         var handsOff = intents.Current.Maintenance || running.Active.Model.Options.MaintenanceMode;
         var wanted = FailedIntents.Withdraw(failed, handsOff, intents.Current, before, running.Active.Groups,

@@ -25,7 +25,7 @@ internal sealed class DriftGuard(EngineOptions options, EngineStep step, Running
         if (command.Kind is not (CommandKind.Standby or CommandKind.Online or CommandKind.Takeover or CommandKind.Move)
             || !files.AnyTrouble()) return null;
         var state = cluster.State(step.Now);
-        var wanted = CommandRules.Apply(command, intents.Current, running.Active.Groups, OtherNodeFor);
+        var wanted = CommandRules.Apply(Command.Of(command), intents.Current, running.Active.Groups, OtherNodeFor);
         var anyway = TransitionPlanner.Plan(running.Active, state).Graph.Actions;
         var planned = TransitionPlanner.Plan(running.Active, state with { Intents = cluster.WithoutRefusing(wanted) });
         foreach (var action in planned.Graph.Actions)

@@ -13,23 +13,23 @@ internal static class FailedIntents
     /// <param name="before">The intents before the command; <see cref="ClusterIntents.None"/> if unknown.</param>
     /// <param name="groups">All groups.</param>
     /// <param name="runsOn">Whether a group runs on a node as a whole.</param>
-    public static ClusterIntents Withdraw(OperatorCommand failed, bool handsOff, ClusterIntents present,
+    public static ClusterIntents Withdraw(Command failed, bool handsOff, ClusterIntents present,
         ClusterIntents before, ImmutableArray<ResourceGroup> groups, Func<string, string, bool> runsOn)
     {
         var concerned = CommandRules.GroupsConcerned(failed, groups);
-        switch (failed.Kind)
+        switch (failed)
         {
-            case CommandKind.Move:
-                return WithoutPins(present, before, concerned, failed.To, runsOn);
-            case CommandKind.Takeover:
-                var left = WithoutPins(present, before, concerned, failed.Node, runsOn);
-                return before.Standby.Contains(failed.Node!) && !concerned.Any(group => runsOn(group.Id, failed.Node!))
-                    ? left with { Standby = left.Standby.Add(failed.Node!) } : left;
-            case CommandKind.Standby when failed.Set != GroupSet.All:
+            case Command.Move move:
+                return WithoutPins(present, before, concerned, move.To, runsOn);
+            case Command.Takeover { Node: var node }:
+                var left = WithoutPins(present, before, concerned, node, runsOn);
+                return before.Standby.Contains(node) && !concerned.Any(group => runsOn(group.Id, node))
+                    ? left with { Standby = left.Standby.Add(node) } : left;
+            case Command.Standby { Set: not GroupSet.All }:
                 return WithoutPins(present, before, concerned, target: null, runsOn);
             // Outside maintenance mode a standby stays: it is visible, and takes effect as soon as possible.
-            case CommandKind.Standby when handsOff && !before.Standby.Contains(failed.Node!):
-                return WithoutStandby(present, before, failed.Node!);
+            case Command.Standby { Node: var node } when handsOff && !before.Standby.Contains(node):
+                return WithoutStandby(present, before, node);
             default:
                 return present;
         }
@@ -41,7 +41,7 @@ internal static class FailedIntents
     /// <param name="before">The intents before the command.</param>
     /// <param name="groups">All groups.</param>
     public static ClusterIntents RollBack(
-        OperatorCommand failed, ClusterIntents present, ClusterIntents before, ImmutableArray<ResourceGroup> groups) =>
+        Command failed, ClusterIntents present, ClusterIntents before, ImmutableArray<ResourceGroup> groups) =>
         Withdraw(failed, handsOff: true, present, before, groups, runsOn: static (_, _) => false);
 
     private static ClusterIntents WithoutStandby(ClusterIntents present, ClusterIntents before, string node) =>

@@ -13,27 +13,28 @@ internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, Runnin
     /// <summary>Starts a command that needs the cooperation of a Heartbeat peer; false for any other.</summary>
     public bool TryBeginWithHeartbeat(string id, OperatorCommand command) => moves.Begin(id, command);
 
-    public void Begin(string id, OperatorCommand command)
+    public void Begin(string id, Command command)
     {
         Invariant.Holds(nodes.IsCoordinator);
         book.NoteStart(id, command);
-        intents.Change(command.Kind == CommandKind.SetServer
-            ? ServerIntentRules.Apply(command, intents.Current, step.Now.Wall)
+        intents.Change(command is Command.SetServer server
+            ? ServerIntentRules.Apply(server, intents.Current, step.Now.Wall)
             : CommandRules.Apply(command, intents.Current, running.Active.Groups, drift.OtherNodeFor));
     }
 
     private CommandRejection? RefuseInState(OperatorCommand command)
     {
         if (moves.PeerFor(command) is { } heartbeat) return moves.Refuse(command, heartbeat);
-        return command.Kind switch
+        return Command.Of(command) switch
         {
-            CommandKind.Standby or CommandKind.Maintenance when command.Until is { } until && until <= step.Now.Wall =>
-                CommandRules.Malformed($"the end time {until:u} is in the past"),
-            CommandKind.Standby => RefuseStandby(command, command.Node!),
-            CommandKind.Online or CommandKind.Takeover => RequireMember(command.Node!),
-            CommandKind.Move => RefuseMove(command),
-            CommandKind.SetServer =>
-                ServerIntentRules.Check(command.Server!, running.Active.Groups, intents.Current, step.Now.Wall),
+            Command.Standby or Command.Maintenance when command.Until <= step.Now.Wall =>
+                Command.Malformed($"the end time {command.Until:u} is in the past"),
+            Command.Standby standby => RefuseStandby(standby.Node, standby.Set),
+            Command.Online online => RequireMember(online.Node),
+            Command.Takeover takeover => RequireMember(takeover.Node),
+            Command.Move move => RefuseMove(move),
+            Command.SetServer server =>
+                ServerIntentRules.Check(server.Change, running.Active.Groups, intents.Current, step.Now.Wall),
             _ => null,
         };
     }
@@ -43,10 +44,10 @@ internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, Runnin
         : new(RejectionCode.NodeNotOnline,
             $"node {node} is not online: it {cluster.WhyNot(nodes.IndexOf(node))}");
 
-    private CommandRejection? RefuseStandby(OperatorCommand command, string node)
+    private CommandRejection? RefuseStandby(string node, GroupSet set)
     {
         if (RequireMember(node) is { } notOnline) return notOnline;
-        var servesHere = CommandRules.GroupsOf(command.Set, node, running.Active.Groups)
+        var servesHere = CommandRules.GroupsOf(set, node, running.Active.Groups)
             .Any(group => cluster.IsActive(group.Id, node));
         var others = nodes.AgreedView.Members.Any(member =>
             nodes.NameOf(member.Node) != node && cluster.MayRunOn(member.Node));
@@ -56,15 +57,15 @@ internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, Runnin
             : null;
     }
 
-    private CommandRejection? RefuseMove(OperatorCommand command)
+    private CommandRejection? RefuseMove(Command.Move command)
     {
-        if (RequireMember(command.To!) is { } notOnline) return notOnline;
-        if (intents.Current.Standby.Contains(command.To!))
+        if (RequireMember(command.To) is { } notOnline) return notOnline;
+        if (intents.Current.Standby.Contains(command.To))
             return new(RejectionCode.NodeInStandby, $"node {command.To} is in standby; bring it online first");
-        if (command.From is { } from && !cluster.IsActive(command.Group!, from))
+        if (command.From is { } from && !cluster.IsActive(command.Group, from))
             return new(RejectionCode.WrongBelief,
                 $"group {command.Group} is not active on {from}; check its current location before moving it");
-        if (nodes.AgreedView.Members.Any(member => cluster.Resources(command.Group!)
+        if (nodes.AgreedView.Members.Any(member => cluster.Resources(command.Group)
             .Any(one => cluster.ReportOf(member.Node, one.Id)?.StopFailure is not null)))
         {
             return new(RejectionCode.Blocked, $"group {command.Group} is blocked by a failed stop; fix the cause, then "

@@ -22,21 +22,21 @@ internal static class ServerIntentRules
     {
         if (CheckResource(change.Resource, groups) is { } unknown) return unknown;
         if (NameError(change.Backend) is { } backend)
-            return CommandRules.Malformed($"the backend name {backend}");
+            return Command.Malformed($"the backend name {backend}");
         if (NameError(change.Server) is { } server)
-            return CommandRules.Malformed($"the server name {server}");
+            return Command.Malformed($"the server name {server}");
         if (change is { State: null, Weight: null, ConfiguredWeight: false })
-            return CommandRules.Malformed("a server change requires a state or a weight");
+            return Command.Malformed("a server change requires a state or a weight");
         if (change.Weight is < 0 or > ServerIntent.MaxWeight)
         {
-            return CommandRules.Malformed(
+            return Command.Malformed(
                 $"invalid weight {change.Weight}: use an integer from 0 to {ServerIntent.MaxWeight}");
         }
 
         if (change is { Weight: not null, ConfiguredWeight: true })
-            return CommandRules.Malformed("a weight cannot be both set and reset to its configured value");
+            return Command.Malformed("a weight cannot be both set and reset to its configured value");
         if (change.Until is { } until && until <= at)
-            return CommandRules.Malformed($"the end time {until:u} is in the past");
+            return Command.Malformed($"the end time {until:u} is in the past");
         return intents.Servers.Sum(one => one.Value.Length) >= ServerIntent.MaxInCluster
             && Known(change, intents) is null
             && Merge(null, change, "", "", at) is not null
@@ -46,9 +46,9 @@ internal static class ServerIntentRules
     }
 
     /// <summary>The intents after a command.</summary>
-    public static ClusterIntents Apply(OperatorCommand command, ClusterIntents intents, DateTimeOffset at)
+    public static ClusterIntents Apply(Command.SetServer command, ClusterIntents intents, DateTimeOffset at)
     {
-        var change = command.Server!;
+        var change = command.Change;
         var resource = change.Resource!;
         var merged = Merge(Known(change, intents), change, command.Actor, command.Reason, at);
         var others = intents.ServersOf(resource).Where(one => !IsOf(one, change));
@@ -92,7 +92,7 @@ internal static class ServerIntentRules
         var choice = known.Count == 0 ? "no builtin:haproxy resource is configured"
             : $"builtin:haproxy resources: {string.Join(", ", known)}";
         if (id is null)
-            return CommandRules.Malformed($"specify the HAProxy resource; {choice}");
+            return Command.Malformed($"specify the HAProxy resource; {choice}");
         if (known.Contains(id)) return null;
         var other = groups.SelectMany(group => group.Resources).FirstOrDefault(one => one.Id == id);
         return other is null

@@ -19,12 +19,12 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
     private IEnumerable<int> Nodes => nodes.Peers.Select(static peer => peer.Index).Append(nodes.LocalIndex).Order();
 
     /// <summary>Records what runs before a command changes the intents.</summary>
-    public void Begin(string id, OperatorCommand command)
+    public void Begin(string id, Command command)
     {
         if (!IsSwitchover(command)) return;
         begun[id] = new Switchover(command, intents.Current, [.. running.Active.Groups
-            .Where(group => command.Kind == CommandKind.Standby
-                ? cluster.IsComplete(group.Id, command.Node!) : RunsOn(group).Any())
+            .Where(group => command is Command.Standby standby
+                ? cluster.IsComplete(group.Id, standby.Node) : RunsOn(group).Any())
             .Select(static group => group.Id)]);
     }
 
@@ -48,7 +48,7 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
         begun.Count > 0 && RollBack(plan, (group, _) => !RunsOn(group).Any());
 
     /// <summary>Why a command has failed as a switchover; null if it was not rolled back and stopped nothing.</summary>
-    public Message? FindFailure(string id, OperatorCommand command, ImmutableArray<GroupPlacement> placements)
+    public Message? FindFailure(string id, Command command, ImmutableArray<GroupPlacement> placements)
     {
         if (!IsSwitchover(command)) return null;
         var known = begun.GetValueOrDefault(id);
@@ -65,11 +65,11 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
 
         if (down is null) return null;
         return CommandResultMessages.CommandResultGroupDown(down.Group, down.Reason,
-            command is { Kind: CommandKind.Standby, Set: GroupSet.All } ? command.Node : null);
+            command is Command.Standby { Set: GroupSet.All } standby ? standby.Node : null);
     }
 
-    private static bool IsSwitchover(OperatorCommand command) =>
-        command.Kind is CommandKind.Standby or CommandKind.Takeover or CommandKind.Move;
+    private static bool IsSwitchover(Command command) =>
+        command is Command.Standby or Command.Takeover or Command.Move;
 
     private IEnumerable<string> RunsOn(ResourceGroup group) =>
         Nodes.Select(nodes.NameOf).Where(node => cluster.IsComplete(group.Id, node));
@@ -80,7 +80,7 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
         foreach (var switchover in begun.Values)
         {
             // An operator must be able to empty a node, whatever state the others are in.
-            if (switchover.Failure is not null || switchover.Command is { Kind: CommandKind.Standby, Force: true })
+            if (switchover.Failure is not null || switchover.Command is Command.Standby { Force: true })
                 continue;
             foreach (var placement in plan)
             {
@@ -124,7 +124,7 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
             ? report.Detail : null;
     }
 
-    private sealed record Switchover(OperatorCommand Command, ClusterIntents Before, ImmutableHashSet<string> Ran)
+    private sealed record Switchover(Command Command, ClusterIntents Before, ImmutableHashSet<string> Ran)
     {
         /// <summary>The group for which it was rolled back, and why; null while it was not.</summary>
         public (string Group, Message Cause)? Failure { get; set; }

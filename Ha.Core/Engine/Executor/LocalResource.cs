@@ -2,6 +2,14 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Engine.Executor;
 
+/// <summary>A resource runs one operation at a time. An action that arrives meanwhile waits until it is idle.</summary>
+internal enum ResourceActivity
+{
+    Idle = 0,
+    Executing = 1,
+    AwaitingRetry = 2,
+}
+
 /// <summary>One resource as it is on this node.</summary>
 internal sealed class LocalResource(string group, ResourceDefinition definition)
 {
@@ -32,16 +40,16 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
     public ResourceState State { get; set; }
 
     /// <summary>The operation under way; null when none.</summary>
-    public LocalOperation? Busy { get; set; }
+    public LocalOperation? Busy { get; private set; }
 
     /// <summary>An order that waits for the operation under way; a newer one replaces it.</summary>
     public PendingOrder? Next { get; set; }
 
     /// <summary>When a failed stop, or what could not be carried out, is tried again; Never when none waits.</summary>
-    public MonotonicTime RetryAt { get; set; } = MonotonicTime.Never;
+    public MonotonicTime RetryAt { get; private set; } = MonotonicTime.Never;
 
     /// <summary>The stop or probe that is tried again then.</summary>
-    public LocalOperation? InRetry { get; set; }
+    public LocalOperation? InRetry { get; private set; }
 
     /// <summary>When it is looked whether what could not be stopped runs still.</summary>
     public MonotonicTime LookAt { get; set; } = MonotonicTime.Never;
@@ -87,7 +95,36 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
     public bool IsOver => !MayRun && Busy is null && Drain is null;
 
     /// <summary>Whether an order can be carried out at once.</summary>
-    public bool IsIdle => Busy is null && RetryAt == MonotonicTime.Never;
+    public bool IsIdle => Activity == ResourceActivity.Idle;
+
+    public ResourceActivity Activity => Busy is not null ? ResourceActivity.Executing
+        : InRetry is not null ? ResourceActivity.AwaitingRetry : ResourceActivity.Idle;
+
+    public void BeginOperation(LocalOperation operation)
+    {
+        Invariant.Holds(Activity != ResourceActivity.Executing);
+        Busy = operation;
+        // A probe or monitor leaves the state as it is until its result is known.
+        if (operation.Kind == OperationKind.Start) State = ResourceState.Starting;
+        if (operation.Kind != OperationKind.Stop) return;
+        State = ResourceState.Stopping;
+        Watches.Clear();
+    }
+
+    public void EndOperation()
+    {
+        Invariant.Holds(Activity == ResourceActivity.Executing);
+        Busy = null;
+    }
+
+    public void ScheduleRetry(LocalOperation operation, MonotonicTime at) => (InRetry, RetryAt) = (operation, at);
+
+    public LocalOperation TakeRetry()
+    {
+        var operation = Invariant.NotNull(InRetry);
+        (InRetry, RetryAt) = (null, MonotonicTime.Never);
+        return operation;
+    }
 
     /// <summary>Whether the ordered action has ended here.</summary>
     public bool HasEnded(string token)

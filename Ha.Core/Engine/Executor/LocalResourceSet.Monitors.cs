@@ -55,7 +55,8 @@ internal sealed partial class LocalResourceSet
     private void RunWatch(LocalResource resource, Watch watch, string? token, EffectList effects)
     {
         watch.Due = MonotonicTime.Never;
-        resource.Busy = new LocalOperation(++lastNumber, OperationKind.Monitor, watch.IntervalMs, token, Attempt: 1);
+        resource.BeginOperation(
+            new LocalOperation(++lastNumber, OperationKind.Monitor, watch.IntervalMs, token, Attempt: 1));
         effects.Add(new RunOperation(lastNumber, resource.RunsAs, OperationKind.Monitor, watch.Definition.Timeout,
             Urgent: false, watch.Definition.Depth));
     }

@@ -58,8 +58,7 @@ internal sealed partial class LocalResourceSet
             return false;
         }
 
-        resource.RetryAt = now + StopRetryPause;
-        resource.InRetry = operation with { Attempt = spent + 1 };
+        resource.ScheduleRetry(operation with { Attempt = spent + 1 }, now + StopRetryPause);
         return true;
     }
 

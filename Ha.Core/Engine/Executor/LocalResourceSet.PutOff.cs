@@ -48,8 +48,7 @@ internal sealed partial class LocalResourceSet
                 // A stop is meant until it is done, and none of its attempts is used up.
                 resource.Detail = ResourceMessages.ResourceOperationWaiting(
                     operation.Kind, resource.Definition.Id, OperationText.Shorten(done.WaitsFor.Description.Text)).Text;
-                resource.RetryAt = now + RetryInterval;
-                resource.InRetry = operation;
+                resource.ScheduleRetry(operation, now + RetryInterval);
                 // Others wait for this node to join: it says what it does not know instead.
                 JudgeProbes();
                 Changed = true;
@@ -103,7 +102,7 @@ internal sealed partial class LocalResourceSet
         var kind = resource.LooksBy == OperationKind.Monitor && resource.Definition.TriesAgain
             ? OperationKind.Stop : OperationKind.Monitor;
         resource.LookAt = now + LookPause;
-        resource.Busy = new LocalOperation(++lastNumber, OperationKind.Monitor, 0, Token: null, Attempt: 1);
+        resource.BeginOperation(new LocalOperation(++lastNumber, OperationKind.Monitor, 0, Token: null, Attempt: 1));
         resource.LooksBy = kind;
         effects.Add(new RunOperation(
             lastNumber, resource.RunsAs, kind, resource.Definition.Timeout(kind), Urgent: false));

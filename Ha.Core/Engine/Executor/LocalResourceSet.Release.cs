@@ -53,7 +53,7 @@ internal sealed partial class LocalResourceSet
             {
                 // It is not tried again. How far it has come, a look tells.
                 if (stop.Token is { } token) resource.End(token, OperationOutcome.Cancelled);
-                resource.InRetry = new LocalOperation(0, OperationKind.Probe, 0, Token: null, Attempt: 1);
+                resource.ScheduleRetry(new(0, OperationKind.Probe, 0, Token: null, Attempt: 1), resource.RetryAt);
                 Changed = true;
             }
 
@@ -80,8 +80,7 @@ internal sealed partial class LocalResourceSet
         {
             resource.Next = null;
             // Whatever the answer would be, it is stopped.
-            if (resource.InRetry is not { Kind: OperationKind.Probe }) continue;
-            (resource.InRetry, resource.RetryAt) = (null, MonotonicTime.Never);
+            if (resource.InRetry is { Kind: OperationKind.Probe }) resource.TakeRetry();
         }
 
         ContinueRelease(effects);

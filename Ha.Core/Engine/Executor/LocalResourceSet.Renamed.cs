@@ -138,7 +138,7 @@ internal sealed partial class LocalResourceSet
         if (at < 0) return null;
         var (former, resource) = renamed[at];
         var operation = former.Busy!;
-        former.Busy = null;
+        former.EndOperation();
         if (resource.State == ResourceState.Started) renamed.RemoveAt(at);
         return new EndedOperation(former, operation, done.Outcome, done.Duration, WillRetry: false, IsNews: false);
     }

@@ -5,10 +5,7 @@ internal sealed partial class LocalResourceSet
 {
     private void Retry(LocalResource resource, EffectList effects)
     {
-        resource.RetryAt = MonotonicTime.Never;
-        var last = resource.InRetry
-            ?? throw new InvalidOperationException($"{resource.Definition.Id} has no operation to retry");
-        resource.InRetry = null;
+        var last = resource.TakeRetry();
         Begin(resource, last, urgent: last.Kind == OperationKind.Stop, effects);
     }
 
@@ -52,15 +49,7 @@ internal sealed partial class LocalResourceSet
     private void Begin(LocalResource resource, LocalOperation operation, bool urgent, EffectList effects,
         string? counterpart = null)
     {
-        resource.Busy = operation with { Number = ++lastNumber };
-        // A probe may be asked while the state is known (clean-up): it does not make it less known.
-        if (operation.Kind == OperationKind.Start) resource.State = ResourceState.Starting;
-        if (operation.Kind == OperationKind.Stop)
-        {
-            resource.State = ResourceState.Stopping;
-            resource.Watches.Clear();
-        }
-
+        resource.BeginOperation(operation with { Number = ++lastNumber });
         Changed = true;
         effects.Add(new RunOperation(lastNumber, resource.RunsAs, operation.Kind,
             resource.Definition.Timeout(operation.Kind), urgent)

@@ -171,7 +171,7 @@ internal sealed partial class LocalResourceSet
     public EndedOperation? Complete(OperationCompleted done, MonotonicTime now, EffectList effects)
     {
         if (FindBusy(done.Number) is not { Busy: { } operation } resource) return CompleteFormer(done);
-        resource.Busy = null;
+        resource.EndOperation();
         if (!done.WaitsFor.IsNone) return PutOff(resource, operation, done, now, effects);
         if (operation.Kind == OperationKind.Start) resource.Condition.Forget();
         if (operation.Kind == OperationKind.Monitor) return CompleteMonitor(resource, operation, done, now, effects);

@@ -25,7 +25,7 @@ internal sealed class FenceCourse(string target)
     /// <summary>Levels as configured.</summary>
     public ImmutableArray<FenceStage> Levels { get; set; } = [];
 
-    public FencePhase Phase { get; set; }
+    public FencePhase Phase { get; private set; }
 
     public uint Generation { get; set; }
 
@@ -81,10 +81,25 @@ internal sealed class FenceCourse(string target)
 
     public MonotonicTime NextDeadline => Call?.TimesOutAt ?? Due;
 
+    public void Enter(FencePhase next)
+    {
+        var isAllowed = next switch
+        {
+            FencePhase.Idle => Confirmation is null,
+            FencePhase.Delayed => Phase == FencePhase.Idle,
+            FencePhase.Firing or FencePhase.Retrying =>
+                Phase is FencePhase.Delayed or FencePhase.Firing or FencePhase.Retrying,
+            FencePhase.PoweringOn => Phase == FencePhase.Firing,
+            FencePhase.Fenced => Confirmation is not null,
+        };
+        if (!isAllowed) throw new InvariantBrokenException($"fencing of {Target} cannot go from {Phase} to {next}");
+        Phase = next;
+    }
+
     /// <summary>Ends the course and keeps the confirmation.</summary>
     public void Rest()
     {
-        Phase = Confirmation is null ? FencePhase.Idle : FencePhase.Fenced;
+        Enter(Confirmation is null ? FencePhase.Idle : FencePhase.Fenced);
         Due = MonotonicTime.Never;
         CalledOff = null;
         Attempts = 0;

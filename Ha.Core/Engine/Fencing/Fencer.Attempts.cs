@@ -19,7 +19,7 @@ public sealed partial class Fencer
         course.Ordered = ordered;
         course.Generation = generation;
         course.Reason = reason;
-        course.Phase = FencePhase.Delayed;
+        course.Enter(FencePhase.Delayed);
         var delay = FenceDelay.Of(course.Levels[0]) + extraDelay;
         course.Due = now.Monotonic + delay;
         NextDeadline = MonotonicTime.Min(NextDeadline, course.Due);
@@ -57,7 +57,7 @@ public sealed partial class Fencer
         else if (course.Stage is null) FailAttempt(course, now);
         else
         {
-            course.Phase = FencePhase.Firing;
+            course.Enter(FencePhase.Firing);
             course.DeviceAt = 0;
             course.LeftOff.Clear();
             CallNextDevice(course, now, effects);
@@ -118,7 +118,7 @@ public sealed partial class Fencer
 
     private void FailAttempt(FenceCourse course, ClusterTime now)
     {
-        course.Phase = FencePhase.Retrying;
+        course.Enter(FencePhase.Retrying);
         course.LastAttemptFailed = true;
         var pause = PauseAfter(course.Attempts);
         course.Due = now.Monotonic + pause;
@@ -148,7 +148,7 @@ public sealed partial class Fencer
     // A newer generation appeared during the call and must be fenced too.
     private static void Renew(FenceCourse course, ClusterTime now)
     {
-        course.Phase = FencePhase.Retrying;
+        course.Enter(FencePhase.Retrying);
         course.Due = now.Monotonic + RetryPause;
     }
 

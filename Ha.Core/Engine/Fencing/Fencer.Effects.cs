@@ -57,7 +57,7 @@ public sealed partial class Fencer
 
     private void PowerOn(FenceCourse course, int devices, ClusterTime now, EffectList effects)
     {
-        course.Phase = FencePhase.PoweringOn;
+        course.Enter(FencePhase.PoweringOn);
         course.ToPowerOn = devices;
         course.DeviceAt = 0;
         PowerOnNext(course, now, effects);

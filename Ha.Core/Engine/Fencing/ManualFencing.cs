@@ -22,9 +22,9 @@ internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningCon
     public bool IsOwn(string operation) => recent.Contains(operation);
 
     /// <summary>Why this node cannot fence another for an operator; null when it can.</summary>
-    public CommandRejection? RefuseOrder(OperatorCommand command)
+    public CommandRejection? Refuse(Command.Fence command)
     {
-        var node = command.Node!;
+        var node = command.Node;
         if (!running.FencingEnabled)
         {
             return new(RejectionCode.CannotBeFenced, "fencing is not configured: add a device for "
@@ -47,19 +47,19 @@ internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningCon
     }
 
     /// <summary>An operator has this node fence another.</summary>
-    public void Begin(string operation, OperatorCommand command)
+    public void Begin(string operation, Command.Fence command)
     {
-        var peer = nodes.Get(command.Node!);
+        var peer = nodes.Get(command.Node);
         byTarget.Add(peer.Name, (operation, peer.Generation));
         if (recent.Count == MaxRemembered) recent.Dequeue();
         recent.Enqueue(operation);
-        fencer.Order(peer.Name, peer.Generation, command.Fence!.Value, command.Actor, step.Now, step.Effects);
+        fencer.Order(peer.Name, peer.Generation, command.Action, command.Actor, step.Now, step.Effects);
         step.Decide();
         step.Report();
     }
 
     /// <summary>Why a manual confirmation is rejected; null when it is accepted.</summary>
-    public CommandRejection? RefuseConfirmation(OperatorCommand command)
+    public CommandRejection? Refuse(Command.ConfirmOff command)
     {
         if (!running.FencingEnabled)
         {
@@ -67,16 +67,16 @@ internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningCon
                 "fencing is not configured, so no failover waits for a confirmation");
         }
 
-        return fencer.WhyNotAcknowledged(command.Node!, command.Generation!.Value) is { } why
+        return fencer.WhyNotAcknowledged(command.Node, command.Generation) is { } why
             ? new(RejectionCode.WrongBelief, $"{why}; check the node again before you confirm") : null;
     }
 
     /// <summary>Records a manual confirmation (S14) on the coordinator, whose report passes it on.</summary>
     /// <returns>Why it is void; null if it was recorded.</returns>
-    public string? Confirm(OperatorCommand command)
+    public string? Confirm(Command.ConfirmOff command)
     {
         step.Decide();
-        return fencer.Acknowledge(command.Node!, command.Generation!.Value, command.Actor, step.Now);
+        return fencer.Acknowledge(command.Node, command.Generation, command.Actor, step.Now);
     }
 
     /// <summary>A command ends when the devices confirm it, or when every level has failed once.</summary>

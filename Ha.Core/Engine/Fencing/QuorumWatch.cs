@@ -51,7 +51,7 @@ internal sealed class QuorumWatch(EngineOptions options, EngineStep step, NodeTa
     }
 
     /// <summary>Why this node rejects <c>start-alone</c>; null when it accepts it.</summary>
-    public CommandRejection? Refuse(OperatorCommand command)
+    public CommandRejection? Refuse(Command.StartAlone command)
     {
         if (command.Node != nodes.LocalName)
         {
@@ -71,7 +71,7 @@ internal sealed class QuorumWatch(EngineOptions options, EngineStep step, NodeTa
     }
 
     /// <summary>An operator has this node start without the others.</summary>
-    public void StartAlone(OperatorCommand command)
+    public void StartAlone(Command.StartAlone command)
     {
         string[] missing = [.. nodes.Peers.Where(peer => !nodes.IsMember(peer)).Select(static peer => peer.Name)];
         NeedNotWait();
