@@ -20,7 +20,7 @@ internal sealed partial class HaproxyInstance
     {
         HaproxyFilesCheck? known;
         string? loaded;
-        lock (gate) (known, loaded) = (life.IsRunning ? configuration : null, loadedHash);
+        lock (gate) (known, loaded) = (run.IsRunning ? configuration : null, loadedHash);
         var isUnread = known is not null
             && (changedFiles is not null || (known.Hash is not null && known.Hash != loaded));
         var isAtRest = changedFiles is null && known is { Problem: null };

@@ -132,8 +132,8 @@ internal sealed partial class HaproxyInstance
     // What an earlier life of the agent has started is watched from its probe on.
     private OperationResult Looked(ProgramCall call, HaproxySettings asked, HaproxyLook look)
     {
-        Life known;
-        lock (gate) known = life;
+        ProcessRun known;
+        lock (gate) known = run;
         if (look.IsHealthy && look.Worker != 0
             && (!known.IsRunning || known.Master != look.Master || known.Worker != look.Worker))
         {
@@ -182,7 +182,7 @@ internal sealed partial class HaproxyInstance
             settings = now;
             loadedHash = loaded;
             restartDeadline = MonotonicTime.Never;
-            life = new Life(life.Number + 1, runs, look.Master, look.Worker);
+            run = new ProcessRun(run.Number + 1, runs ? RunState.Running : RunState.Stopped, look.Master, look.Worker);
             ReportConfiguration();
         }
 
@@ -204,7 +204,8 @@ internal sealed partial class HaproxyInstance
     {
         if (configuration is not { } check) return;
         // Before the first operation it may run already, started by an earlier life of the agent.
-        var loaded = life.IsRunning ? loadedHash : life == Life.None ? LoadedContent.Kept(settings)?.Hash : null;
+        var loaded = run.IsRunning ? loadedHash : run.State == RunState.Unknown ? LoadedContent.Kept(settings)?.Hash
+            : null;
         // An empty hash is compared with no other.
         if (LoopClocks.Monotonic < rolloutDeadline) loaded = "";
         var found = (Hash: loaded ?? check.Hash ?? "", Problem: check.Problem?.Output ?? "");

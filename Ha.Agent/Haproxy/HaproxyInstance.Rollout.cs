@@ -36,8 +36,8 @@ internal sealed partial class HaproxyInstance : IFileService
         var check = Control(of).Check(OwnCall(MaxCheck));
         if (check.Problem is not null) return ErrorsOf(check);
         validatedHash = check.Hash;
-        Life now;
-        lock (gate) now = life;
+        ProcessRun now;
+        lock (gate) now = run;
         // Where HAProxy is stopped, its addresses may still arrive with the virtual IP.
         return now.IsRunning
             ? ErrorsOf(BindProbe.FindProblem(of.Config, of.EnvironmentWith(surroundings.Environment), now.Worker)) : [];
@@ -94,7 +94,7 @@ internal sealed partial class HaproxyInstance : IFileService
         Checked(of, check);
         lock (gate)
         {
-            if (!life.IsRunning || loadedHash == check.Hash) return [];
+            if (!run.IsRunning || loadedHash == check.Hash) return [];
         }
 
         if (NeedsRestart()) return [];
@@ -115,7 +115,7 @@ internal sealed partial class HaproxyInstance : IFileService
     {
         lock (gate)
         {
-            if (life != Life.None) return null;
+            if (run.State != RunState.Unknown) return null;
         }
 
         var of = RefreshCommand(Settings) ?? Settings;
@@ -128,9 +128,9 @@ internal sealed partial class HaproxyInstance : IFileService
     // A reload keeps the master's command line.
     private bool NeedsRestart()
     {
-        Life now;
+        ProcessRun now;
         HaproxySettings of;
-        lock (gate) (now, of) = (life, settings);
+        lock (gate) (now, of) = (run, settings);
         return now.IsRunning && of.HasServices
             && RunningProcess.CommandLine(now.Master) is { Length: > 1 } arguments
             && !arguments.Contains(of.Generated.Directory);

@@ -14,7 +14,7 @@ internal sealed partial class HaproxyInstance
         lock (gate)
         {
             (of, check, loaded, ending) = (settings, configuration, loadedHash, endingCertificates);
-            worker = life.Worker;
+            worker = run.Worker;
         }
 
         using var found = HaproxyProcesses.Find(of);

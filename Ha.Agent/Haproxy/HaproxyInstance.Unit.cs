@@ -32,7 +32,7 @@ internal sealed partial class HaproxyInstance
         problem = default;
         lock (gate)
         {
-            if (call.Kind is OperationKind.Monitor or OperationKind.Stop && life.IsRunning
+            if (call.Kind is OperationKind.Monitor or OperationKind.Stop && run.IsRunning
                 && settings.AsConfigured() == asked) return settings;
         }
 
@@ -60,7 +60,7 @@ internal sealed partial class HaproxyInstance
     {
         lock (gate)
         {
-            if (life.IsRunning || settings == resolved || settings.AsConfigured() != resolved.AsConfigured()) return;
+            if (run.IsRunning || settings == resolved || settings.AsConfigured() != resolved.AsConfigured()) return;
             (settings, configuration) = (resolved, null);
         }
     }
@@ -71,11 +71,11 @@ internal sealed partial class HaproxyInstance
     /// </summary>
     private UnitState? FindRestart(ProgramCall call, HaproxySettings of)
     {
-        Life known;
+        ProcessRun known;
         lock (gate)
         {
-            if (!life.IsRunning || LoopClocks.Monotonic >= restartDeadline) return null;
-            known = life;
+            if (!run.IsRunning || LoopClocks.Monotonic >= restartDeadline) return null;
+            known = run;
         }
 
         if (UnitOf(of)?.ReadState(call) is not { } state
@@ -83,7 +83,7 @@ internal sealed partial class HaproxyInstance
             return null;
         lock (gate)
         {
-            if (life == known && restartDeadline == MonotonicTime.Never)
+            if (run == known && restartDeadline == MonotonicTime.Never)
                 restartDeadline = LoopClocks.Monotonic + MaxRestart;
         }
 
@@ -91,7 +91,7 @@ internal sealed partial class HaproxyInstance
     }
 
     /// <summary>Waits for the end of a restart and watches the new processes; false if HAProxy has failed.</summary>
-    private bool FollowRestart(Life now, HaproxySettings of)
+    private bool FollowRestart(ProcessRun now, HaproxySettings of)
     {
         if (of.Unit is null) return false;
         while (!closed && IsCurrent(now) && FindRestart(OwnCall(MaxRestart), of) is { } state)
@@ -109,22 +109,22 @@ internal sealed partial class HaproxyInstance
         lock (gate)
         {
             // The monitor that follows a failure need not ask systemd again.
-            if (life == now) restartDeadline = LoopClocks.Monotonic;
+            if (run == now) restartDeadline = LoopClocks.Monotonic;
         }
 
         return false;
     }
 
-    private bool IsCurrent(Life now)
+    private bool IsCurrent(ProcessRun now)
     {
-        lock (gate) return life == now;
+        lock (gate) return run == now;
     }
 
     /// <summary>A monitor that fails only because of an administrator's restart succeeds.</summary>
     private OperationResult Monitor(ProgramCall call, HaproxySettings of)
     {
-        Life before;
-        lock (gate) before = life;
+        ProcessRun before;
+        lock (gate) before = run;
         var look = Forgive(Control(of).Look(Least(of.CheckTimeout, call.Limit), through: true));
         lock (gate)
         {

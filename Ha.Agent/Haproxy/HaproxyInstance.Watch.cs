@@ -28,7 +28,7 @@ internal sealed partial class HaproxyInstance
     private Held held = new(0, null, null);
     private MonotonicTime nextLook, nextFiles;
     private HaproxyFiles? changedFiles;
-    private volatile bool told;
+    private volatile bool hasReportedFailure;
     private readonly BusyTracker busy = new();
 
     private void Watch()
@@ -73,15 +73,15 @@ internal sealed partial class HaproxyInstance
     }
 
     /// <summary>Holds the processes of the present life; those of another are let go.</summary>
-    private (Life Life, HaproxySettings Settings) Hold()
+    private (ProcessRun Run, HaproxySettings Settings) Hold()
     {
-        Life now;
+        ProcessRun now;
         HaproxySettings of;
-        lock (gate) (now, of) = (life, settings);
+        lock (gate) (now, of) = (run, settings);
         if (held.Number == now.Number) return (now, of);
         held.Release();
         held = new Held(now.Number, null, null);
-        told = false;
+        hasReportedFailure = false;
         if (!now.IsRunning) return (now, of);
         nextLook = LoopClocks.Monotonic + of.CheckInterval;
         held = new Held(now.Number, RunningProcess.Open(now.Master, of), RunningProcess.Open(now.Worker, of));
@@ -89,10 +89,10 @@ internal sealed partial class HaproxyInstance
         return (now, of);
     }
 
-    private void Turn(Life now, HaproxySettings of)
+    private void Turn(ProcessRun now, HaproxySettings of)
     {
         bool due;
-        lock (gate) due = intentsDue && life.IsRunning;
+        lock (gate) due = intentsDue && run.IsRunning;
         if (due) ApplyIntents(of, isNew: false);
         if (!now.IsRunning && busy.End()) ReportBusy(null);
         var time = LoopClocks.Monotonic;
@@ -120,7 +120,7 @@ internal sealed partial class HaproxyInstance
     /// <summary>
     /// A process has ended. When the master goes on with another worker, somebody has reloaded it by hand.
     /// </summary>
-    private void HandleExit(Life now, HaproxySettings of)
+    private void HandleExit(ProcessRun now, HaproxySettings of)
     {
         if (held.Master is { HasEnded: false } master && FindSuccessor(master, now, of) is { } successor)
         {
@@ -140,7 +140,7 @@ internal sealed partial class HaproxyInstance
     /// The worker after a reload by hand; null: there is none. The old one may end moments before the new one begins,
     /// while a master whose worker was killed ends itself.
     /// </summary>
-    private HaproxyLook? FindSuccessor(RunningProcess master, Life now, HaproxySettings of)
+    private HaproxyLook? FindSuccessor(RunningProcess master, ProcessRun now, HaproxySettings of)
     {
         var until = LoopClocks.Monotonic + of.CheckTimeout;
         var latest = until + MaxReloadByHand;
@@ -155,7 +155,7 @@ internal sealed partial class HaproxyInstance
         return null;
     }
 
-    private void LookAtIt(Life now, HaproxySettings of)
+    private void LookAtIt(ProcessRun now, HaproxySettings of)
     {
         if (held.Master is not { } master || held.Worker is not { } worker) return;
         var look = Forgive(Control(of).Question(master, [master, worker], of.CheckTimeout, through: true));
@@ -166,7 +166,7 @@ internal sealed partial class HaproxyInstance
             Disturbed(now, HaproxyMessages.HaproxyProcessStopped(look.Stopped));
         else if (!look.IsHealthy) Disturbed(now, HaproxyMessages.HaproxyCheckFailed(look.Result.Output));
         else if (look.Worker != 0 && look.Worker != worker.Id) Renew(now, of, look);
-        else told = false;
+        else hasReportedFailure = false;
     }
 
     private void ReportBusy(Message? reason)
@@ -183,25 +183,25 @@ internal sealed partial class HaproxyInstance
         }
     }
 
-    private void Renew(Life now, HaproxySettings of, HaproxyLook look)
+    private void Renew(ProcessRun now, HaproxySettings of, HaproxyLook look)
     {
         lock (gate)
         {
-            if (life.Number != now.Number) return;
+            if (run.Number != now.Number) return;
         }
 
         Enter(of, look);
         ApplyIntents(of, isNew: true);
     }
 
-    private void Disturbed(Life now, Message detail)
+    private void Disturbed(ProcessRun now, Message detail)
     {
         lock (gate)
         {
-            if (life.Number != now.Number || told) return;
+            if (run.Number != now.Number || hasReportedFailure) return;
         }
 
-        told = true;
+        hasReportedFailure = true;
         surroundings.Post(new ResourceDisturbed(id, detail));
     }
 
@@ -210,7 +210,7 @@ internal sealed partial class HaproxyInstance
     {
         HaproxyFilesCheck? known;
         bool runs;
-        lock (gate) (known, runs) = (configuration, life.IsRunning);
+        lock (gate) (known, runs) = (configuration, run.IsRunning);
         if (known is { Files.HaveChanged: true })
         {
             var files = FindFiles(of);

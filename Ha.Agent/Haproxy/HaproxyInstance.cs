@@ -43,7 +43,7 @@ internal sealed partial class HaproxyInstance : IDisposable
     private readonly Lock gate = new();
 
     private HaproxySettings settings;
-    private Life life = Life.None;
+    private ProcessRun run = new(0, RunState.Unknown, 0, 0);
     private HaproxyFilesCheck? configuration;
     private ImmutableArray<HaproxyCertificate> endingCertificates = [];
     private string? loadedHash;
@@ -70,12 +70,12 @@ internal sealed partial class HaproxyInstance : IDisposable
     {
         get
         {
-            lock (gate) return life.IsRunning;
+            lock (gate) return run.IsRunning;
         }
     }
 
     /// <summary>Whether it runs, and nothing has been found wrong with it.</summary>
-    public bool Serves => IsRunning && !told;
+    public bool Serves => IsRunning && !hasReportedFailure;
 
     /// <summary>Why it may not answer requests in time although it is well; null when it should.</summary>
     public string? FindBusy()
@@ -83,7 +83,7 @@ internal sealed partial class HaproxyInstance : IDisposable
         HaproxySettings of;
         lock (gate)
         {
-            if (!life.IsRunning) return null;
+            if (!run.IsRunning) return null;
             of = settings;
         }
 
@@ -95,7 +95,7 @@ internal sealed partial class HaproxyInstance : IDisposable
     {
         lock (gate)
         {
-            if (life.IsRunning || settings.AsConfigured() == next) return;
+            if (run.IsRunning || settings.AsConfigured() == next) return;
             settings = next;
             configuration = null;
         }
@@ -152,13 +152,21 @@ internal sealed partial class HaproxyInstance : IDisposable
     private HaproxyControl Control(HaproxySettings of) =>
         new(of, surroundings.Programs, of.EnvironmentWith(surroundings.Environment), line, UnitOf(of));
 
-    /// <summary>One course from a start (or an adoption) to a stop, as far as this agent knows.</summary>
-    /// <param name="Number">Grows with each change.</param>
-    /// <param name="IsRunning">Whether it is to be watched.</param>
-    /// <param name="Master">Process id.</param>
-    /// <param name="Worker">Process id of the worker that serves.</param>
-    private sealed record Life(long Number, bool IsRunning, int Master, int Worker)
+    private enum RunState
     {
-        public static readonly Life None = new(0, false, 0, 0);
+        /// <summary>
+        /// No operation has checked yet. An earlier generation of the agent may have started HAProxy.
+        /// </summary>
+        Unknown = 0,
+        Stopped = 1,
+
+        /// <summary>Started or adopted, and monitored. A reload or a restart by systemd begins a new run.</summary>
+        Running = 2,
+    }
+
+    /// <summary>One state with its processes. The number lets a thread discard results about an earlier run.</summary>
+    private sealed record ProcessRun(long Number, RunState State, int Master, int Worker)
+    {
+        public bool IsRunning => State == RunState.Running;
     }
 }

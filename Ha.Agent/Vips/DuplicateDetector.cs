@@ -90,7 +90,7 @@ internal sealed class DuplicateDetector(
     }
 
     private static bool IsHeld(ManagedAddress vip) =>
-        vip is { Phase: AddressPhase.Held, Lost: null, AwayFor: null, Link.IsShared: true };
+        vip is { IsServing: true, Link.IsShared: true };
 
     // Conflict probes are disabled on networks where a proxy responds for every address.
     private bool IsHarmless(ManagedAddress vip, string hardware) =>

@@ -23,6 +23,18 @@ internal enum AddressPhase
     Draining = 4,
 }
 
+/// <summary>Whether an address that this node owns is on its interface. A start or stop resets this state.</summary>
+internal enum AddressPresence
+{
+    Present = 0,
+
+    /// <summary>Its interface is down or being reconfigured. The keeper restores the address afterwards.</summary>
+    AwaitingNetwork = 1,
+
+    /// <summary>It could not be restored, so the next monitor fails.</summary>
+    Lost = 2,
+}
+
 /// <summary>
 /// One virtual IP as this agent manages it. Shared by the heartbeat loop, which carries out orders, and the keeper's
 /// thread, which renews and watches: <see cref="Gate"/> is held across each of their changes to the kernel's tables, so
@@ -60,13 +72,18 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     public MonotonicTime NextRenewal { get; set; } = MonotonicTime.Never;
 
     /// <summary>It is not on its interface any more, though this node should hold it: why. Null while it is.</summary>
-    public string? Lost { get; set; }
+    public string? Lost { get; private set; }
 
     /// <summary>
     /// The condition for restoring an owned address whose interface is down, removed or being reconfigured.
     /// Null while the address is present.
     /// </summary>
-    public WaitCondition? AwayFor { get; set; }
+    public WaitCondition? AwayFor { get; private set; }
+
+    public AddressPresence Presence => Lost is not null ? AddressPresence.Lost
+        : AwayFor is not null ? AddressPresence.AwaitingNetwork : AddressPresence.Present;
+
+    public bool IsServing => Phase == AddressPhase.Held && Presence == AddressPresence.Present;
 
     /// <summary>
     /// The condition that was last reported to the engine. Null after an operation has found one, until the keeper has
@@ -185,4 +202,11 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
         AskAt = default;
         Asked = AskedLink = 0;
     }
+
+    /// <summary>After two moves in a row the new owner forwards to this node, and this node to the first one.</summary>
+    public bool ForwardsToThirdNode(DrainingClients left) => PassedOn is { } passed && passed.Node != left.To;
+
+    public void AwaitNetwork(WaitCondition condition) => (AwayFor, NextRenewal) = (condition, MonotonicTime.Never);
+
+    public void MarkLost(string why) => (Lost, AwayFor, NextRenewal) = (why, null, MonotonicTime.Never);
 }

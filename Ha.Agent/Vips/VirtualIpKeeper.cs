@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
@@ -11,8 +12,9 @@ namespace Ha.Agent.Vips;
 /// before a claim that can wait, and answers foreign claims within bounds. The kernel's tables have one lock for the
 /// whole machine; waiting for it here, the heartbeat loop does not wait.
 /// </summary>
-internal sealed partial class VirtualIpKeeper : IDisposable
+internal sealed class VirtualIpKeeper : IDisposable
 {
+    private static readonly TimeSpan MaxMoveTime = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan MaxSleep = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan StrayTimeout = TimeSpan.FromMilliseconds(300);
 
@@ -27,13 +29,23 @@ internal sealed partial class VirtualIpKeeper : IDisposable
     private readonly AwaitedNeighbours awaited;
     private readonly HealAnnouncements heals;
     private readonly EventRateLimit rateLimit = new();
-    private readonly ClientPaths paths;
+    private readonly ManagedAddresses addresses = new();
+    private readonly AddressLeases leases;
+    private readonly AddressLinks links;
+    private readonly OwnerDiscovery owners;
+    private readonly RouterUpdates routers;
+    private readonly AddressDefence defence;
+    private readonly ClientConnections connections;
+    private readonly ConnectionForwarding forwarding;
+    private readonly DrainFilter filter;
+    private readonly ConnectionDrains drains;
+    private readonly ConcurrentQueue<Action> moves = new();
     private readonly List<NetworkChange> changes = [];
     private readonly List<NeighbourClaim> claims = [];
     private readonly Microsoft.Win32.SafeHandles.SafeFileHandle wake = LoopCalls.NewEvent();
     private readonly Thread thread;
-    private volatile ManagedAddress[] managed = [];
-    private volatile HashSet<string> guarded = [];
+    private LeaseExtension? extension;
+    private volatile bool leaving;
     private volatile bool guardChanged;
     private volatile bool closed;
 
@@ -50,8 +62,17 @@ internal sealed partial class VirtualIpKeeper : IDisposable
         this.outlets = outlets;
         resource = new VirtualIpResource(routes, announcer);
         probes = new ConflictProbes(resource, frames, outlets.NodeOf);
-        Duplicates = new DuplicateDetector(outlets, ProbeForDuplicates, IsLocalHardware);
-        paths = outlets.Paths;
+        leases = new AddressLeases(addresses, outlets, routes, resource, rateLimit);
+        links = new AddressLinks(addresses, outlets, routes, resource, rateLimit);
+        owners = new OwnerDiscovery(addresses, outlets, routes, frames, resource);
+        routers = new RouterUpdates(outlets, routes, frames);
+        defence = new AddressDefence(addresses, outlets, routes, frames, rateLimit);
+        connections = new ClientConnections(outlets, routes);
+        var events = new DrainEvents(outlets, rateLimit);
+        forwarding = new ConnectionForwarding(outlets, routes, resource, connections, events);
+        filter = new DrainFilter(addresses, outlets, routes, forwarding, events);
+        drains = new ConnectionDrains(addresses, outlets, resource, connections, forwarding, filter, events);
+        Duplicates = new DuplicateDetector(outlets, defence.ProbeForDuplicates, defence.IsLocalHardware);
         interfaces = new InterfaceWatch(routes, mediaInterfaces, outlets);
         heals = new HealAnnouncements(outlets.Cluster);
         awaited = new AwaitedNeighbours(routes, frames);
@@ -65,18 +86,18 @@ internal sealed partial class VirtualIpKeeper : IDisposable
     }
 
     /// <summary>All virtual IPs.</summary>
-    public IReadOnlyList<ManagedAddress> Managed => managed;
+    public IReadOnlyList<ManagedAddress> Managed => addresses.All;
 
     /// <summary>Finds other hosts that respond for the addresses of this node.</summary>
     public DuplicateDetector Duplicates { get; }
 
     /// <summary>Loop: these are all virtual IPs from now on.</summary>
-    public void Manage(ManagedAddress[] addresses) => managed = addresses;
+    public void Manage(ManagedAddress[] all) => addresses.All = all;
 
     /// <summary>Loop: these virtual IPs are taken away where they are found without having been claimed.</summary>
     public void Guard(ImmutableArray<string> resources)
     {
-        guarded = [.. resources];
+        addresses.Guarded = [.. resources];
         guardChanged = true;
         Changed();
     }
@@ -115,13 +136,97 @@ internal sealed partial class VirtualIpKeeper : IDisposable
         closed = true;
         Changed();
         thread.Join();
+        connections.Dispose();
         probes.Dispose();
         neighbours.Dispose();
         network.Dispose();
-        paths.Dispose();
+        outlets.Paths.Dispose();
         frames.Dispose();
         routes.Dispose();
         wake.Dispose();
+    }
+
+    /// <summary>Renews each lease once for longer, and waits until that is done.</summary>
+    /// <param name="extra">The additional lifetime.</param>
+    /// <param name="hold">How long no usual renewal shortens it again.</param>
+    public void ExtendLeases(TimeSpan extra, TimeSpan hold)
+    {
+        var request = new LeaseExtension(extra, LoopClocks.Monotonic + hold);
+        Volatile.Write(ref extension, request);
+        LoopCalls.Signal(wake);
+        SpinWait.SpinUntil(() => !ReferenceEquals(Volatile.Read(ref extension), request), hold);
+    }
+
+    /// <summary>Ends; the addresses that are held now stay on this host until somebody takes them away.</summary>
+    public void LeaveHeld()
+    {
+        leaving = true;
+        Dispose();
+    }
+
+    /// <summary>Loop: another node takes an address; who is connected stays.</summary>
+    /// <param name="vip">The address.</param>
+    /// <param name="to">That node.</param>
+    /// <param name="done">Called on the keeper's thread with the end of the stop.</param>
+    public void LeaveClients(ManagedAddress vip, string to, Action<OperationResult> done) =>
+        Move(() => done(drains.Leave(vip, to)));
+
+    /// <summary>Loop: takes an address; clients that another node has kept stay there.</summary>
+    /// <param name="vip">The address.</param>
+    /// <param name="from">That node.</param>
+    /// <param name="done">Called on the keeper's thread with the end of the start.</param>
+    public void PassOnThenStart(ManagedAddress vip, string from, Action<OperationResult> done) => Move(() =>
+    {
+        forwarding.PassOn(vip, from);
+        done(resource.Run(vip, OperationKind.Start));
+    });
+
+    private void Move(Action move)
+    {
+        moves.Enqueue(() =>
+        {
+            move();
+            outlets.Changed();
+        });
+        LoopCalls.Signal(wake);
+    }
+
+    // Each may wait for the packet filter, and hundreds may move at once: what is left waits until leases are renewed.
+    private void MoveAddresses()
+    {
+        var until = LoopClocks.Monotonic + MaxMoveTime;
+        while (LoopClocks.Monotonic < until && moves.TryDequeue(out var move)) move();
+        foreach (var vip in addresses.All)
+        {
+            if (vip is { Left: null, PassedOn: null }) continue;
+            var now = LoopClocks.Monotonic;
+            if (now < until) drains.AdvanceClients(vip, now);
+        }
+
+        filter.CheckRules(until);
+    }
+
+    private void HearNeighbours()
+    {
+        var listen = probes.Any || Array.Exists(addresses.All, vip => vip.Phase != AddressPhase.Unknown);
+        if (!listen)
+        {
+            neighbours.Close();
+            return;
+        }
+
+        neighbours.Open();
+        claims.Clear();
+        neighbours.Read(addresses.IsManaged, claims);
+        foreach (var claim in claims)
+        {
+            if (probes.Answered(claim)) continue;
+            foreach (var vip in addresses.All)
+                if (vip.Settings.Address.Equals(claim.Address)) Duplicates.Observe(vip, claim);
+            // A response to this node's probe misleads no client, so it needs no defence.
+            if (claim.Kind != ClaimKind.Response) defence.NoteConflict(claim);
+            owners.NoteHolder(claim);
+        }
     }
 
     private void Run()
@@ -148,8 +253,9 @@ internal sealed partial class VirtualIpKeeper : IDisposable
             }
         }
 
-        ForgetClients();
-        if (leaving) MakePermanent();
+        drains.ForgetClients();
+        while (moves.TryDequeue(out var move)) move();
+        if (leaving) leases.MakePermanent();
     }
 
     private void Turn()
@@ -158,41 +264,44 @@ internal sealed partial class VirtualIpKeeper : IDisposable
         HearNeighbours();
         MoveAddresses();
         var now = LoopClocks.Monotonic;
-        ExtendLeasesIfRequested(now);
+        if (Volatile.Read(ref extension) is { } request)
+        {
+            leases.Extend(request.Extra, request.Until, now);
+            Interlocked.CompareExchange(ref extension, null, request);
+        }
+
         probes.Advance(now);
-        foreach (var vip in heals.TakeDue(managed, now)) vip.AnnounceAt = now + outlets.ReturnDelay();
+        foreach (var vip in heals.TakeDue(addresses.All, now)) vip.AnnounceAt = now + outlets.ReturnDelay();
         var look = guardChanged;
         guardChanged = false;
-        foreach (var vip in managed)
+        foreach (var vip in addresses.All)
         {
             // What has come meanwhile is judged by what holds now.
             if (look && vip.StrayCheckAt == MonotonicTime.Never) vip.StrayCheckAt = now + StrayTimeout;
-            JudgePlace(vip, now);
-            Renew(vip, now);
-            if (now >= vip.StrayCheckAt) RemoveStray(vip);
-            if (now >= vip.DefendAt) Defend(vip, now);
-            if (now >= vip.AnnounceAt) AnnounceAfterReturn(vip, now);
-            if (now >= vip.RouterUpdateAt) UpdateRouters(vip, now);
-            FindHolder(vip, now);
+            links.JudgePlace(vip, now);
+            leases.Renew(vip, now);
+            if (now >= vip.StrayCheckAt) leases.RemoveStray(vip);
+            if (now >= vip.DefendAt) defence.Defend(vip, now);
+            if (now >= vip.AnnounceAt) links.AnnounceAfterReturn(vip, now);
+            if (now >= vip.RouterUpdateAt) routers.UpdateRouters(vip, now);
+            owners.FindHolder(vip, now);
         }
 
-        TellHolders();
+        owners.TellHolders();
         interfaces.Advance(now);
         awaited.Advance(now);
-        Duplicates.Advance(managed, now);
+        Duplicates.Advance(addresses.All, now);
     }
 
     private MonotonicTime NextDeadline()
     {
         if (!moves.IsEmpty) return default;
-        var next = MonotonicTime.Min(MonotonicTime.Min(probes.Next, interfaces.Next), awaited.Next);
-        next = MonotonicTime.Min(next, MonotonicTime.Min(ruleCheckAt, heals.Next));
-        next = MonotonicTime.Min(next, Duplicates.Next);
-        foreach (var vip in managed)
+        var next = MonotonicTime.Min(
+            probes.Next, interfaces.Next, awaited.Next, filter.NextCheck, heals.Next, Duplicates.Next);
+        foreach (var vip in addresses.All)
         {
-            next = MonotonicTime.Min(next, MonotonicTime.Min(vip.NextRenewal, vip.StrayCheckAt));
-            next = MonotonicTime.Min(next, MonotonicTime.Min(vip.DefendAt, vip.AnnounceAt));
-            next = MonotonicTime.Min(next, vip.RouterUpdateAt);
+            next = MonotonicTime.Min(
+                next, vip.NextRenewal, vip.StrayCheckAt, vip.DefendAt, vip.AnnounceAt, vip.RouterUpdateAt);
             if (vip.Phase == AddressPhase.Absent) next = MonotonicTime.Min(next, vip.AskAt);
             if (vip.Phase is AddressPhase.Held or AddressPhase.Absent) next = MonotonicTime.Min(next, vip.LookAt);
             if (vip.Left is { } left)
@@ -210,26 +319,23 @@ internal sealed partial class VirtualIpKeeper : IDisposable
         foreach (var change in changes)
         {
             if (change.Kind == NetworkChangeKind.Overrun) HearInterfacesAnew();
-            interfaces.Heard(change, managed);
-            awaited.Heard(change, LoopClocks.Monotonic);
-            NoteOwnAddress(change);
-            foreach (var vip in managed) Heard(change, vip);
+            HearAnew(change);
         }
     }
 
     private void HearInterfacesAnew()
     {
-        var links = routes.ListInterfaces();
-        foreach (var link in links) HearAnew(new(NetworkChangeKind.Link, link.Index, link, null, 0));
-        interfaces.Compare(links, routes.ListAddresses(), HearAnew);
+        var present = routes.ListInterfaces();
+        foreach (var link in present) HearAnew(new(NetworkChangeKind.Link, link.Index, link, null, 0));
+        interfaces.Compare(present, routes.ListAddresses(), HearAnew);
     }
 
     private void HearAnew(NetworkChange change)
     {
-        interfaces.Heard(change, managed);
+        interfaces.Heard(change, addresses.All);
         awaited.Heard(change, LoopClocks.Monotonic);
-        NoteOwnAddress(change);
-        foreach (var vip in managed) Heard(change, vip);
+        links.NoteOwnAddress(change);
+        foreach (var vip in addresses.All) Heard(change, vip);
     }
 
     private void Heard(in NetworkChange change, ManagedAddress vip)
@@ -237,14 +343,14 @@ internal sealed partial class VirtualIpKeeper : IDisposable
         switch (change.Kind)
         {
             case NetworkChangeKind.Link or NetworkChangeKind.LinkGone:
-                NoteLink(vip, change);
+                AddressLinks.NoteLink(vip, change);
                 break;
             case NetworkChangeKind.Address when change.Address!.Equals(vip.Settings.Address):
                 if (vip.Phase == AddressPhase.Absent && vip.StrayCheckAt == MonotonicTime.Never)
                     vip.StrayCheckAt = LoopClocks.Monotonic + StrayTimeout;
                 break;
             case NetworkChangeKind.AddressGone when change.Address!.Equals(vip.Settings.Address):
-                NoteLoss(vip, change.InterfaceIndex);
+                leases.NoteLoss(vip, change.InterfaceIndex);
                 break;
             case NetworkChangeKind.Overrun:
                 NoteOverrun(vip);
@@ -259,6 +365,8 @@ internal sealed partial class VirtualIpKeeper : IDisposable
         var here = resource.Find(vip);
         if (vip.Phase == AddressPhase.Absent && here is not null) vip.StrayCheckAt = LoopClocks.Monotonic;
         vip.LookAt = default;
-        if (here is null && vip.Link is { } link) NoteLoss(vip, link.Index);
+        if (here is null && vip.Link is { } link) leases.NoteLoss(vip, link.Index);
     }
+
+    private sealed record LeaseExtension(TimeSpan Extra, MonotonicTime Until);
 }

@@ -83,7 +83,7 @@ internal sealed partial class VirtualIpResource
     /// <returns>Whether the order is right; else another one that is held came first, or may come now.</returns>
     public bool PutBehindOwn(ManagedAddress vip, Func<IPAddress, bool> isOwn)
     {
-        if (vip is not { Phase: AddressPhase.Held, AwayFor: null, Lost: null, Claim: { } claim, Link: { } link }
+        if (vip is not { IsServing: true, Claim: { } claim, Link: { } link }
             || claim.Address.AddressFamily != AddressFamily.InterNetwork) return true;
         var here = routes.ListAddresses().FindAll(one => one.InterfaceIndex == claim.InterfaceIndex);
         if (here.Find(one => one.Address.Equals(claim.Address)) is not { } held) return true;

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
@@ -6,11 +5,11 @@ using Ha.Agent.Netlink;
 namespace Ha.Agent.Vips;
 
 /// <summary>
-/// What an address lacks on this node: its interface, a carrier, the network around it. That is no failure: it is told
-/// when it begins and when it has come, also where the address only could be. One that is held stays with this node
-/// meanwhile; what was taken from an interface that is set up anew is put back.
+/// Tracks what a virtual IP lacks on this node: its interface, a carrier or its network. That is a condition to wait
+/// for, not a failure. An owned address stays with this node, and is restored when its interface returns.
 /// </summary>
-internal sealed partial class VirtualIpKeeper
+internal sealed class AddressLinks(ManagedAddresses addresses, KeeperOutlets outlets, RouteSocket routes,
+    VirtualIpResource resource, EventRateLimit rateLimit)
 {
     /// <summary>The kernel tells of all that matters: this is for what it could not tell.</summary>
     private static readonly TimeSpan LookPause = TimeSpan.FromSeconds(10);
@@ -21,10 +20,7 @@ internal sealed partial class VirtualIpKeeper
     /// <summary>How long an interface that works may be without an address of this host: a slow DHCP server.</summary>
     private static readonly TimeSpan NetworkTimeout = TimeSpan.FromSeconds(10);
 
-    private static TimeSpan Debounce(ManagedAddress vip, NetworkInterface? link) => vip.Settings.CarrierDebounce
-        ?? (link?.Kind is "bond" or "team" ? TimeSpan.FromMilliseconds(500) : TimeSpan.Zero);
-
-    private static void NoteLink(ManagedAddress vip, in NetworkChange change)
+    public static void NoteLink(ManagedAddress vip, in NetworkChange change)
     {
         var link = change.Link!;
         var own = link.Index == vip.PlaceIndex || link.Name == vip.Settings.Interface;
@@ -39,14 +35,14 @@ internal sealed partial class VirtualIpKeeper
     /// <summary>
     /// A restart of the network takes the host's own addresses first, then those that the cluster has put there.
     /// </summary>
-    private void NoteOwnAddress(in NetworkChange change)
+    public void NoteOwnAddress(in NetworkChange change)
     {
         if (change.Kind is not (NetworkChangeKind.Address or NetworkChangeKind.AddressGone)) return;
         var (address, on) = (change.Address!, change.InterfaceIndex);
-        if (address.IsIPv6LinkLocal || !IsOwn(address)) return;
+        if (address.IsIPv6LinkLocal || !addresses.IsHostAddress(address)) return;
         var there = change.Kind == NetworkChangeKind.Address;
         bool? wasLast = null;
-        foreach (var vip in managed)
+        foreach (var vip in addresses.All)
         {
             if (vip.Settings.Address.AddressFamily != address.AddressFamily) continue;
             if (vip.PlaceIndex == on)
@@ -63,13 +59,7 @@ internal sealed partial class VirtualIpKeeper
         }
     }
 
-    private bool HasOwnAddress(int interfaceIndex, AddressFamily family) =>
-        routes.ListAddresses().Exists(one => one.InterfaceIndex == interfaceIndex && one.Address.AddressFamily == family
-            && !one.Address.IsIPv6LinkLocal && IsOwn(one.Address));
-
-    private bool IsOwn(IPAddress address) => !Array.Exists(managed, vip => vip.Settings.Address.Equals(address));
-
-    private void JudgePlace(ManagedAddress vip, MonotonicTime now)
+    public void JudgePlace(ManagedAddress vip, MonotonicTime now)
     {
         if (now < vip.LookAt || vip.Phase is AddressPhase.Unknown or AddressPhase.Probing) return;
         // Also when the kernel does not answer.
@@ -93,13 +83,31 @@ internal sealed partial class VirtualIpKeeper
             if (!lack.IsNone && !Lacks(vip, place.Link, now)) return;
             if (vip.Phase == AddressPhase.Held) vip.Link = place.Link ?? vip.Link;
             if (lack.IsNone) lack = HasAll(vip, now);
-            if (!lack.IsNone && vip.AwayFor is not null) vip.AwayFor = lack;
+            if (!lack.IsNone && vip.AwayFor is not null) vip.AwaitNetwork(lack);
             if (vip.WaitsFor == lack) return;
             vip.WaitsFor = lack;
         }
 
         outlets.Post(new ConditionSeen(vip.Resource, lack));
     }
+
+    public void AnnounceAfterReturn(ManagedAddress vip, MonotonicTime now)
+    {
+        vip.AnnounceAt = MonotonicTime.Never;
+        lock (vip.Gate)
+        {
+            if (!vip.IsServing || !outlets.MayClaim()) return;
+            vip.AnnouncedAt = now;
+            resource.AnnounceAgain(vip);
+        }
+    }
+
+    private static TimeSpan Debounce(ManagedAddress vip, NetworkInterface? link) => vip.Settings.CarrierDebounce
+        ?? (link?.Kind is "bond" or "team" ? TimeSpan.FromMilliseconds(500) : TimeSpan.Zero);
+
+    private bool HasOwnAddress(int interfaceIndex, AddressFamily family) =>
+        routes.ListAddresses().Exists(one => one.InterfaceIndex == interfaceIndex && one.Address.AddressFamily == family
+            && !one.Address.IsIPv6LinkLocal && addresses.IsHostAddress(one.Address));
 
     /// <summary>False while it may be a short loss of carrier that is not to be told.</summary>
     private static bool Lacks(ManagedAddress vip, NetworkInterface? link, MonotonicTime now)
@@ -122,7 +130,7 @@ internal sealed partial class VirtualIpKeeper
         if (vip.AwayFor is not null) return PutBack(vip, now);
         if (vip.OrderLooks > 0 && outlets.MayClaim())
         {
-            vip.OrderLooks = resource.PutBehindOwn(vip, IsOwn) ? 0 : vip.OrderLooks - 1;
+            vip.OrderLooks = resource.PutBehindOwn(vip, addresses.IsHostAddress) ? 0 : vip.OrderLooks - 1;
             if (vip.OrderLooks > 0) vip.LookAt = now + OrderPause;
         }
 
@@ -140,7 +148,7 @@ internal sealed partial class VirtualIpKeeper
     {
         if (!outlets.MayClaim())
         {
-            vip.LookAt = now + NoAuthorityPause;
+            vip.LookAt = now + AddressLeases.NoAuthorityPause;
             return WaitCondition.None;
         }
 
@@ -160,23 +168,11 @@ internal sealed partial class VirtualIpKeeper
         }
         else
         {
-            vip.AwayFor = null;
-            vip.Lost = result.Output;
+            vip.MarkLost(result.Output);
             outlets.Post(
                 new ResourceDisturbed(vip.Resource, VirtualIpMessages.VipNotRestored(vip.AddressText, result.Output)));
         }
 
         return result.WaitsFor;
-    }
-
-    private void AnnounceAfterReturn(ManagedAddress vip, MonotonicTime now)
-    {
-        vip.AnnounceAt = MonotonicTime.Never;
-        lock (vip.Gate)
-        {
-            if (vip is not { Phase: AddressPhase.Held, Lost: null, AwayFor: null } || !outlets.MayClaim()) return;
-            vip.AnnouncedAt = now;
-            resource.AnnounceAgain(vip);
-        }
     }
 }

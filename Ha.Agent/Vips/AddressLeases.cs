@@ -1,22 +1,24 @@
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
+using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
 
 namespace Ha.Agent.Vips;
 
 /// <summary>
-/// Leases are renewed while this node may claim; what is gone is noticed, and what must not be here goes.
+/// Renews the leases of virtual IPs while this node has authority, restores lost addresses, and removes stray ones.
 /// </summary>
-internal sealed partial class VirtualIpKeeper
+internal sealed class AddressLeases(ManagedAddresses addresses, KeeperOutlets outlets, RouteSocket routes,
+    VirtualIpResource resource, EventRateLimit rateLimit)
 {
-    private static readonly TimeSpan NoAuthorityPause = TimeSpan.FromMilliseconds(50);
+    public static readonly TimeSpan NoAuthorityPause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>So many removals within <see cref="RemovalWindow"/> are repaired; the next one is a failure.</summary>
     private const int MaxRepairs = 5;
 
     private static readonly TimeSpan RemovalWindow = TimeSpan.FromSeconds(10);
 
-    private void Renew(ManagedAddress vip, MonotonicTime now)
+    public void Renew(ManagedAddress vip, MonotonicTime now)
     {
         if (now < vip.NextRenewal) return;
         bool late;
@@ -31,7 +33,8 @@ internal sealed partial class VirtualIpKeeper
 
             if (vip is not
                 {
-                    Phase: AddressPhase.Held or AddressPhase.Draining, Renewal: not null, Lost: null, AwayFor: null,
+                    Phase: AddressPhase.Held or AddressPhase.Draining, Renewal: not null,
+                        Presence: AddressPresence.Present,
                 }) return;
             late = now - vip.RenewedAt >= vip.Lease;
             // The kernel has ended it, and who was connected is gone.
@@ -67,14 +70,14 @@ internal sealed partial class VirtualIpKeeper
         }
     }
 
-    private void RemoveStray(ManagedAddress vip)
+    public void RemoveStray(ManagedAddress vip)
     {
         vip.StrayCheckAt = MonotonicTime.Never;
         string where;
         OperationResult result;
         lock (vip.Gate)
         {
-            if (vip.Phase != AddressPhase.Absent || !guarded.Contains(vip.Resource)
+            if (vip.Phase != AddressPhase.Absent || !addresses.Guarded.Contains(vip.Resource)
                 || resource.Find(vip) is not { } found) return;
             where = resource.NameOf(found.InterfaceIndex);
             result = resource.Remove(vip);
@@ -88,31 +91,60 @@ internal sealed partial class VirtualIpKeeper
     }
 
     // The kernel itself takes it away when its lease runs out; then the renewal puts it back, if this node still may.
-    private void NoteLoss(ManagedAddress vip, int interfaceIndex)
+    public void NoteLoss(ManagedAddress vip, int interfaceIndex)
     {
         Message lost;
         lock (vip.Gate)
         {
-            if (vip is not { Phase: AddressPhase.Held, Lost: null, AwayFor: null }
+            if (!vip.IsServing
                 || vip.Claim!.InterfaceIndex != interfaceIndex
                 || resource.Find(vip) is not null) return;
             resource.Silence(vip);
             if (vip.Renewal is not null && LoopClocks.Monotonic - vip.RenewedAt >= vip.Lease) return;
             if (Awaits(vip, resource.PlaceAnew(vip).WaitsFor) || Repair(vip)) return;
             lost = VirtualIpMessages.VipRemoved(vip.AddressText, vip.Link!.Name);
-            vip.Lost = lost.Text;
-            vip.NextRenewal = MonotonicTime.Never;
+            vip.MarkLost(lost.Text);
         }
 
         outlets.Post(new ResourceDisturbed(vip.Resource, lost));
+    }
+
+    // On the keeper's own thread, as its last work.
+    public void MakePermanent()
+    {
+        foreach (var vip in addresses.All)
+        {
+            lock (vip.Gate)
+            {
+                if (vip is not { Renewal: not null, IsServing: true }) continue;
+                vip.Renewal = routes.BuildRenewal(vip.Claim! with { LeaseSeconds = 0 });
+                var errno = routes.Renew(vip.Renewal);
+                if (errno != Errno.None)
+                    Console.Error.WriteLine($"{vip.Settings.Address} will expire with its lease: {Errno.Text(errno)}");
+            }
+        }
+    }
+
+    public void Extend(TimeSpan extra, MonotonicTime until, MonotonicTime now)
+    {
+        foreach (var vip in now < until && outlets.MayClaim() ? addresses.All : [])
+        {
+            lock (vip.Gate)
+            {
+                if (vip is not { Renewal: not null, IsServing: true }) continue;
+                var longer = vip.Claim! with { LeaseSeconds = (uint)(vip.Lease + extra).TotalSeconds };
+                if (routes.Renew(routes.BuildRenewal(longer)) != Errno.None) continue;
+                vip.Renewed(until);
+                vip.NextRenewal = until;
+            }
+        }
     }
 
     // An address whose network is missing has not failed: it returns with the network.
     private static bool Awaits(ManagedAddress vip, WaitCondition condition)
     {
         if (condition.IsNone) return false;
-        vip.AwayFor = condition;
-        vip.NextRenewal = MonotonicTime.Never;
+        vip.AwaitNetwork(condition);
         vip.LookAt = default;
         return true;
     }
@@ -122,7 +154,8 @@ internal sealed partial class VirtualIpKeeper
     {
         var now = LoopClocks.Monotonic;
         while (vip.Removals.TryPeek(out var oldest) && now - oldest > RemovalWindow) vip.Removals.Dequeue();
-        if (vip.Removals.Count == MaxRepairs || !guarded.Contains(vip.Resource) || !outlets.MayClaim()) return false;
+        if (vip.Removals.Count == MaxRepairs || !addresses.Guarded.Contains(vip.Resource) || !outlets.MayClaim())
+            return false;
         var start = resource.Run(vip, OperationKind.Start);
         // The daemon may have removed the host's own address in the meantime.
         if (start.Outcome != OperationOutcome.Succeeded) return Awaits(vip, start.WaitsFor);

@@ -4,8 +4,9 @@ using Ha.Agent.Netlink;
 
 namespace Ha.Agent.Vips;
 
-/// <summary>Foreign claims to the addresses of this node (RFC 5227 section 2.4).</summary>
-internal sealed partial class VirtualIpKeeper
+/// <summary>Responds to other hosts' claims to this node's virtual IPs (RFC 5227 section 2.4).</summary>
+internal sealed class AddressDefence(ManagedAddresses addresses, KeeperOutlets outlets, RouteSocket routes,
+    FrameSocket frames, EventRateLimit rateLimit)
 {
     private static readonly TimeSpan DefencePause = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan DefenceDelay = TimeSpan.FromSeconds(1);
@@ -13,47 +14,12 @@ internal sealed partial class VirtualIpKeeper
     // Long enough for all frames of one announcement, and what bounds the answers.
     private static readonly TimeSpan RecallDelay = TimeSpan.FromMilliseconds(10);
 
-    private void HearNeighbours()
-    {
-        var listen = probes.Any || Array.Exists(managed, vip => vip.Phase != AddressPhase.Unknown);
-        if (!listen)
-        {
-            neighbours.Close();
-            return;
-        }
-
-        neighbours.Open();
-        claims.Clear();
-        neighbours.Read(IsManaged, claims);
-        foreach (var claim in claims)
-        {
-            if (probes.Answered(claim)) continue;
-            foreach (var vip in managed)
-                if (vip.Settings.Address.Equals(claim.Address)) Duplicates.Observe(vip, claim);
-            // A response to this node's probe misleads no client, so it needs no defence.
-            if (claim.Kind != ClaimKind.Response) NoteConflict(claim);
-            NoteHolder(claim);
-        }
-    }
-
-    private bool IsManaged(ReadOnlyMemory<byte> address)
-    {
-        Span<byte> own = stackalloc byte[16];
-        foreach (var vip in managed)
-        {
-            if (vip.Phase != AddressPhase.Unknown && vip.Settings.Address.TryWriteBytes(own, out var length)
-                && address.Span.SequenceEqual(own[..length])) return true;
-        }
-
-        return false;
-    }
-
     // IPv4 probes come from 0.0.0.0: Linux ignores a request from an address that it has itself. IPv6 probes come from
     // the node's own address: the response to one from "::" would go to all neighbours and overwrite their caches.
-    private void ProbeForDuplicates(IReadOnlyList<ManagedAddress> addresses)
+    public void ProbeForDuplicates(IReadOnlyList<ManagedAddress> held)
     {
         List<InterfaceAddress>? local = null;
-        foreach (var vip in addresses)
+        foreach (var vip in held)
         {
             if (vip.Link is not { } link) continue;
             var address = vip.Settings.Address;
@@ -65,18 +31,18 @@ internal sealed partial class VirtualIpKeeper
 
             local ??= routes.ListAddresses();
             var source = local.Find(own => own.InterfaceIndex == link.Index && !own.IsRefused
-                && own.Address.AddressFamily == address.AddressFamily && IsOwn(own.Address));
+                && own.Address.AddressFamily == address.AddressFamily && addresses.IsHostAddress(own.Address));
             if (source is null) continue;
             _ = frames.Send(link.Index, NeighbourFrames.Question(link.HardwareAddress.Span, source.Address, address));
         }
     }
 
-    private bool IsLocalHardware(string hardware) =>
+    public bool IsLocalHardware(string hardware) =>
         routes.ListInterfaces().Any(link => !link.HardwareAddress.IsEmpty && link.HardwareText == hardware);
 
-    private void NoteConflict(NeighbourClaim claim)
+    public void NoteConflict(NeighbourClaim claim)
     {
-        if (Array.Find(managed, vip => vip.Settings.Address.Equals(claim.Address)
+        if (Array.Find(addresses.All, vip => vip.Settings.Address.Equals(claim.Address)
                 && vip.Link?.Index == claim.InterfaceIndex) is not { Phase: AddressPhase.Held, Link: { } link } vip
             || link.HardwareAddress.Span.SequenceEqual(claim.HardwareAddress)) return;
         // The former holder, which serves its clients on, may still ask for one of them as this address.
@@ -103,7 +69,7 @@ internal sealed partial class VirtualIpKeeper
         vip.DefendAt = now + DefenceDelay;
     }
 
-    private void Defend(ManagedAddress vip, MonotonicTime now)
+    public void Defend(ManagedAddress vip, MonotonicTime now)
     {
         vip.DefendAt = MonotonicTime.Never;
         lock (vip.Gate)

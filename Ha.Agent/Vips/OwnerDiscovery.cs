@@ -4,10 +4,11 @@ using Ha.Agent.Netlink;
 namespace Ha.Agent.Vips;
 
 /// <summary>
-/// Who has the virtual IPs on the links of this node: heard when it is announced, asked for from time to time. The
-/// holder learns from the other nodes that its claim has come through.
+/// Finds the host that answers for each virtual IP, from announcements and periodic requests. The owner learns from its
+/// peers' results that its claim has reached the network.
 /// </summary>
-internal sealed partial class VirtualIpKeeper
+internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperOutlets outlets, RouteSocket routes,
+    FrameSocket frames, VirtualIpResource resource)
 {
     /// <summary>Questions before it is believed that nobody has an address.</summary>
     private const int Questions = 3;
@@ -20,7 +21,7 @@ internal sealed partial class VirtualIpKeeper
 
     private readonly List<AddressMapping> news = [];
 
-    private void FindHolder(ManagedAddress vip, MonotonicTime now)
+    public void FindHolder(ManagedAddress vip, MonotonicTime now)
     {
         switch (vip.Phase)
         {
@@ -38,6 +39,33 @@ internal sealed partial class VirtualIpKeeper
                 or AddressPhase.Draining:
                 break;
         }
+    }
+
+    public void NoteHolder(NeighbourClaim claim)
+    {
+        foreach (var vip in addresses.All)
+        {
+            if (vip.Phase is not (AddressPhase.Absent or AddressPhase.Draining)
+                || !vip.Settings.Address.Equals(claim.Address)
+                || (vip.Settings.Scope is not null && vip.PlaceIndex != claim.InterfaceIndex)
+                || (vip.AskedLink != 0 && vip.AskedLink != claim.InterfaceIndex)) continue;
+            Tell(vip, claim.HardwareText, isOwn: false);
+            if (vip.Left is { IsTaken: true } earlier && outlets.NodeOf(claim.HardwareText) is { } holder)
+                earlier.To = holder;
+            if (vip.Left is { IsTaken: false } left)
+                (left.IsTaken, left.NextLook, left.NextCount) = (true, default, default);
+            vip.Asked = 0;
+            if (vip.Foreign == claim.HardwareText) vip.ForeignSilence = 0;
+            vip.AskAt = LoopClocks.Monotonic + (vip.Foreign is null ? AskPause : ForeignPause);
+        }
+    }
+
+    // One message for what changed together, such as a group of many addresses.
+    public void TellHolders()
+    {
+        if (news.Count == 0) return;
+        outlets.Post(new AddressesMapped([.. news]));
+        news.Clear();
     }
 
     private static string? OwnHardware(NetworkInterface link) =>
@@ -79,25 +107,6 @@ internal sealed partial class VirtualIpKeeper
         vip.AskAt = now + ResponseTimeout;
     }
 
-    private void NoteHolder(NeighbourClaim claim)
-    {
-        foreach (var vip in managed)
-        {
-            if (vip.Phase is not (AddressPhase.Absent or AddressPhase.Draining)
-                || !vip.Settings.Address.Equals(claim.Address)
-                || (vip.Settings.Scope is not null && vip.PlaceIndex != claim.InterfaceIndex)
-                || (vip.AskedLink != 0 && vip.AskedLink != claim.InterfaceIndex)) continue;
-            Tell(vip, claim.HardwareText, isOwn: false);
-            if (vip.Left is { IsTaken: true } earlier && outlets.NodeOf(claim.HardwareText) is { } holder)
-                earlier.To = holder;
-            if (vip.Left is { IsTaken: false } left)
-                (left.IsTaken, left.NextLook, left.NextCount) = (true, default, default);
-            vip.Asked = 0;
-            if (vip.Foreign == claim.HardwareText) vip.ForeignSilence = 0;
-            vip.AskAt = LoopClocks.Monotonic + (vip.Foreign is null ? AskPause : ForeignPause);
-        }
-    }
-
     private void Tell(ManagedAddress vip, string? hardware, bool isOwn)
     {
         var mapping = new AddressMapping(vip.Resource, hardware, isOwn);
@@ -105,13 +114,5 @@ internal sealed partial class VirtualIpKeeper
         vip.Told = mapping;
         vip.ToldLink = null;
         news.Add(mapping);
-    }
-
-    // One message for what changed together, such as a group of many addresses.
-    private void TellHolders()
-    {
-        if (news.Count == 0) return;
-        outlets.Post(new AddressesMapped([.. news]));
-        news.Clear();
     }
 }

@@ -8,7 +8,7 @@ namespace Ha.Agent.Vips;
 /// Some routers ignore gratuitous ARP and unsolicited neighbour advertisements, and keep their entries for hours. They
 /// still learn from an ordinary request, so the new owner sends some with the virtual IP as their source.
 /// </summary>
-internal sealed partial class VirtualIpKeeper
+internal sealed class RouterUpdates(KeeperOutlets outlets, RouteSocket routes, FrameSocket frames)
 {
     // Linux does not overwrite a neighbour entry that is less than a second old.
     private static readonly TimeSpan RouterUpdateInterval = TimeSpan.FromMilliseconds(1100);
@@ -17,7 +17,7 @@ internal sealed partial class VirtualIpKeeper
     private static readonly IPAddress FarFour = IPAddress.Parse("203.0.113.113");
     private static readonly IPAddress FarSix = IPAddress.Parse("2001:db8:ffff:ffff::113");
 
-    private void UpdateRouters(ManagedAddress vip, MonotonicTime now)
+    public void UpdateRouters(ManagedAddress vip, MonotonicTime now)
     {
         vip.RouterUpdateAt = --vip.RouterUpdates > 0 ? now + RouterUpdateInterval : MonotonicTime.Never;
         if (vip is not { Phase: AddressPhase.Held, Link: { IsShared: true } link }) return;
@@ -29,7 +29,7 @@ internal sealed partial class VirtualIpKeeper
         if (far.Equals(FarFour) && !hop.Source.Equals(address)) targets.Add(hop.Source);
         lock (vip.Gate)
         {
-            if (vip is not { Phase: AddressPhase.Held, Lost: null, AwayFor: null } || !outlets.MayClaim()) return;
+            if (!vip.IsServing || !outlets.MayClaim()) return;
             foreach (var target in targets)
                 _ = frames.Send(link.Index, NeighbourFrames.Question(link.HardwareAddress.Span, address, target));
         }
