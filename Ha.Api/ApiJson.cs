@@ -15,9 +15,7 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace Ha.Api;
 
-/// <summary>
-/// Source-generated JSON of what only this program reads and writes; the shared shapes are in HaJson.
-/// </summary>
+/// <summary>JSON metadata for ha-api's own types; the shared types are in HaJson.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
@@ -60,21 +58,21 @@ namespace Ha.Api;
 [JsonSerializable(typeof(Page<GroupMove>))]
 internal sealed partial class ApiJson : JsonSerializerContext
 {
-    // Every answer is served as JSON and nothing else (nosniff), so quotes and umlauts may stay readable.
+    // Responses are served only as JSON (nosniff), so quotes and non-ASCII text need no escaping.
     private static readonly JavaScriptEncoder Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping;
 
-    /// <summary>The shapes of this program with the words of the shared ones.</summary>
+    /// <summary>The types of ha-api, with the naming conventions of the shared types.</summary>
     public static readonly ApiJson Shared = new(Spelled(new JsonSerializerOptions()));
 
-    /// <summary>The shared shapes, for people who read answers with curl.</summary>
+    /// <summary>The shared types with relaxed escaping, for readability in curl.</summary>
     public static readonly HaJson Readable =
         new(new JsonSerializerOptions(HaJson.Default.Options) { Encoder = Encoder });
 
-    /// <summary>The same spelling for REST and for the hub.</summary>
+    /// <summary>Gives REST and the hub the same JSON conventions.</summary>
     public static void AddTo(IServiceCollection parts)
     {
         parts.ConfigureHttpJsonOptions(json => Resolve(Spelled(json.SerializerOptions)));
-        // ProblemPages says what is wrong.
+        // Throw, so that ProblemPages can report the cause.
         parts.Configure<RouteHandlerOptions>(routes => routes.ThrowOnBadRequest = true);
         parts.Configure<JsonHubProtocolOptions>(json => Resolve(Spelled(json.PayloadSerializerOptions)));
     }

@@ -101,7 +101,6 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
         new(Verb.Wrong, ImmutableDictionary<string, string?>.Empty, error);
 }
 
-/// <summary>What the command line asks for.</summary>
 internal enum Verb
 {
     Serve,

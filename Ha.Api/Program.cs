@@ -38,7 +38,7 @@ internal static class Program
     public static Task<int> Main(string[] args) =>
         Startup.RunAsync(CommandLine.Parse(args), Console.Out, Console.Error);
 
-    /// <summary>The parts of this program and the order that requests pass them in.</summary>
+    /// <summary>Registers the services and builds the middleware pipeline.</summary>
     public static WebApplication Compose(WebApplicationBuilder builder, ApiOptions options)
     {
         var parts = builder.Services;

@@ -6,7 +6,6 @@ using Microsoft.Extensions.Configuration.Json;
 
 namespace Ha.Api;
 
-/// <summary>From the command line to a running program and its exit code.</summary>
 internal static class Startup
 {
     private const int Done = 0;
@@ -62,7 +61,7 @@ internal static class Startup
         }
     }
 
-    /// <summary>Files, environment and command line, the later over the earlier.</summary>
+    /// <summary>The command line overrides the environment, which overrides the files.</summary>
     internal static (WebApplicationBuilder Builder, ApiOptions Options) Configure(CommandLine line, TextWriter output)
     {
         var builder = WebApplication.CreateBuilder(
@@ -77,9 +76,9 @@ internal static class Startup
             builder.Configuration["urls"] = DefaultUrls;
         var options = builder.Configuration.GetSection("Api").Get<ApiOptions>() ?? new ApiOptions();
         builder.Configuration.GetSection("Webhooks").Bind(options.Webhooks);
-        // The framework writes the whole address of each request, with the hub's token in it.
+        // The framework would log each request's full URL, including the hub's token.
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.Warning);
-        // RefusedTokens says it better.
+        // RefusedTokens already logs these failures.
         builder.Logging.AddFilter(typeof(BearerAuthentication).FullName, LogLevel.Warning);
         builder.Services.AddSingleton(options).AddSingleton(TimeProvider.System).AddSingleton(output);
         builder.Services.AddSingleton<IHostLifetime, StopSignals>();
@@ -97,7 +96,7 @@ internal static class Startup
 
     internal static async Task StartAsync(WebApplication app)
     {
-        // Shows a new token, and stops the start if there is none to be had.
+        // Resolved early to print a new token, and to fail the start if none is available.
         _ = app.Services.GetRequiredService<TokenStore>();
         await app.StartAsync();
         foreach (var address in app.Urls.Where(url => url.StartsWith("http://", StringComparison.Ordinal)))

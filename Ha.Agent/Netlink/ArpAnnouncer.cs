@@ -5,9 +5,8 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Netlink;
 
 /// <summary>
-/// Tells the network who holds an address: the first frames at once on the caller's thread, some repeats from a thread
-/// of its own because a switch or neighbour may miss one. No frame leaves after <see cref="Cancel"/> has returned
-/// (S17).
+/// Announces virtual IPs. The first frames are sent on the caller's thread; a dedicated thread repeats them because a
+/// switch or neighbour may miss one. No frame is sent after <see cref="Cancel"/> returns (S17).
 /// </summary>
 internal sealed class ArpAnnouncer : IDisposable
 {
@@ -22,9 +21,7 @@ internal sealed class ArpAnnouncer : IDisposable
 
     private readonly Func<bool> mayRepeat;
 
-    /// <param name="mayRepeat">Asked before each repeat: whether this node may still claim addresses. Null:
-    /// always.</param>
-    /// <exception cref="NetlinkException">The kernel refuses a packet socket.</exception>
+    /// <param name="mayRepeat">Checked before each repeat: whether this node may still claim addresses.</param>
     public ArpAnnouncer(Func<bool>? mayRepeat = null)
     {
         this.mayRepeat = mayRepeat ?? (static () => true);
@@ -32,11 +29,9 @@ internal sealed class ArpAnnouncer : IDisposable
         repeater.Start();
     }
 
-    /// <summary>Announces an address now, a few times more, and from time to time after that.</summary>
-    /// <param name="link">The interface that holds it. One without an Ethernet address has nobody to tell.</param>
-    /// <param name="address">The address.</param>
-    /// <param name="rhythm">How often.</param>
-    /// <returns>0, or the error number of the first frames; the repeats are made in any case.</returns>
+    /// <summary>Announces immediately and schedules the repeats.</summary>
+    /// <param name="link">Nothing is sent if it has no Ethernet address.</param>
+    /// <returns>0, or the errno of the first frames. The repeats are sent either way.</returns>
     public int AnnounceNow(NetworkInterface link, IPAddress address, AnnouncementRhythm rhythm)
     {
         if (link.HardwareAddress.IsEmpty || link.IsLoopback) return Errno.None;
@@ -56,9 +51,7 @@ internal sealed class ArpAnnouncer : IDisposable
         return errno;
     }
 
-    /// <summary>Ends the repeats for an address.</summary>
-    /// <param name="address">The address.</param>
-    /// <param name="interfaceIndex">Its interface; matters for a link-local address only.</param>
+    /// <param name="interfaceIndex">Only relevant for a link-local address.</param>
     public void Cancel(IPAddress address, int interfaceIndex = 0)
     {
         lock (gate) running.Remove(KeyOf(address, interfaceIndex));
@@ -84,7 +77,7 @@ internal sealed class ArpAnnouncer : IDisposable
 
     private static long Ticks(TimeSpan time) => (long)(time.TotalSeconds * Stopwatch.Frequency);
 
-    // Removing while walking over a dictionary is allowed.
+    // A dictionary allows removal during enumeration.
     private void Plan(IPAddress address, Announcement announcement, long now)
     {
         var pause = announcement.Left > 0 ? announcement.Rhythm.Interval : announcement.Rhythm.Refresh;
@@ -107,7 +100,7 @@ internal sealed class ArpAnnouncer : IDisposable
         }
     }
 
-    /// <summary>Sends what is due; milliseconds until something is due again.</summary>
+    /// <summary>Returns the milliseconds until the next announcement is due.</summary>
     private int SendDue_NeedsLock()
     {
         var now = Stopwatch.GetTimestamp();
@@ -116,7 +109,7 @@ internal sealed class ArpAnnouncer : IDisposable
         {
             if (announcement.Due <= now)
             {
-                // A repeat that is refused is not reported: the first frames' result was.
+                // Only the result of the first frames is reported.
                 if (mayRepeat()) _ = Send(announcement);
                 if (announcement.Left > 0) announcement.Left--;
                 Plan(address, announcement, now);
@@ -155,7 +148,7 @@ internal sealed class ArpAnnouncer : IDisposable
 }
 
 /// <summary>How often an address is announced.</summary>
-/// <param name="Count">Announcements of a claim, the first included.</param>
-/// <param name="Interval">Time between two of them.</param>
-/// <param name="Refresh">Time between two afterwards; zero: none.</param>
+/// <param name="Count">Announcements per claim, including the first.</param>
+/// <param name="Interval">The time between these announcements.</param>
+/// <param name="Refresh">The period of later announcements; zero disables them.</param>
 internal sealed record AnnouncementRhythm(int Count, TimeSpan Interval, TimeSpan Refresh);

@@ -1,26 +1,24 @@
 namespace Ha.Agent.Netlink;
 
 /// <summary>
-/// Asks for the hosts that the kernel looks for on a link that works again. By itself it repeats a question once a
-/// second, so after a dark switch HAProxy would wait that long for the servers behind it.
+/// Solicits the kernel's unresolved neighbours when a link recovers. The kernel retries only once a second, so after a
+/// switch outage HAProxy would wait that long for its servers.
 /// </summary>
 /// <remarks>
-/// Belongs to one thread, which tells it of each change of a link and calls <see cref="Advance"/> when
-/// <see cref="Next"/> has come.
+/// Single-threaded. The owner passes in link changes and calls <see cref="Advance"/> at <see cref="Next"/>.
 /// </remarks>
 internal sealed class AwaitedNeighbours(RouteSocket routes, FrameSocket frames)
 {
-    /// <summary>How many hosts are asked for together.</summary>
     public const int MaxCount = 64;
 
-    // After the first question: a switch may not yet forward when it gives the carrier.
+    // Retry delays: a switch may raise the carrier before it forwards frames.
     private static readonly TimeSpan[] Pauses =
         [TimeSpan.FromMilliseconds(20), TimeSpan.FromMilliseconds(100), TimeSpan.FromMilliseconds(300)];
 
-    // Those that work.
+    // Working links only.
     private readonly Dictionary<int, Link> links = [];
 
-    /// <summary>When somebody is to be asked for.</summary>
+    /// <summary>When the next solicitation is due.</summary>
     public MonotonicTime Next
     {
         get
@@ -31,7 +29,6 @@ internal sealed class AwaitedNeighbours(RouteSocket routes, FrameSocket frames)
         }
     }
 
-    /// <summary>The kernel says how a link is.</summary>
     public void Heard(in NetworkChange change, MonotonicTime now)
     {
         if (change.Link is not { IsLoopback: false } link) return;
@@ -40,8 +37,7 @@ internal sealed class AwaitedNeighbours(RouteSocket routes, FrameSocket frames)
         else if (!links.ContainsKey(link.Index)) links[link.Index] = new Link { AskAt = now };
     }
 
-    /// <summary>Asks where it is due.</summary>
-    /// <exception cref="NetlinkException">The kernel did not answer; it is tried again.</exception>
+    /// <exception cref="NetlinkException">The kernel did not respond; a later call retries.</exception>
     public void Advance(MonotonicTime now)
     {
         foreach (var (index, link) in links)
@@ -57,7 +53,7 @@ internal sealed class AwaitedNeighbours(RouteSocket routes, FrameSocket frames)
         if (routes.FindInterface(index) is not { HardwareAddress.IsEmpty: false } link) return;
         foreach (var address in routes.ListAwaitedNeighbours(index).Take(MaxCount))
         {
-            // What cannot be sent is asked by the kernel a little later.
+            // If the send fails, the kernel's own retry follows shortly.
             if (routes.FindNextHop(address, index) is { } hop)
                 _ = frames.Send(index, NeighbourFrames.Question(link.HardwareAddress.Span, hop.Source, address));
         }

@@ -4,9 +4,7 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Netlink;
 
-/// <summary>
-/// Asks the kernel for the open TCP connections to some addresses (NETLINK_SOCK_DIAG). Used by one thread at a time.
-/// </summary>
+/// <summary>Queries open TCP connections through NETLINK_SOCK_DIAG. Not thread-safe.</summary>
 internal sealed class ConnectionTable : IDisposable
 {
     private const ushort ByFamily = 20;
@@ -18,7 +16,7 @@ internal sealed class ConnectionTable : IDisposable
     private const byte LocalIs = 7;
     private const byte RemoteIs = 8;
 
-    // ESTABLISHED, FIN_WAIT1, CLOSE_WAIT, LAST_ACK: in all of them the client has not heard of an end.
+    // ESTABLISHED, FIN_WAIT1, CLOSE_WAIT, LAST_ACK: the client has not seen the connection close.
     private const uint ClientWaits = (1 << 1) | (1 << 4) | (1 << 8) | (1 << 9);
 
     // ESTABLISHED, FIN_WAIT1, FIN_WAIT2: a client's socket in these states can still receive.
@@ -27,12 +25,11 @@ internal sealed class ConnectionTable : IDisposable
     private const uint AllStates = 0xFFF;
     private const uint TimeWait = 1 << 6;
 
-    /// <summary>Only those that a program of this host serves still: ESTABLISHED and CLOSE_WAIT.</summary>
+    /// <summary>Connections that a local process still serves: ESTABLISHED and CLOSE_WAIT.</summary>
     public const uint Served = (1 << 1) | (1 << 8);
 
     /// <summary>
-    /// All that lose something when they are cut: also those that begin (SYN_RECV), and those whose program has closed
-    /// them while the end of its answer is still on the way.
+    /// Connections that lose data if dropped. Includes SYN_RECV, and closed sockets whose response is still in flight.
     /// </summary>
     public const uint Unfinished = ClientWaits | (1 << 3);
 
@@ -42,7 +39,7 @@ internal sealed class ConnectionTable : IDisposable
     private const int ConditionBytes = 12;
     private const int JumpBytes = 4;
 
-    /// <summary>With more addresses the kernel tells all connections, and they are chosen here.</summary>
+    /// <summary>With more addresses, connections are filtered here instead of in the kernel.</summary>
     private const int MaxFiltered = 64;
 
     private readonly NetlinkSocket socket = new(NetlinkSocket.SocketDiagnosis);
@@ -50,14 +47,9 @@ internal sealed class ConnectionTable : IDisposable
 
     private delegate void Visitor(ReadOnlySpan<byte> entry, ClientConnection connection);
 
-    /// <summary>Finds the connections to some addresses: those of sockets, and those that this host translates.
-    /// </summary>
-    /// <param name="addresses">The addresses.</param>
-    /// <param name="found">Receives the connections.</param>
-    /// <param name="most">No more than that are added.</param>
-    /// <param name="states">Bits of the states of TCP that count.</param>
+    /// <summary>Finds both socket and NAT connections to the addresses.</summary>
+    /// <param name="states">Bit mask of the TCP states to include.</param>
     /// <param name="ignoredNatClients">Clients whose translated connections are left out.</param>
-    /// <exception cref="NetlinkException">The kernel does not tell.</exception>
     public void Read(IReadOnlySet<UInt128> addresses, HashSet<ClientConnection> found, int most,
         uint states = ClientWaits, IReadOnlySet<UInt128>? ignoredNatClients = null)
     {
@@ -77,8 +69,6 @@ internal sealed class ConnectionTable : IDisposable
     /// </summary>
     /// <param name="addresses">The addresses that this node has just taken.</param>
     /// <param name="remaining">Receives the connections that need a tickle instead.</param>
-    /// <param name="max">No more than that are handled.</param>
-    /// <exception cref="NetlinkException">The kernel does not tell.</exception>
     public void AbortLocalClients(IReadOnlySet<UInt128> addresses, HashSet<ClientConnection> remaining, int max)
     {
         var stranded = new Dictionary<ClientConnection, byte[]>();
@@ -104,7 +94,6 @@ internal sealed class ConnectionTable : IDisposable
     /// Aborts sockets that are bound to the addresses, as <c>ss --kill</c> does: both ends get an error. Does nothing
     /// on a kernel without CONFIG_INET_DIAG_DESTROY.
     /// </summary>
-    /// <exception cref="NetlinkException">The kernel does not tell.</exception>
     public void Abort(IReadOnlySet<UInt128> addresses, Func<ClientConnection, bool> isChosen, int max)
     {
         var requests = new List<byte[]>();
@@ -117,7 +106,6 @@ internal sealed class ConnectionTable : IDisposable
 
     /// <summary>Drops all state of connections to addresses that another node holds. A later drain would wait for it.
     /// </summary>
-    /// <exception cref="NetlinkException">The kernel does not tell.</exception>
     public void Forget(IReadOnlySet<UInt128> addresses, int max)
     {
         translated.Forget(addresses, max);
@@ -129,7 +117,6 @@ internal sealed class ConnectionTable : IDisposable
     /// would acknowledge the client's reply to a tickle instead of resetting it, and a firewall would drop that reply
     /// as outside the window of the tracked connection. Connections that are open on this host stay intact.
     /// </summary>
-    /// <exception cref="NetlinkException">The kernel does not tell.</exception>
     public void ForgetPredecessors(IEnumerable<ClientConnection> connections)
     {
         HashSet<ClientConnection> stale = [.. connections];
@@ -146,7 +133,6 @@ internal sealed class ConnectionTable : IDisposable
         foreach (var request in requests) TryAbort(request);
     }
 
-    /// <inheritdoc cref="NatTable.ForgetAttempts"/>
     public void ForgetAttempts(IReadOnlySet<UInt128> addresses, int max) => translated.ForgetAttempts(addresses, max);
 
     public void Dispose()
@@ -169,7 +155,7 @@ internal sealed class ConnectionTable : IDisposable
 
     private void Visit(IReadOnlySet<UInt128> addresses, byte side, uint states, Visitor visit)
     {
-        // A service that listens for both families has its IPv4 clients among those of IPv6.
+        // The IPv4 clients of a dual-stack listener are listed under IPv6.
         if (addresses.Any(ClientConnection.IsFour)) Visit(Libc.InterNetwork, addresses, side, states, visit);
         Visit(Libc.InterNetwork6, addresses, side, states, visit);
     }
@@ -203,8 +189,8 @@ internal sealed class ConnectionTable : IDisposable
         : BinaryPrimitives.ReadUInt128BigEndian(bytes);
 
     /// <summary>
-    /// Writes "the address is this one, or that one, …" for the kernel: each condition is followed by a jump to the
-    /// end, and leads past that jump when it does not hold. Past the end means no.
+    /// Writes a kernel filter that matches any of the addresses. Each condition is followed by a jump to the end, which
+    /// a mismatch skips. Jumping past the end rejects.
     /// </summary>
     /// <returns>Length of the filter.</returns>
     private static int WriteFilter(Span<byte> filter, IReadOnlySet<UInt128> addresses, byte side)

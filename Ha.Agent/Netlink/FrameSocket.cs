@@ -3,13 +3,12 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Netlink;
 
-/// <summary>Puts whole Ethernet frames on interfaces. It sends only: nothing is ever queued for it.</summary>
+/// <summary>A send-only packet socket for complete Ethernet frames.</summary>
 internal sealed unsafe class FrameSocket : IDisposable
 {
     private readonly int descriptor;
 
-    /// <param name="purpose">What it is for, for the error message.</param>
-    /// <exception cref="NetlinkException">The kernel refuses a packet socket.</exception>
+    /// <param name="purpose">Used in the error message.</param>
     public FrameSocket(string purpose)
     {
         descriptor = Libc.Socket(Libc.Packet, Libc.Raw | Libc.NonBlocking | Libc.SocketCloseOnExec, 0);
@@ -19,7 +18,7 @@ internal sealed unsafe class FrameSocket : IDisposable
             $"cannot open a packet socket for {purpose}: {Errno.Text(errno)}; run as root or with CAP_NET_RAW");
     }
 
-    /// <summary>Sends one frame; never waits, allocates nothing. 0, or the error number.</summary>
+    /// <summary>Returns 0 or errno. Never blocks or allocates.</summary>
     public int Send(int interfaceIndex, ReadOnlySpan<byte> frame)
     {
         // struct sockaddr_ll

@@ -1,11 +1,10 @@
 namespace Ha.Agent.Netlink;
 
-/// <summary>By which hardware addresses other nodes know this host.</summary>
 internal static class HostHardware
 {
     private const int MaxAddresses = 16;
 
-    /// <summary>Those of its interfaces, each once; none when the kernel does not say.</summary>
+    /// <summary>The distinct MAC addresses by which peers know this host; empty on failure.</summary>
     public static ImmutableArray<string> Read(RouteSocket routes)
     {
         try
@@ -16,7 +15,7 @@ internal static class HostHardware
         }
         catch (NetlinkException)
         {
-            // Only words depend on it.
+            // The addresses are only used in messages.
             return [];
         }
     }

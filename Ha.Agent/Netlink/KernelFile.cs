@@ -12,7 +12,6 @@ internal sealed class KernelFile(string path, int maxBytes) : IDisposable
     private readonly byte[] text = new byte[maxBytes];
     private SafeFileHandle? file;
 
-    /// <summary>The number of entries in the connection tracking table.</summary>
     public static KernelFile TrackedConnections() => new("/proc/sys/net/netfilter/nf_conntrack_count", 32);
 
     /// <summary>The current content; empty while the file is missing or unreadable.</summary>

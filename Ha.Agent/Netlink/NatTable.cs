@@ -44,10 +44,7 @@ internal sealed class NatTable : IDisposable
     private delegate void Visitor(ReadOnlySpan<byte> entry, FlowTuple original, FlowTuple reply);
 
     /// <summary>Adds the connections whose packets carry one of the addresses on the network.</summary>
-    /// <param name="addresses">The virtual IPs.</param>
     /// <param name="found">Holds the connections of sockets; one whose port is redirected is corrected.</param>
-    /// <param name="max">The largest size of <paramref name="found"/>.</param>
-    /// <param name="ignoredClients">Clients whose connections are left out.</param>
     public void Read(IReadOnlySet<UInt128> addresses, HashSet<ClientConnection> found, int max,
         IReadOnlySet<UInt128>? ignoredClients = null) => Visit((_, original, reply) =>
     {
@@ -122,7 +119,7 @@ internal sealed class NatTable : IDisposable
         }
     }
 
-    // Either a client reaches a service behind the address (DNAT), or an inner host speaks as the address (SNAT).
+    // Either a client reaches a service behind the address (DNAT), or an inner host sends from it (SNAT).
     private static ClientConnection? OnNetwork(IReadOnlySet<UInt128> addresses, FlowTuple original, FlowTuple reply) =>
         addresses.Contains(original.Target)
             ? (original.Target, original.TargetPort) != (reply.Source, reply.SourcePort) ? original.AtTarget : null

@@ -4,9 +4,7 @@ using System.Net.Sockets;
 
 namespace Ha.Agent.Netlink;
 
-/// <summary>
-/// Ethernet frames of ARP (RFC 826, RFC 5227) and of IPv6 neighbour discovery (RFC 4861), whole and ready to be sent.
-/// </summary>
+/// <summary>Builds Ethernet frames for ARP (RFC 826, RFC 5227) and IPv6 neighbour discovery (RFC 4861).</summary>
 internal static class NeighbourFrames
 {
     public const ushort ArpProtocol = 0x0806;
@@ -18,7 +16,7 @@ internal static class NeighbourFrames
     public const byte NeighbourSolicitation = 135;
     public const byte NeighbourAdvertisement = 136;
 
-    /// <summary>Where an ARP packet begins in its frame, and an IPv6 header.</summary>
+    /// <summary>The offset of the ARP packet or IPv6 header in a frame.</summary>
     public const int EthernetHeader = 14;
 
     private const int MinFrameLength = 60;
@@ -29,41 +27,36 @@ internal static class NeighbourFrames
     private const byte SourceLinkLayerOption = 1;
     private const byte TargetLinkLayerOption = 2;
 
-    /// <summary>
-    /// Asks who has an address. Whoever has it learns the asker's own hardware address as well.
-    /// </summary>
+    /// <summary>An ARP request or neighbour solicitation. The target also learns the sender's MAC.</summary>
     /// <param name="mac">Ethernet address of the sending interface, 6 bytes.</param>
     /// <param name="source">An address of the sending interface.</param>
-    /// <param name="target">The address that is looked for.</param>
     public static byte[] Question(ReadOnlySpan<byte> mac, IPAddress source, IPAddress target) =>
         target.AddressFamily == AddressFamily.InterNetwork
             ? Arp(mac, ArpRequest, source, target)
             : Solicitation(mac, source, target);
 
     /// <summary>
-    /// Asks whether anybody has an address, without claiming it: sender 0.0.0.0 (RFC 5227 2.1.1) or the unspecified
-    /// address (RFC 4862 5.4.2).
+    /// Checks whether an address is in use without claiming it: the sender is 0.0.0.0 (RFC 5227 2.1.1) or the
+    /// unspecified address (RFC 4862 5.4.2).
     /// </summary>
     public static byte[] Probe(ReadOnlySpan<byte> mac, IPAddress address) =>
         address.AddressFamily == AddressFamily.InterNetwork
             ? Arp(mac, ArpRequest, IPAddress.Any, address)
             : Solicitation(mac, IPAddress.IPv6Any, address);
 
-    /// <summary>The frames that claim an address before all neighbours, in the order to be sent.</summary>
+    /// <summary>The frames that announce an address to all neighbours, in sending order.</summary>
     /// <remarks>
     /// Gratuitous ARP as request and as reply (RFC 5227 section 3; some devices learn from one form only), and the
     /// unsolicited neighbour advertisement (RFC 4861 7.2.6).
     /// </remarks>
     /// <param name="mac">Ethernet address of the sending interface, 6 bytes.</param>
-    /// <param name="address">The address.</param>
-    /// <param name="forwards">Whether this host forwards what comes in there (IPv6): neighbours that use the address as
-    /// their gateway drop the route otherwise (RFC 4861 7.2.5).</param>
+    /// <param name="forwards">Whether the interface forwards IPv6. Without the router flag, neighbours that use the
+    /// address as their gateway drop the route (RFC 4861 7.2.5).</param>
     public static byte[][] Announcement(ReadOnlySpan<byte> mac, IPAddress address, bool forwards = false) =>
         address.AddressFamily == AddressFamily.InterNetwork
             ? [Arp(mac, ArpRequest, address, address), Arp(mac, ArpReply, address, address)]
             : [Advertisement(mac, address, forwards)];
 
-    /// <summary>The same for an interface of this host.</summary>
     public static byte[][] Announcement(NetworkInterface link, IPAddress address) =>
         Announcement(link.HardwareAddress.Span, address,
             address.AddressFamily == AddressFamily.InterNetworkV6 && Forwards(link.Name));
@@ -80,7 +73,6 @@ internal static class NeighbourFrames
         }
     }
 
-    /// <summary>An Ethernet address in the usual form.</summary>
     public static string Text(ReadOnlySpan<byte> mac) => string.Create(mac.Length * 3 - 1, mac, static (text, mac) =>
     {
         text.Fill(':');
@@ -110,7 +102,7 @@ internal static class NeighbourFrames
 
     private static byte[] Solicitation(ReadOnlySpan<byte> mac, IPAddress source, IPAddress target)
     {
-        // A check for duplicates comes from nobody, so it names no hardware address that could be learnt.
+        // Duplicate address detection has no source address, so it omits the link-layer option.
         var option = source.Equals(IPAddress.IPv6Any) ? (byte)0 : SourceLinkLayerOption;
         var wanted = target.GetAddressBytes();
         Span<byte> group = [0xFF, 0x02, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0xFF, wanted[13], wanted[14], wanted[15]];

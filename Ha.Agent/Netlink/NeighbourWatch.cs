@@ -18,20 +18,15 @@ internal enum ClaimKind
     Response = 2,
 }
 
-/// <summary>A host on a link says that an address is its own.</summary>
-/// <param name="InterfaceIndex">Where it was heard.</param>
-/// <param name="Address">The address.</param>
+/// <summary>A claim of an address by a host on the link.</summary>
 /// <param name="HardwareAddress">Ethernet address of that host, 6 bytes.</param>
-/// <param name="Kind">The kind of the frame.</param>
 internal sealed record NeighbourClaim(int InterfaceIndex, IPAddress Address, byte[] HardwareAddress, ClaimKind Kind)
 {
     /// <summary><c>02:00:00:00:00:99</c>.</summary>
     public string HardwareText => NeighbourFrames.Text(HardwareAddress);
 }
 
-/// <summary>
-/// Hears which addresses other hosts claim: senders of ARP packets, targets of neighbour advertisements.
-/// </summary>
+/// <summary>Captures other hosts' claims: ARP senders and neighbour advertisement targets.</summary>
 internal sealed unsafe class NeighbourWatch : IDisposable
 {
     private const int PacketLevel = 263;
@@ -50,14 +45,13 @@ internal sealed unsafe class NeighbourWatch : IDisposable
     /// <summary>Readable when neighbour advertisements wait; -1 while closed.</summary>
     public int Discovery { get; private set; } = -1;
 
-    /// <summary>Begins to listen; does nothing when it does already.</summary>
-    /// <exception cref="NetlinkException">The kernel refuses a packet socket.</exception>
+    /// <summary>Does nothing if already open.</summary>
     public void Open()
     {
         if (Arp >= 0) return;
         Arp = Open(NeighbourFrames.ArpProtocol);
         Discovery = Open(NeighbourFrames.Ip6Protocol);
-        // Next header 58 (ICMPv6), type 136: as classic BPF, so that no other IPv6 packet wakes anybody.
+        // Classic BPF for next header 58 (ICMPv6), type 136, so that other IPv6 packets cause no wake-up.
         Require(SocketFilter.Attach(Discovery,
         [
             SocketFilter.Instruction(0x30, 0, 0, NetworkHeader + 6), SocketFilter.Instruction(0x15, 0, 3, 58),
@@ -67,7 +61,6 @@ internal sealed unsafe class NeighbourWatch : IDisposable
         ]));
     }
 
-    /// <summary>Stops listening.</summary>
     public void Close()
     {
         if (Arp >= 0) _ = Libc.Close(Arp);
@@ -75,9 +68,8 @@ internal sealed unsafe class NeighbourWatch : IDisposable
         Arp = Discovery = -1;
     }
 
-    /// <summary>Takes what waits, a bounded number at once.</summary>
+    /// <summary>Reads a bounded number of pending frames.</summary>
     /// <param name="wanted">Whether an address, 4 or 16 bytes, is of interest.</param>
-    /// <param name="claims">Receives claims of such addresses.</param>
     public void Read(Func<ReadOnlyMemory<byte>, bool> wanted, List<NeighbourClaim> claims)
     {
         for (var i = 0; i < ClaimsPerRead && Take(Arp, out var length, out var link); i++)
@@ -133,7 +125,7 @@ internal sealed unsafe class NeighbourWatch : IDisposable
         var order = BinaryPrimitives.ReverseEndianness(protocol);
         var descriptor = Libc.Socket(Libc.Packet, Libc.Raw | Libc.NonBlocking | Libc.SocketCloseOnExec, order);
         if (descriptor < 0) Require(Marshal.GetLastPInvokeError());
-        // Kernels before 4.20 do not know this; then one's own frames are told apart by their sender.
+        // Unsupported before Linux 4.20; there, outgoing frames are recognized by their sender.
         _ = Libc.SetOption(descriptor, PacketLevel, IgnoreOutgoing, 1);
         return descriptor;
     }

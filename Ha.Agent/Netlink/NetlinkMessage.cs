@@ -14,7 +14,7 @@ internal ref struct NetlinkMessage
     /// <param name="buffer">Large enough for the whole request.</param>
     /// <param name="type">RTM_… number.</param>
     /// <param name="flags">NLM_F_… flags.</param>
-    /// <param name="sequence">Comes back in the answers.</param>
+    /// <param name="sequence">Echoed in the responses.</param>
     /// <param name="fixedPart">The family's own header (ifaddrmsg, ifinfomsg, rtmsg).</param>
     public NetlinkMessage(
         Span<byte> buffer, ushort type, ushort flags, uint sequence, scoped ReadOnlySpan<byte> fixedPart)
@@ -28,7 +28,6 @@ internal ref struct NetlinkMessage
         length = HeaderLength + Padded(fixedPart.Length);
     }
 
-    /// <summary>Appends an attribute.</summary>
     public void Add(ushort type, scoped ReadOnlySpan<byte> value)
     {
         var attribute = buffer[length..];
@@ -38,19 +37,16 @@ internal ref struct NetlinkMessage
         length += AttributeHeaderLength + Padded(value.Length);
     }
 
-    /// <summary>The finished request.</summary>
     public readonly ReadOnlySpan<byte> Finish()
     {
         MemoryMarshal.Write(buffer, (uint)length);
         return buffer[..length];
     }
 
-    /// <summary>Rounded up to netlink's alignment.</summary>
     public static int Padded(int bytes) => (bytes + 3) & ~3;
 
     /// <summary>The value of an attribute; empty when it is not there.</summary>
     /// <param name="attributes">The attributes, after the fixed part of a message.</param>
-    /// <param name="wanted">Attribute number.</param>
     public static ReadOnlySpan<byte> Find(ReadOnlySpan<byte> attributes, ushort wanted)
     {
         while (attributes.Length >= AttributeHeaderLength)

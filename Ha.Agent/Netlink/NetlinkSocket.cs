@@ -3,7 +3,6 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Netlink;
 
-/// <summary>Receives the body of one response.</summary>
 internal delegate void NetlinkReader(ReadOnlySpan<byte> body);
 
 /// <summary>Sends netlink requests and streams their responses. Used by one thread at a time.</summary>

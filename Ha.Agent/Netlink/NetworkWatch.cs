@@ -4,43 +4,33 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Netlink;
 
-/// <summary>What the kernel said about the network.</summary>
 internal enum NetworkChangeKind
 {
-    /// <summary>An interface is there, or something about it has changed.</summary>
+    /// <summary>An interface was added or changed.</summary>
     Link = 0,
 
-    /// <summary>An interface is gone.</summary>
     LinkGone = 1,
 
-    /// <summary>An address is there, or something about it has changed.</summary>
+    /// <summary>An address was added or changed.</summary>
     Address = 2,
 
-    /// <summary>An address is gone.</summary>
     AddressGone = 3,
 
-    /// <summary>There is a default route.</summary>
     DefaultRoute = 4,
 
-    /// <summary>A default route is gone.</summary>
     DefaultRouteGone = 5,
 
-    /// <summary>More happened than the kernel could keep: everything is to be looked up again.</summary>
+    /// <summary>The kernel dropped notifications, so all state must be read again.</summary>
     Overrun = 6,
 }
 
-/// <summary>One change.</summary>
-/// <param name="Kind">What changed.</param>
-/// <param name="InterfaceIndex">The interface that it is about; 0 for an overrun.</param>
+/// <param name="InterfaceIndex">0 for an overrun.</param>
 /// <param name="Link">The interface, for <see cref="NetworkChangeKind.Link"/>.</param>
 /// <param name="Address">The address, or the gateway of a route; null when there is none.</param>
-/// <param name="PrefixLength">Prefix length of the address.</param>
 internal readonly record struct NetworkChange(
     NetworkChangeKind Kind, int InterfaceIndex, NetworkInterface? Link, IPAddress? Address, int PrefixLength);
 
-/// <summary>
-/// Hears the kernel say what changes about interfaces, addresses and default routes (rtnetlink groups).
-/// </summary>
+/// <summary>Receives rtnetlink notifications about interfaces, addresses and default routes.</summary>
 internal sealed unsafe class NetworkWatch : IDisposable
 {
     private const uint Groups = 0x1 | 0x10 | 0x40 | 0x100 | 0x400;
@@ -58,7 +48,6 @@ internal sealed unsafe class NetworkWatch : IDisposable
 
     private readonly byte[] buffer = new byte[BufferBytes];
 
-    /// <exception cref="NetlinkException">The kernel refuses.</exception>
     public NetworkWatch()
     {
         Descriptor = Libc.Socket(Libc.Netlink, Libc.Raw | Libc.NonBlocking | Libc.SocketCloseOnExec, 0);
@@ -68,7 +57,7 @@ internal sealed unsafe class NetworkWatch : IDisposable
             throw new NetlinkException($"cannot open a socket for network events: {Errno.Text(errno)}");
         }
 
-        // A storm of events that overruns this is noticed and made good.
+        // An overrun of this buffer is detected and recovered from.
         _ = Libc.SetOption(Descriptor, Libc.SocketLevel, Libc.ReceiveBufferForce, ReceiveBuffer);
         Span<byte> address = stackalloc byte[12];
         address.Clear();
@@ -83,7 +72,7 @@ internal sealed unsafe class NetworkWatch : IDisposable
     /// <summary>For poll(2).</summary>
     public int Descriptor { get; }
 
-    /// <summary>Takes everything that waits; never waits itself.</summary>
+    /// <summary>Reads all pending changes without blocking.</summary>
     public void Read(List<NetworkChange> changes)
     {
         while (true)
@@ -121,7 +110,7 @@ internal sealed unsafe class NetworkWatch : IDisposable
     {
         switch (type)
         {
-            // An interface that joins or leaves a bridge is told with that family: it is still there.
+            // The bridge family reports a port that joins or leaves a bridge; the interface still exists.
             case NewLink or DeleteLink when body.Length >= 16 && body[0] != BridgeFamily:
                 var link = RouteSocket.ReadLink(body);
                 var kind = type == NewLink ? NetworkChangeKind.Link : NetworkChangeKind.LinkGone;

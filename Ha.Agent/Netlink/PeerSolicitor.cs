@@ -4,23 +4,19 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 namespace Ha.Agent.Netlink;
 
 /// <summary>
-/// Asks the link for the peers that have fallen silent (ARP, neighbour solicitation). The kernel gives a neighbour that
-/// does not answer up, and asks for it only once a second from then on: after a network was cut and has healed,
-/// one side would hear the other while its own packets still wait for an address, and be taken for a one-way link. One
-/// question that arrives teaches both kernels.
+/// Sends ARP requests and neighbour solicitations for silent peers. The kernel retries a failed neighbour only once a
+/// second, so after a partition heals, a node could receive heartbeats while its own still await address resolution,
+/// which looks like a one-way link. One request updates both kernels.
 /// </summary>
 /// <remarks>
-/// Belongs to the heartbeat loop's thread. Allocates nothing but when a silence begins, and then once in
-/// <see cref="RefreshInterval"/>, to look up the way to the peer again.
+/// Heartbeat thread only. Allocates only to look up the route, when a peer falls silent and then once per <see
+/// cref="RefreshInterval"/>.
 /// </remarks>
 internal sealed class PeerSolicitor : IDisposable
 {
-    /// <summary>How often the way to a silent peer is looked up.</summary>
     public static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>
-    /// How long a silence counts as new: questions, like heartbeats, go out four times as often then.
-    /// </summary>
+    /// <summary>For this long into a silence, requests go out four times as often, as heartbeats do.</summary>
     public static readonly TimeSpan Fresh = TimeSpan.FromSeconds(60);
 
     private static readonly TimeSpan MinInterval = TimeSpan.FromMilliseconds(100);
@@ -32,10 +28,7 @@ internal sealed class PeerSolicitor : IDisposable
     private readonly TimeSpan interval;
     private readonly TimeSpan timeout;
 
-    /// <param name="media">The media in the order of ha.cf; only the unicast ones have a peer to ask for.</param>
-    /// <param name="keepalive">Time between two heartbeats.</param>
-    /// <param name="routes">The kernel's network tables.</param>
-    /// <exception cref="NetlinkException">The kernel refuses a packet socket.</exception>
+    /// <param name="media">In the order of ha.cf. Only unicast media have a peer to solicit.</param>
     public PeerSolicitor(ImmutableArray<MediumDefinition> media, TimeSpan keepalive, RouteSocket routes)
     {
         this.routes = routes;
@@ -50,17 +43,16 @@ internal sealed class PeerSolicitor : IDisposable
         ];
     }
 
-    /// <summary>A datagram came in over this medium.</summary>
     public void Heard(int medium, MonotonicTime now)
     {
         if (peers[medium] is not { } peer) return;
-        // It comes from a silence: its kernel knows us, and ours shall know it before the next heartbeat goes out.
+        // The peer is back and has resolved this node. Resolve the peer before the next heartbeat.
         if (peer.Silent && peer.Frame is not null) _ = socket.Send(peer.InterfaceIndex, peer.Frame);
         peer.Silent = false;
         peer.LastHeard = now;
     }
 
-    /// <summary>Asks for whoever is silent and due. To be called at each wake of the loop.</summary>
+    /// <summary>Call on each wake-up of the loop.</summary>
     public void AskForSilent(MonotonicTime now)
     {
         foreach (var peer in peers)
@@ -80,12 +72,11 @@ internal sealed class PeerSolicitor : IDisposable
                 LookUp(peer);
             }
 
-            // What cannot be sent now is asked again soon; the medium itself reports that it is out.
+            // A failed send is retried soon; the medium reports its own outage.
             if (peer.Frame is not null) _ = socket.Send(peer.InterfaceIndex, peer.Frame);
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => socket.Dispose();
 
     private void LookUp(PeerOnMedium peer)
@@ -101,7 +92,7 @@ internal sealed class PeerSolicitor : IDisposable
         }
         catch (NetlinkException)
         {
-            // The kernel does not answer in time: the heartbeat does not depend on this, and it is tried again.
+            // Heartbeats do not depend on the lookup, and it is retried.
         }
     }
 

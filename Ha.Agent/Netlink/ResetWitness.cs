@@ -5,12 +5,11 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Netlink;
 
 /// <summary>
-/// Looks at some tickled connections from outside this host's firewall: clients that answer while no reset leaves are
-/// kept from learning of the end.
+/// Captures some tickled connections outside this host's firewall. If clients reply but no reset leaves, they cannot
+/// learn that their connections have ended.
 /// </summary>
 internal sealed unsafe class ResetWitness : IDisposable
 {
-    /// <summary>So many connections are looked at.</summary>
     public const int MaxConnections = 8;
 
     private const ushort AllProtocols = 0x0300; // ETH_P_ALL in network order
@@ -27,11 +26,10 @@ internal sealed unsafe class ResetWitness : IDisposable
     private readonly int descriptor;
     private bool anyReset;
 
-    /// <param name="connections">The connections, at most <see cref="MaxConnections"/>.</param>
     public ResetWitness(IEnumerable<ClientConnection> connections)
     {
         this.connections = [.. connections.Take(MaxConnections)];
-        // Without network headers, whatever the link is; protocol 0: nothing is heard before the filter is there.
+        // Datagram mode strips link headers. With protocol 0 nothing arrives before the filter is attached.
         descriptor = Libc.Socket(Libc.Packet, Libc.Datagram | Libc.NonBlocking | Libc.SocketCloseOnExec, 0);
         if (descriptor < 0) return;
         Span<byte> everything = stackalloc byte[20];
@@ -55,13 +53,13 @@ internal sealed unsafe class ResetWitness : IDisposable
         if (descriptor >= 0) _ = Libc.Close(descriptor);
     }
 
-    /// <summary>Packets whose first or second port is that of one of the clients.</summary>
+    /// <summary>Matches packets whose source or destination port is a client's.</summary>
     private ulong[] Filter()
     {
         var ports = connections.Select(static one => one.ClientPort).Distinct().ToArray();
         var program = new List<ulong>
         {
-            // X: where the ports are. The first half byte is the version.
+            // Load the offset of the ports into X. The first nibble is the IP version.
             SocketFilter.Instruction(0x30, 0, 0, 0), SocketFilter.Instruction(0x54, 0, 0, 0xF0),
             SocketFilter.Instruction(0x15, 2, 0, 0x60), SocketFilter.Instruction(0xB1, 0, 0, 0),
             SocketFilter.Instruction(0x05, 0, 0, 1), SocketFilter.Instruction(0x01, 0, 0, SixHeaderBytes),
@@ -71,7 +69,7 @@ internal sealed unsafe class ResetWitness : IDisposable
             program.Add(SocketFilter.Instruction(0x48, 0, 0, which * 2));
             for (var i = 0; i < ports.Length; i++)
             {
-                // Over the other comparisons, and of the first port over the whole second half, and the refusal.
+                // Skip the remaining comparisons (for the source port, the whole second half too) and the reject.
                 var left = ports.Length - 1 - i + (which == 0 ? ports.Length + 1 : 0) + 1;
                 program.Add(SocketFilter.Instruction(0x15, (byte)left, 0, ports[i]));
             }

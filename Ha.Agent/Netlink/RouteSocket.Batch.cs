@@ -3,21 +3,21 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Netlink;
 
-/// <summary>Several orders about addresses in one call of the kernel, each answered by itself.</summary>
+/// <summary>Batches address changes into one system call; each is acknowledged separately.</summary>
 internal sealed unsafe partial class RouteSocket
 {
-    /// <summary>Orders in one call: their answers fit into what a socket holds by default.</summary>
+    /// <summary>The acknowledgements of one batch must fit in the default socket buffer.</summary>
     public const int MaxTogether = 64;
 
     private readonly byte[] orders = new byte[MaxTogether * RequestBytes];
 
-    /// <summary>Puts addresses on interfaces, in their order.</summary>
-    /// <returns>Of each: 0, also when it is there already; else the error number.</returns>
+    /// <summary>Adds the addresses in order.</summary>
+    /// <returns>0 or errno for each. An existing address counts as success.</returns>
     public int[] AddAddresses(IReadOnlyList<VipClaim> claims) =>
         Change(NewAddress, Request | Acknowledge | Create | Exclusive, claims, forgiven: Errno.Exists);
 
-    /// <summary>Takes addresses from interfaces, in their order.</summary>
-    /// <returns>Of each: 0, also when it is not there; else the error number.</returns>
+    /// <summary>Removes the addresses in order.</summary>
+    /// <returns>0 or errno for each. A missing address counts as success.</returns>
     public int[] RemoveAddresses(IReadOnlyList<InterfaceAddress> addresses) =>
         Change(DeleteAddress, Request | Acknowledge,
             [
@@ -51,10 +51,8 @@ internal sealed unsafe partial class RouteSocket
         return errors;
     }
 
-    /// <summary>Sends orders and waits for the answer to each of them.</summary>
-    /// <param name="requests">The orders, one behind the other.</param>
+    /// <summary>Sends concatenated requests and waits for every acknowledgement.</summary>
     /// <param name="first">Sequence number of the first; the others follow.</param>
-    /// <param name="errors">Receives what became of each.</param>
     private void Exchange(ReadOnlySpan<byte> requests, uint first, Span<int> errors)
     {
         errors.Fill(Errno.TimedOut);
@@ -81,7 +79,7 @@ internal sealed unsafe partial class RouteSocket
         }
     }
 
-    /// <summary>Reads the answers in one datagram; how many there were.</summary>
+    /// <summary>Returns the number of acknowledgements in the datagram.</summary>
     private static int Read(ReadOnlySpan<byte> datagram, uint first, Span<int> errors)
     {
         var count = 0;
@@ -89,7 +87,7 @@ internal sealed unsafe partial class RouteSocket
         {
             var size = MemoryMarshal.Read<int>(datagram);
             if (size < NetlinkMessage.HeaderLength + sizeof(int) || size > datagram.Length) break;
-            // An answer to a request that timed out earlier has a number of that time.
+            // A late response to a request that timed out has an older sequence number.
             var order = MemoryMarshal.Read<uint>(datagram[8..]) - first;
             if (MemoryMarshal.Read<ushort>(datagram[4..]) == Error && order < errors.Length)
             {

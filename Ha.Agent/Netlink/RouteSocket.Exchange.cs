@@ -3,10 +3,9 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Netlink;
 
-/// <summary>One request to the kernel and the reading of its answers.</summary>
 internal sealed unsafe partial class RouteSocket
 {
-    /// <summary>Puts a question; the bodies of the answers. None when the kernel knows of no such thing.</summary>
+    /// <summary>Returns the response bodies; empty if the object does not exist.</summary>
     private List<byte[]> Ask(
         ushort type, ushort flags, ReadOnlySpan<byte> fixedPart, ushort attribute, ReadOnlySpan<byte> value,
         ushort answerType, string purpose, ushort attribute2 = 0, ReadOnlySpan<byte> value2 = default)
@@ -26,7 +25,7 @@ internal sealed unsafe partial class RouteSocket
         }
     }
 
-    /// <summary>Sends a request and reads its answers up to the acknowledgement or the end of the dump.</summary>
+    /// <summary>Sends a request and reads until its acknowledgement or the end of its dump.</summary>
     private int Exchange(ReadOnlySpan<byte> request, ushort answerType, List<byte[]> bodies, out bool interrupted)
     {
         interrupted = false;
@@ -51,7 +50,7 @@ internal sealed unsafe partial class RouteSocket
         }
     }
 
-    /// <summary>Reads the messages of one datagram; the final result when it holds the end.</summary>
+    /// <summary>Returns the final result, or null if more datagrams follow.</summary>
     private int? Read(ReadOnlySpan<byte> datagram, ushort answerType, List<byte[]> bodies, ref bool interrupted)
     {
         while (datagram.Length >= NetlinkMessage.HeaderLength)
@@ -61,7 +60,7 @@ internal sealed unsafe partial class RouteSocket
             var message = datagram[..size];
             datagram = datagram[Math.Min(NetlinkMessage.Padded(size), datagram.Length)..];
 
-            // An answer to a request that timed out earlier.
+            // A response to an earlier request that timed out.
             if (MemoryMarshal.Read<uint>(message[8..]) != sequence) continue;
             var type = MemoryMarshal.Read<ushort>(message[4..]);
             interrupted |= (MemoryMarshal.Read<ushort>(message[6..]) & DumpInterrupted) != 0;

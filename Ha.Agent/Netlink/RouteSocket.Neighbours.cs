@@ -4,7 +4,6 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Netlink;
 
-/// <summary>The hosts on a link that the kernel looks for.</summary>
 internal sealed unsafe partial class RouteSocket
 {
     private const ushort NewNeighbour = 28;
@@ -14,11 +13,7 @@ internal sealed unsafe partial class RouteSocket
     private const ushort Incomplete = 0x01;
     private const byte InUse = 0x01;
 
-    /// <summary>
-    /// Has the kernel find out the hardware address of a host, as if a packet waited for it; one that it knows stays as
-    /// it is. Does not wait for the host.
-    /// </summary>
-    /// <exception cref="NetlinkException">The kernel refuses it.</exception>
+    /// <summary>Triggers neighbour resolution without waiting for it. A resolved entry is unchanged.</summary>
     public void LookFor(IPAddress neighbour, int interfaceIndex)
     {
         Span<byte> fixedPart = stackalloc byte[12];
@@ -33,13 +28,11 @@ internal sealed unsafe partial class RouteSocket
             throw new NetlinkException($"cannot resolve neighbor {neighbour}: {Errno.Text(errno)}");
     }
 
-    /// <summary>Addresses behind an interface for which packets wait until somebody says who has them.</summary>
-    /// <exception cref="NetlinkException">The kernel did not answer.</exception>
+    /// <summary>Neighbours with packets queued for address resolution.</summary>
     public List<IPAddress> ListAwaitedNeighbours(int interfaceIndex) =>
         ListNeighbours(interfaceIndex, static body => (MemoryMarshal.Read<ushort>(body.AsSpan(8)) & Incomplete) != 0);
 
     /// <summary>The addresses that the kernel has learnt for some hardware addresses behind an interface.</summary>
-    /// <exception cref="NetlinkException">The kernel did not answer.</exception>
     public List<IPAddress> ListAddressesOf(IReadOnlyCollection<string> hardware, int interfaceIndex) =>
         ListNeighbours(interfaceIndex, body => NetlinkMessage.Find(body.AsSpan(12), NeighbourHardware)
             is { Length: 6 } found && hardware.Contains(NeighbourFrames.Text(found)));

@@ -6,8 +6,8 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Netlink;
 
 /// <summary>
-/// Questions and orders to the kernel's network tables (rtnetlink), each answered at once: some 20 us for an address.
-/// Used by one thread at a time. Orders answer 0 or the error number; questions that cannot be put throw.
+/// A synchronous rtnetlink client (about 20 us per address). Not thread-safe. Changes return 0 or errno; queries throw
+/// on failure.
 /// </summary>
 internal sealed unsafe partial class RouteSocket : IDisposable
 {
@@ -63,14 +63,13 @@ internal sealed unsafe partial class RouteSocket : IDisposable
     private const uint RouteFibMatch = 0x2000;
     private const byte RouteUnicast = 1;
 
-    // Answers to orders have no body: nothing is ever added.
+    // Stays empty: acknowledgements have no body.
     private static readonly List<byte[]> NoBodies = [];
 
     private readonly byte[] answers = new byte[AnswerBytes];
     private readonly int descriptor;
     private uint sequence;
 
-    /// <exception cref="NetlinkException">The kernel refuses a netlink socket.</exception>
     public RouteSocket()
     {
         descriptor = Libc.Socket(Libc.Netlink, Libc.Raw | Libc.SocketCloseOnExec, RouteProtocol);
@@ -80,7 +79,7 @@ internal sealed unsafe partial class RouteSocket : IDisposable
             throw new NetlinkException($"cannot open an rtnetlink socket: {Errno.Text(errno)}");
         }
 
-        // The kernel answers within the sending call; the limit is for the day that it does not (struct timeval).
+        // The kernel responds within the call; the timeout only bounds a fault (struct timeval).
         Span<byte> limit = stackalloc byte[16];
         limit.Clear();
         MemoryMarshal.Write(limit[8..], 200_000L);
@@ -89,25 +88,21 @@ internal sealed unsafe partial class RouteSocket : IDisposable
             throw new NetlinkException($"cannot set the timeout of an rtnetlink socket: {Errno.Text(refused)}");
     }
 
-    /// <summary>The request that lets the lease of an address begin anew, for <see cref="Renew"/>.</summary>
+    /// <summary>Prebuilds the request for <see cref="Renew"/>.</summary>
     public byte[] BuildRenewal(VipClaim claim)
     {
         const ushort flags = Request | Acknowledge | Create | Replace;
         return BuildChange(stackalloc byte[RequestBytes], NewAddress, flags, claim).ToArray();
     }
 
-    /// <summary>
-    /// Begins a lease anew, and puts the address there when it is gone. Allocates nothing. 0, or the error number.
-    /// </summary>
-    /// <param name="renewal">Of <see cref="BuildRenewal"/>.</param>
+    /// <summary>Renews a lease, restoring a missing address. Returns 0 or errno; does not allocate.</summary>
+    /// <param name="renewal">From <see cref="BuildRenewal"/>.</param>
     public int Renew(byte[] renewal)
     {
         MemoryMarshal.Write(renewal.AsSpan(8), ++sequence);
         return Exchange(renewal, 0, NoBodies, out _);
     }
 
-    /// <summary>All addresses of this host.</summary>
-    /// <exception cref="NetlinkException">The kernel did not answer.</exception>
     public List<InterfaceAddress> ListAddresses()
     {
         Span<byte> fixedPart = stackalloc byte[8];
@@ -122,8 +117,6 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         return found;
     }
 
-    /// <summary>All interfaces of this host.</summary>
-    /// <exception cref="NetlinkException">The kernel did not answer.</exception>
     public List<NetworkInterface> ListInterfaces()
     {
         Span<byte> fixedPart = stackalloc byte[16];
@@ -135,7 +128,6 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         return found;
     }
 
-    /// <summary>An interface by name; null when there is none of that name.</summary>
     public NetworkInterface? FindInterface(string name)
     {
         Span<byte> fixedPart = stackalloc byte[16];
@@ -146,7 +138,6 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         return Interface(fixedPart, LinkName, value[..(length + 1)]);
     }
 
-    /// <summary>An interface by index; null when there is none.</summary>
     public NetworkInterface? FindInterface(int index)
     {
         Span<byte> fixedPart = stackalloc byte[16];
@@ -155,7 +146,6 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         return Interface(fixedPart, 0, default);
     }
 
-    /// <summary>The route that covers an address; null when there is none.</summary>
     public RouteFound? FindRoute(IPAddress address)
     {
         Span<byte> fixedPart = stackalloc byte[12];
@@ -174,11 +164,7 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         return new RouteFound(MemoryMarshal.Read<int>(outgoing), body[1], direct);
     }
 
-    /// <summary>
-    /// The way to an address by a certain interface: who must be asked for on the link, and as whom. Null when there is
-    /// none, or when the address is this host's own.
-    /// </summary>
-    /// <exception cref="NetlinkException">The kernel did not answer.</exception>
+    /// <summary>Null if the interface has no route to the address, or the address is local.</summary>
     public NextHop? FindNextHop(IPAddress address, int interfaceIndex)
     {
         Span<byte> fixedPart = stackalloc byte[12];
@@ -224,8 +210,8 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         if (claim.Broadcast is { } broadcast && !six) request.Add(AttributeBroadcast, broadcast.GetAddressBytes());
         if (type == NewAddress && (claim.LeaseSeconds > 0 || claim.IsLeftBehind || six))
         {
-            // struct ifa_cacheinfo: preferred and valid seconds, two stamps. Among equal addresses of version 6 the
-            // host would speak as the newest; one that is preferred for no time answers all the same.
+            // struct ifa_cacheinfo: preferred and valid seconds, two timestamps. IPv6 picks the newest of equal
+            // addresses as the source. A preferred lifetime of 0 prevents that, and the address still responds.
             Span<byte> lifetimes = stackalloc byte[16];
             lifetimes.Clear();
             var valid = claim.LeaseSeconds > 0 ? claim.LeaseSeconds : uint.MaxValue;
@@ -251,7 +237,6 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         return body is null ? null : ReadLink(body);
     }
 
-    /// <summary>Reads the body of a message about an address; null when it holds none.</summary>
     internal static InterfaceAddress? ReadAddress(ReadOnlySpan<byte> body)
     {
         var attributes = body[8..];
@@ -268,7 +253,6 @@ internal sealed unsafe partial class RouteSocket : IDisposable
             : null;
     }
 
-    /// <summary>Reads interface and gateway from the body of a message about a route.</summary>
     internal static (int InterfaceIndex, IPAddress? Gateway)? ReadRoute(ReadOnlySpan<byte> body)
     {
         var attributes = body[12..];
@@ -278,7 +262,6 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         return (MemoryMarshal.Read<int>(outgoing), gateway.Length is 4 or 16 ? new IPAddress(gateway) : null);
     }
 
-    /// <summary>Reads the body of a message about an interface.</summary>
     internal static NetworkInterface ReadLink(ReadOnlySpan<byte> body)
     {
         var attributes = body[16..];

@@ -5,9 +5,8 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Netlink;
 
 /// <summary>
-/// Sends tickle ACKs: segments out of every window, from an address that has come here to clients that still speak with
-/// its former owner. The client's kernel answers with the numbers of its connection; this host's knows none of the kind
-/// and resets it.
+/// Sends tickle ACKs: out-of-window segments from a virtual IP to the clients of its former owner. The client replies
+/// with its sequence numbers, and this host resets the unknown connection.
 /// </summary>
 internal sealed unsafe class TickleSocket : IDisposable
 {
@@ -20,11 +19,8 @@ internal sealed unsafe class TickleSocket : IDisposable
     private readonly int four = Open(Libc.InterNetwork);
     private readonly int six = Open(Libc.InterNetwork6);
 
-    /// <summary>
-    /// Sends one; never waits. 0 or the error number: the kernel refuses it when the address is not on this host.
-    /// </summary>
-    /// <param name="to">The connection.</param>
-    /// <param name="interfaceIndex">The interface of the own address: for clients that have a link-local one.</param>
+    /// <summary>Returns 0 or errno without blocking. Fails if the address is not on this host.</summary>
+    /// <param name="interfaceIndex">The interface of the virtual IP, needed for link-local clients.</param>
     public int Send(ClientConnection to, int interfaceIndex)
     {
         var isFour = ClientConnection.IsFour(to.Own);
@@ -33,7 +29,7 @@ internal sealed unsafe class TickleSocket : IDisposable
         Span<byte> client = stackalloc byte[RawSocketAddress.MaxLength];
         from = from[..RawSocketAddress.Write(from, to.Own, interfaceIndex)];
         client = client[..RawSocketAddress.Write(client, to.Client, interfaceIndex)];
-        // Each time, so that nothing leaves from an address that has gone.
+        // Bind each time, so that nothing is sent from a released address.
         var errno = Libc.Bind(descriptor, from);
         if (errno != Errno.None) return errno;
         // Connection tracking (NAT, firewalls) drops three of four plain ACKs as out of the window, but passes a
@@ -72,7 +68,7 @@ internal sealed unsafe class TickleSocket : IDisposable
         Span<byte> summed = stackalloc byte[PseudoHeaderBytes + SegmentBytes];
         summed.Clear();
         var isFour = ClientConnection.IsFour(to.Own);
-        // Of IPv4 the sum has the four bytes only, not what maps them into IPv6.
+        // The IPv4 checksum excludes the prefix that maps the address into IPv6.
         BinaryPrimitives.WriteUInt128BigEndian(summed, isFour ? (uint)to.Own : to.Own);
         BinaryPrimitives.WriteUInt128BigEndian(summed[16..], isFour ? (uint)to.Client : to.Client);
         summed[35] = SegmentBytes;
@@ -84,11 +80,11 @@ internal sealed unsafe class TickleSocket : IDisposable
         BinaryPrimitives.WriteUInt16BigEndian(segment[16..], (ushort)~sum);
     }
 
-    // A host without IPv6 has no such clients either: sending to them is refused then.
+    // Failure is tolerated: a host without IPv6 has no IPv6 clients.
     private static int Open(int family)
     {
         var descriptor = Libc.Socket(family, Libc.Raw | Libc.NonBlocking | Libc.SocketCloseOnExec, Tcp);
-        // It would hear every segment that comes in.
+        // A raw socket would otherwise receive every incoming segment.
         if (descriptor >= 0) _ = SocketFilter.Attach(descriptor, [SocketFilter.Refuse]);
         return descriptor;
     }

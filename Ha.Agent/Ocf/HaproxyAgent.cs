@@ -4,12 +4,12 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Ocf;
 
 /// <summary>
-/// <c>ocf:haappliance:haproxy</c>: HAProxy as this product controls it. Each call is a process of its own, so nobody
-/// hears its end at once: the cluster manager's monitor finds it.
+/// <c>ocf:haappliance:haproxy</c>: HaAppliance's HAProxy control as an OCF agent. Each call is a separate process, so
+/// only the cluster manager's monitor detects that HAProxy has exited.
 /// </summary>
 internal static class HaproxyAgent
 {
-    /// <summary>What the agent says about itself; valid by Debian's ra-api-1.dtd.</summary>
+    /// <summary>Valid against Debian's ra-api-1.dtd.</summary>
     public const string MetaData = """
         <?xml version="1.0"?>
         <!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd">
@@ -75,7 +75,6 @@ internal static class HaproxyAgent
     private static readonly ImmutableArray<string> Environment =
         ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LANG=C"];
 
-    /// <summary>Carries out an action.</summary>
     /// <param name="variable">Value of an environment variable by name; empty when it is not set.</param>
     /// <param name="action">start, stop, monitor, reload or validate-all.</param>
     public static OperationResult Run(Func<string, string> variable, string action)
@@ -105,7 +104,7 @@ internal static class HaproxyAgent
         };
     }
 
-    // Nobody remembers since when a busy one answers late: it gets its time here.
+    // No state survives between calls, so the grace period for a busy HAProxy is spent here.
     private static OperationResult Monitor(HaproxyControl control, HaproxySettings settings, ProgramCall call)
     {
         while (true)

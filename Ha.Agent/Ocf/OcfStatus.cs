@@ -1,6 +1,6 @@
 namespace Ha.Agent.Ocf;
 
-/// <summary>Exit codes of the OCF resource agent API 1.1, as this program answers when it is an agent itself.</summary>
+/// <summary>Exit codes of the OCF resource agent API 1.1, for when this executable is the agent.</summary>
 internal static class OcfStatus
 {
     public const int Success = 0;
@@ -12,7 +12,6 @@ internal static class OcfStatus
     public const int NotConfigured = 6;
     public const int NotRunning = 7;
 
-    /// <summary>The code of an outcome.</summary>
     public static int Of(OperationOutcome outcome) => outcome switch
     {
         OperationOutcome.Succeeded => Success,

@@ -7,12 +7,12 @@ using Ha.Agent.Vips;
 namespace Ha.Agent.Ocf;
 
 /// <summary>
-/// <c>ocf:haappliance:vip</c>: the virtual IP of this product, with the parameters of <c>ocf:heartbeat:IPaddr2</c>.
-/// Each call is a process of its own, so nobody renews a lease: the address stays until it is stopped.
+/// <c>ocf:haappliance:vip</c>: HaAppliance's virtual IP with the parameters of <c>ocf:heartbeat:IPaddr2</c>. Each call
+/// is a separate process that cannot renew a lease, so the address stays until it is stopped.
 /// </summary>
 internal static class VipAgent
 {
-    /// <summary>What the agent says about itself; valid by Debian's ra-api-1.dtd.</summary>
+    /// <summary>Valid against Debian's ra-api-1.dtd.</summary>
     public const string MetaData = """
         <?xml version="1.0"?>
         <!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd">
@@ -62,14 +62,11 @@ internal static class VipAgent
 
     private const int MaxLabelLength = 15;
 
-    /// <summary>
-    /// The process that would repeat the announcement ends with the start: so it is repeated while it lasts.
-    /// </summary>
+    /// <summary>The process exits after the start, so all repeats must be sent during it.</summary>
     private const int Announcements = 2;
 
     private static readonly TimeSpan BetweenAnnouncements = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Carries out an action.</summary>
     /// <param name="parameter">Value of a parameter by name; empty when it is not set.</param>
     /// <param name="kind">The action; null: only check the parameters.</param>
     public static OperationResult Run(Func<string, string> parameter, OperationKind? kind)
@@ -83,7 +80,7 @@ internal static class VipAgent
         {
             Address = IPAddress.Parse(vip.Address), PrefixLength = vip.PrefixLength, Interface = vip.Interface,
             Label = vip.Label, Broadcast = vip.Broadcast is { } text ? IPAddress.Parse(text) : null, LeaseSeconds = 0,
-            // Whoever calls would take a carrier that comes later for a failed start.
+            // The caller would treat a late carrier as a failed start.
             NeedsCarrier = false,
         };
         var managed = new ManagedAddress(vip.Address, settings);
@@ -98,7 +95,7 @@ internal static class VipAgent
         return result;
     }
 
-    /// <summary>Reads the parameters; the answer is what is wrong with them, null when nothing is.</summary>
+    /// <summary>Parses the parameters. Returns the error, or null if they are valid.</summary>
     private static string? Address(Func<string, string> parameter, out VirtualIp vip)
     {
         vip = new VirtualIp("", null, null, null, null);

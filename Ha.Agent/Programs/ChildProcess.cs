@@ -5,30 +5,24 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Programs;
 
-/// <summary>How a program ended.</summary>
-/// <param name="End">Which way.</param>
 /// <param name="Code">Exit code, or signal number.</param>
-/// <param name="Output">Excerpt of what it printed.</param>
-/// <param name="HeldOpen">Whether something that it has left running still has its output open.</param>
+/// <param name="HeldOpen">Whether a surviving descendant still has the output pipe open.</param>
 internal readonly record struct ChildExit(ChildEnd End, int Code, string Output, bool HeldOpen = false)
 {
-    /// <summary>What it printed on standard output alone, where that was kept apart; else all of it.</summary>
+    /// <summary>Standard output if it was captured separately; otherwise all output.</summary>
     public string Answer { get => field ?? Output; init; }
 }
 
-/// <summary>Which way a program ended.</summary>
 internal enum ChildEnd
 {
-    /// <summary>It exited by itself.</summary>
     Exited = 0,
 
-    /// <summary>A signal ended it.</summary>
     Killed = 1,
 
-    /// <summary>It did not end in time; all that it had started was killed.</summary>
+    /// <summary>The process and its descendants were killed.</summary>
     TimedOut = 2,
 
-    /// <summary>Its exit code is lost: somebody else collected it.</summary>
+    /// <summary>The process was reaped elsewhere, so its exit code is unknown.</summary>
     Lost = 3,
 }
 
@@ -42,12 +36,10 @@ internal sealed unsafe class ChildProcess : IDisposable
 
     private static readonly TimeSpan BusyWait = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>
-    /// How long output is still read after the program itself has ended: a daemon may hold the pipe for ever.
-    /// </summary>
+    /// <summary>Bounds reading after the exit, because a daemon may keep the pipe open forever.</summary>
     private static readonly TimeSpan AfterExit = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>How long a killed program may take to vanish; one that hangs in the kernel does not at all.</summary>
+    /// <summary>Bounds the wait after a kill, because a process stuck in the kernel never exits.</summary>
     private static readonly TimeSpan AfterKill = TimeSpan.FromSeconds(2);
 
     private readonly Lock gate = new();
@@ -72,18 +64,13 @@ internal sealed unsafe class ChildProcess : IDisposable
         this.scope = scope;
     }
 
-    /// <summary>Its process number, and that of its group.</summary>
+    /// <summary>Both the process id and the process group id.</summary>
     public int Id => process;
 
-    /// <summary>Starts a program.</summary>
-    /// <param name="path">Path of the program.</param>
-    /// <param name="arguments">Arguments after the program's name.</param>
     /// <param name="environment">NAME=value entries; the whole environment.</param>
-    /// <param name="child">The running program; null when it could not be started.</param>
-    /// <param name="scope">What is killed with it after the limit; null: its process group only.</param>
-    /// <param name="excerpt">Takes its output; null: as much of it as an event holds.</param>
-    /// <param name="input">What it reads on standard input; null: nothing.</param>
-    /// <param name="apart">Whether standard error is kept apart, because standard output is an answer.</param>
+    /// <param name="scope">Also killed on timeout; null: only the process group.</param>
+    /// <param name="excerpt">Collects the output; null: an excerpt sized for events.</param>
+    /// <param name="apart">Whether to capture standard output separately, for parsing.</param>
     /// <returns>0, or the error number.</returns>
     public static int Start(
         string path, IEnumerable<string> arguments, IEnumerable<string> environment, out ChildProcess? child,
@@ -93,10 +80,10 @@ internal sealed unsafe class ChildProcess : IDisposable
         var ends = stackalloc int[2];
         var errno = OpenPipe(ends);
         if (errno != Errno.None) return errno;
-        // Without a second pipe both go into the one: an answer with remarks is better than none.
+        // Without a second pipe both streams share one: mixed output is better than none.
         var errors = stackalloc int[] { -1, ends[1] };
         if (apart && OpenPipe(errors) != Errno.None) (errors[0], errors[1]) = (-1, ends[1]);
-        // The descriptor that the process will be known by: a program is not begun only to be killed for want of one.
+        // Reserve a descriptor for the pidfd, so that the process is not started and then killed for lack of one.
         var place = Libc.Duplicate(ends[0]);
         errno = place < 0 ? Marshal.GetLastPInvokeError() : Errno.None;
         var started = 0;
@@ -139,8 +126,8 @@ internal sealed unsafe class ChildProcess : IDisposable
     }
 
     /// <summary>
-    /// A program that somebody writes at this very moment (an upgrade, or a process that was forked meanwhile and has
-    /// the writer's file open until its exec) cannot be executed just now, but in a moment.
+    /// Retries while the executable is open for writing: by an upgrade, or by a forked process that holds the writer's
+    /// descriptor until its exec.
     /// </summary>
     private static int SpawnWhenWritten(
         string path, IEnumerable<string> arguments, IEnumerable<string> environment, int output, int errors,
@@ -154,12 +141,10 @@ internal sealed unsafe class ChildProcess : IDisposable
         }
     }
 
-    /// <summary>
-    /// Waits for the end, reading all output meanwhile; after the limit kills the process group and the whole scope.
-    /// </summary>
+    /// <summary>Reads output until the exit. On timeout, kills the process group and the scope.</summary>
     public ChildExit Wait(TimeSpan limit)
     {
-        // Many monitors run each second: what each leaves to the garbage collector delays heartbeats.
+        // Pooled: many monitors run each second, and garbage collection delays heartbeats.
         var buffer = ArrayPool<byte>.Shared.Rent(BufferBytes);
         try
         {
@@ -174,7 +159,7 @@ internal sealed unsafe class ChildProcess : IDisposable
     /// <summary>Kills the process group, from any thread. Nothing happens once the program has ended.</summary>
     public void Kill() => Signal(Libc.SignalKill);
 
-    /// <summary>Asks the process group to end, in the same way.</summary>
+    /// <summary>Like <c>Kill</c>, with SIGTERM.</summary>
     public void Terminate() => Signal(Libc.SignalTerminate);
 
     private void Signal(int signal)
@@ -235,7 +220,7 @@ internal sealed unsafe class ChildProcess : IDisposable
         }
     }
 
-    /// <summary>Reads what is left in the pipes, until their end or until the time for it is over.</summary>
+    /// <summary>Reads the pipes until end of file or a timeout.</summary>
     private void Drain(byte[] buffer)
     {
         var start = Stopwatch.GetTimestamp();
@@ -268,7 +253,7 @@ internal sealed unsafe class ChildProcess : IDisposable
         else if (errno != Errno.Interrupted) Close(ref from);
     }
 
-    /// <summary>Takes the exit code; from then on the process id may belong to somebody else.</summary>
+    /// <summary>Reaps the process, after which its id may be reused.</summary>
     private (ChildEnd End, int Code) Collect()
     {
         lock (gate)

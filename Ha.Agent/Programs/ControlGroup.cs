@@ -1,16 +1,16 @@
 namespace Ha.Agent.Programs;
 
 /// <summary>
-/// Where operations get a control group (cgroup v2) of their own, below the one that this agent runs in. A process can
-/// leave its process group and its session, but not its control group. Without cgroup v2, or without the right to make
-/// groups in it, there is none, and a descendant is known by its <see cref="OperationMark"/> only.
+/// Gives each operation a cgroup (v2) below the agent's. A process can leave its process group and session, but not its
+/// cgroup. Without cgroup v2 or permission to create groups, only the <see cref="OperationMark"/> identifies
+/// descendants.
 /// </summary>
 internal sealed class ControlGroup
 {
     private const string Prefix = "ha-operation-";
     private const int SweptAtOnce = 16;
 
-    // Of the whole process: two operations never share a group.
+    // Static, so that two operations never share a group.
     private static long last;
 
     private readonly Lock gate = new();
@@ -31,8 +31,7 @@ internal sealed class ControlGroup
         return kills ? group : null;
     }
 
-    /// <summary>Makes a group for one operation; null when the kernel refuses it.</summary>
-    /// <returns>Its directory.</returns>
+    /// <summary>Returns the directory of a new group, or null on failure.</summary>
     public string? Create()
     {
         var number = Interlocked.Increment(ref last);
@@ -49,18 +48,15 @@ internal sealed class ControlGroup
         }
     }
 
-    /// <summary>Puts a process and all that it will start into a group.</summary>
-    /// <returns>False when it was not possible: it has ended, or the kernel refuses.</returns>
+    /// <summary>Moves a process, and so its future descendants, into a group.</summary>
+    /// <returns>False if the process has exited or the kernel rejects the move.</returns>
     public static bool Enter(string directory, int process) =>
         Write(Path.Combine(directory, "cgroup.procs"), process.ToString(CultureInfo.InvariantCulture));
 
-    /// <summary>Kills everything in a group, also what it starts at this moment.</summary>
+    /// <summary>Kills all processes in a group, including those being forked.</summary>
     public static bool Kill(string directory) => Write(Path.Combine(directory, "cgroup.kill"), "1");
 
-    /// <summary>
-    /// The operation is over. A group in which a daemon goes on stays until that has ended; each call looks after a
-    /// few of those as well.
-    /// </summary>
+    /// <summary>A group stays while a daemon runs in it. Each call also sweeps a few such groups.</summary>
     public void Remove(string directory)
     {
         if (!TryRemove(directory))
@@ -101,7 +97,7 @@ internal sealed class ControlGroup
         }
     }
 
-    /// <summary>Groups of agents that are gone, in which nothing runs any more.</summary>
+    /// <summary>Removes the empty groups of earlier agent processes.</summary>
     private static void SweepOfEarlierLives(string directory)
     {
         foreach (var group in Directory.EnumerateDirectories(directory, Prefix + "*").ToList())

@@ -7,7 +7,6 @@ namespace Ha.Agent.Programs;
 /// the environment, and as the limit of file locks, which Linux has not enforced since 2.4: daemons such as nginx
 /// overwrite their environment with their process title.
 /// </summary>
-/// <param name="Value">The number.</param>
 internal readonly record struct OperationMark(long Value)
 {
     private const int FileLocks = 10;

@@ -1,7 +1,5 @@
 namespace Ha.Agent.Programs;
 
-/// <summary>The result of an operation on a resource.</summary>
-/// <param name="Outcome">The outcome that the engine evaluates.</param>
 /// <param name="Output">The error or the script's output, at most 2 KiB; may be empty.</param>
 /// <param name="WaitsFor">The condition that kept the operation from running, if any.</param>
 internal readonly record struct OperationResult(OperationOutcome Outcome, string Output, WaitCondition? WaitsFor = null)
@@ -14,7 +12,6 @@ internal readonly record struct OperationResult(OperationOutcome Outcome, string
     public static OperationResult Failed(string error) => new(OperationOutcome.Failed, error);
 
     /// <summary>The operation cannot run until a condition is met.</summary>
-    /// <param name="condition">The missing condition.</param>
     /// <param name="error">The error, and the remedy in case the condition does not clear.</param>
     public static OperationResult Waiting(WaitCondition condition, string error) =>
         new(OperationOutcome.Failed, error, condition);

@@ -4,7 +4,7 @@ namespace Ha.Agent.Programs;
 /// <param name="kept">How many bytes at either end.</param>
 internal sealed class OutputExcerpt(int kept = OutputExcerpt.ForEvents)
 {
-    /// <summary>Both ends together stay below 2 KiB: so much goes into an event.</summary>
+    /// <summary>Keeps both ends together below the 2 KiB that an event holds.</summary>
     public const int ForEvents = 1000;
 
     private byte[] head = [];
@@ -12,7 +12,6 @@ internal sealed class OutputExcerpt(int kept = OutputExcerpt.ForEvents)
     private int headLength;
     private long total;
 
-    /// <summary>Takes the next piece.</summary>
     public void Add(ReadOnlySpan<byte> piece)
     {
         total += piece.Length;

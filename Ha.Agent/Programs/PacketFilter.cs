@@ -2,22 +2,18 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Programs;
 
-/// <summary>
-/// Runs <c>nft</c> (nftables), which takes some milliseconds: for threads that may wait.
-/// </summary>
+/// <summary>Runs <c>nft</c> (nftables), which blocks for some milliseconds.</summary>
 internal static class PacketFilter
 {
     private const string Program = "/usr/sbin/nft";
     private const int MaxListed = 64 * 1024;
     private static readonly string[] Variables = ["PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LANG=C"];
 
-    /// <summary>Why it cannot be run; null: it can.</summary>
+    /// <summary>Why <c>nft</c> cannot be run; null if it can.</summary>
     public static string? Lack => File.Exists(Program) ? null : $"{Program} is missing: install nftables";
 
-    /// <summary>Has it do what a script says: all of it, or nothing.</summary>
-    /// <param name="script">In the language of nftables.</param>
-    /// <param name="timeout">How long the calling thread may wait.</param>
-    /// <returns>What went wrong; null: nothing.</returns>
+    /// <summary>Applies an nftables script atomically.</summary>
+    /// <returns>The error, or null on success.</returns>
     public static string? Run(string script, TimeSpan timeout)
     {
         if (Lack is { } lack) return lack;

@@ -2,10 +2,6 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Programs;
 
-/// <summary>A running process at one moment.</summary>
-/// <param name="Id">Process id.</param>
-/// <param name="Parent">Process id of its parent.</param>
-/// <param name="Group">Its process group.</param>
 /// <param name="Started">Its start time in clock ticks, which distinguishes processes with the same id.</param>
 internal sealed record ProcessStatus(int Id, int Parent, int Group, long Started)
 {

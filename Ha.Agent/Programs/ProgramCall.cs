@@ -2,15 +2,15 @@ using System.Diagnostics;
 
 namespace Ha.Agent.Programs;
 
-/// <summary>What programs are run for: an operation on a resource, a look of a health check.</summary>
-/// <param name="Kind">What it does to what it is about; <see cref="OperationKind.Probe"/> only looks.</param>
+/// <summary>The context in which programs run: a resource operation or a health check.</summary>
+/// <param name="Kind"><see cref="OperationKind.Probe"/> is read-only.</param>
 /// <param name="Limit">After this everything that was started is killed.</param>
 /// <param name="Started">Called with the running program, so that it can be killed from elsewhere.</param>
 internal record ProgramCall(OperationKind Kind, TimeSpan Limit, Action<ChildProcess> Started)
 {
     private readonly long began = Stopwatch.GetTimestamp();
 
-    /// <summary>How much of the limit is left, where several programs are run.</summary>
+    /// <summary>The remaining time, for calls that run several programs.</summary>
     public TimeSpan Left
     {
         get
@@ -20,13 +20,12 @@ internal record ProgramCall(OperationKind Kind, TimeSpan Limit, Action<ChildProc
         }
     }
 
-    /// <summary>How the last program of it ended; null when it has run none.</summary>
+    /// <summary>The result of the last program; null if none has run.</summary>
     public ProgramEnd? Program { get; private set; }
 
-    /// <summary>True when nothing is to be changed.</summary>
+    /// <summary>Whether the call is read-only.</summary>
     public bool Asks => Kind is OperationKind.Probe or OperationKind.Monitor;
 
-    /// <summary>A program of it has ended.</summary>
     public ProgramEnd Ran(ProgramEnd end)
     {
         Program = end;

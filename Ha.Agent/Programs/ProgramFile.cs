@@ -20,7 +20,6 @@ internal static class ProgramFile
         return DiagnosePermissions(path) ?? (Libc.Access(path, Libc.Executable) == 0 ? null : NotExecutable(path));
     }
 
-    /// <summary>The file lacks the execute permission.</summary>
     public static Diagnosis NotExecutable(string path) => new($"{path} is not executable", $"chmod 755 {path}");
 
     /// <summary>Rejects an executable that another user could replace, and so become root.</summary>
@@ -45,7 +44,7 @@ internal static class ProgramFile
         _ => Shortage.Of(errno) is { } lack ? Shortages.ConditionOf(lack) : null,
     };
 
-    /// <summary>Permissions of a file; null when there is no such file, or no longer.</summary>
+    /// <summary>Null if the file does not exist.</summary>
     public static UnixFileMode? Mode(string path)
     {
         if (!File.Exists(path)) return null;

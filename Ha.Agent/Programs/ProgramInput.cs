@@ -5,8 +5,8 @@ using Microsoft.Win32.SafeHandles;
 namespace Ha.Agent.Programs;
 
 /// <summary>
-/// What a program reads on its standard input, in memory that no path leads to: secrets go this way, because arguments
-/// and environment can be read by others and files stay. The program finds the end where the text ends, however long.
+/// Standard input backed by anonymous memory. Secrets are passed this way because other users can read arguments and
+/// the environment, and files persist. The program gets end of file after a text of any length.
 /// </summary>
 internal sealed class ProgramInput : IDisposable
 {
@@ -14,11 +14,9 @@ internal sealed class ProgramInput : IDisposable
 
     private ProgramInput(SafeFileHandle memory) => this.memory = memory;
 
-    /// <summary>The open file.</summary>
     public int Descriptor => (int)memory.DangerousGetHandle();
 
-    /// <summary>Takes a text.</summary>
-    /// <exception cref="IOException">This machine lacks what it needs (descriptors, memory).</exception>
+    /// <exception cref="IOException">The host has no free descriptor or memory.</exception>
     public static ProgramInput Of(string text)
     {
         var descriptor = Libc.CreateMemoryFile("ha-program-input", Libc.MemoryCloseOnExec);
@@ -30,12 +28,11 @@ internal sealed class ProgramInput : IDisposable
 
         var created = new SafeFileHandle(descriptor, ownsHandle: true);
         var bytes = Encoding.UTF8.GetBytes(text);
-        // Written at a place, so that the program begins to read at the start.
+        // A positional write leaves the file offset at 0 for the reader.
         RandomAccess.Write(created, bytes, 0);
         Array.Clear(bytes);
         return new ProgramInput(created);
     }
 
-    /// <inheritdoc/>
     public void Dispose() => memory.Dispose();
 }

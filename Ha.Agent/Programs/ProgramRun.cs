@@ -2,14 +2,11 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Programs;
 
-/// <summary>How the program of an operation ended.</summary>
-/// <param name="Command">What was run, in short, for sentences.</param>
+/// <param name="Command">The command in short form, for messages.</param>
 /// <param name="Failure">Why there is no exit code; null when there is one.</param>
-/// <param name="Code">Exit code.</param>
-/// <param name="Output">Excerpt of what it printed.</param>
 internal readonly record struct ProgramEnd(string Command, OperationResult? Failure, int Code, string Output)
 {
-    /// <summary>What it printed on standard output alone, where that was kept apart; else all of it.</summary>
+    /// <summary>Standard output if it was captured separately; otherwise all output.</summary>
     public string Answer { get => field ?? Output; init; }
 
     /// <summary>Its process id; 0 if it was not started.</summary>
@@ -21,41 +18,35 @@ internal readonly record struct ProgramEnd(string Command, OperationResult? Fail
     /// <summary><c>COMMAND exited with CODE: OUTPUT</c>.</summary>
     public string Sentence => WithOutput($"{Command} exited with {Code}", Output);
 
-    /// <summary>A sentence with what the program said, if it said something.</summary>
     public static string WithOutput(string sentence, string output) =>
         output.Length == 0 ? $"{sentence}." : $"{sentence}: {output}";
 }
 
 /// <summary>
-/// Runs the programs of operations, once they are judged fit: argument vector, given environment, own process group,
-/// capped output, killed whole after the limit.
+/// Runs already validated executables with an argument vector, an explicit environment, their own process group and
+/// capped output. A timeout kills all descendants.
 /// </summary>
-/// <param name="running">Remembers what runs, for the life after this one; null where there is none.</param>
-/// <param name="groups">Control groups; null when there are none here.</param>
-/// <param name="shortages">Is told what could not be started, and what could; null: nobody.</param>
+/// <param name="running">Records the running scripts for the next agent process.</param>
+/// <param name="shortages">Notified of failed and successful starts.</param>
 internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, Shortages? shortages = null)
 {
-    /// <summary>What shells (dash, busybox, bash) and Python print when no process can be made.</summary>
+    /// <summary>What shells (dash, busybox, bash) and Python print when fork fails.</summary>
     private static readonly string[] ForkRefusals =
     [
         "Cannot fork", "can't fork", "fork: retry:", "fork: Resource temporarily unavailable",
         "fork: Cannot allocate memory", "BlockingIOError: [Errno 11]",
     ];
 
-    /// <summary>Runs one program to its end.</summary>
-    /// <param name="call">What it is run for.</param>
-    /// <param name="path">Path of the program.</param>
-    /// <param name="arguments">Arguments after its name.</param>
     /// <param name="environment">NAME=value entries; the whole environment.</param>
-    /// <param name="verb">Word for what it does, for sentences.</param>
-    /// <param name="excerpt">Takes its output; null: as much of it as an event holds.</param>
-    /// <param name="apart">Whether standard output alone is the answer.</param>
+    /// <param name="verb">The action's name in messages.</param>
+    /// <param name="excerpt">Collects the output; null: an excerpt sized for events.</param>
+    /// <param name="apart">Whether to capture standard output separately, for parsing.</param>
     public ProgramEnd Run(
         ProgramCall call, string path, IReadOnlyList<string> arguments, IReadOnlyList<string> environment, string verb,
         OutputExcerpt? excerpt = null, bool apart = false)
     {
         var command = $"{path} {verb}";
-        // Of the environment the name only: the value may be a secret.
+        // Report only the variable's name: its value may be a secret.
         var bad = WithNul(arguments)?.Replace("\0", "\\0", StringComparison.Ordinal)
             ?? WithNul(environment)?.Split('=')[0];
         if (bad is not null)
@@ -92,9 +83,7 @@ internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, 
         }
     }
 
-    /// <summary>
-    /// A script that could be started, but could start nothing itself: what it says of the resource is void.
-    /// </summary>
+    /// <summary>Detects a script that could not fork; its result says nothing about the resource.</summary>
     private OperationResult? OfTheShell(string command, ChildExit exit)
     {
         if (exit.Code == 0 || !ForkRefusals.Any(text => exit.Output.Contains(text, StringComparison.Ordinal)))
@@ -120,8 +109,7 @@ internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, 
         texts.FirstOrDefault(static text => text.Contains('\0'));
 
     /// <summary>
-    /// What lies in the program rules this node out.
-    /// What this machine lacks says nothing about the resource, and passes.
+    /// A faulty executable rules this node out. Resource exhaustion is transient and says nothing about the resource.
     /// </summary>
     private static OperationResult NotStarted(string path, int errno) => errno switch
     {

@@ -4,18 +4,18 @@ using Microsoft.Win32.SafeHandles;
 namespace Ha.Agent.Programs;
 
 /// <summary>
-/// Which scripts of this node run right now, one line each in a file of the runtime directory. When the agent is
-/// killed, a start or stop that it had begun works on: the next life must end it before it finds out what runs, or the
-/// result changes behind its back. Daemons that scripts have started are not in the file and stay.
+/// Records the running scripts in a file, one per line. A start or stop survives a killed agent, so the next agent
+/// process must kill it before probing, or the probe's result would go stale. Daemons that scripts have started are not
+/// recorded and keep running.
 /// </summary>
 /// <remarks>
-/// Hundreds of scripts may run each second: a note is one write into a place that stays, so that nothing of it is half
-/// written when the agent is killed, and one more when the script has ended.
+/// Hundreds of scripts may run each second. Adding or removing a record is one write to a fixed slot, so a killed agent
+/// leaves no partial record.
 /// </remarks>
-/// <param name="path">The file: lives as long as the machine is up, like the processes it names.</param>
+/// <param name="path">In the runtime directory: like the processes, it lasts until a reboot.</param>
 internal sealed class RunningScripts(string path) : IDisposable
 {
-    /// <summary>Length of a line with its end; a longer command is cut.</summary>
+    /// <summary>Includes the newline; longer commands are truncated.</summary>
     internal const int LineBytes = 256;
 
     private static readonly TimeSpan MaxEnd = TimeSpan.FromSeconds(2);
@@ -25,7 +25,7 @@ internal sealed class RunningScripts(string path) : IDisposable
     private readonly List<int> lines = [];
     private SafeFileHandle? file;
 
-    /// <summary>A script runs. Its group has the same number as the process.</summary>
+    /// <summary>The process must lead its own process group.</summary>
     public void Add(int process, string command)
     {
         int line;
@@ -44,19 +44,18 @@ internal sealed class RunningScripts(string path) : IDisposable
         Write(line, Line(string.Create(CultureInfo.InvariantCulture, $"{process} {StartTime(process)} {command}")));
     }
 
-    /// <summary>It has ended.</summary>
     public void Remove(int process)
     {
         int line;
         lock (gate) line = lines.IndexOf(process);
         if (line < 0) return;
-        // Only then may somebody else write there.
+        // Clear the slot before another thread can reuse it.
         Write(line, NoLine);
         lock (gate) lines[line] = 0;
     }
 
-    /// <summary>Kills what an earlier life has left at work, whole process groups, and waits for their end.</summary>
-    /// <returns>What was ended, for the log.</returns>
+    /// <summary>Kills the process groups left by an earlier agent process and waits for them.</summary>
+    /// <returns>The killed scripts, for the log.</returns>
     public ImmutableArray<string> EndLeftOvers()
     {
         var ended = ImmutableArray.CreateBuilder<string>();
@@ -73,7 +72,7 @@ internal sealed class RunningScripts(string path) : IDisposable
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
-            // Each line names a process with its start time: a line that stays harms nobody.
+            // A stale line is harmless because it includes the process's start time.
         }
 
         return ended.ToImmutable();
@@ -87,12 +86,11 @@ internal sealed class RunningScripts(string path) : IDisposable
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
-            // The runtime directory is out of order: a node that serves without this is worth more than none.
+            // A broken runtime directory must not keep the node from serving.
             return [];
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => file?.Dispose();
 
     private static byte[] Line(string text)
@@ -114,8 +112,8 @@ internal sealed class RunningScripts(string path) : IDisposable
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException
             or ObjectDisposedException)
         {
-            // A full or read-only disk, or the agent ends: a stop must work all the same. Only a killed agent would
-            // miss the note, and one that stays names a process with its start time: it harms nobody.
+            // A stop must work on a full or read-only disk and during shutdown. The record only matters if the agent is
+            // killed, and a stale one is harmless because it includes the start time.
         }
     }
 
@@ -129,7 +127,7 @@ internal sealed class RunningScripts(string path) : IDisposable
 
     private static bool End(int process, string startTime)
     {
-        // Process numbers are used again: only the one that was started then is meant.
+        // Process ids are reused.
         if (process <= 1 || StartTime(process) != startTime) return false;
         var exit = Libc.OpenProcess(process);
         _ = Libc.Kill(-process, Libc.SignalKill);
@@ -144,9 +142,7 @@ internal sealed class RunningScripts(string path) : IDisposable
         _ = Libc.Close(exit);
     }
 
-    /// <summary>
-    /// When a process was started, in the kernel's own clock ticks; null when there is none of that number.
-    /// </summary>
+    /// <summary>In clock ticks; null if there is no such process.</summary>
     private static string? StartTime(int process)
     {
         const int longest = 1024;
@@ -154,7 +150,7 @@ internal sealed class RunningScripts(string path) : IDisposable
         try
         {
             using var status = File.OpenHandle(string.Create(CultureInfo.InvariantCulture, $"/proc/{process}/stat"));
-            // Field 22; fields are counted after the name, which may hold blanks and brackets itself.
+            // Field 22, counted from after the name, which may contain spaces and parentheses.
             var text = Encoding.ASCII.GetString(stat[..RandomAccess.Read(status, stat, 0)]);
             return text[(text.LastIndexOf(')') + 2)..].Split(' ')[19];
         }

@@ -16,35 +16,30 @@ internal sealed record ScriptEnvironment(string ConfigurationDirectory, Immutabl
     public ImmutableArray<string> ScriptDirectories { get; init; } =
         [Path.Combine(ConfigurationDirectory, "resource.d"), "/etc/init.d"];
 
-    /// <summary>Directory of init scripts.</summary>
     public string InitDirectory { get; init; } = "/etc/init.d";
 
-    /// <summary>Below it are the OCF agents: <c>resource.d/PROVIDER/TYPE</c>.</summary>
+    /// <summary>OCF agents are in <c>resource.d/PROVIDER/TYPE</c> below this directory.</summary>
     public string OcfRoot { get; init; } = "/usr/lib/ocf";
 
-    /// <summary>
-    /// Where OCF agents keep small files while the machine is up (<c>HA_RSCTMP</c>); null: where they do by themselves.
-    /// </summary>
+    /// <summary><c>HA_RSCTMP</c>, for OCF agents' files that last until a reboot; null: their default.</summary>
     public string? ResourceTemporaryDirectory { get; init; }
 
     /// <summary>Where the agent keeps its own files about resources until a reboot; null: it keeps none.</summary>
     public string? RecordDirectory { get; init; }
 
-    /// <summary>Program that speaks to systemd.</summary>
     public string Systemctl { get; init; } = "/usr/bin/systemctl";
 
-    /// <summary>Where systemd takes settings of units from that hold until the next boot.</summary>
+    /// <summary>Holds unit settings that last until the next boot.</summary>
     public string UnitDirectory { get; init; } = "/run/systemd/system";
 
-    /// <summary>Name of this node.</summary>
     public string Node { get; init; } = "";
 
-    /// <summary>Its place among the nodes of ha.cf: the number of its copy of a clone.</summary>
+    /// <summary>The node's position in ha.cf, used as its clone instance number.</summary>
     public int NodeIndex { get; init; }
 
     /// <summary>
-    /// What OCF agents get besides their parameters. Where no log is configured they write to standard error, so that
-    /// their words are in the result of the operation.
+    /// The environment of OCF agents, without parameters. With no log configured they write to standard error, so their
+    /// messages appear in the operation's result.
     /// </summary>
     public IEnumerable<string> OcfVariables
     {
@@ -67,13 +62,8 @@ internal sealed record ScriptEnvironment(string ConfigurationDirectory, Immutabl
 
     private static bool IsOcfRoot(string variable) => variable.StartsWith("OCF_ROOT=", StringComparison.Ordinal);
 
-    /// <summary>The environment of the programs of one agent.</summary>
-    /// <param name="paths">
-    /// Where it lives: with a runtime directory of its own, its resources' small files are there too, so that many
-    /// nodes can run on one machine.
-    /// </param>
-    /// <param name="node">Name of this node.</param>
-    /// <param name="configuration">ha.cf.</param>
+    /// <param name="paths">A custom runtime directory also holds the resources' temporary files, so that several nodes
+    /// can run on one machine.</param>
     public static ScriptEnvironment Create(AgentPaths paths, string node, HaCf configuration) =>
         Create(paths.ConfigDirectory, node, configuration) with
         {
@@ -83,10 +73,7 @@ internal sealed record ScriptEnvironment(string ConfigurationDirectory, Immutabl
                 : Path.Combine(paths.RuntimeDirectory, "resource-agents"),
         };
 
-    /// <summary>The environment that Heartbeat gives its scripts, as far as it means something here.</summary>
-    /// <param name="directory">The directory of ha.cf.</param>
-    /// <param name="node">Name of this node.</param>
-    /// <param name="configuration">ha.cf.</param>
+    /// <summary>The applicable part of the environment that Heartbeat gives its scripts.</summary>
     public static ScriptEnvironment Create(string directory, string node, HaCf configuration)
     {
         var own = configuration.Variables.Select(static one => "HA_" + one).ToImmutableArray();
@@ -117,7 +104,7 @@ internal sealed record ScriptEnvironment(string ConfigurationDirectory, Immutabl
         $"HA_LOGFACILITY={configuration.Log.Facility ?? "none"}",
         "HA_LOGD=no",
         "HA_debug=0",
-        // Debian's init scripts hand a start to systemd otherwise: the service would be the host's, not the cluster's.
+        // Otherwise Debian's init scripts redirect to systemd, and the host would own the service.
         "SYSTEMCTL_SKIP_REDIRECT=1",
         $"HA_NICEFAILBACK={(configuration.AutoFailback == AutoFailback.Legacy ? "no" : "yes")}",
     ];

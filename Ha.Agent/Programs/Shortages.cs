@@ -7,7 +7,6 @@ namespace Ha.Agent.Programs;
 /// Reports that this node has run out of processes, threads, file descriptors or memory: once at the beginning and once
 /// at the end. All code that starts a process passes its result here, from any thread.
 /// </summary>
-/// <param name="node">Name of this node.</param>
 /// <param name="report">Posts an event; returns false if the queue is full.</param>
 /// <param name="calm">The exhaustion has ended after this long without a failure. Default: 3 s.</param>
 internal sealed class Shortages(string node, Func<ShellReported, bool> report, TimeSpan? calm = null)

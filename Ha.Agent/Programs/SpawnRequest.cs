@@ -4,22 +4,18 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Programs;
 
 /// <summary>
-/// Starts a program by posix_spawn: own process group, default signals and ordinary scheduling whatever this process
-/// has, nothing on standard input unless it is given, its outputs into pipes, no other open file, working directory /.
+/// Calls posix_spawn with a new process group, default signals and scheduling, empty standard input unless given,
+/// output to pipes, no other open files, and / as the working directory.
 /// </summary>
 internal static unsafe class SpawnRequest
 {
     // glibc: posix_spawnattr_t is 336 bytes, posix_spawn_file_actions_t 80, sigset_t 128.
     private const int OpaqueBytes = 512;
 
-    /// <summary>Starts it.</summary>
-    /// <param name="path">Path of the program.</param>
-    /// <param name="arguments">Arguments after the program's name.</param>
     /// <param name="environment">NAME=value entries; the whole environment.</param>
     /// <param name="output">Write end of the pipe for standard output.</param>
     /// <param name="errors">The same for standard error; may be the same pipe.</param>
-    /// <param name="process">Its process id, which is that of its group.</param>
-    /// <param name="input">What it reads on standard input; null: nothing.</param>
+    /// <param name="process">Both the process id and the process group id.</param>
     /// <returns>0, or the error number.</returns>
     public static int Start(
         string path, IEnumerable<string> arguments, IEnumerable<string> environment, int output, int errors,

@@ -4,10 +4,9 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Programs;
 
 /// <summary>
-/// Threads of ordinary priority for work that waits for programs and networks: all there soon after the start, asleep
-/// in between. Nothing depends on a thread that this machine may not have to give later; one that is refused is asked
-/// for again with the next piece of work. They end together. (A semaphore of the framework lets a thread spin before
-/// each sleep; with hundreds of short programs a second that cost more than starting them.)
+/// A pool of normal-priority threads for blocking work. They are created early because the host may run out of threads
+/// later; a failed creation is retried with the next work item. The framework's semaphore is avoided because it spins
+/// before sleeping, which at hundreds of programs a second costs more than starting them.
 /// </summary>
 internal sealed class WorkerThreads : IDisposable
 {
@@ -22,10 +21,9 @@ internal sealed class WorkerThreads : IDisposable
     private int offered;
     private bool closed;
 
-    /// <summary>The first thread is there when this returns; each makes the next one.</summary>
-    /// <param name="name">What they are called, with a number.</param>
-    /// <param name="most">How many there are.</param>
-    /// <param name="work">Does one piece of work, on one of the threads; must not throw.</param>
+    /// <summary>Starts the first thread; each thread starts the next.</summary>
+    /// <param name="name">The prefix of the thread names.</param>
+    /// <param name="work">Processes one work item; must not throw.</param>
     public WorkerThreads(string name, int most, Action work)
     {
         this.name = name;
@@ -34,7 +32,7 @@ internal sealed class WorkerThreads : IDisposable
         AddThread(++made);
     }
 
-    /// <summary>One more piece of work is there. Returns at once; nothing happens after the end.</summary>
+    /// <summary>Signals one work item without blocking. Does nothing after disposal.</summary>
     public void Offer()
     {
         lock (gate)
@@ -45,7 +43,7 @@ internal sealed class WorkerThreads : IDisposable
         }
     }
 
-    /// <summary>Waits until the threads have ended, each after its piece of work, but not for ever.</summary>
+    /// <summary>Waits a bounded time for the threads to finish their current work.</summary>
     public void Dispose()
     {
         lock (gate)
@@ -55,7 +53,7 @@ internal sealed class WorkerThreads : IDisposable
             Monitor.PulseAll(gate);
         }
 
-        // A program that hangs in the kernel holds its thread; it must not hold the agent's end as well.
+        // A program stuck in the kernel blocks its thread, but must not block the agent's shutdown.
         var begin = Stopwatch.GetTimestamp();
         List<Thread> begun;
         lock (gate) begun = [.. threads];
@@ -66,8 +64,8 @@ internal sealed class WorkerThreads : IDisposable
         }
     }
 
-    // Whoever makes a thread waits until it runs. That is not the heartbeat loop, which offers: on a busy machine it
-    // would wait for a thread of ordinary priority to get its turn.
+    // Starting a thread blocks until it runs, so the heartbeat loop must not do it: on a busy machine it would wait for
+    // a normal-priority thread to be scheduled.
     private void Grow()
     {
         int number;

@@ -3,31 +3,25 @@ using Ha.Agent.Configuration;
 
 namespace Ha.Agent.Provisioning;
 
-/// <summary>One address of another server, and the way to it.</summary>
-/// <param name="Address">The address.</param>
-/// <param name="Interface">Interface of this host.</param>
+/// <param name="Interface">The local interface that reaches the peer.</param>
 internal sealed record PeerPath(string Address, string Interface);
 
-/// <summary>What a new cluster is to be.</summary>
 internal sealed record NewCluster
 {
-    /// <summary>This server.</summary>
     public required string Node { get; init; }
 
-    /// <summary>The others.</summary>
     public required ImmutableArray<string> Peers { get; init; }
 
-    /// <summary>The ways to them.</summary>
     public required ImmutableArray<PeerPath> Paths { get; init; }
 
-    /// <summary>Whether a dead node is noticed after 20 ms.</summary>
+    /// <summary>Whether a dead node is detected after 20 ms.</summary>
     public bool Fast { get; init; }
 }
 
 /// <summary>The texts of ha.cf, authkeys and haresources of a new cluster.</summary>
 internal static class ClusterTexts
 {
-    /// <summary>How the first line of each begins: by it, a purge of the package knows what is its own.</summary>
+    /// <summary>Starts each generated file, so that a package purge can recognize it.</summary>
     public const string Mark = "# Written by ha-agent setup";
 
     /// <summary>The lease of a virtual IP in seconds: the shortest that the kernel supports.</summary>
@@ -59,7 +53,6 @@ internal static class ClusterTexts
         deadtime 20ms
         """;
 
-    /// <summary>ha.cf.</summary>
     public static string HaCf(NewCluster cluster) => $"""
         {Mark}. Reference: /usr/share/doc/ha-appliance/configuration.md
         node {cluster.Node} {string.Join(' ', cluster.Peers)}
@@ -75,7 +68,6 @@ internal static class ClusterTexts
 
         """;
 
-    /// <summary>authkeys, with a new key.</summary>
     public static string AuthKeys() => $"""
         {Mark}. Keep this file secret, and identical on all nodes.
         auth 1
@@ -86,10 +78,7 @@ internal static class ClusterTexts
     /// <summary>
     /// The inviting server's ha.cf as the joining one needs it: only the <c>ucast</c> and <c>ucast6</c> lines differ.
     /// </summary>
-    /// <param name="haCf">The text.</param>
-    /// <param name="seenFrom">For each address of such a line: the inviting server's own towards it.</param>
-    /// <param name="isOwn">Whether an address is one of this host.</param>
-    /// <param name="interfaceTo">The interface by which this host reaches an address.</param>
+    /// <param name="seenFrom">Maps each address in these lines to the inviter's source address for it.</param>
     public static string ForThisNode(string haCf, IReadOnlyDictionary<string, string> seenFrom,
         Func<string, bool> isOwn, Func<string, string> interfaceTo)
     {

@@ -22,7 +22,6 @@ internal sealed record HaproxySetup(string Config, ImmutableArray<string> Enviro
 
     /// <summary>The configuration that the unit names, or else the one in the parameters.</summary>
     /// <param name="isSystemdResource">Whether the resource is the distribution's unit itself.</param>
-    /// <param name="parameters">The parameters of the resource.</param>
     public static HaproxySetup Of(bool isSystemdResource, ImmutableSortedDictionary<string, string> parameters)
     {
         var unit = isSystemdResource ? HaproxyParameters.DistributionUnit

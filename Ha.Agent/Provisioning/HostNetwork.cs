@@ -4,18 +4,15 @@ using System.Net.Sockets;
 
 namespace Ha.Agent.Provisioning;
 
-/// <summary>By which interface, and from which address of its own, this host reaches another.</summary>
-/// <param name="Interface">Name of the interface.</param>
-/// <param name="Own">Own address.</param>
+/// <summary>The local interface and source address that reach another host.</summary>
 internal sealed record WayTo(string Interface, IPAddress Own);
 
-/// <summary>What setting up asks of this host's network. Nothing is sent but what a resolver asks.</summary>
+/// <summary>Network queries for setup. Only name resolution sends packets.</summary>
 internal static class HostNetwork
 {
     private const int AnyPort = 9;
 
-    /// <summary>The way to an address.</summary>
-    /// <exception cref="SetupException">There is none, or it does not leave this host.</exception>
+    /// <exception cref="SetupException">There is no route, or the address is local.</exception>
     public static WayTo WayTo(IPAddress address)
     {
         try
@@ -34,13 +31,12 @@ internal static class HostNetwork
         }
     }
 
-    /// <summary>An address or a name as it stands in a URL.</summary>
+    /// <summary>Puts an IPv6 address in brackets.</summary>
     public static string InUrl(string host) => host.Contains(':', StringComparison.Ordinal) ? $"[{host}]" : host;
 
-    /// <summary>Whether this host has the address.</summary>
     public static bool IsOwn(IPAddress address) => Of(address) is not null;
 
-    /// <summary>An address of a host by its name, IPv4 when it has one; null when nobody knows it.</summary>
+    /// <summary>Prefers IPv4; null if the name does not resolve.</summary>
     public static IPAddress? Resolve(string name)
     {
         try
@@ -54,7 +50,7 @@ internal static class HostNetwork
         }
     }
 
-    /// <summary>Whether an address is in a network that this host is in itself.</summary>
+    /// <summary>Whether the address is in a directly connected network.</summary>
     public static bool IsOnLink(IPAddress address) => Addresses().Any(one => one.Unicast.Address is var own
         && own.AddressFamily == address.AddressFamily && !IPAddress.IsLoopback(own)
         && new IPNetwork(Masked(own, one.Unicast.PrefixLength), one.Unicast.PrefixLength).Contains(address));

@@ -6,37 +6,30 @@ namespace Ha.Agent.Provisioning;
 /// <summary>The services of this host, by systemctl. Without systemd there is nothing to hand over.</summary>
 internal static class HostServices
 {
-    /// <summary>The services of this product, in the order in which they start.</summary>
+    /// <summary>HaAppliance's services, in start order.</summary>
     public static readonly string[] Own = ["ha-agent.service", "ha-api.service", "ha-web.service"];
 
     private static readonly TimeSpan CommandTimeout = TimeSpan.FromMinutes(3);
 
-    /// <summary>Whether systemd runs this host.</summary>
     public static bool HasSystemd => Directory.Exists("/run/systemd/system");
 
-    /// <summary>Whether there is such a unit.</summary>
     public static bool Exists(string unit) => Show(unit, "LoadState") == "loaded";
 
-    /// <summary>Whether it runs.</summary>
     public static bool IsActive(string unit) => Show(unit, "ActiveState") is "active" or "activating" or "reloading";
 
     /// <summary>Whether it starts at boot.</summary>
     public static bool IsEnabled(string unit) => Show(unit, "UnitFileState") is "enabled" or "enabled-runtime";
 
-    /// <summary>The id of its main process; null if it has none.</summary>
     public static int? MainProcess(string unit) =>
         int.TryParse(Show(unit, "MainPID"), CultureInfo.InvariantCulture, out var id) && id > 0 ? id : null;
 
-    /// <summary>Runs systemctl.</summary>
-    /// <exception cref="SetupException">It fails.</exception>
     public static void Control(params string[] words)
     {
         var (code, output) = Run("/usr/bin/systemctl", ["--no-pager", "--no-ask-password", .. words]);
         if (code != 0) throw new SetupException($"systemctl {string.Join(' ', words)} failed: {output.Trim()}");
     }
 
-    /// <summary>Runs a program to its end.</summary>
-    /// <returns>Exit code, and what it printed.</returns>
+    /// <returns>The exit code and output, once the program has exited.</returns>
     /// <exception cref="SetupException">It cannot be started, or hangs.</exception>
     public static (int Code, string Output) Run(string program, IEnumerable<string> arguments)
     {

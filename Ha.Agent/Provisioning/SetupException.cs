@@ -1,4 +1,4 @@
 namespace Ha.Agent.Provisioning;
 
-/// <summary>Setting up cannot go on: what happened, and what to do.</summary>
+/// <summary>A fatal setup error. The message gives the cause and the remedy.</summary>
 internal sealed class SetupException(string message) : Exception(message);

@@ -3,16 +3,13 @@ using Ha.Agent.Systemd;
 
 namespace Ha.Agent.Resources;
 
-/// <summary>The agent classes of this node, by the word before the first colon of a type.</summary>
+/// <summary>Dispatches operations by resource class: the part of a type before the first colon.</summary>
 internal sealed class AgentClasses
 {
     private readonly ImmutableSortedDictionary<string, IAgentClass> byName;
 
-    /// <summary>All classes whose resources are controlled by programs.</summary>
-    /// <param name="scripts">Where Heartbeat's scripts are, and the environment of programs.</param>
-    /// <param name="programs">Runs the programs.</param>
-    /// <param name="builtin">Controls what this agent knows itself, but for addresses; null: nothing.</param>
-    /// <param name="heartbeat">Runs Heartbeat's scripts; null: each answer of theirs counts as it stands.</param>
+    /// <param name="builtin">Controls the built-in types other than virtual IPs.</param>
+    /// <param name="heartbeat">Runs Heartbeat scripts; null: their results are taken at face value.</param>
     /// <param name="warn">Receives the id of a degraded resource, and the warning.</param>
     /// <param name="systemd">Controls systemd units; null: units are checked by their monitors only.</param>
     public AgentClasses(ScriptEnvironment scripts, ProgramRun programs, IAgentClass? builtin = null,
@@ -34,7 +31,6 @@ internal sealed class AgentClasses
         byName = classes.ToImmutableSortedDictionary(StringComparer.Ordinal);
     }
 
-    /// <summary>Carries out one operation.</summary>
     public OperationResult Run(AgentCall call)
     {
         if (call.Kind == OperationKind.Announce) return OperationResult.Succeeded();

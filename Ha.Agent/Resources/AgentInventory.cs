@@ -4,17 +4,13 @@ using Ha.Agent.Programs;
 
 namespace Ha.Agent.Resources;
 
-/// <summary>
-/// What the OCF agents of this node say about themselves. An agent is asked once, and again when its file has changed.
-/// </summary>
-/// <param name="environment">Where agents are.</param>
-/// <param name="groups">Control groups; null when there are none here.</param>
+/// <summary>Caches the meta-data of each OCF agent until its file changes.</summary>
 internal sealed class AgentInventory(ScriptEnvironment environment, ControlGroup? groups)
 {
     private const int MaxMetaDataBytes = 512 * 1024;
     private const string Remedy = "repair or reinstall the agent, or correct the type";
 
-    // Many start slowly: interpreters, and tools that they ask for defaults.
+    // Many agents are slow: they start interpreters and query tools for defaults.
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
 
     private readonly ConcurrentDictionary<string, Known> known = new(StringComparer.Ordinal);
@@ -22,9 +18,7 @@ internal sealed class AgentInventory(ScriptEnvironment environment, ControlGroup
     /// <summary>All installed agents, as <c>ocf:PROVIDER:TYPE</c>, in order.</summary>
     public ImmutableArray<string> Types => [.. OcfAgents.All(environment.OcfRoot).Select(static agent => agent.Type)];
 
-    /// <summary>Meta-data of one agent. Runs it when it is not known yet: not for the loop thread.</summary>
-    /// <param name="provider">Provider, for example <c>heartbeat</c>.</param>
-    /// <param name="type">Type, for example <c>Filesystem</c>.</param>
+    /// <summary>Runs the agent on a cache miss; do not call on the loop thread.</summary>
     /// <returns>The meta-data, or the reason why there is none.</returns>
     public AgentMetaDataReading Read(string provider, string type)
     {
@@ -45,7 +39,7 @@ internal sealed class AgentInventory(ScriptEnvironment environment, ControlGroup
         var changed = File.GetLastWriteTimeUtc(path);
         if (known.TryGetValue(path, out var cached) && cached.Changed == changed) return (cached.MetaData, null);
         var reading = Query(path, provider, type);
-        // A failure is not kept: what it lacked may be there the next time.
+        // Failures are not cached because they may be transient.
         if (reading.MetaData is not null) known[path] = new Known(changed, reading.MetaData);
         return reading;
     }

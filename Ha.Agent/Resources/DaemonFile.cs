@@ -4,7 +4,6 @@ namespace Ha.Agent.Resources;
 
 /// <summary>A process that a start left running, and whose parent is not from that start.</summary>
 /// <param name="Mark">Identifies the start.</param>
-/// <param name="Id">Process id.</param>
 /// <param name="Started">Its start time in clock ticks.</param>
 /// <param name="Group">Its process group, which its workers share.</param>
 internal sealed record StartedDaemon(OperationMark Mark, int Id, long Started, int Group)

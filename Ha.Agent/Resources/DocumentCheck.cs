@@ -8,18 +8,14 @@ using Ha.Core.Configuration.Reading;
 namespace Ha.Agent.Resources;
 
 /// <summary>
-/// What this node can say about a cluster configuration that is to take the place of the present one: resources that
-/// are new or changed are held against what their agents say about themselves. What is not installed here may be
-/// elsewhere, so that is a warning.
+/// Validates a proposed configuration on this node, checking new and changed resources against their agents' meta-data.
+/// A missing agent is only a warning because other nodes may have it.
 /// </summary>
-/// <param name="facts">The cluster it is for.</param>
-/// <param name="check">Looks at one resource.</param>
-/// <param name="devices">Looks at fence devices.</param>
-/// <param name="present">The configuration that holds; null: none, so every resource is new.</param>
+/// <param name="present">The active configuration; with null, every resource is new.</param>
 internal sealed class DocumentCheck(
     ClusterFacts facts, ResourceCheck check, FenceDeviceCheck devices, Func<ConfigurationDocument?> present)
 {
-    /// <summary>Nobody waits longer for agents that do not answer.</summary>
+    /// <summary>Bounds the wait for unresponsive agents.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
 
     private volatile string lastAsked = "";
@@ -27,13 +23,12 @@ internal sealed class DocumentCheck(
     /// <summary>This node, whose health checks are inspected; null: all health checks are.</summary>
     public string? Node { get; init; }
 
-    /// <summary>Looks at the arbiter; null: nobody does.</summary>
     public ArbiterCheck? Arbiter { get; init; }
 
     /// <summary>Checks the services of a configuration that follows another against this node.</summary>
     public Func<ConfigurationDocument, ConfigurationDocument?, IEnumerable<DocumentFinding>>? Services { get; set; }
 
-    /// <summary>Finds what is wrong with a document that was read, within a few seconds.</summary>
+    /// <summary>Validates a parsed configuration within a few seconds.</summary>
     public Task<ImmutableArray<DocumentFinding>> FindAsync(ConfigurationDocument document)
     {
         lastAsked = ContentOf(document);
@@ -41,15 +36,13 @@ internal sealed class DocumentCheck(
     }
 
     /// <summary>
-    /// What this node lacks for a configuration that another one was given. Nothing where this one was asked about it.
+    /// Finds what this node lacks for a configuration submitted elsewhere. Empty if this node has already validated it.
     /// </summary>
-    /// <param name="adopted">The configuration that holds now.</param>
-    /// <param name="before">The one before.</param>
     public async Task<ImmutableArray<DocumentFinding>> FindLacksAsync(
         ConfigurationDocument adopted, ConfigurationDocument? before) =>
         ContentOf(adopted) == lastAsked ? [] : await FindAsync(adopted, before);
 
-    /// <summary>What this node lacks for a configuration that another one only asks about, new or not.</summary>
+    /// <summary>Checks all resources, changed or not, for a validation on another node.</summary>
     public Task<ImmutableArray<DocumentFinding>> FindAllAsync(ConfigurationDocument document) =>
         FindAsync(document, known: null);
 
@@ -72,7 +65,7 @@ internal sealed class DocumentCheck(
         ConfigurationDocument document, ConfigurationDocument? known)
     {
         var looking = Task.Run(() => Find(document, known));
-        // What goes on then ends by itself: each agent has a limit, and what it has said is known the next time.
+        // An abandoned check ends by itself: each agent has a timeout, and its meta-data is cached.
         if (await Task.WhenAny(looking, Task.Delay(Limit)) == looking) return await looking;
         return
         [
@@ -82,7 +75,7 @@ internal sealed class DocumentCheck(
         ];
     }
 
-    /// <summary>Finds what is wrong, however long it takes.</summary>
+    /// <summary>Validates without a time limit.</summary>
     public ImmutableArray<DocumentFinding> Find(ConfigurationDocument document) => Find(document, present());
 
     private ImmutableArray<DocumentFinding> Find(ConfigurationDocument document, ConfigurationDocument? known)
@@ -97,7 +90,7 @@ internal sealed class DocumentCheck(
                 || before?.Find(resource.Id)?.Digest == resource.Digest) continue;
             foreach (var (severity, parameter, problem, advice) in check.Check(resource))
             {
-                // About the resource as a whole: it is not installed.
+                // A finding without a parameter means that the agent is not installed.
                 findings.Add(new(parameter.Length == 0 ? FindingSeverity.Warning : severity,
                     parameter.Length == 0 ? $"/resources/{i}" : $"/resources/{i}/parameters/{parameter}",
                     $"{resource.Id}: {problem}", advice));

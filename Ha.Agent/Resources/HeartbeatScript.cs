@@ -7,11 +7,8 @@ namespace Ha.Agent.Resources;
 /// <c>heartbeat:SCRIPT</c>: a program of resource.d or init.d, called as Heartbeat calls it
 /// (<c>PATH ARGUMENTS… start|stop|status</c>, docs/resources.md).
 /// </summary>
-/// <param name="environment">Where scripts are and what they get.</param>
-/// <param name="programs">Runs them.</param>
 internal sealed class HeartbeatScript(ScriptEnvironment environment, ProgramRun programs) : IAgentClass
 {
-    /// <inheritdoc/>
     public OperationResult Run(AgentCall call)
     {
         if (Locate(environment, call.Resource.Type) is not { } path)
@@ -40,7 +37,6 @@ internal sealed class HeartbeatScript(ScriptEnvironment environment, ProgramRun 
     private static bool NamesRunning(ReadOnlySpan<char> text) =>
         text.Contains("running", StringComparison.Ordinal) || text.Contains("Running", StringComparison.Ordinal);
 
-    /// <summary>What is wrong when a script is not there.</summary>
     public static Diagnosis Absent(ScriptEnvironment environment, string name) => new(
         $"Cannot locate resource script {name}",
         $"install an executable file of that name in {string.Join(" or ", environment.ScriptDirectories)}");

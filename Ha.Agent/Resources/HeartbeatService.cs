@@ -4,31 +4,24 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Resources;
 
 /// <summary>
-/// <c>heartbeat:SCRIPT</c> as the cluster runs it. Heartbeat asks a script for its status before the start and never
-/// again; a good start is believed. Here a script is asked on, as long as it can tell: its text knows <c>status</c>,
-/// and since a start it has said that it runs. What cannot tell runs unwatched, which is told once. Two groups that
-/// name the same script share one service where both are on one node.
+/// Adds monitoring to <c>heartbeat:SCRIPT</c>. Heartbeat calls <c>status</c> only before a start. Here a script is
+/// monitored if it implements <c>status</c> and has reported "running" after a start; otherwise it runs unmonitored,
+/// with one warning. Groups on one node that name the same script share one service.
 /// </summary>
-/// <param name="scripts">Calls them.</param>
-/// <param name="environment">Where they are.</param>
-/// <param name="started">What was started here.</param>
 /// <param name="warn">Receives the id of a resource that is not monitored, and the warning.</param>
 internal sealed class HeartbeatService(
     HeartbeatScript scripts, ScriptEnvironment environment, StartedScripts started, Action<string, Message> warn)
     : IAgentClass
 {
-    /// <summary>How often a script is asked after a start until it is taken for one that cannot tell.</summary>
+    /// <summary>Status calls after a start before the script's status is considered unusable.</summary>
     internal const int MaxQuestions = 3;
 
-    /// <summary>
-    /// Heartbeat's rule for a stop that fails: after so many the status decides, whatever it is worth.
-    /// </summary>
+    /// <summary>As in Heartbeat: after this many failed stops the status decides, even if unreliable.</summary>
     internal const int MaxFailedStops = 3;
 
-    /// <summary>A status that takes longer before a start is passed over.</summary>
+    /// <summary>A slower status call before a start is ignored.</summary>
     private static readonly TimeSpan MaxQuestion = TimeSpan.FromSeconds(20);
 
-    /// <summary>What to write so that a script's service is watched.</summary>
     public const string Advice = "make its `status` action print `running` or `stopped`";
 
     private HeartbeatScript Scripts { get; } = scripts;
@@ -39,7 +32,6 @@ internal sealed class HeartbeatService(
 
     private Action<string, Message> Warn { get; } = warn;
 
-    /// <inheritdoc/>
     public OperationResult Run(AgentCall call)
     {
         if (HeartbeatScript.Locate(environment, call.Resource.Type) is not { } path) return Scripts.Run(call);
@@ -63,10 +55,9 @@ internal sealed class HeartbeatService(
 
         private bool IsHeld => Service.Holders.Contains(Id);
 
-        // A monitor that is switched on by name is a person's word that the status can be trusted.
+        // By enabling a monitor explicitly, the operator declares the status reliable.
         private bool IsTrusted => Call.Resource.Monitors.Any(static one => one.IsWanted);
 
-        // It was asked often enough since its start.
         private bool HasNoStatus =>
             !IsTrusted && !Service.HasToldRunning && Service.Unanswered >= MaxQuestions;
 
@@ -85,7 +76,7 @@ internal sealed class HeartbeatService(
         public OperationResult Probe()
         {
             if (Call.FormerId.Length > 0 && Service.Holders.Contains(Call.FormerId)) TakeOver();
-            // It would act, and tell nothing: it is asked once, before its start.
+            // Such a script may act on any call, so its status is queried only once, before the start.
             if (!KnowsStatus && !IsHeld)
                 return new(OperationOutcome.NotRunning, "The agent has not started the service.");
             if (IsHeld && (!KnowsStatus || HasNoStatus)) return Unwatched();
@@ -143,7 +134,7 @@ internal sealed class HeartbeatService(
 
             if (IsTrusted || !answer.WaitsFor.IsNone || answer.Outcome == OperationOutcome.NotInstalled)
                 return answer;
-            // What needed a while after its first start needs it after the next one, too.
+            // A service that was slow to become ready once will be slow after the next start too.
             if (Service.HasToldRunning && (Service.HasToldSinceStart || Service.Age / 2 >= Service.ReadyAfter))
                 return answer;
             if (!Service.HasToldRunning && ++Service.Unanswered == MaxQuestions) Owner.Started.Keep();
@@ -196,7 +187,7 @@ internal sealed class HeartbeatService(
             Owner.Started.Keep();
         }
 
-        // What it was started as has another id now.
+        // The resource's id has changed since its start.
         private void TakeOver()
         {
             Service.Holders = Service.Holders.Remove(Call.FormerId);

@@ -7,15 +7,13 @@ using Ha.Agent.Vips;
 namespace Ha.Agent.Resources;
 
 /// <summary>
-/// Carries out the engine's operations on this node's resources. A virtual IP is handled at once on the caller's
-/// thread; scripts run on threads of their own, several resources at a time, one operation per resource. Each operation
-/// is completed exactly once. Ending this object kills the scripts under way, never what scripts have started.
+/// Runs the engine's operations on local resources: virtual IPs on the caller's thread, scripts on worker threads, one
+/// operation per resource at a time. Each operation completes exactly once. Disposal kills running scripts, but never
+/// the services that they have started.
 /// </summary>
 internal sealed class LocalResources : IDisposable
 {
-    /// <summary>
-    /// Scripts that run at once; more wait. The engine asks for one operation per resource at a time.
-    /// </summary>
+    /// <summary>The limit of concurrent scripts; further operations are queued.</summary>
     public const int MaxScripts = 16;
 
     private readonly Lock gate = new();
@@ -28,16 +26,14 @@ internal sealed class LocalResources : IDisposable
     private readonly Shortages? shortages;
     private readonly WorkerThreads threads;
 
-    // The caller's: virtual IPs of one call of Run.
+    // The virtual IP operations of one call of Run. Caller's thread only.
     private readonly List<RunOperation> addresses = [];
     private bool closed;
 
-    /// <summary>Nothing runs yet.</summary>
     /// <param name="virtualIps">Handles <c>builtin:vip</c>.</param>
     /// <param name="classes">Handles all other types.</param>
-    /// <param name="completed">Called on the thread of <see cref="Run"/> for virtual IPs (but for a claim that waits
-    /// for address probes), else on a thread of this object; must not throw.</param>
-    /// <param name="shortages">Is told what could not be run; null: nobody.</param>
+    /// <param name="completed">Must not throw. Called on the thread of <see cref="Run"/> for virtual IPs, unless the
+    /// claim waits for address probes; otherwise on a worker thread.</param>
     public LocalResources(VirtualIps virtualIps, AgentClasses classes, Action<OperationCompleted> completed,
         Shortages? shortages = null)
     {
@@ -48,12 +44,10 @@ internal sealed class LocalResources : IDisposable
         threads = new WorkerThreads("script", MaxScripts, RunNext);
     }
 
-    /// <summary>How the last operations on each resource ended; may be asked on any thread.</summary>
+    /// <summary>Readable from any thread.</summary>
     public OperationResults Results => results;
 
-    /// <summary>
-    /// Starts operations. Returns after those of virtual IPs that need not wait, at once for scripts.
-    /// </summary>
+    /// <summary>Completes virtual IP operations that need not wait; only queues scripts.</summary>
     public void Run(IReadOnlyList<RunOperation> operations)
     {
         for (var i = 0; i < operations.Count; i++)
@@ -110,9 +104,7 @@ internal sealed class LocalResources : IDisposable
         if (operation is not null) RunScript(operation);
     }
 
-    /// <summary>
-    /// The first waiting operation whose resource is free; null when all wait for their own resource.
-    /// </summary>
+    /// <summary>The first queued operation whose resource is idle.</summary>
     private RunOperation? TakeNext_NeedsLock()
     {
         for (var node = waiting.First; node is not null; node = node.Next)
@@ -134,7 +126,7 @@ internal sealed class LocalResources : IDisposable
         {
             FormerId = operation.FormerId,
         };
-        // Written down before the next operation on this resource can begin.
+        // Recorded before the next operation on this resource can begin.
         var ended = Ended(operation, Run(call), call.Program, begin);
         bool more;
         lock (gate)
@@ -188,9 +180,8 @@ internal sealed class LocalResources : IDisposable
     }
 }
 
-/// <summary>When an operation began, by both clocks.</summary>
 /// <param name="At">Wall clock, UTC.</param>
-/// <param name="Stamp">Of <see cref="Stopwatch"/>.</param>
+/// <param name="Stamp">A <see cref="Stopwatch"/> timestamp.</param>
 internal readonly record struct OperationBegin(DateTimeOffset At, long Stamp)
 {
     public static OperationBegin Now => new(DateTimeOffset.UtcNow, Stopwatch.GetTimestamp());

@@ -3,12 +3,9 @@ using Ha.Agent.Programs;
 
 namespace Ha.Agent.Resources;
 
-/// <summary><c>lsb:SCRIPT</c>: an init.d script; its exit code decides, as the Linux Standard Base has it.</summary>
-/// <param name="environment">Where scripts are and what they get.</param>
-/// <param name="programs">Runs them.</param>
+/// <summary><c>lsb:SCRIPT</c>: an init.d script with the exit codes of the Linux Standard Base.</summary>
 internal sealed class LsbScript(ScriptEnvironment environment, ProgramRun programs) : IAgentClass
 {
-    /// <inheritdoc/>
     public OperationResult Run(AgentCall call)
     {
         var name = call.Resource.Type;
@@ -18,16 +15,14 @@ internal sealed class LsbScript(ScriptEnvironment environment, ProgramRun progra
         var end = programs.Run(call, path, [.. call.Resource.Arguments, verb], environment.Variables, verb);
         if (end.Failure is { } failure) return failure;
         if (call.Asks) return JudgeStatus(end);
-        // The codes of the other verbs are those that OCF took over: 2 to 7 mean the same.
+        // For the other actions, codes 2 to 7 mean the same as in OCF.
         return OcfExitCode.Judge(call, end);
     }
 
-    /// <summary>What is wrong when a script is not there.</summary>
     public static Diagnosis Absent(ScriptEnvironment environment, string name) => new(
         $"There is no executable init script {Path.Combine(environment.InitDirectory, name)}",
         $"install the service, or use systemd:{name}");
 
-    /// <summary>Path of a script; null when there is no executable file of that name.</summary>
     public static string? Locate(ScriptEnvironment environment, string name)
     {
         if (name.Length == 0 || name.Contains('/', StringComparison.Ordinal)) return null;

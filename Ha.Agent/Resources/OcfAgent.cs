@@ -5,18 +5,15 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Resources;
 
 /// <summary><c>ocf:PROVIDER:TYPE</c>: a resource agent of the OCF API 1.1.</summary>
-/// <param name="environment">Where agents are and what every program gets.</param>
-/// <param name="programs">Runs them.</param>
 /// <param name="warn">Receives the id of a degraded resource, and the warning.</param>
 internal sealed class OcfAgent(
     ScriptEnvironment environment, ProgramRun programs, Action<string, Message>? warn = null) : IAgentClass
 {
     private readonly ConcurrentDictionary<string, bool> degraded = new(StringComparer.Ordinal);
 
-    /// <inheritdoc/>
     public OperationResult Run(AgentCall call) => Run(call, ScriptVerb.Of(call.Kind, "monitor"));
 
-    /// <summary>Lets the agent itself judge a resource's parameters on this node; starts nothing.</summary>
+    /// <summary>Runs the agent's own parameter validation; starts nothing.</summary>
     public OperationResult Validate(ResourceDefinition resource, TimeSpan limit) =>
         Run(new AgentCall(resource, OperationKind.Probe, limit, 0, static _ => { }), "validate-all");
 
@@ -58,7 +55,6 @@ internal sealed class OcfAgent(
         }
     }
 
-    /// <summary>The whole environment of one operation.</summary>
     public static IReadOnlyList<string> Variables(ScriptEnvironment environment, AgentCall call, string verb)
     {
         var resource = call.Resource;
@@ -97,7 +93,7 @@ internal sealed class OcfAgent(
 
     private static string Word(bool value) => value ? "true" : "false";
 
-    /// <summary>A probe has the interval 0: agents look at less then (<c>ocf_is_probe</c>).</summary>
+    /// <summary>Agents recognize a probe by the interval 0 (<c>ocf_is_probe</c>) and then check less.</summary>
     private static TimeSpan Interval(AgentCall call) => call.Kind == OperationKind.Monitor
         ? call.Resource.Monitors.FirstOrDefault(monitor => monitor.Depth == call.Depth)?.Interval ?? TimeSpan.Zero
         : TimeSpan.Zero;
@@ -106,12 +102,10 @@ internal sealed class OcfAgent(
         ((long)duration.TotalMilliseconds).ToString(CultureInfo.InvariantCulture);
 }
 
-/// <summary>The files of OCF agents.</summary>
 internal static class OcfAgents
 {
     private const int MaxSimilar = 3;
 
-    /// <summary>Path of an agent; null when there is no executable file of that name.</summary>
     /// <param name="root"><c>OCF_ROOT</c>.</param>
     /// <param name="provider">Provider, a plain name.</param>
     /// <param name="type">Type, a plain name.</param>

@@ -2,15 +2,12 @@ using Ha.Agent.Programs;
 
 namespace Ha.Agent.Resources;
 
-/// <summary>What the exit codes of the OCF resource agent API 1.1 mean.</summary>
+/// <summary>Interprets the exit codes of the OCF resource agent API 1.1.</summary>
 internal static class OcfExitCode
 {
     private const int NotRunning = 7;
     private const string ReasonMark = "ocf-exit-reason:";
 
-    /// <summary>Judges the end of an agent.</summary>
-    /// <param name="call">The operation.</param>
-    /// <param name="end">How its program ended, with an exit code.</param>
     /// <param name="logged">The last error that it logged, if any.</param>
     public static OperationResult Judge(AgentCall call, ProgramEnd end, string? logged = null)
     {
@@ -18,7 +15,7 @@ internal static class OcfExitCode
         return end.Code switch
         {
             0 => OperationResult.Succeeded(end.Output),
-            // An agent that says "not running" after a stop says what the stop was to reach.
+            // "Not running" is the goal of a stop.
             NotRunning when call.Asks => new(OperationOutcome.NotRunning, said),
             NotRunning when call.Kind == OperationKind.Stop => OperationResult.Succeeded(Sentence(end, said)),
             8 when call.Asks => OperationResult.Succeeded(Sentence(end, said)),
@@ -27,7 +24,6 @@ internal static class OcfExitCode
         };
     }
 
-    /// <summary>Whether a code says that it runs, but not as well as it should.</summary>
     public static bool IsDegraded(int code) => code is 190 or 191;
 
     private static OperationOutcome Outcome(int code) => code switch

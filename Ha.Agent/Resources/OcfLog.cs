@@ -16,9 +16,6 @@ internal sealed class OcfLog : IDisposable
     private readonly string? path;
     private readonly bool isTemporary;
 
-    /// <summary>Chooses the file.</summary>
-    /// <param name="environment">Names the configured logs.</param>
-    /// <param name="resource">Id of the resource.</param>
     public OcfLog(ScriptEnvironment environment, string resource)
     {
         path = Configured(environment, "HA_LOGFILE=") ?? Configured(environment, "HA_DEBUGLOG=");
@@ -49,7 +46,6 @@ internal sealed class OcfLog : IDisposable
             : error.Length <= MaxErrorLength ? error : error[..MaxErrorLength] + "…";
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         try

@@ -4,25 +4,20 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Resources;
 
 /// <summary>
-/// The last results of each resource of this node. Full policy: of each resource the last
-/// <see cref="ResultRing.Kept"/> good monitors and as many others (a monitor that is always good does not push out the
-/// start before it), with at most <see cref="ResultRing.MaxText"/> characters; of resources the
-/// <see cref="MaxResources"/> that were worked on last. Nobody waits for anybody here: a virtual IP's results come from
-/// the heartbeat loop's thread.
+/// Recent results of the <see cref="MaxResources"/> most recently used resources. Each keeps <see
+/// cref="ResultRing.Kept"/> successful monitors and as many other results, so that monitors do not evict the start,
+/// within <see cref="ResultRing.MaxText"/> characters. Never blocks, because virtual IP results come from the heartbeat
+/// thread.
 /// </summary>
 internal sealed class OperationResults
 {
-    /// <summary>Resources that are remembered: a few MiB of text in all at the very most.</summary>
+    /// <summary>Bounds the stored text to a few MiB.</summary>
     public const int MaxResources = 512;
 
     private readonly ConcurrentDictionary<string, ResultRing> rings = new(StringComparer.Ordinal);
 
-    /// <summary>Takes the result of an operation. Never called for two operations on one resource at once.</summary>
-    /// <param name="operation">The operation.</param>
-    /// <param name="result">How it ended, without secrets.</param>
-    /// <param name="program">Its last program; null when it ran none.</param>
-    /// <param name="at">When it began.</param>
-    /// <param name="duration">How long it took.</param>
+    /// <summary>Must not be called concurrently for one resource.</summary>
+    /// <param name="result">Must contain no secrets.</param>
     public void Add(
         RunOperation operation, OperationResult result, ProgramEnd? program, DateTimeOffset at, TimeSpan duration)
     {
@@ -37,10 +32,7 @@ internal sealed class OperationResults
         });
     }
 
-    /// <summary>The results of one resource, none when nothing of it has ended; of null the last one of each, in the
-    /// order of their ids.</summary>
-    /// <param name="resource">Id of the resource.</param>
-    /// <param name="node">This node.</param>
+    /// <summary>The results of one resource or, for null, the latest of each resource, sorted by id.</summary>
     public ImmutableArray<ResourceResults> Tell(string? resource, string node)
     {
         if (resource is not null)
@@ -65,19 +57,19 @@ internal sealed class OperationResults
         : (long)(operation.Resource.Monitors.FirstOrDefault(one => one.Depth == operation.Depth)?.Interval
             ?? TimeSpan.Zero).TotalMilliseconds;
 
-    // What was printed stands beside it: once is enough.
+    // The output is shown separately, so the reason need not repeat it.
     private static string Reason(string said, string printed) =>
         printed.Length > 0 && said.EndsWith(printed, StringComparison.Ordinal)
             ? said[..^printed.Length].TrimEnd(' ', ':') : said;
 }
 
-/// <summary>The last results of one resource: one thread at a time writes, any may read meanwhile.</summary>
+/// <summary>The recent results of one resource. Allows one writer and concurrent readers.</summary>
 internal sealed class ResultRing
 {
-    /// <summary>How many good monitors are kept, and how many other results.</summary>
+    /// <summary>Applies separately to successful monitors and to other results.</summary>
     public const int Kept = 16;
 
-    /// <summary>Most characters of reasons and outputs; older results make room for newer ones.</summary>
+    /// <summary>Total characters of reasons and output; older results are evicted first.</summary>
     public const int MaxText = 16 * 1024;
 
     private readonly ResourceResult?[] monitors = new ResourceResult?[Kept];
@@ -86,10 +78,8 @@ internal sealed class ResultRing
     private int nextOther;
     private int text;
 
-    /// <summary>Number of the latest operation.</summary>
     public long LastNumber { get; private set; }
 
-    /// <summary>Takes the next one.</summary>
     public void Add(ResourceResult result)
     {
         LastNumber = result.Number;
@@ -101,7 +91,7 @@ internal sealed class ResultRing
         while (text > MaxText && Oldest(result) is var (slots, index)) Put(slots, ref index, null);
     }
 
-    /// <summary>All of them, newest first.</summary>
+    /// <summary>Newest first.</summary>
     public ImmutableArray<ResourceResult> Read() =>
     [
         .. monitors.Concat(others).OfType<ResourceResult>().OrderByDescending(static one => one.Number),
@@ -114,7 +104,7 @@ internal sealed class ResultRing
         next = (next + 1) % Kept;
     }
 
-    // A good monitor before anything else.
+    // Successful monitors are evicted first.
     private (ResourceResult?[] Slots, int Index)? Oldest(ResourceResult newest)
     {
         foreach (var slots in new[] { monitors, others })

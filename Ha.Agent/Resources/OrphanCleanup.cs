@@ -12,7 +12,6 @@ namespace Ha.Agent.Resources;
 /// A daemon that still runs is never ended, nor are its descendants: other resources may use it (rpc.statd), or the
 /// script leaves it on purpose. Neither is a child that moved to a process group of its own (an SSH session).
 /// </remarks>
-/// <param name="scripts">Runs the operations.</param>
 /// <param name="environment">Names the directory for the records.</param>
 internal sealed class OrphanCleanup(IAgentClass scripts, ScriptEnvironment environment) : IAgentClass
 {
@@ -20,7 +19,6 @@ internal sealed class OrphanCleanup(IAgentClass scripts, ScriptEnvironment envir
     private static readonly TimeSpan KillTimeout = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
-    /// <inheritdoc/>
     public OperationResult Run(AgentCall call)
     {
         if (FileOf(call.Resource) is not { } file) return scripts.Run(call);
@@ -98,7 +96,7 @@ internal sealed class OrphanCleanup(IAgentClass scripts, ScriptEnvironment envir
         int.TryParse(File.ReadAllText("/proc/loadavg").Split(' ')[^1], CultureInfo.InvariantCulture, out var newest)
         && newest >= script ? script : 0;
 
-    /// <summary>Returns a sentence for the result; null if there was no orphan.</summary>
+    /// <summary>Returns a message for the result; null if there was no orphan.</summary>
     private static string? EndOrphans(AgentCall call, string file)
     {
         var known = DaemonFile.Read(file);

@@ -5,11 +5,9 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Resources;
 
 /// <summary>
-/// Finds on this node, before anything is started, what would keep a resource from working: an agent that is not
-/// installed, a parameter that is missing, unknown or odd, a timeout that the agent calls too short.
+/// Checks a resource before any start for a missing agent, missing, unknown or suspicious parameters, and timeouts
+/// below the agent's advice.
 /// </summary>
-/// <param name="environment">Where agents and scripts are.</param>
-/// <param name="inventory">What OCF agents say about themselves.</param>
 internal sealed class ResourceCheck(ScriptEnvironment environment, AgentInventory inventory)
 {
     /// <summary>Checks one resource. May run its agent's <c>meta-data</c>: not for the loop thread.</summary>

@@ -4,12 +4,11 @@ using Ha.Core.Configuration;
 
 namespace Ha.Agent.Resources;
 
-/// <summary>The programs behind resources, and who could exchange them.</summary>
 internal static class ResourcePrograms
 {
     /// <summary>
-    /// A warning for each that this agent does not run, because somebody else than root could exchange it: its service
-    /// would not start here, and its check fail.
+    /// Warns of each executable that is rejected because a non-root user could replace it. Its service would not start
+    /// on this node, and its check would fail.
     /// </summary>
     public static IEnumerable<ConfigurationFinding> Foreign(ScriptEnvironment environment, ActiveConfiguration active)
     {

@@ -4,15 +4,15 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Resources;
 
 /// <summary>
-/// What the text of a resource script tells without running it: whether it does something of its own when it is asked
-/// for <c>status</c>. Many scripts that Heartbeat kept up do not, and some act whatever they are asked.
+/// Determines from a script's source whether it implements <c>status</c>. Many scripts written for Heartbeat do not,
+/// and some act regardless of their argument.
 /// </summary>
 internal static partial class ScriptText
 {
     private const int MaxBytes = 256 * 1024;
     private const int DeepestInclude = 2;
 
-    /// <summary>Milliseconds for one look at one line.</summary>
+    /// <summary>The regex timeout per line, in milliseconds.</summary>
     private const int WaitTimeout = 1000;
 
     private static readonly string[] Talkers =
@@ -20,10 +20,9 @@ internal static partial class ScriptText
          "while", "until", "exit", "return", "shift", "set", "local", "export", "for"];
 
     /// <summary>
-    /// Whether a script has a branch for <c>status</c>, itself or in a file that it includes, or hands the word on to
-    /// another program. What is no text is taken to know it.
+    /// Whether the script or an included file has a <c>status</c> branch, or forwards the action to another program.
+    /// True for binaries.
     /// </summary>
-    /// <param name="path">Path of the script.</param>
     public static bool KnowsStatus(string path)
     {
         try
@@ -32,7 +31,7 @@ internal static partial class ScriptText
         }
         catch (RegexMatchTimeoutException)
         {
-            return true; // its answers will show it
+            return true; // the status calls will decide
         }
     }
 
@@ -85,7 +84,7 @@ internal static partial class ScriptText
     [GeneratedRegex(@"\bstatus\b", RegexOptions.ExplicitCapture, WaitTimeout)]
     private static partial Regex Word();
 
-    // What a script says of its usage is no branch.
+    // A usage message is not a branch.
     [GeneratedRegex(@"\b(echo|printf|print|[Uu]sage|USAGE)\b.*$", RegexOptions.ExplicitCapture, WaitTimeout)]
     private static partial Regex Speech();
 

@@ -6,16 +6,15 @@ using Ha.Agent.State;
 namespace Ha.Agent.Resources;
 
 /// <summary>
-/// What scripts of resource.d and init.d this agent has started on this node and not stopped since, for whom, and
-/// whether their <c>status</c> has ever told that they run. In a file as long as the machine is up: the next life of
-/// the agent cannot ask scripts that cannot tell.
+/// Tracks the resource.d and init.d scripts started on this node, their resources, and whether their <c>status</c> has
+/// ever reported "running". Persisted until a reboot, because a restarted agent cannot probe scripts without a usable
+/// status.
 /// </summary>
 /// <remarks>
-/// Callers take the service of a resource, hold its <see cref="ScriptService.Gate"/> while they work on it, and
-/// <see cref="Keep"/> what they have changed.
+/// Callers hold <see cref="ScriptService.Gate"/> while using a service, and call <see cref="Keep"/> after changes.
 /// </remarks>
-/// <param name="path">The file; null: nothing outlives this object.</param>
-/// <param name="boot">Id of this boot of the machine: after another one nothing of it is true.</param>
+/// <param name="path">Null disables persistence.</param>
+/// <param name="boot">The boot id; records from another boot are invalid.</param>
 internal sealed class StartedScripts(string? path = null, string boot = "")
 {
     private const int MaxBytes = 1024 * 1024;
@@ -26,15 +25,13 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
     private volatile ImmutableSortedDictionary<string, Message> unwatched =
         ImmutableSortedDictionary<string, Message>.Empty;
 
-    /// <summary>The file of this agent, and this boot.</summary>
-    /// <param name="runtimeDirectory">The agent's runtime directory.</param>
     public static StartedScripts Of(string runtimeDirectory) => new(Path.Combine(runtimeDirectory, "started-scripts"),
         File.ReadAllText("/proc/sys/kernel/random/boot_id").Trim());
 
     /// <summary>A warning for each resource that runs on this node without being monitored.</summary>
     public IEnumerable<string> Unwatched => unwatched.Values.Select(static warning => warning.Text);
 
-    /// <summary>What a resource stands for: the same script with the same arguments is one service.</summary>
+    /// <summary>Resources with the same script and arguments share one service.</summary>
     public ScriptService Of(ResourceDefinition resource)
     {
         var name = string.Join("::", [resource.Type, .. resource.Arguments]);
@@ -45,7 +42,7 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
         }
     }
 
-    /// <summary>Notes that a resource runs unwatched, or with null that it does not.</summary>
+    /// <summary>Marks a resource as unmonitored; a null warning clears the mark.</summary>
     /// <returns>Whether that is new.</returns>
     public bool Note(string resource, Message? warning)
     {
@@ -57,9 +54,7 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
         }
     }
 
-    /// <summary>
-    /// Writes what has changed. Without it the next life asks the scripts, as Heartbeat does at its start.
-    /// </summary>
+    /// <summary>Saves changes. Without the file, a restarted agent queries the scripts, as Heartbeat does.</summary>
     public void Keep()
     {
         if (path is null) return;
@@ -78,7 +73,7 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
             }
             catch (StateException)
             {
-                // The runtime directory is full or gone, which others tell.
+                // A full or missing runtime directory is reported elsewhere.
             }
         }
     }
@@ -110,53 +105,46 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
 }
 
 /// <summary>One script with its arguments, as this agent has started it.</summary>
-/// <param name="holders">Resources that it runs for.</param>
 internal sealed class ScriptService(IEnumerable<string>? holders = null)
 {
-    /// <summary>Held during an operation: two resources may stand for one service.</summary>
+    /// <summary>Held during an operation, because two resources may share the service.</summary>
     public Lock Gate { get; } = new();
 
-    /// <summary>Ids of the resources that it was started or found for; it is stopped with the last one.</summary>
+    /// <summary>Ids of the resources that use the service. It stops with the last one.</summary>
     public ImmutableSortedSet<string> Holders { get; set; } =
         (holders ?? []).ToImmutableSortedSet(StringComparer.Ordinal);
 
-    /// <summary>Whether its <c>status</c> has ever told that it runs: then it is believed when it tells the opposite.
-    /// </summary>
+    /// <summary>Once <c>status</c> has reported "running", its "stopped" is trusted too.</summary>
     public bool HasToldRunning { get; set; }
 
-    /// <summary>Whether it has told so since its last start.</summary>
+    /// <summary>Whether <c>status</c> has reported "running" since the last start.</summary>
     public bool HasToldSinceStart { get; set; }
 
-    /// <summary>How often it was asked since its start without telling so.</summary>
+    /// <summary>Status calls since the start that did not report "running".</summary>
     public int Unanswered { get; set; }
 
-    /// <summary>Stops that have failed one after the other.</summary>
+    /// <summary>Consecutive failures.</summary>
     public int FailedStops { get; set; }
 
-    /// <summary>When it was started, of <see cref="Stopwatch"/>; 0: not by this life.</summary>
+    /// <summary>A <see cref="Stopwatch"/> timestamp; 0 if this agent process did not start it.</summary>
     public long StartedAt { get; set; }
 
-    /// <summary>How long ago that was.</summary>
     public TimeSpan Age => StartedAt == 0 ? TimeSpan.MaxValue : Stopwatch.GetElapsedTime(StartedAt);
 
-    /// <summary>How long after a start it has told for the first time that it runs.</summary>
+    /// <summary>The time from a start to the first "running" status.</summary>
     public TimeSpan ReadyAfter { get; set; }
 
-    /// <summary>What the script's text has told of <c>status</c>, and the file that it was told of.</summary>
+    /// <summary>The cached analysis of the script, keyed by its modification time.</summary>
     public (DateTime Written, bool KnowsStatus)? Text { get; set; }
 
-    /// <summary>Another resource that it runs for; null when there is none.</summary>
     public string? HolderBeside(string resource) => Holders.FirstOrDefault(one => one != resource);
 }
 
-/// <summary>The file.</summary>
 internal sealed record StartedScriptsFile(string Boot, ImmutableArray<StartedScript> Scripts);
 
-/// <summary>A script in the file.</summary>
 internal sealed record StartedScript(
     string Script, ImmutableArray<string> Holders, bool HasToldRunning, int Unanswered);
 
-/// <summary>JSON of the file.</summary>
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, WriteIndented = true)]
 [JsonSerializable(typeof(StartedScriptsFile))]
 internal sealed partial class StartedJson : JsonSerializerContext;

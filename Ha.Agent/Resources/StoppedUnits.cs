@@ -9,7 +9,6 @@ namespace Ha.Agent.Resources;
 /// Finds systemd units that are active on this node although the cluster has stopped them. No monitor runs for a
 /// stopped resource. Belongs to one thread.
 /// </summary>
-/// <param name="systemd">Runs systemctl.</param>
 internal sealed class StoppedUnits(SystemdUnit systemd)
 {
     /// <summary>While nothing is found, only every third search runs systemctl.</summary>

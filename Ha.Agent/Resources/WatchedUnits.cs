@@ -31,7 +31,6 @@ internal sealed class WatchedUnits : IAgentClass, IDisposable
     private readonly Dictionary<MainProcess, int> descriptors = [];
     private readonly Dictionary<MainProcess, MonotonicTime> ended = [];
 
-    /// <param name="systemd">Runs systemctl.</param>
     /// <param name="report">Takes the end of a main process that nothing has replaced; must not block.</param>
     public WatchedUnits(SystemdUnit systemd, Action<ResourceDisturbed> report)
     {
@@ -40,7 +39,6 @@ internal sealed class WatchedUnits : IAgentClass, IDisposable
         thread.Start();
     }
 
-    /// <inheritdoc/>
     public OperationResult Run(AgentCall call)
     {
         var id = call.Resource.Id;
@@ -57,7 +55,6 @@ internal sealed class WatchedUnits : IAgentClass, IDisposable
         return result;
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         lock (gate)

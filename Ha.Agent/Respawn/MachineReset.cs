@@ -3,15 +3,13 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Respawn;
 
-/// <summary>
-/// Resets this machine at once: nothing is stopped, nothing written. In a container it ends the container.
-/// </summary>
+/// <summary>Resets the machine without stopping or flushing anything. In a container, ends the container.</summary>
 internal static class MachineReset
 {
     private const int Restart = 0x01234567;
 
-    /// <summary>Does not return where it is allowed.</summary>
-    /// <returns>Why the machine goes on.</returns>
+    /// <summary>Returns only on failure.</summary>
+    /// <returns>The error.</returns>
     public static string Now()
     {
         _ = Libc.Reboot(Restart);

@@ -3,12 +3,12 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Respawn;
 
 /// <summary>
-/// When a program that has ended is started again: after a second, and after ever longer pauses while it does not live
-/// for half a minute. Heartbeat gives up after ten such lives; here it is tried on.
+/// Restart backoff: one second, growing while the program keeps exiting within 30 seconds. Heartbeat stops after ten
+/// such exits; HaAppliance keeps retrying.
 /// </summary>
 internal sealed class RespawnPause
 {
-    /// <summary>Exit code that says: do not start me again.</summary>
+    /// <summary>The exit code with which a program opts out of restarts.</summary>
     public const int Enough = 100;
 
     private const int MaxDoublings = 9;
@@ -18,7 +18,7 @@ internal sealed class RespawnPause
 
     private int shortLives;
 
-    /// <summary>The pause after an end; null: it is not started again.</summary>
+    /// <summary>The delay before the restart; null: do not restart.</summary>
     /// <param name="exit">How it ended; null when it could not be started.</param>
     /// <param name="life">How long it ran.</param>
     public TimeSpan? After(ChildExit? exit, TimeSpan life)

@@ -6,8 +6,8 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 namespace Ha.Agent.Respawn;
 
 /// <summary>
-/// One program of ha.cf on a thread of its own: waits until the node is a member, starts it, and starts it again when
-/// it has ended, until <see cref="Stop"/>.
+/// Supervises one ha.cf program on a dedicated thread: starts it once the node is a member, and restarts it until <see
+/// cref="Stop"/>.
 /// </summary>
 internal sealed class RespawnedProgram : IDisposable
 {
@@ -31,8 +31,7 @@ internal sealed class RespawnedProgram : IDisposable
         thread.Start();
     }
 
-    /// <summary>Asks it to end, and kills it with all that it has started when it does not.</summary>
-    /// <param name="timeout">How long it may take.</param>
+    /// <summary>Terminates the program; after the timeout, kills it and its descendants.</summary>
     public void Stop(TimeSpan timeout)
     {
         stopping.Set();

@@ -3,8 +3,7 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Respawn;
 
-/// <summary>What the programs of ha.cf need of the agent.</summary>
-/// <param name="IsMember">Whether this node is a member of the cluster by now.</param>
+/// <summary>The agent's services for the programs of ha.cf.</summary>
 /// <param name="Scripts">Records the running processes, so that the agent can replace them after a crash.</param>
 /// <param name="Variables">NAME=value entries of their environment.</param>
 /// <param name="Report">Reports an event: severity, executable, message.</param>
@@ -13,14 +12,13 @@ internal sealed record RespawnOutlets(
     Func<bool> IsMember, RunningScripts Scripts, ImmutableArray<string> Variables,
     Action<EventSeverity, string, Message> Report, Action Leave)
 {
-    /// <summary>Resets this machine; the result is why that did not work.</summary>
+    /// <summary>Resets the machine, or returns the error.</summary>
     public Func<string> Reset { get; init; } = MachineReset.Now;
 }
 
 /// <summary><c>respawn</c> and <c>failfast</c> of ha.cf.</summary>
 internal sealed class RespawnedPrograms : IDisposable
 {
-    /// <summary>How long each may take to end.</summary>
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
     private readonly ImmutableArray<RespawnedProgram> programs;
@@ -28,7 +26,7 @@ internal sealed class RespawnedPrograms : IDisposable
     public RespawnedPrograms(ImmutableArray<ChildProgram> programs, RespawnOutlets outlets) =>
         this.programs = [.. programs.Select(one => new RespawnedProgram(one, outlets))];
 
-    /// <summary>The node has left the cluster: they end in reverse order, one after the other.</summary>
+    /// <summary>Stops the programs one by one in reverse order, after the node has left the cluster.</summary>
     public void Stop()
     {
         foreach (var one in programs.Reverse()) one.Stop(StopTimeout);

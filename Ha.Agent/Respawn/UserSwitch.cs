@@ -4,8 +4,8 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 namespace Ha.Agent.Respawn;
 
 /// <summary>
-/// How a program is started as a user without a shell: <c>setpriv</c> (util-linux, on every distribution) takes the
-/// user's groups, then their identity, and becomes the program.
+/// Runs a program as another user without a shell. <c>setpriv</c> (util-linux, on every distribution) sets the groups
+/// and the user, then executes the program.
 /// </summary>
 internal static class UserSwitch
 {
@@ -13,7 +13,8 @@ internal static class UserSwitch
     private const string PasswordFile = "/etc/passwd";
 
     /// <summary>Path and arguments to start, and the variables that describe the user.</summary>
-    /// <exception cref="IOException">The user is gone, or others could change what root is to run.</exception>
+    /// <exception cref="IOException">The user does not exist, or another user could replace an executable that root
+    /// runs.</exception>
     public static (string Path, IEnumerable<string> Arguments, IEnumerable<string> Variables) Of(
         ChildProgram program, string passwordFile = PasswordFile)
     {

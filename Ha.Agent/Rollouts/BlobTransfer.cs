@@ -6,10 +6,8 @@ namespace Ha.Agent.Rollouts;
 /// </summary>
 internal sealed class BlobTransfer(RolloutContext context)
 {
-    /// <summary>The most content in one reply.</summary>
     public const int ChunkBytes = 16 * 1024;
 
-    /// <summary>The most blobs in one reply.</summary>
     public const int MaxBlobsPerChunk = 24;
 
     private static readonly TimeSpan ChunkInterval = TimeSpan.FromMilliseconds(8);
@@ -21,7 +19,6 @@ internal sealed class BlobTransfer(RolloutContext context)
     private readonly Dictionary<string, (string Hash, byte[] Content)> _serving = [];
     private MonotonicTime _nextRequest = MonotonicTime.LongAgo;
 
-    /// <summary>Whether nothing is being downloaded.</summary>
     public bool IsIdle => _downloads.Count == 0;
 
     /// <summary>Whether blobs are stored. Missing ones are fetched as long as each step repeats the call.</summary>
@@ -61,7 +58,6 @@ internal sealed class BlobTransfer(RolloutContext context)
         }
     }
 
-    /// <summary>Takes a peer's reply.</summary>
     public void Receive(string peer, ImmutableArray<BlobPart> parts)
     {
         foreach (var (key, download) in _downloads)
@@ -71,7 +67,6 @@ internal sealed class BlobTransfer(RolloutContext context)
         }
     }
 
-    /// <summary>Replies to a peer's request.</summary>
     public void Receive(string peer, BlobRequest request)
     {
         var (parts, room) = (new List<BlobPart>(), ChunkBytes);

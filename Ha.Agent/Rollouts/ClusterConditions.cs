@@ -22,7 +22,6 @@ internal sealed record ClusterConditions(
     /// <summary>Why no change may begin, with the remedy; null if one may.</summary>
     public string? Obstacle { get; init; }
 
-    /// <summary>Whether maintenance mode is on.</summary>
     public bool Maintenance { get; init; }
 
     /// <summary>The active configuration; null while the members disagree about it.</summary>
@@ -31,7 +30,6 @@ internal sealed record ClusterConditions(
     /// <summary>The sets of the HAProxy resources.</summary>
     public ImmutableArray<string> ImplicitSets { get; init; } = [];
 
-    /// <summary>Derives the conditions from a snapshot.</summary>
     public static ClusterConditions Of(ClusterSnapshot cluster, ConfigurationDocument? document, bool canEncrypt)
     {
         var view = cluster.View;

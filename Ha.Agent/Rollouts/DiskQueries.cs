@@ -26,20 +26,19 @@ internal sealed class DiskQueries(RolloutContext context, BlobTransfer transfer)
         return new ImportResult([.. files]);
     }
 
-    /// <summary>The result of a query that failed.</summary>
     public static ImportResult Failed(string node, string cause) => new([], new ChangeRejection
     {
         Kind = ChangeRejectionKind.Unavailable, Detail = $"the files on {node} cannot be read: {cause}",
     });
 
-    /// <summary>Any thread: asks a peer, until <see cref="End"/>.</summary>
+    /// <summary>Queries a peer until <see cref="End"/> is called. Thread-safe.</summary>
     public Task<ImportResult> Begin(string peer, DiskQuery query) =>
         _pending.GetOrAdd(query.Id, new Pending(peer, query)).Result.Task;
 
-    /// <summary>Any thread: forgets a query.</summary>
+    /// <summary>Thread-safe.</summary>
     public void End(DiskQuery query) => _pending.TryRemove(query.Id, out _);
 
-    /// <summary>Takes a peer's query. The peer repeats it until the answer is ready.</summary>
+    /// <summary>The peer repeats its query until the response is ready.</summary>
     public void Receive(string peer, DiskQuery query)
     {
         if (!_served.TryGetValue(query.Id, out var task))
@@ -55,7 +54,6 @@ internal sealed class DiskQueries(RolloutContext context, BlobTransfer transfer)
             ? new(query.Id, null, context.Error(failure).Message) : new(query.Id, task.Result, null)));
     }
 
-    /// <summary>Takes a peer's answer.</summary>
     public void Receive(DiskAnswer answer)
     {
         if (_pending.TryGetValue(answer.Id, out var pending)) pending.Answer = answer;

@@ -22,7 +22,6 @@ internal sealed class Download(IStoreDisk disk, string peer, IEnumerable<IEnumer
     /// <summary>When the next request is due.</summary>
     public MonotonicTime RequestAt { get; set; } = MonotonicTime.LongAgo;
 
-    /// <summary>The error about a blob that a node should have.</summary>
     public static string Lacks(string node) =>
         $"the content of a file is missing or damaged in the store of {node}; check its disk, and put the file again";
 
@@ -41,10 +40,9 @@ internal sealed class Download(IStoreDisk disk, string peer, IEnumerable<IEnumer
         return IsDone;
     }
 
-    /// <summary>The request for the next chunk.</summary>
     public BlobRequest NextRequest() => new([.. _missing.Take(BlobTransfer.MaxBlobsPerChunk)], _offset);
 
-    /// <summary>Takes a piece if it is the next one.</summary>
+    /// <summary>Ignores a part that is out of order.</summary>
     public void Receive(BlobPart part)
     {
         if (!_missing.TryPeek(out var hash) || part.Hash != hash) return;

@@ -17,7 +17,6 @@ internal static class FileEdits
             && actual != expected && actual != edit.File?.Hash)?.Path;
     }
 
-    /// <summary>The content after the edits.</summary>
     public static FileSetContent Apply(FileSetContent content, IEnumerable<FileEdit> edits)
     {
         var files = content.Files.ToDictionary(static file => file.Path);
@@ -40,7 +39,6 @@ internal static class FileEdits
             ? $"file set {content.Name} would exceed the limit of {FileSet.MaxBytes >> 20} MiB; remove some files"
         : null;
 
-    /// <summary>The error about a file above the size limit.</summary>
     public static string TooLarge(string path) =>
         $"{path} exceeds the limit of {FileSet.MaxFileBytes >> 20} MiB for a managed file; split it";
 }

@@ -13,7 +13,6 @@ internal sealed record FileSetsOptions(string Node, string StateDirectory, bool 
 /// </summary>
 internal sealed class FileSets : IDisposable
 {
-    /// <summary>The topic of the side messages.</summary>
     public const string Topic = "files";
 
     /// <summary>The limit of sets that users define.</summary>
@@ -33,12 +32,8 @@ internal sealed class FileSets : IDisposable
     private volatile ClusterSnapshot? _snapshot;
     private int _inboxCount;
 
-    /// <param name="options">The node.</param>
-    /// <param name="blobs">The contents of the files.</param>
     /// <param name="local">This node's disk and services.</param>
-    /// <param name="configuration">Returns the active configuration.</param>
     /// <param name="post">Passes events and messages to the engine.</param>
-    /// <param name="warn">Writes to the log.</param>
     public FileSets(FileSetsOptions options, BlobStore blobs, ILocalFiles local,
         Func<ConfigurationDocument?> configuration, Func<ClusterInput, bool> post, Action<string> warn)
     {
@@ -69,19 +64,14 @@ internal sealed class FileSets : IDisposable
     /// <summary>The versions of the configuration by which the cluster has undone failed changes.</summary>
     public Func<IEnumerable<ConfigurationVersion>> UndoingVersions { get; set; } = static () => [];
 
-    /// <summary>The name of this node.</summary>
     public string Node => _options.Node;
 
-    /// <summary>The contents of the files.</summary>
     public BlobStore Blobs { get; }
 
-    /// <summary>This node's disk and services.</summary>
     public ILocalFiles Local => _context.Local;
 
-    /// <summary>The stored versions.</summary>
     public RevisionStore Store => _context.Store;
 
-    /// <summary>The state of all sets.</summary>
     public StoreOverview Overview => _node.Overview;
 
     /// <summary>Whether this node leads rollouts, has the newest versions, and may change them.</summary>
@@ -100,7 +90,7 @@ internal sealed class FileSets : IDisposable
         _threads.Start(Step, new DefectGuard("The replication of managed files failed", _warn));
     }
 
-    /// <summary>Loop: takes a snapshot.</summary>
+    /// <summary>Called on the loop thread.</summary>
     public void Observe(ClusterSnapshot snapshot)
     {
         var previous = _snapshot;
@@ -108,7 +98,7 @@ internal sealed class FileSets : IDisposable
         if (previous is null || !ClusterConditions.AreSame(previous, snapshot)) _threads.Wake();
     }
 
-    /// <summary>Loop: takes a peer's message. It is dropped while too many are queued; the peer repeats it.</summary>
+    /// <summary>Called on the loop thread. Drops the message if the queue is full; the peer repeats it.</summary>
     public void Receive(SideMessageReceived message)
     {
         if (Volatile.Read(ref _inboxCount) >= MaxInbox) return;
@@ -211,7 +201,6 @@ internal sealed class FileSets : IDisposable
         return isDone ? result.Result : DiskQueries.Failed(node, "it took too long; retry, or run the command there");
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _threads.Dispose();
 
     private static string NewId() => Guid.NewGuid().ToString("N")[16..];

@@ -11,7 +11,6 @@ internal interface IStoreDisk
     /// <summary>Stores a blob and returns its hash.</summary>
     string AddBlob(byte[] content);
 
-    /// <summary>Whether a blob is stored.</summary>
     bool HasBlob(string hash);
 
     /// <summary>Reads and verifies a blob.</summary>
@@ -20,16 +19,13 @@ internal interface IStoreDisk
     /// <summary>Deletes the blobs that are neither listed nor recent.</summary>
     void PruneBlobs(IReadOnlySet<string> keep);
 
-    /// <summary>The names of the records in a folder.</summary>
     IEnumerable<string> ListRecords(string folder);
 
-    /// <summary>Reads a record; null if there is none.</summary>
     byte[]? ReadRecord(string folder, string name);
 
     /// <summary>Makes all blobs durable, and then replaces a record atomically.</summary>
     void WriteRecord(string folder, string name, byte[] content);
 
-    /// <summary>Whether a service's file exists.</summary>
     bool Exists(string path);
 
     /// <summary>Keeps a copy of a service's file that is about to be replaced.</summary>

@@ -28,10 +28,8 @@ internal sealed class NoticeBoard(RolloutContext context, RecentRollouts recent)
     public IEnumerable<(string Node, Submission Submission)> Submissions => context.Cluster.Members
         .SelectMany(node => (StatusOf(node)?.Queue ?? []).Select(submission => (node, submission)));
 
-    /// <summary>A member's state; null if it is unknown.</summary>
     public NodeStatus? StatusOf(string node) => Of(node).Status;
 
-    /// <summary>A member's state of a set; null if it is unknown.</summary>
     public SetStatus? StatusOf(string node, string set) => Of(node).Sets.GetValueOrDefault(set);
 
     /// <summary>Forgets everything if the membership is a new one.</summary>
@@ -78,7 +76,6 @@ internal sealed class NoticeBoard(RolloutContext context, RecentRollouts recent)
         context.Effects.Send(peer, new Packet(Ack: new(_view, member.Received)));
     }
 
-    /// <summary>Takes a peer's acknowledgement.</summary>
     public void Receive(string peer, NoticeAck ack)
     {
         var member = Of(peer);

@@ -21,8 +21,6 @@ internal sealed record NodeStatus(ConfigurationVersion? Configuration, Immutable
 /// <summary>A submitted change; <paramref name="Change"/> is the blob of its <see cref="FileChange"/>.</summary>
 internal sealed record Submission(string Id, string Set, string Change);
 
-/// <summary>The state of one set on one node.</summary>
-/// <param name="Name">The name of the set.</param>
 /// <param name="Head">The blob of the revision that the node has committed.</param>
 /// <param name="Installed">The installed version.</param>
 /// <param name="IsSettled">Whether the node has nothing to install or undo.</param>

@@ -4,7 +4,6 @@ using Ha.Core.Configuration.Documents;
 namespace Ha.Agent.Rollouts;
 
 /// <summary>The revision that a change leads to. Without a revision and without errors, nothing changes.</summary>
-/// <param name="Revision">The stored revision.</param>
 /// <param name="Change">The blob of the change.</param>
 /// <param name="Errors">Why the change is impossible.</param>
 internal sealed record Proposal(Revision? Revision, string Change, ImmutableArray<FileError> Errors);

@@ -19,7 +19,6 @@ internal sealed class RecentRollouts
     private readonly OrderedDictionary<string, (Rollout Rollout, MonotonicTime At)> _entries = [];
     private readonly List<Submission> _queue = [];
 
-    /// <summary>The number of rollouts that have ended.</summary>
     public long Ended { get; private set; }
 
     /// <summary>The unfinished changes that were submitted here.</summary>
@@ -40,7 +39,6 @@ internal sealed class RecentRollouts
         id.Split('-') is [ConfigurationPrefix, var epoch, var update, _]
         && ConfigurationVersion.TryParse($"{epoch}.{update}", out var version) ? version : null;
 
-    /// <summary>A rollout that has not begun.</summary>
     public static Rollout Queued(string id, string set) => new() { Id = id, Set = set, State = RolloutState.Running };
 
     /// <summary>The end of a rollout that a coordinator out of reach might still have committed.</summary>
@@ -90,7 +88,6 @@ internal sealed class RecentRollouts
         }
     }
 
-    /// <summary>A rollout; null if it is unknown.</summary>
     public Rollout? Find(string id)
     {
         lock (_lock) return _entries.TryGetValue(id, out var entry) ? entry.Rollout : null;

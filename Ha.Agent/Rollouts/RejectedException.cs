@@ -8,10 +8,8 @@ internal sealed class RejectedException(ChangeRejection rejection) : Exception(r
     {
     }
 
-    /// <summary>The cause.</summary>
     public ChangeRejection Rejection => rejection;
 
-    /// <summary>Throws if a check has returned a rejection.</summary>
     public static void ThrowIf(ChangeRejection? found)
     {
         if (found is not null) throw new RejectedException(found);

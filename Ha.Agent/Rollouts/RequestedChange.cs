@@ -5,7 +5,6 @@ namespace Ha.Agent.Rollouts;
 /// <summary>Turns a user's request into a <see cref="FileChange"/>.</summary>
 internal sealed class RequestedChange(FileSets sets, FileRequest request, string actor)
 {
-    /// <summary>The set.</summary>
     public RequestedSet Set { get; } = new(sets, request);
 
     private IEnumerable<ManagedFile> UserFiles => OfUsers(Set.Content);

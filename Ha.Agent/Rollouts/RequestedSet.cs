@@ -25,10 +25,8 @@ internal sealed class RequestedSet
     /// <summary>The committed files.</summary>
     public FileSetContent Content { get; }
 
-    /// <summary>The history and the members' states.</summary>
     public SetOverview Overview { get; }
 
-    /// <summary>The path, which the request must have.</summary>
     public string Path => _request.Path ?? throw Invalid("the request needs the path of a file");
 
     /// <summary>The node whose disk is read.</summary>
@@ -41,20 +39,16 @@ internal sealed class RequestedSet
             ? _sets.Local.FindDrift(Content)
         : Overview.Statuses.GetValueOrDefault(Node)?.Drifted ?? [];
 
-    /// <summary>The rejection of a malformed request.</summary>
     public static RejectedException Invalid(string detail) => new(ChangeRejectionKind.Invalid, detail);
 
-    /// <summary>The rejection of a request for something that does not exist.</summary>
     public static RejectedException NotFound(string detail) => new(ChangeRejectionKind.NotFound, detail);
 
     /// <summary>Whether a path is a directory or lies below it.</summary>
     public static bool IsWithin(string path, string directory) =>
         (path + "/").StartsWith(directory.TrimEnd('/') + "/", StringComparison.Ordinal);
 
-    /// <summary>A committed file; null if the path is not managed.</summary>
     public ManagedFile? Find(string path) => Content.Files.FirstOrDefault(file => file.Path == path);
 
-    /// <summary>The rejection of a path that is not in the set.</summary>
     public RejectedException NotManaged() => NotFound($"{Path} is not in file set {Content.Name}; add it first");
 
     /// <summary>The files of a version; null selects the committed one.</summary>

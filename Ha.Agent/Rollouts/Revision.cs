@@ -3,7 +3,6 @@ using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Rollouts;
 
-/// <summary>What created a version.</summary>
 internal enum VersionKind
 {
     /// <summary>A change of the files of users.</summary>
@@ -21,7 +20,6 @@ internal enum VersionKind
 
 /// <summary>One version in the history of a set.</summary>
 /// <param name="Summary">What users see.</param>
-/// <param name="Kind">What created it.</param>
 /// <param name="RolloutId">The rollout that committed it; empty if there was none, or if it is superseded.</param>
 /// <param name="Writer">The run of the agent that committed it.</param>
 /// <param name="Manifest">The blob that lists its files.</param>
@@ -36,7 +34,6 @@ internal sealed record WriterVersion(string Writer, long Version);
 /// <param name="History">The retained versions, newest first.</param>
 /// <param name="Lineage">A version vector, which distinguishes an older revision from a diverged one.</param>
 /// <param name="Changes">The number of submitted changes since the set was created.</param>
-/// <param name="CreatedAt">When the set was created.</param>
 internal sealed record Revision(
     ImmutableArray<HistoryEntry> History, ImmutableArray<WriterVersion> Lineage, long Changes, DateTimeOffset CreatedAt)
 {
@@ -62,7 +59,6 @@ internal sealed record Revision(
     [JsonIgnore]
     public string Hash { get; init; } = "";
 
-    /// <summary>The newest version.</summary>
     [JsonIgnore]
     public long Version => History.IsEmpty ? 0 : History[0].Summary.Version;
 
@@ -115,7 +111,6 @@ internal sealed record Revision(
     public HistoryEntry? Committed(string rolloutId) => rolloutId.Length == 0 ? null
         : History.FirstOrDefault(entry => entry.RolloutId == rolloutId);
 
-    /// <summary>A retained version.</summary>
     public HistoryEntry? Find(long? version) => History.FirstOrDefault(entry => entry.Summary.Version == version);
 
     /// <summary>The successor with one more version, and without those that are no longer retained.</summary>

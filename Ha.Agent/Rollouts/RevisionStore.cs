@@ -11,12 +11,10 @@ namespace Ha.Agent.Rollouts;
 /// </summary>
 internal sealed class RevisionStore(IStoreDisk disk)
 {
-    /// <summary>The folder of the heads.</summary>
     public const string Heads = "sets";
 
     private const string Installations = "local/installed";
 
-    /// <summary>The disk.</summary>
     public IStoreDisk Disk => disk;
 
     /// <summary>Whether an exception means that the store is unwritable, unreadable or damaged.</summary>
@@ -30,25 +28,21 @@ internal sealed class RevisionStore(IStoreDisk disk)
     /// <summary>The sets that have a record.</summary>
     public IEnumerable<string> Names() => disk.ListRecords(Heads).Union(disk.ListRecords(Installations));
 
-    /// <summary>The committed revision; null if there is none.</summary>
     public Revision? ReadHead(string set) =>
         disk.ReadRecord(Heads, set) is { } record ? ReadRevision(Parse(record, RolloutJson.Default.String)) : null;
 
     /// <summary>Commits a stored revision.</summary>
     public void WriteHead(string set, Revision revision) => disk.WriteRecord(Heads, set, HeadRecord(revision));
 
-    /// <summary>What this node has installed.</summary>
     public Installation ReadInstallation(string set) =>
         disk.ReadRecord(Installations, set) is { } record ? Parse(record, RolloutJson.Default.Installation) : new();
 
-    /// <summary>Records what this node has installed.</summary>
     public void WriteInstallation(string set, Installation installation) => disk.WriteRecord(
         Installations, set, JsonSerializer.SerializeToUtf8Bytes(installation, RolloutJson.Default.Installation));
 
     /// <summary>Stores a revision, and returns it with its hash.</summary>
     public Revision Add(Revision revision) => revision with { Hash = Add(revision, RolloutJson.Default.Revision) };
 
-    /// <summary>Stores a manifest.</summary>
     public string Add(FileSetContent content) => Add(content, RolloutJson.Default.FileSetContent);
 
     /// <summary>Stores a value as a blob.</summary>
@@ -57,17 +51,13 @@ internal sealed class RevisionStore(IStoreDisk disk)
             ? disk.AddBlob(json)
             : throw new IOException($"the list of files exceeds {FileSet.MaxFileBytes >> 20} MiB; use shorter paths");
 
-    /// <summary>Reads a revision.</summary>
     public Revision ReadRevision(string hash) => Read(hash, RolloutJson.Default.Revision) with { Hash = hash };
 
-    /// <summary>Reads a manifest.</summary>
     public FileSetContent ReadContent(string hash) => Read(hash, RolloutJson.Default.FileSetContent);
 
-    /// <summary>Reads a manifest; null if it is not stored.</summary>
     public FileSetContent? FindContent(string? hash) =>
         hash is not null && disk.HasBlob(hash) ? ReadContent(hash) : null;
 
-    /// <summary>Reads a value from a blob.</summary>
     public T Read<T>(string hash, JsonTypeInfo<T> type) => Parse(disk.ReadBlob(hash), type);
 
     /// <summary>The blobs of a version, in stages: each stage must be stored before the next can be listed.</summary>

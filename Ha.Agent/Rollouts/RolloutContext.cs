@@ -22,34 +22,28 @@ internal sealed class RolloutContext(
 
     private long _lastId;
 
-    /// <summary>The name of this node.</summary>
     public string Node => node;
 
     /// <summary>Identifies this run of the agent. Unlike a name, it is not reused after a loss of the disk.</summary>
     public string Writer => writer;
 
-    /// <summary>The store.</summary>
     public RevisionStore Store => store;
 
     /// <summary>The files and services of this node. Only scheduled tasks use them.</summary>
     public ILocalFiles Local => local;
 
-    /// <summary>The effects.</summary>
     public RolloutEffects Effects => effects;
 
     /// <summary>The time of this step.</summary>
     public ClusterTime Time { get; private set; }
 
-    /// <summary>The monotonic time of this step.</summary>
     public MonotonicTime Now => Time.Monotonic;
 
     /// <summary>The cluster in this step.</summary>
     public ClusterConditions Cluster { get; private set; } = ClusterConditions.Unknown;
 
-    /// <summary>The other members.</summary>
     public IEnumerable<string> Peers => Cluster.Members.Where(member => member != node);
 
-    /// <summary>Whether this node leads rollouts.</summary>
     public bool IsCoordinator => Cluster.Coordinator == node;
 
     /// <summary>When the next step is due, unless an input comes earlier.</summary>
@@ -72,7 +66,6 @@ internal sealed class RolloutContext(
     public static string Shorten(string text, int length) =>
         text.Length <= length ? text : text[..(char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)];
 
-    /// <summary>Begins a step.</summary>
     public void Begin(ClusterTime time, ClusterConditions cluster) =>
         (Time, Cluster, NextStep) = (time, cluster, MonotonicTime.Never);
 
@@ -97,15 +90,12 @@ internal sealed class RolloutContext(
         return task;
     }
 
-    /// <summary>An error of this node.</summary>
     public FileError Error(string message, string? path = null) =>
         new() { Node = node, Path = path, Message = message };
 
-    /// <summary>An exception as an error of this node.</summary>
     public FileError Error(Exception failure) =>
         Error((failure is AggregateException { InnerException: { } cause } ? cause : failure).Message);
 
-    /// <summary>Reports an event.</summary>
     public void Report(EventKind kind, EventSeverity severity, string subject, Message message) =>
         effects.Post(new ShellReported { Kind = kind, Severity = severity, Subject = subject, Message = message });
 }

@@ -18,8 +18,6 @@ internal sealed class RolloutNode
     private MonotonicTime? _pruneAt;
     private bool _hasCaughtUp;
 
-    /// <param name="context">The identity and the boundaries of the node.</param>
-    /// <param name="warn">Writes to the log.</param>
     public RolloutNode(RolloutContext context, Action<string> warn)
     {
         (_context, _warn) = (context, warn);

@@ -1,12 +1,8 @@
 namespace Ha.Agent.Rollouts;
 
 /// <summary>One rollout on the coordinator. It lives within one membership, and nothing of it is stored.</summary>
-/// <param name="queued">The rollout.</param>
 /// <param name="orderId">A unique id for its order.</param>
 /// <param name="prepare">Returns the work that builds the proposal; null while the change is being fetched.</param>
-/// <param name="replica">The committed revision.</param>
-/// <param name="context">The node.</param>
-/// <param name="board">The states of the members.</param>
 internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Proposal>?> prepare, SetReplica replica,
     RolloutContext context, NoticeBoard board)
 {

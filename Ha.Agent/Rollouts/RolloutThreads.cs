@@ -23,9 +23,7 @@ internal sealed class RolloutThreads : IDisposable
     private Thread[] _threads = [];
     private volatile bool _isClosed;
 
-    /// <summary>Starts the threads.</summary>
     /// <param name="step">Steps the protocol, and returns when the next step is due.</param>
-    /// <param name="guard">Catches defects.</param>
     public void Start(Func<MonotonicTime> step, DefectGuard guard)
     {
         _threads =
@@ -36,7 +34,7 @@ internal sealed class RolloutThreads : IDisposable
         foreach (var thread in _threads) thread.Start();
     }
 
-    /// <summary>Any thread: causes a step.</summary>
+    /// <summary>Triggers a step. Thread-safe.</summary>
     public void Wake()
     {
         if (!_isClosed) LoopCalls.Signal(_wake);
@@ -51,7 +49,6 @@ internal sealed class RolloutThreads : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         lock (_lock)

@@ -17,10 +17,8 @@ internal sealed class SetCoordinator(
     private ConfigurationVersion? _attempted, _live;
     private MonotonicTime _retryAt = MonotonicTime.Never;
 
-    /// <summary>The order for the members.</summary>
     public RolloutOrder? Order => _run?.Order;
 
-    /// <summary>Whether no rollout is in progress.</summary>
     public bool IsIdle => _run is null;
 
     /// <summary>Whether the generated files are not those of the last configuration, whose rollout failed.</summary>
@@ -113,7 +111,7 @@ internal sealed class SetCoordinator(
     private void EndConfiguration(Rollout rollout, ConfigurationVersion version)
     {
         var isRetry = version == _attempted;
-        // Only validation is repeated unasked, because it disturbs no service.
+        // Only validation is retried automatically, because it disturbs no service.
         _retryAt = rollout.State == RolloutState.Rejected ? context.Now + RetryInterval : MonotonicTime.Never;
         _attempted = version;
         if (rollout.State == RolloutState.Succeeded)

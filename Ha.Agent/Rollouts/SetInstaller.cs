@@ -10,12 +10,10 @@ internal sealed class SetInstaller(string name, RolloutContext context)
 {
     private volatile Installation _state = new();
 
-    /// <summary>What is installed.</summary>
     public Installation State => _state;
 
     private RevisionStore Store => context.Store;
 
-    /// <summary>Reads the stored state.</summary>
     public void Load() => _state = Store.ReadInstallation(name);
 
     /// <summary>Checks that a proposed revision is valid here and would destroy no edit.</summary>
@@ -43,7 +41,9 @@ internal sealed class SetInstaller(string name, RolloutContext context)
         return Install(previous, target, revision.Manifest, revision.History[0].RolloutId);
     }
 
-    /// <summary>Installs the committed revision. Nobody can be asked, so differing files are preserved.</summary>
+    /// <summary>
+    /// Installs the committed revision. No user can confirm an overwrite, so differing files are preserved.
+    /// </summary>
     public ImmutableArray<FileError> CatchUp(Revision head, FileSetContent target)
     {
         var previous = WithoutOverwritten(Store.FindContent(_state.Manifest), target, _state.OverwritesAll, []);

@@ -75,13 +75,10 @@ internal sealed record SetOverview(Revision? Head, FileSetContent? Content,
 }
 
 /// <summary>All sets after a step of the protocol, for other threads.</summary>
-/// <param name="Cluster">The cluster in that step.</param>
-/// <param name="Sets">The sets by name.</param>
 /// <param name="IsLeader">Whether this node leads rollouts, has the newest versions, and may change them.</param>
 /// <param name="IsCatchingUp">Whether this node has yet to fetch what was committed while it was away.</param>
 internal sealed record StoreOverview(
     ClusterConditions Cluster, ImmutableDictionary<string, SetOverview> Sets, bool IsLeader, bool IsCatchingUp)
 {
-    /// <summary>A set by its name.</summary>
     public SetOverview this[string set] => Sets.TryGetValue(set, out var overview) ? overview : SetOverview.Unused;
 }

@@ -42,7 +42,6 @@ internal sealed class SetParticipant(
         && (replica.Head is not { } head
             || (state.Manifest == head.Manifest && state.Version == head.Version && !state.OverwritesAll));
 
-    /// <summary>Reads the stored state.</summary>
     public void Load() => _installer.Load();
 
     /// <summary>Takes finished work, and begins the next.</summary>

@@ -16,7 +16,6 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
     private readonly HashSet<(string Peer, string Manifest)> _backfilled = [];
     private MonotonicTime _retryAt = MonotonicTime.LongAgo;
 
-    /// <summary>The name of the set.</summary>
     public string Name => name;
 
     /// <summary>The committed revision; null before the first.</summary>
@@ -39,7 +38,6 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
     public IEnumerable<string> EqualPeers =>
         context.Peers.Where(peer => board.StatusOf(peer, name)?.Head == Head?.Hash);
 
-    /// <summary>Reads the stored revision.</summary>
     public void Load()
     {
         if (context.Store.ReadHead(name) is not { } head) return;

@@ -10,7 +10,6 @@ internal sealed class StoreDisk(string stateDirectory, BlobStore blobs) : IStore
     /// <summary>The store's folder in the state directory.</summary>
     public const string Folder = "files";
 
-    /// <summary>The folder of the blobs.</summary>
     public const string Blobs = Folder + "/blobs";
 
     /// <summary>The folder in which <see cref="ILocalFiles"/> keeps what it needs to undo an installation.</summary>
@@ -20,26 +19,20 @@ internal sealed class StoreDisk(string stateDirectory, BlobStore blobs) : IStore
     private const int MaxRecordBytes = 4096;
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    /// <inheritdoc/>
     public string PreservedDirectory { get; } = Path.Join(stateDirectory, Folder, "local", "replaced");
 
     /// <summary>The path of a record, relative to the state directory.</summary>
     public static string RecordPath(string folder, string name) =>
         Path.Join(Folder, folder, Uri.EscapeDataString(name) + Extension);
 
-    /// <inheritdoc/>
     public string AddBlob(byte[] content) => blobs.Add(content);
 
-    /// <inheritdoc/>
     public bool HasBlob(string hash) => blobs.Contains(hash);
 
-    /// <inheritdoc/>
     public byte[] ReadBlob(string hash) => blobs.Read(hash);
 
-    /// <inheritdoc/>
     public void PruneBlobs(IReadOnlySet<string> keep) => blobs.Prune(keep);
 
-    /// <inheritdoc/>
     public IEnumerable<string> ListRecords(string folder)
     {
         var directory = Path.Join(stateDirectory, Folder, folder);
@@ -47,11 +40,9 @@ internal sealed class StoreDisk(string stateDirectory, BlobStore blobs) : IStore
             .Select(static path => Uri.UnescapeDataString(Path.GetFileNameWithoutExtension(path)));
     }
 
-    /// <inheritdoc/>
     public byte[]? ReadRecord(string folder, string name) =>
         DurableFile.Read(Path.Join(stateDirectory, RecordPath(folder, name)), MaxRecordBytes);
 
-    /// <inheritdoc/>
     public void WriteRecord(string folder, string name, byte[] content)
     {
         blobs.Flush();
@@ -60,10 +51,8 @@ internal sealed class StoreDisk(string stateDirectory, BlobStore blobs) : IStore
         DurableFile.Replace(path, content, OwnerOnly);
     }
 
-    /// <inheritdoc/>
     public bool Exists(string path) => File.Exists(path);
 
-    /// <inheritdoc/>
     public void Preserve(string path)
     {
         // Opening a named pipe, which also has no length, would block.

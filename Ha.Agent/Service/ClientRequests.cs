@@ -5,7 +5,6 @@ using Ha.Core.Configuration;
 namespace Ha.Agent.Service;
 
 /// <summary>Finds the ports on which the HAProxies of a group take client requests. Belongs to one thread.</summary>
-/// <param name="configuration">The active configuration.</param>
 /// <param name="configOf">The files of a <c>builtin:haproxy</c> by its id; null for other resources.</param>
 /// <param name="environment">The NAME=value entries that HAProxy gets.</param>
 internal sealed class ClientRequests(
@@ -18,7 +17,6 @@ internal sealed class ClientRequests(
         configuration.Groups.Where(own => HaproxyTurns.GroupsBefore(own, configuration).Any(other => other.Id == group))
             .SelectMany(static own => own.Resources);
 
-    /// <summary>Whether a resource is an HAProxy, of any class.</summary>
     public static bool IsHaproxy(ResourceDefinition resource) => HaproxySettings.Knows(resource)
         || resource is { Class: "heartbeat" or "lsb" or "systemd", Type: "haproxy" or "haproxy.service" };
 

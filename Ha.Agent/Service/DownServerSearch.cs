@@ -3,13 +3,11 @@ namespace Ha.Agent.Service;
 /// <summary>Finds the backend servers that fail HAProxy's check, and reports the changes. Belongs to one thread.
 /// </summary>
 /// <param name="serves">Whether clients use an HAProxy of this node. Only that node raises events.</param>
-/// <param name="post">Takes the events.</param>
 internal sealed class DownServerSearch(Func<string, bool> serves, Func<ClusterInput, bool> post)
 {
     /// <summary>The maximum number of events about single servers in one <see cref="Window"/>.</summary>
     public const int MaxEvents = 20;
 
-    /// <summary>The period of the rate limit.</summary>
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
 
     /// <summary>The servers that have not passed a check since they failed, and whether each is down.</summary>

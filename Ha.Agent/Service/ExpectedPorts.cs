@@ -28,7 +28,6 @@ internal sealed class ExpectedPorts
     /// <summary>Updates the ports while this node is the holder.</summary>
     /// <param name="found">The ports that this node offers now.</param>
     /// <param name="isRetired">Whether the missing ports of an origin are no longer wanted.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="isConfigured">Whether an origin runs and has a readable configuration, even without ports.</param>
     public void Update(IReadOnlyList<FoundPort> found, Func<PortOrigin, bool> isRetired, DateTimeOffset now,
         Func<PortOrigin, bool>? isConfigured = null)
@@ -61,7 +60,6 @@ internal sealed class ExpectedPorts
         entries = next;
     }
 
-    /// <param name="Port">The port.</param>
     /// <param name="Process">As in <see cref="FoundPort"/>; null if only another node has offered the port.</param>
     private sealed record Entry(ServicePort Port, int? Process)
     {

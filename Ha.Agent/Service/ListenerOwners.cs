@@ -5,13 +5,10 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Service;
 
 /// <summary>The process that holds a listening socket.</summary>
-/// <param name="Process">The process id.</param>
 /// <param name="Name">The program name, which the kernel truncates to 15 characters.</param>
 /// <param name="ControlGroups">The components of the paths of its control groups.</param>
 internal sealed record ListenerOwner(int Process, string Name, IReadOnlyList<string> ControlGroups);
 
-/// <summary>A listening TCP socket.</summary>
-/// <param name="EndPoint">Its address and port.</param>
 /// <param name="Inode">Identifies the socket among the descriptors of processes.</param>
 internal sealed record Listener(IPEndPoint EndPoint, string Inode)
 {
@@ -19,7 +16,6 @@ internal sealed record Listener(IPEndPoint EndPoint, string Inode)
     public static List<Listener> ReadAll() =>
         [.. Listeners.All().Select(static listener => new Listener(listener.EndPoint, listener.Inode))];
 
-    /// <summary>Whether it is bound to exactly this address.</summary>
     public bool IsBoundTo(IPAddress address) =>
         (EndPoint.Address.IsIPv4MappedToIPv6 ? EndPoint.Address.MapToIPv4() : EndPoint.Address).Equals(address);
 
@@ -37,8 +33,6 @@ internal sealed class ListenerOwners
     private Dictionary<string, ListenerOwner?> byLink = [];
 
     /// <summary>The owner of a listener; null if this process may not inspect it.</summary>
-    /// <param name="listener">The listener.</param>
-    /// <param name="all">All current listeners.</param>
     public ListenerOwner? Of(Listener listener, IReadOnlyList<Listener> all)
     {
         if (!byLink.ContainsKey(LinkOf(listener))) byLink = Search(all);

@@ -33,7 +33,6 @@ internal sealed class ListenerTable : IDisposable
         return Listener.ReadAll();
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         socket?.Dispose();

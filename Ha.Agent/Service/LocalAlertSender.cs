@@ -15,7 +15,7 @@ internal sealed class LocalAlertSender(TimeSpan interval)
     private AlertSender? state;
     private TimeSpan silence;
 
-    /// <summary>Any thread: takes a report.</summary>
+    /// <summary>Thread-safe.</summary>
     public void Report(AlertSender sender) => Volatile.Write(ref report, sender);
 
     /// <summary>Returns the state, as the same instance while it is unchanged; null before the first report.</summary>

@@ -16,21 +16,18 @@ internal sealed class LocalNetwork : IDisposable
     private RouteSocket? routes;
     private List<InterfaceAddress>? addresses;
 
-    /// <summary>Discards what has been read.</summary>
     public void Invalidate()
     {
         paths.Clear();
         addresses = null;
     }
 
-    /// <summary>The path to a virtual IP.</summary>
     public LocalPath To(IPAddress address)
     {
         if (!paths.TryGetValue(address, out var path)) paths[address] = path = Read(address);
         return path;
     }
 
-    /// <inheritdoc/>
     public void Dispose() => routes?.Dispose();
 
     private LocalPath Read(IPAddress address)

@@ -9,7 +9,6 @@ namespace Ha.Agent.Service;
 /// <param name="post">Passes a message to the engine.</param>
 internal sealed class PeerTargets(Func<ClusterInput, bool> post) : IDisposable
 {
-    /// <summary>The topic of the announcements.</summary>
     public const string Topic = "wildcard-ports";
 
     private readonly SharedList<WildcardPort> announcements = new(
@@ -17,7 +16,6 @@ internal sealed class PeerTargets(Func<ClusterInput, bool> post) : IDisposable
 
     private readonly LocalNetwork network = new();
 
-    /// <inheritdoc/>
     public void Dispose() => network.Dispose();
 
     /// <summary>Stores a peer's announcement. Ignores other topics.</summary>

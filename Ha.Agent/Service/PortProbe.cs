@@ -1,7 +1,6 @@
 namespace Ha.Agent.Service;
 
 /// <summary>The circumstances in which an attempt began.</summary>
-/// <param name="At">The time.</param>
 /// <param name="On">The node that held the virtual IP or, for a standby, is probed.</param>
 /// <param name="Protocol">The <see cref="ProbeProtocol"/> of the attempt.</param>
 internal sealed record AttemptStart(DateTimeOffset At, string? On, string Protocol)
@@ -24,14 +23,11 @@ internal sealed class StandbyHistory
 }
 
 /// <summary>Schedules the attempts on one port, and derives its result from them. Reads no clock.</summary>
-/// <param name="node">The name of this node.</param>
-/// <param name="initial">The port.</param>
 internal sealed class PortProbe(string node, ProbeTarget initial)
 {
-    /// <summary>The time between two attempts.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    /// <summary>The same while connections fail, or while an attempt waits for its connection.</summary>
+    /// <summary>The interval while connections fail, or while an attempt waits for its connection.</summary>
     public static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The time between two requests to any port but the main one.</summary>
@@ -85,10 +81,8 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
     /// </summary>
     public bool IsReachedByPeer { get; set; }
 
-    /// <summary>When the last attempt began.</summary>
     public DateTimeOffset LastStartAt => lastStart?.At ?? DateTimeOffset.MinValue;
 
-    /// <summary>When the next attempt is due.</summary>
     /// <param name="on">The current holder.</param>
     /// <param name="isConnecting">Whether the last attempt still waits for its connection.</param>
     /// <param name="isRequesting">Whether the last attempt still waits for its response.</param>
@@ -133,10 +127,6 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
         };
     }
 
-    /// <summary>Records the end of an attempt.</summary>
-    /// <param name="start">Its start.</param>
-    /// <param name="result">Its result.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="hasEmptyBackend">Whether the holder's HAProxy reports a backend without a server.</param>
     public void Complete(AttemptStart start, AttemptResult result, DateTimeOffset now, bool hasEmptyBackend = false)
     {
@@ -164,7 +154,6 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
 
     /// <summary>Withdraws the result while this node does not probe, and follows the peers' result instead.</summary>
     /// <param name="peers">The best result of the other nodes; null if there is none.</param>
-    /// <param name="now">The current time.</param>
     public void Pause(ServiceProbe? peers, DateTimeOffset now)
     {
         (lastStart, Result, failures, firstFailureAt) = (null, null, 0, null);

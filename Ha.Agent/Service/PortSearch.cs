@@ -5,7 +5,6 @@ using Ha.Core.Configuration;
 namespace Ha.Agent.Service;
 
 /// <summary>A port that this node offers now.</summary>
-/// <param name="Port">The port.</param>
 /// <param name="Process">The listening process; 0 if a configuration names the port, null if unknown.</param>
 internal sealed record FoundPort(ServicePort Port, int? Process = 0);
 

@@ -27,15 +27,11 @@ internal enum AttemptOutcome
     Responded,
 }
 
-/// <summary>The result of an attempt.</summary>
-/// <param name="Outcome">The point at which it ended.</param>
-/// <param name="Problem">The failure; null if there is none.</param>
 internal sealed record AttemptResult(AttemptOutcome Outcome, string? Problem = null);
 
 /// <summary>One connection of a probe. No call blocks.</summary>
 internal sealed class ProbeAttempt : IDisposable
 {
-    /// <summary>The time limit of an attempt.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     private const int TcpLevel = 6;
@@ -59,7 +55,6 @@ internal sealed class ProbeAttempt : IDisposable
     private readonly byte[] response = new byte[StatusBytes];
     private int received;
 
-    /// <param name="endPoint">The address and port.</param>
     /// <param name="protocol">A <see cref="ProbeProtocol"/>.</param>
     /// <exception cref="SocketException">No socket is available.</exception>
     public ProbeAttempt(IPEndPoint endPoint, string protocol)
@@ -76,7 +71,6 @@ internal sealed class ProbeAttempt : IDisposable
 
     private string Name => protocol == ProbeProtocol.Http ? $"http://{endPoint}/" : $"{protocol}://{endPoint}";
 
-    /// <summary>Begins to connect.</summary>
     /// <returns>The result; null while it is pending.</returns>
     public AttemptResult? Start()
     {
@@ -113,12 +107,10 @@ internal sealed class ProbeAttempt : IDisposable
         }
     }
 
-    /// <summary>The result when the time limit has passed.</summary>
     public AttemptResult TimedOut() => IsConnected
         ? new(AttemptOutcome.NoResponse, ProbeMessages.ProbeResponseTimedOut(Name, Timeout).Text)
         : new(AttemptOutcome.NotConnected, ProbeMessages.ProbeConnectTimedOut(Name, Timeout).Text);
 
-    /// <inheritdoc/>
     public void Dispose() => Socket.Dispose();
 
     private AttemptResult? Send()

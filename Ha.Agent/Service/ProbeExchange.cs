@@ -6,13 +6,12 @@ namespace Ha.Agent.Service;
 /// <summary>Shares probe results between the members, and converts their times. Belongs to one thread.</summary>
 internal sealed class ProbeExchange
 {
-    /// <summary>The topic of <see cref="ServiceProbe"/>s.</summary>
     public const string ProbesTopic = "service-probes";
 
     /// <summary>The topic of <see cref="ClientLook"/>s, which older nodes read and send.</summary>
     public const string LooksTopic = "client-looks";
 
-    /// <summary>A smaller difference between clocks cannot be told from the delay of a message.</summary>
+    /// <summary>A smaller clock difference is indistinguishable from message delay.</summary>
     private static readonly TimeSpan Tolerance = TimeSpan.FromMilliseconds(250);
 
     private readonly SharedList<ServiceProbe> probes;
@@ -33,7 +32,6 @@ internal sealed class ProbeExchange
         };
     }
 
-    /// <summary>The results that this node has published.</summary>
     public ImmutableArray<ServiceProbe> Own => probes.Own;
 
     /// <summary>Stores a peer's results. Ignores other topics and invalid messages.</summary>
@@ -76,7 +74,6 @@ internal sealed class ProbeExchange
         .Select(probe => Shift(probe, offsets.GetValueOrDefault(probe.From)));
 
     /// <summary>The results of all members, by the wall clock.</summary>
-    /// <param name="cluster">The current snapshot.</param>
     /// <param name="wallClockLead">The wall clock minus the clock of this node's results.</param>
     public ImmutableArray<ServiceProbe> All(ClusterSnapshot cluster, TimeSpan wallClockLead)
     {

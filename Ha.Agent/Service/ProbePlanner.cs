@@ -9,13 +9,10 @@ namespace Ha.Agent.Service;
 /// Decides which ports this node probes. The holder of a virtual IP finds its ports and announces them. The other
 /// nodes remember them, so that they are still probed when the holder is gone. Belongs to one thread.
 /// </summary>
-/// <param name="configuration">The active configuration.</param>
-/// <param name="search">Finds the ports of this node.</param>
 /// <param name="post">Passes a message to the engine.</param>
 internal sealed class ProbePlanner(
     Func<ActiveConfiguration> configuration, PortSearch search, Func<ClusterInput, bool> post) : IDisposable
 {
-    /// <summary>The topic of the announcements.</summary>
     public const string Topic = "service-ports";
 
     private readonly SharedList<ServicePorts> announcements = new(
@@ -87,7 +84,6 @@ internal sealed class ProbePlanner(
         ];
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         listeners.Dispose();

@@ -34,8 +34,6 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
             ? own with { ReachesActiveNode = true } : entry.Probe.Result).OfType<ServiceProbe>();
 
     /// <summary>Sets the ports, their holders, and which of them this node probes.</summary>
-    /// <param name="cluster">The current snapshot.</param>
-    /// <param name="targets">The ports.</param>
     /// <param name="peers">The results of the other members.</param>
     public void Assign(ClusterSnapshot cluster, ImmutableArray<ProbeTarget> targets, IEnumerable<ServiceProbe> peers)
     {
@@ -103,7 +101,6 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
         foreach (var entry in entries.Values.Where(static entry => !entry.IsActive)) entry.Probe.RefreshProbedAt();
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         foreach (var run in pending.Values.ToList()) Close(run);

@@ -2,7 +2,6 @@ using System.Net;
 
 namespace Ha.Agent.Service;
 
-/// <summary>The way in which a port is tested.</summary>
 internal enum ProbeRoute
 {
     /// <summary>Through the virtual IP.</summary>
@@ -22,16 +21,11 @@ internal enum ProbeRoute
 }
 
 /// <summary>The address of another node in the network of a virtual IP.</summary>
-/// <param name="Node">The node name.</param>
-/// <param name="Address">Its own address.</param>
 internal sealed record PeerAddress(string Node, IPAddress Address);
 
-/// <summary>A port to probe.</summary>
 /// <param name="Group">The group that contains the virtual IP.</param>
 /// <param name="Resource">The id of the virtual IP.</param>
 /// <param name="Address">The virtual IP.</param>
-/// <param name="Port">The port.</param>
-/// <param name="Route">The way in which it is tested.</param>
 internal sealed record ProbeTarget(string Group, string Resource, IPAddress Address, ServicePort Port, ProbeRoute Route)
 {
     /// <summary>The maximum number of targets of one node. Their results fit into one side message.</summary>

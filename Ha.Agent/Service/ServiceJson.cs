@@ -8,7 +8,6 @@ namespace Ha.Agent.Service;
 /// <param name="Probes">The array of <see cref="ServiceProbe"/>.</param>
 internal sealed record ProbeMessage(DateTimeOffset SentAt, JsonElement Probes);
 
-/// <summary>The JSON of the side messages about services.</summary>
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault)]
 [JsonSerializable(typeof(ProbeMessage))]

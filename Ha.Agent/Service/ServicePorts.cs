@@ -15,9 +15,7 @@ internal static class ProbeProtocol
 internal sealed record PortOrigin(string? Resource = null, string? Program = null, string? Check = null);
 
 /// <summary>A TCP port that clients of a virtual IP use.</summary>
-/// <param name="Number">The port number.</param>
 /// <param name="Protocol">A <see cref="ProbeProtocol"/>.</param>
-/// <param name="Origin">The reason why it is probed.</param>
 internal sealed record ServicePort(int Number, string Protocol, PortOrigin Origin)
 {
     /// <summary>The ports from here on need no privilege.</summary>
@@ -40,9 +38,7 @@ internal sealed record ServicePort(int Number, string Protocol, PortOrigin Origi
 }
 
 /// <summary>A port of a virtual IP that a node also serves on its own address, as that node announces it.</summary>
-/// <param name="Node">The node name.</param>
 /// <param name="Address">The virtual IP.</param>
-/// <param name="Port">The port number.</param>
 /// <param name="OwnAddress">The node's address in the network of the virtual IP.</param>
 internal sealed record WildcardPort(string Node, string Address, int Port, string OwnAddress);
 
@@ -52,7 +48,6 @@ internal sealed record WildcardPort(string Node, string Address, int Port, strin
 /// <param name="Ports">The ports, in ascending order.</param>
 internal sealed record ServicePorts(string Node, string Address, ImmutableArray<ServicePort> Ports)
 {
-    /// <summary>The maximum number of ports of one address.</summary>
     public const int MaxPorts = 256;
 
     /// <summary>Whether a peer's announcement can be used.</summary>
@@ -62,10 +57,8 @@ internal sealed record ServicePorts(string Node, string Address, ImmutableArray<
         Protocol: ProbeProtocol.Tcp or ProbeProtocol.Tls or ProbeProtocol.Http,
     });
 
-    /// <inheritdoc/>
     public bool Equals(ServicePorts? other) =>
         other is not null && (Node, Address) == (other.Node, other.Address) && Ports.SequenceEqual(other.Ports);
 
-    /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Node, Address);
 }

@@ -27,7 +27,6 @@ internal sealed class ServiceProber : IDisposable
     private volatile bool isClosed;
     private (ClusterSnapshot? Cluster, Plan? Plan) assigned;
 
-    /// <param name="publication">Provides the snapshots.</param>
     /// <param name="post">Passes a message to the engine.</param>
     /// <param name="shortages">Is notified when a probe cannot run.</param>
     /// <param name="warn">Reports a defect.</param>
@@ -44,10 +43,9 @@ internal sealed class ServiceProber : IDisposable
     /// <summary>The time at the start plus the time since, so that a step of the wall clock fails no attempt.</summary>
     public DateTimeOffset Now() => startedAt + Stopwatch.GetElapsedTime(startedTimestamp);
 
-    /// <summary>Sets the ports to probe.</summary>
     public void Probe(ImmutableArray<ProbeTarget> targets) => plan = new Plan(targets);
 
-    /// <summary>Loop: queues a peer's results; false if the message has another topic.</summary>
+    /// <summary>Queues a peer's results on the loop thread; false for another topic.</summary>
     public bool Takes(SideMessageReceived message)
     {
         if (message.Topic is not (ProbeExchange.ProbesTopic or ProbeExchange.LooksTopic)) return false;
@@ -55,12 +53,11 @@ internal sealed class ServiceProber : IDisposable
         return true;
     }
 
-    /// <summary>Loop: adds the results to a snapshot.</summary>
+    /// <summary>Adds the results to a snapshot, on the loop thread.</summary>
     public ClusterSnapshot Complete(ClusterSnapshot snapshot) =>
         results is var known && known.Probes.IsEmpty && known.Looks.IsEmpty ? snapshot
             : snapshot with { ServiceProbes = known.Probes, ClientLooks = known.Looks };
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         isClosed = true;

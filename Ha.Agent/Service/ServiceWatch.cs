@@ -51,8 +51,6 @@ internal sealed class ServiceWatch : IDisposable
     private volatile Func<IEnumerable<ServiceFinding>>[] furtherSources = [];
     private long round;
 
-    /// <param name="publication">Provides the snapshots.</param>
-    /// <param name="sources">The services of this node.</param>
     /// <param name="post">Passes an event or a message to the engine.</param>
     /// <param name="shortages">Is notified when a round cannot run.</param>
     /// <param name="warn">Reports a defect.</param>
@@ -77,7 +75,7 @@ internal sealed class ServiceWatch : IDisposable
     /// <summary>Adds a source of this node's findings, while the agent starts. It must not block.</summary>
     public void AddSource(Func<IEnumerable<ServiceFinding>> source) => furtherSources = [.. furtherSources, source];
 
-    /// <summary>Loop: queues a peer's observations; false if the message has another topic.</summary>
+    /// <summary>Queues a peer's observations on the loop thread; false for another topic.</summary>
     public bool Takes(SideMessageReceived message)
     {
         if (message.Topic is not (EmptyBackends or DownServers or ServiceFindings or ProbePlanner.Topic
@@ -87,12 +85,11 @@ internal sealed class ServiceWatch : IDisposable
         return true;
     }
 
-    /// <summary>Loop: adds the observations of all members to a snapshot.</summary>
+    /// <summary>Adds the observations of all members to a snapshot, on the loop thread.</summary>
     public ClusterSnapshot Complete(ClusterSnapshot snapshot) => prober.Complete(observed is { IsEmpty: false } all
         ? snapshot with { EmptyBackends = all.Backends, DownServers = all.Servers, ServiceFindings = all.Findings }
         : snapshot);
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         closed.Set();

@@ -5,8 +5,6 @@ using Ha.Agent.Loop;
 namespace Ha.Agent.Service;
 
 /// <summary>Observations of one kind that each node makes and sends to its peers. Belongs to one thread.</summary>
-/// <param name="topic">The topic of the side messages.</param>
-/// <param name="json">The format of the messages.</param>
 /// <param name="nodeOf">The node that made an observation. A peer may send only its own.</param>
 /// <param name="post">Passes a message to the engine.</param>
 /// <param name="maxItems">The maximum length of one node's list.</param>
@@ -24,10 +22,8 @@ internal sealed class SharedList<T>(string topic, JsonTypeInfo<ImmutableArray<T>
     /// <summary>The time after which a change is sent once more.</summary>
     public TimeSpan RepeatDelay { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>The clock of the repetitions.</summary>
     public Func<MonotonicTime> Clock { get; init; } = static () => LoopClocks.Monotonic;
 
-    /// <summary>The list of this node.</summary>
     public ImmutableArray<T> Own { get; private set; } = [];
 
     /// <summary>Stores a peer's list. Ignores other topics and invalid messages.</summary>

@@ -37,7 +37,6 @@ internal sealed class SharedObservations : IDisposable
     private bool isDisposed;
 
     /// <param name="publication">Provides the snapshots, which are completed here.</param>
-    /// <param name="detector">Finds this node's duplicate addresses.</param>
     /// <param name="post">Passes a message to the engine.</param>
     /// <param name="warn">Reports a defect.</param>
     public SharedObservations(
@@ -62,10 +61,9 @@ internal sealed class SharedObservations : IDisposable
     /// <summary>Takes the reports of this node's ha-api.</summary>
     public LocalAlertSender LocalSender { get; } = new(Interval);
 
-    /// <summary>Starts the timer.</summary>
     public void Start() => timer.Change(Interval, Interval);
 
-    /// <summary>Loop: takes a peer's message; false if it has another topic.</summary>
+    /// <summary>Accepts a peer's message on the loop thread; false for another topic.</summary>
     public bool Takes(SideMessageReceived message)
     {
         if (message.Topic == ForeignClaimTopic) detector.RequestSweep();
@@ -80,7 +78,6 @@ internal sealed class SharedObservations : IDisposable
         lock (gate) guard.Run(Round);
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         timer.Dispose();

@@ -1,8 +1,8 @@
 namespace Ha.Agent.State;
 
 /// <summary>
-/// Small files that this node must find again after a reboot, written by a thread of its own: a disk that is full,
-/// read-only or slow holds up nothing. What could not be written is told once and tried again until it can.
+/// Writes small persistent files on a dedicated thread, so that a full, read-only or slow disk blocks nothing. A failed
+/// write is reported once and retried until it succeeds.
 /// </summary>
 internal sealed class BackgroundFileWriter : IDisposable
 {
@@ -20,11 +20,9 @@ internal sealed class BackgroundFileWriter : IDisposable
     private bool failed;
     private bool ended;
 
-    /// <summary>Nothing is written yet.</summary>
-    /// <param name="directory">Where the files are.</param>
-    /// <param name="report">Told once when the disk stops working and once when it works again; must not throw.</param>
-    /// <param name="prepare">Makes the directory when it is missing; may throw what the disk says.</param>
-    /// <param name="retryPause">Time between two attempts; null: 5 s.</param>
+    /// <param name="report">Called once when the disk fails and once when it recovers; must not throw.</param>
+    /// <param name="prepare">Creates the directory if it is missing; may throw I/O errors.</param>
+    /// <param name="retryPause">Default: 5 s.</param>
     public BackgroundFileWriter(
         string directory, Action<StorageReport> report, Action? prepare = null, TimeSpan? retryPause = null)
     {
@@ -36,9 +34,7 @@ internal sealed class BackgroundFileWriter : IDisposable
         thread.Start();
     }
 
-    /// <summary>
-    /// Replaces a file as soon as the disk lets it; of several contents the last one. Returns at once.
-    /// </summary>
+    /// <summary>Queues the replacement of a file without blocking. The latest content wins.</summary>
     public void Write(string name, byte[] content)
     {
         lock (gate)
@@ -48,7 +44,7 @@ internal sealed class BackgroundFileWriter : IDisposable
         }
     }
 
-    /// <summary>Waits a moment for what is not written yet: a disk may hang.</summary>
+    /// <summary>Waits only briefly for pending writes, because the disk may hang.</summary>
     public void Dispose()
     {
         lock (gate)

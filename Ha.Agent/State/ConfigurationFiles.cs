@@ -7,17 +7,16 @@ using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.State;
 
-/// <summary>What a life begins with.</summary>
-/// <param name="Active">What the engine runs; null when <c>cluster.json</c> cannot be used.</param>
-/// <param name="History">The documents that were adopted, this one last.</param>
-/// <param name="Intents">What operators want.</param>
-/// <param name="Findings">Mistakes and warnings, each with file and JSON pointer.</param>
+/// <summary>The configuration state read at startup.</summary>
+/// <param name="Active">Null if <c>cluster.json</c> is unusable.</param>
+/// <param name="History">The adopted configurations, the active one last.</param>
+/// <param name="Findings">Errors and warnings, each with file and JSON pointer.</param>
 internal sealed record ConfigurationStart(ActiveConfiguration? Active, ConfigurationHistory History,
     ClusterIntents Intents, ImmutableArray<ConfigurationFinding> Findings);
 
 /// <summary>
-/// The cluster configuration in the state directory: <c>cluster.json</c> is what holds, <c>cluster-history</c> what
-/// held before and who changed it, <c>intents.json</c> what operators want besides.
+/// The cluster configuration in the state directory: <c>cluster.json</c> is the active version, <c>cluster-history</c>
+/// has earlier versions and their authors, and <c>intents.json</c> has operator intents.
 /// </summary>
 internal static class ConfigurationFiles
 {
@@ -25,20 +24,16 @@ internal static class ConfigurationFiles
     private const int MaxIntentBytes = 1024 * 1024;
     private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    /// <summary>The document that holds.</summary>
     public static string DocumentPath(string directory) => Path.Combine(directory, "cluster.json");
 
-    /// <summary>Versions, one file each.</summary>
     public static string HistoryPath(string directory) => Path.Combine(directory, "cluster-history");
 
-    /// <summary>What operators want.</summary>
     public static string IntentsPath(string directory) => Path.Combine(directory, "intents.json");
 
-    /// <summary>Reads what is there; changes nothing. Without a document haresources is version 1.0.</summary>
+    /// <summary>Read-only. Without <c>cluster.json</c>, haresources becomes version 1.0.</summary>
     /// <param name="directory">State directory; need not exist.</param>
-    /// <param name="bootstrap">ha.cf and haresources of this node.</param>
-    /// <param name="clock">When haresources was imported.</param>
-    /// <exception cref="StateException">A file is there and cannot be read.</exception>
+    /// <param name="clock">Timestamps the import of haresources.</param>
+    /// <exception cref="StateException">A file exists but cannot be read.</exception>
     public static ConfigurationStart Read(string directory, BootstrapConfiguration bootstrap, TimeProvider clock)
     {
         var findings = ImmutableArray.CreateBuilder<ConfigurationFinding>();
@@ -68,11 +63,8 @@ internal static class ConfigurationFiles
         return new(reading.Active, ReadHistory(directory, document, edited, findings), intents, findings.ToImmutable());
     }
 
-    /// <summary>Reads a document that holds, beside the files of this node.</summary>
-    /// <param name="path">Where it is.</param>
-    /// <param name="content">Its text.</param>
-    /// <param name="bootstrap">ha.cf and haresources of this node.</param>
-    /// <param name="findings">What is wrong with it, and which lines of the files it takes the place of.</param>
+    /// <summary>Parses the active configuration against this node's bootstrap files.</summary>
+    /// <param name="findings">Its errors, and the bootstrap lines that it overrides.</param>
     public static ConfigurationReading ReadDocument(string path, ReadOnlyMemory<byte> content,
         BootstrapConfiguration bootstrap, out ImmutableArray<ConfigurationFinding> findings)
     {
@@ -97,13 +89,10 @@ internal static class ConfigurationFiles
         return reading;
     }
 
-    /// <summary>A finding of a document, with its file.</summary>
     public static ConfigurationFinding Located(string path, DocumentFinding finding) => new(finding.Severity, path, 0,
         finding.Pointer.Length == 0 ? "document" : finding.Pointer, finding.Problem, finding.Advice);
 
-    /// <summary>
-    /// Writes what is new: versions first, then the one that holds, then what is no longer kept goes.
-    /// </summary>
+    /// <summary>Writes new versions first, then the active one, and then deletes expired versions.</summary>
     /// <exception cref="StateException">It could not be made durable.</exception>
     public static void Write(string directory, ConfigurationHistory history)
     {
@@ -131,12 +120,11 @@ internal static class ConfigurationFiles
         }
     }
 
-    /// <summary>Writes what operators want.</summary>
     /// <exception cref="StateException">It could not be made durable.</exception>
     public static void Write(string directory, ClusterIntents intents) => DurableFile.Replace(IntentsPath(directory),
         JsonSerializer.SerializeToUtf8Bytes(intents, HaJson.Default.ClusterIntents), Mode);
 
-    // Two documents of one version may both have been here: each keeps its own file.
+    // Two configurations can share a version number, so the name includes the hash.
     private static string FileName(ConfigurationRecord record) => $"{record.Version}-{record.Hash[..12]}.json";
 
     private static ConfigurationHistory ReadHistory(string directory, ConfigurationDocument document,
@@ -181,7 +169,7 @@ internal static class ConfigurationFiles
         }
         catch (JsonException)
         {
-            // Told below: a node that does not start is worth less than one that has forgotten a standby.
+            // Reported below. Forgetting a standby is better than failing to start.
         }
 
         findings.Add(new(FindingSeverity.Warning, path, 0, "", "the file cannot be read, so standby, maintenance mode "

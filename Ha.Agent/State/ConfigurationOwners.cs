@@ -3,7 +3,7 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.State;
 
 /// <summary>
-/// Who can change what the bootstrap files say. They name programs that run as root, and the key that the nodes trust.
+/// Checks who can modify the bootstrap files, which name programs that run as root and contain the cluster key.
 /// </summary>
 internal static class ConfigurationOwners
 {
@@ -11,8 +11,8 @@ internal static class ConfigurationOwners
     private static readonly ImmutableArray<string> Names = ["ha.cf", "haresources", Keys, "hooks.d"];
 
     /// <summary>
-    /// An error where everybody can, or where the keys belong to a user; a warning where somebody can. Each with the
-    /// command that fixes it. The mode of the keys has a rule of its own.
+    /// An error if any user can modify a file or a non-root user owns the keys; a warning if only some can. Each
+    /// includes the command that fixes it. The key file's mode is checked separately.
     /// </summary>
     public static ImmutableArray<ConfigurationFinding> Findings(string directory) =>
     [
@@ -24,9 +24,8 @@ internal static class ConfigurationOwners
     ];
 
     /// <summary>
-    /// The same of the cluster configuration, which names programs too; null: only root can change it.
+    /// Checks the cluster configuration file, which names programs too; null if only root can modify it.
     /// </summary>
-    /// <param name="document">Its file.</param>
     public static ConfigurationFinding? Of(string document) =>
         ForeignWriter.On(Path.GetFullPath(document)) is { } writer ? Finding(writer, isOfKeys: false) : null;
 

@@ -3,8 +3,8 @@ using Ha.Core.Configuration.Versions;
 namespace Ha.Agent.State;
 
 /// <summary>
-/// Keeps the cluster configuration, the operators' wishes and what wait-for-all must know on disk, on a thread of its
-/// own: the loop hands over the newest and goes on. What could not be written is reported once and tried again.
+/// Persists the cluster configuration, operator intents and wait-for-all state on a dedicated thread, so that the loop
+/// never waits. A failed write is reported once and retried.
 /// </summary>
 internal sealed class ConfigurationStore : IDisposable
 {
@@ -22,7 +22,6 @@ internal sealed class ConfigurationStore : IDisposable
     private volatile bool ended;
     private bool failed;
 
-    /// <summary>Begins with what was read at the start.</summary>
     public ConfigurationStore(string directory, ConfigurationHistory start, Action<StorageReport> report)
     {
         this.directory = directory;
@@ -35,7 +34,7 @@ internal sealed class ConfigurationStore : IDisposable
     /// <summary>The configurations that this node has adopted.</summary>
     public ConfigurationHistory Current => current;
 
-    /// <summary>Loop only: keeps these.</summary>
+    /// <summary>Loop thread only.</summary>
     public void Store(ConfigurationHistory history)
     {
         current = history;
@@ -43,24 +42,22 @@ internal sealed class ConfigurationStore : IDisposable
         news.Release();
     }
 
-    /// <summary>Loop only: keeps these.</summary>
+    /// <summary>Loop thread only.</summary>
     public void Store(ClusterIntents intents)
     {
         Volatile.Write(ref unwrittenIntents, intents);
         news.Release();
     }
 
-    /// <summary>Where it is kept that this node has met all others.</summary>
     public required FullViewFile FullView { get; init; }
 
-    /// <summary>Loop only: this node has met all others since the machine booted.</summary>
+    /// <summary>Records that this node has seen all others since boot. Loop thread only.</summary>
     public void RememberFullView()
     {
         Volatile.Write(ref unwrittenFullView, true);
         news.Release();
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         ended = true;

@@ -2,16 +2,11 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.State;
 
-/// <summary>
-/// Small files that are either the old or the new one after a crash or power cut, never something between.
-/// </summary>
+/// <summary>Small files that are replaced atomically, even across a crash or power loss.</summary>
 internal static class DurableFile
 {
     /// <summary>Replaces a file: temporary file, fsync, rename, fsync of the directory.</summary>
-    /// <param name="path">Path of the file.</param>
-    /// <param name="content">The whole new content.</param>
-    /// <param name="mode">Permissions.</param>
-    /// <exception cref="StateException">It could not be made durable; the old content stands.</exception>
+    /// <exception cref="StateException">The write failed; the old content remains.</exception>
     public static void Replace(string path, ReadOnlySpan<byte> content, UnixFileMode mode)
     {
         var temporary = path + ".new";
@@ -44,10 +39,8 @@ internal static class DurableFile
         }
     }
 
-    /// <summary>The content of a file; null when there is none.</summary>
-    /// <param name="path">Path of the file.</param>
-    /// <param name="limit">Bytes read at most: a state file larger than that is not ours.</param>
-    /// <exception cref="StateException">It is there and cannot be read.</exception>
+    /// <param name="limit">The maximum bytes to read; the agent writes no larger state file.</param>
+    /// <exception cref="StateException">The file exists but cannot be read.</exception>
     public static byte[]? Read(string path, int limit)
     {
         try

@@ -1,15 +1,11 @@
 namespace Ha.Agent.State;
 
 /// <summary>
-/// The number of this node's lives (docs/wire-format.md). Peers take a lower one for a replay and stop listening. So it
-/// is greater than all that can be read, and never behind the clock: a disk that was set back to a snapshot, or comes
-/// back after a stand-in has served, knows too little. It is kept in two places: the runtime directory, which is there
-/// when the disk is not, and the state directory, which is there after a reboot. A Heartbeat that ran on this node
-/// before has counted beside it.
+/// The node's generation number (docs/wire-format.md). Peers reject a lower one as a replay, so a new generation
+/// exceeds every stored value, including Heartbeat's. It is also never behind the clock, because a disk is stale after
+/// a snapshot restore or after a replacement has served. It is stored in the runtime directory, which survives a disk
+/// failure, and in the state directory, which survives a reboot.
 /// </summary>
-/// <param name="stateDirectory">Holds it, and a copy.</param>
-/// <param name="runtimeDirectory">Holds it while the machine is up.</param>
-/// <param name="clock">Wall clock.</param>
 internal sealed class GenerationFile(string stateDirectory, string runtimeDirectory, TimeProvider clock)
 {
     /// <summary>Name of the file in both directories.</summary>
@@ -25,12 +21,11 @@ internal sealed class GenerationFile(string stateDirectory, string runtimeDirect
 
     private readonly List<string> warnings = [];
 
-    /// <summary>What was wrong, for the log; null when nothing.</summary>
     public string? Warning => warnings.Count == 0 ? null : string.Join(" ", warnings);
 
     /// <summary>
-    /// How long to wait before the first packet. Where nothing can be written the next life knows this one by the clock
-    /// only, so the second that it bears must be over before anybody hears of it.
+    /// The delay before the first packet. If nothing is writable, the next generation comes from the clock alone, so
+    /// this generation's second must pass before peers see it.
     /// </summary>
     public TimeSpan Pause { get; private set; }
 
@@ -39,8 +34,8 @@ internal sealed class GenerationFile(string stateDirectory, string runtimeDirect
         generation.ToString(CultureInfo.InvariantCulture).PadLeft(Digits) + "\n");
 
     /// <summary>
-    /// Begins a new life: a number that no life before had, kept in the runtime directory when this returns. The caller
-    /// has it written (<see cref="Text"/>) to the state directory, as soon as that can be.
+    /// Allocates an unused generation and stores it in the runtime directory. The caller must write it (<see
+    /// cref="Text"/>) to the state directory as soon as possible.
     /// </summary>
     /// <exception cref="StateException">There is no greater number left.</exception>
     public uint Begin()
@@ -73,7 +68,7 @@ internal sealed class GenerationFile(string stateDirectory, string runtimeDirect
         return (uint)next;
     }
 
-    /// <summary>The number in a file; 0 when the file is missing, torn or says something else.</summary>
+    /// <summary>0 if the file is missing, torn or malformed.</summary>
     private ulong Read(string path)
     {
         byte[]? content;

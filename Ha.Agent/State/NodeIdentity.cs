@@ -4,8 +4,8 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 namespace Ha.Agent.State;
 
 /// <summary>
-/// Who this node is in this life of its agent: known before the first packet, whatever its disk does. The caller hands
-/// what must be found after a reboot to <see cref="Keep"/>, and waits <see cref="Pause"/> before it sends.
+/// The node's UUID and generation, available even if the disk fails. The caller must persist them with <see
+/// cref="Keep"/>, and wait for <see cref="Pause"/> before sending.
 /// </summary>
 internal sealed class NodeIdentity
 {
@@ -26,23 +26,21 @@ internal sealed class NodeIdentity
         Warnings = [generation.Warning, uuid.Warning];
     }
 
-    /// <summary>Number of this life.</summary>
     public uint Generation { get; }
 
-    /// <summary>The node's own, the same in each life.</summary>
+    /// <summary>Stable across restarts.</summary>
     public Guid Uuid { get; }
 
-    /// <summary>So long no packet may leave.</summary>
+    /// <summary>The delay before the first packet.</summary>
     public TimeSpan Pause { get; }
 
-    /// <summary>What was wrong with its files, for the log.</summary>
     public IReadOnlyList<string?> Warnings { get; }
 
-    /// <summary>Differs between nodes and lives.</summary>
+    /// <summary>Differs between nodes and generations.</summary>
     public ulong Seed =>
         BitConverter.ToUInt64(Uuid.ToByteArray(), 8) ^ BitConverter.ToUInt64(Uuid.ToByteArray()) ^ Generation;
 
-    /// <summary>Has it written to the state directory as soon as that can be.</summary>
+    /// <summary>Queues the writes to the state directory.</summary>
     public void Keep(BackgroundFileWriter files)
     {
         foreach (var (name, content) in unwritten) files.Write(name, content);

@@ -1,6 +1,6 @@
 namespace Ha.Agent.State;
 
-/// <summary>State that must survive a restart cannot be read or written: which file, why, and what to do.</summary>
+/// <summary>Persistent state cannot be read or written. The message gives the file, cause and remedy.</summary>
 internal sealed class StateException : Exception
 {
     public StateException()

@@ -8,22 +8,17 @@ namespace Ha.Agent.State;
 /// <summary>One version of the cluster configuration as its file in <c>cluster-history</c> holds it.</summary>
 internal sealed record StoredConfiguration
 {
-    /// <summary>Who made it.</summary>
     public required string Actor { get; init; }
 
-    /// <summary>When.</summary>
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>Why.</summary>
     public required string Reason { get; init; }
 
     /// <summary>Versions before it that are not kept here.</summary>
     public ImmutableArray<ConfigurationAncestor> Ancestors { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>The document.</summary>
     public required JsonElement Document { get; init; }
 
-    /// <summary>The file of a record.</summary>
     public static byte[] Write(ConfigurationRecord record)
     {
         using var document = JsonDocument.Parse(ConfigurationText.Write(record.Document));
@@ -53,7 +48,6 @@ internal sealed record StoredConfiguration
     }
 }
 
-/// <summary>JSON of the files of the state directory.</summary>
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, WriteIndented = true)]
 [JsonSerializable(typeof(StoredConfiguration))]
 [JsonSerializable(typeof(JsonElement))]

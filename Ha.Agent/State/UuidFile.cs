@@ -3,11 +3,9 @@ using System.Security.Cryptography;
 namespace Ha.Agent.State;
 
 /// <summary>
-/// This node's UUID: 16 raw bytes, created once and kept, as Heartbeat's <c>hb_uuid</c> (docs/wire-format.md). The
-/// runtime directory has a copy as long as the machine is up: for a node whose disk cannot be written or read.
+/// The node's UUID: 16 raw bytes, created once, like Heartbeat's <c>hb_uuid</c> (docs/wire-format.md). A copy in the
+/// runtime directory covers a disk that cannot be read or written.
 /// </summary>
-/// <param name="stateDirectory">Holds it.</param>
-/// <param name="runtimeDirectory">Holds the copy.</param>
 internal sealed class UuidFile(string stateDirectory, string runtimeDirectory)
 {
     /// <summary>Name of the file in both directories.</summary>
@@ -18,17 +16,13 @@ internal sealed class UuidFile(string stateDirectory, string runtimeDirectory)
 
     private readonly List<string> warnings = [];
 
-    /// <summary>What was wrong, for the log; null when nothing.</summary>
     public string? Warning => warnings.Count == 0 ? null : string.Join(" ", warnings);
 
-    /// <summary>
-    /// Files that the caller has written to the state directory as soon as that can be: name and content.
-    /// </summary>
+    /// <summary>Files that the caller must write to the state directory as soon as possible.</summary>
     public List<(string Name, byte[] Content)> Unwritten { get; } = [];
 
     /// <summary>
-    /// Reads it, or creates it. A damaged file is put aside and replaced: peers note the change and accept it, while a
-    /// node that refuses to start would be worth less.
+    /// A damaged file is set aside and replaced: peers accept a changed UUID, which is better than failing to start.
     /// </summary>
     public Guid ReadOrCreate()
     {
@@ -43,7 +37,7 @@ internal sealed class UuidFile(string stateDirectory, string runtimeDirectory)
                 + $"{Name}.damaged. This node's UUID is now {uuid}.");
         }
 
-        // What cannot be read now may be well: it is not replaced.
+        // An unreadable file may be intact, so it is not replaced.
         if (readable && !IsUuid(own)) Unwritten.Add((Name, content));
         if (!content.AsSpan().SequenceEqual(copy)) KeepCopy(content);
         return uuid;

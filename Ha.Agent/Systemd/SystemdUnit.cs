@@ -4,12 +4,10 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Systemd;
 
 /// <summary>
-/// <c>systemd:UNIT</c>: a unit of the host's service manager, through <c>systemctl</c>, which waits for the end of the
-/// job. A unit in the cluster's hands must not be enabled: the cluster decides where it runs. A meta unit, such
-/// as Debian's <c>postgresql.service</c>, is started, monitored and stopped together with its parts.
+/// <c>systemd:UNIT</c>, controlled through <c>systemctl</c>, which waits for the job. A managed unit must not be
+/// enabled, because the cluster decides where it runs. A meta unit, such as Debian's <c>postgresql.service</c>, is
+/// started, monitored and stopped together with its parts.
 /// </summary>
-/// <param name="environment">What every program gets.</param>
-/// <param name="programs">Runs them.</param>
 internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun programs) : IAgentClass
 {
     private const int MaxShowBytes = 64 * 1024;
@@ -17,7 +15,6 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
     /// <summary>Whether systemd is the init system of this host.</summary>
     public bool IsInit => Directory.Exists(environment.UnitDirectory);
 
-    /// <inheritdoc/>
     public OperationResult Run(AgentCall call)
     {
         if (call.Asks) return Ask(call, call.Resource.Type);
@@ -25,8 +22,7 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
     }
 
     /// <summary>Whether a unit is active.</summary>
-    /// <param name="call">What it is asked for.</param>
-    /// <param name="name">Its name; without a kind it is a service.</param>
+    /// <param name="name">Without a suffix, a service is assumed.</param>
     public OperationResult Ask(ProgramCall call, string name) => Ask(call, name, out _);
 
     /// <summary>The same, with the states of the unit and of those parts that stay active.</summary>
@@ -93,7 +89,7 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
         var state = Ask(call, unit);
         if (state.Outcome == OperationOutcome.NotInstalled)
         {
-            // What is not there does not run: a stop has reached what it was to reach.
+            // A missing unit is not running, so the stop has succeeded.
             return kind == OperationKind.Stop ? OperationResult.Succeeded(state.Output) : state;
         }
 
@@ -111,8 +107,8 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
         && !dependents.Any(static dependent => dependent.IsRunning);
 
     /// <summary>
-    /// At the host's shutdown systemd stops everything at once; this agent must leave the cluster before the services
-    /// that it controls are taken from under it, and must be the only one that starts them again.
+    /// At shutdown systemd stops all units at once. The agent must leave the cluster before its services are stopped,
+    /// and only the agent may restart them.
     /// </summary>
     public OperationResult? Order(ProgramCall call, string[] units)
     {
@@ -150,8 +146,8 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
     public string DropIn(string unit, string file) => Path.Combine(environment.UnitDirectory, unit + ".d", file);
 
     /// <summary>
-    /// While this agent itself is being stopped, systemd would hold the unit's stop back until the agent has ended, and
-    /// the agent waits for it. When the order cannot be taken back, the stop is tried all the same.
+    /// Removes the ordering to avoid a deadlock: while the agent is stopping, systemd would delay the unit's stop until
+    /// the agent exits. The stop is attempted even if this fails.
     /// </summary>
     private void LeaveOrder(ProgramCall call, string[] units)
     {
@@ -164,7 +160,7 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
-            // A stop that hangs for it ends with its own limit, and says so.
+            // A stop that hangs as a result reports its own timeout.
         }
     }
 

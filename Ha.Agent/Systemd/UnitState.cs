@@ -86,7 +86,7 @@ internal sealed class UnitState
                 (_, "inactive") => new(OperationOutcome.NotRunning, text),
                 (_, "failed") => new(OperationOutcome.NotRunning,
                     $"{Name} has failed ({this["Result"]}): see journalctl -u {Name}."),
-                // Activating: not there yet. Deactivating: not gone yet. Neither is an answer to build on.
+                // Activating and deactivating count as neither running nor stopped.
                 _ => OperationResult.Failed(text),
             };
         }

@@ -10,10 +10,8 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Validation;
 
-/// <summary>What <c>ha-agent check-config</c> was asked.</summary>
 internal sealed record CheckConfigOptions
 {
-    /// <summary>Configuration directory.</summary>
     public string ConfigDirectory { get; init; } = BootstrapFiles.DefaultDirectory;
 
     /// <summary>Name of this node; null: from <c>nodeinfo</c>, else <c>uname -n</c>.</summary>
@@ -22,17 +20,14 @@ internal sealed record CheckConfigOptions
     /// <summary>State directory with the cluster configuration; null: it is not checked.</summary>
     public string? StateDirectory { get; init; }
 
-    /// <summary>Whether one JSON document is printed instead of lines.</summary>
     public bool Json { get; init; }
 }
 
 /// <summary>The result of <c>check-config --json</c>.</summary>
 /// <param name="Node">Name that this node was checked under.</param>
 /// <param name="Valid">Whether the daemon would start.</param>
-/// <param name="Findings">Every finding, by file and line.</param>
 internal sealed record CheckConfigReport(string Node, bool Valid, ImmutableArray<ConfigurationFinding> Findings);
 
-/// <summary>JSON of the report.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     WriteIndented = true,
@@ -40,14 +35,12 @@ internal sealed record CheckConfigReport(string Node, bool Valid, ImmutableArray
 [JsonSerializable(typeof(CheckConfigReport))]
 internal sealed partial class CheckConfigJson : JsonSerializerContext;
 
-/// <summary>The verb <c>check-config</c>: every mistake in the bootstrap files at once. Touches nothing.</summary>
+/// <summary>The <c>check-config</c> command: reports all errors in the bootstrap files. Read-only.</summary>
 internal static class CheckConfig
 {
-    /// <summary>Exit code of a configuration that keeps the daemon from starting, as Heartbeat's.</summary>
+    /// <summary>The same exit code as Heartbeat's.</summary>
     public const int InvalidExitCode = 6;
 
-    /// <summary>Checks the files and prints the findings.</summary>
-    /// <param name="options">What to check, and how to print.</param>
     /// <param name="output">Findings, and the summary of a valid configuration.</param>
     /// <param name="errors">The summary of an invalid configuration.</param>
     /// <returns>Exit code: 0, or <see cref="InvalidExitCode"/>.</returns>
@@ -72,9 +65,7 @@ internal static class CheckConfig
         return InvalidExitCode;
     }
 
-    /// <summary>
-    /// What was read, with what is to say of the cluster configuration: only with the nodes of ha.cf can that be said.
-    /// </summary>
+    /// <summary>Adds the findings of the cluster configuration, which depend on the nodes of ha.cf.</summary>
     public static BootstrapReading WithCluster(
         BootstrapReading reading, string configDirectory, string? stateDirectory)
     {
@@ -120,7 +111,7 @@ internal static class CheckConfig
         }
         catch (StateException)
         {
-            // An agent that starts tells it.
+            // The agent reports this at startup.
             return [];
         }
     }
@@ -130,7 +121,7 @@ internal static class CheckConfig
         start.Active is not { } active ? []
             : ResourcePrograms.Foreign(ScriptEnvironment.Create(configDirectory, node, bootstrap.HaCf), active);
 
-    // The agent starts without it, and tells the same then.
+    // The agent starts without the arbiter, and reports the same finding.
     private static IEnumerable<ConfigurationFinding> AskArbiter(
         string node, string stateDirectory, BootstrapConfiguration bootstrap, ConfigurationStart start) =>
         start.Active is not { } active ? []
@@ -138,7 +129,7 @@ internal static class CheckConfig
                 .Select(one => new ConfigurationFinding(FindingSeverity.Warning,
                     ConfigurationFiles.DocumentPath(stateDirectory), 0, one.Pointer, one.Problem, one.Advice));
 
-    // Scripts that Heartbeat kept up may not know whether they run.
+    // Scripts written for Heartbeat may lack a status action.
     private static IEnumerable<ConfigurationFinding> Unwatched(
         string node, string configDirectory, BootstrapConfiguration bootstrap, ConfigurationStart start)
     {
@@ -152,7 +143,6 @@ internal static class CheckConfig
         }
     }
 
-    /// <summary>One line for each finding, as <c>run</c> prints them too.</summary>
     public static void WriteFindings(ImmutableArray<ConfigurationFinding> findings, TextWriter writer)
     {
         foreach (var finding in findings)
@@ -166,7 +156,6 @@ internal static class CheckConfig
         }
     }
 
-    /// <summary>Why the daemon does not start, in one line.</summary>
     public static string Refusal(BootstrapReading reading)
     {
         var wrong = reading.Findings.Count(f => f.Severity == FindingSeverity.Error);

@@ -5,19 +5,16 @@ using Ha.Agent.State;
 namespace Ha.Agent.Validation;
 
 /// <summary>
-/// One of the three files of this node with another text. Callers <see cref="Check"/> it as the agent will read it, and
-/// <see cref="Write"/> it when that has found no error.
+/// A replacement for one of the three bootstrap files. Call <see cref="Write"/> only if <see cref="Check"/> finds no
+/// error.
 /// </summary>
-/// <param name="paths">Where the files are.</param>
-/// <param name="node">Name of this node.</param>
-/// <param name="name">Which of them.</param>
 /// <param name="text">Its new text, one character per byte.</param>
 internal sealed class FileChange(AgentPaths paths, string node, string name, string text)
 {
     private const UnixFileMode Secret = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     private static readonly ImmutableArray<string> Files = ["ha.cf", "authkeys", "haresources"];
 
-    /// <summary>What the agent would say of the files, with the cluster configuration. Changes nothing.</summary>
+    /// <summary>Validates the files and the cluster configuration as the agent would. Changes nothing.</summary>
     /// <exception cref="StateException">The directory cannot be written.</exception>
     public BootstrapReading Check()
     {
@@ -55,7 +52,7 @@ internal sealed class FileChange(AgentPaths paths, string node, string name, str
         }
     }
 
-    /// <summary>Puts it in place of the present one, which keeps its permissions; a link stays one.</summary>
+    /// <summary>Preserves the file's permissions, and a symbolic link stays a link.</summary>
     /// <exception cref="StateException">It cannot be written.</exception>
     public void Write()
     {

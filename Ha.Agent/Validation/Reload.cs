@@ -5,21 +5,18 @@ using Ha.Agent.Loop;
 namespace Ha.Agent.Validation;
 
 /// <summary>
-/// SIGHUP, <c>systemctl reload</c>: this node goes on with the present files. What they say reaches every part of an
-/// agent only at its start; so it ends as if killed, what it serves runs on,
-/// and systemd has it back within the deadtime.
+/// Handles SIGHUP and <c>systemctl reload</c>. The bootstrap files fully apply only at startup, so the agent exits as
+/// if killed, its resources keep running, and systemd restarts it within the deadtime.
 /// </summary>
 internal static class Reload
 {
     /// <summary>
-    /// With a shorter deadtime the peers may notice: the groups are handed over first. A start takes a tenth of a
-    /// second; on a busy disk it may be many times that.
+    /// With a shorter deadtime peers may notice the restart, so groups are handed over first. A start takes about 100
+    /// ms, and many times that on a busy disk.
     /// </summary>
     public static readonly TimeSpan MinDeadtime = TimeSpan.FromSeconds(2);
 
-    /// <summary>Why it cannot be done, as a sentence with what to do; null when it can.</summary>
-    /// <param name="paths">Where the files are.</param>
-    /// <param name="node">Name of this node.</param>
+    /// <summary>Why a reload is impossible, with the remedy; null if it is possible.</summary>
     /// <param name="isUnnoticed">Whether the peers will not notice.</param>
     public static string? Refusal(AgentPaths paths, string node, out bool isUnnoticed)
     {

@@ -4,8 +4,8 @@ using Ha.Api.Hosting;
 namespace Ha.Api.Agent;
 
 /// <summary>
-/// The only user of the agent's control socket: keeps one subscription alive, holds the last state for readers,
-/// and asks questions, each on a connection of its own so that none waits behind another.
+/// The only client of the agent's control socket. Maintains one subscription and caches the latest state. Each request
+/// uses its own connection, so that none waits behind another.
 /// </summary>
 internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogger<AgentClient> log) : BackgroundService
 {
@@ -40,24 +40,19 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
         lock (gate) listeners = listeners.Remove(listener);
     }
 
-    /// <summary>Asks the agent one question.</summary>
-    /// <exception cref="AgentUnavailableException">It could not be asked, or did not answer in time.</exception>
     public Task<ControlReply> AskAsync(ControlRequest request, CancellationToken cancel) =>
         AskAsync(request, CommandTimeout, static reply => reply, cancel);
 
     /// <summary>Sends a request that can take longer than a command.</summary>
-    /// <exception cref="AgentUnavailableException">It could not be sent, or the agent did not respond.</exception>
     public Task<ControlReply> AskAsync(ControlRequest request, TimeSpan timeout, CancellationToken cancel) =>
         AskAsync(request, timeout, static reply => reply, cancel);
 
     /// <summary>Has the agent write an encrypted backup, and opens it.</summary>
-    /// <exception cref="AgentUnavailableException">It could not be asked, or did not answer in time.</exception>
     public Task<(Stream? Archive, string Failure)> OpenBackupAsync(BackupRequest backup, CancellationToken cancel) =>
         AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.Backup, Backup = backup },
             BackupRequest.TimeLimit + CommandTimeout, static reply => Open(reply.Backup), cancel);
 
     /// <summary>Has the agent write a support bundle, and opens it.</summary>
-    /// <exception cref="AgentUnavailableException">It could not be asked, or did not answer in time.</exception>
     public Task<(Stream? Archive, string Failure)> OpenSupportBundleAsync(CancellationToken cancel) =>
         AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.SupportBundle },
             BackupRequest.TimeLimit + CommandTimeout, static reply => Open(reply.Backup), cancel);
@@ -100,7 +95,7 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
             }
         }
         catch (Exception error) when (!cancel.IsCancellationRequested && IsConnectionFault(error)
-            && error is not AgentUnavailableException) // what it refuses is an answer
+            && error is not AgentUnavailableException) // a rejection counts as a response
         {
             throw sent
                 ? new AgentUnavailableException(AgentFault.NoAnswer,
@@ -113,7 +108,7 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
     private AgentUnavailableException NotRunning(Exception error) => new(AgentFault.NotRunning,
         $"Cannot connect to ha-agent on {path} ({Reason(error)}). Start ha-agent, or use another node.", error);
 
-    // What connect(2) says about a unix socket, in words that lead somewhere.
+    // Translates connect(2) errors on a Unix socket into actionable text.
     private static string Reason(Exception error) => error switch
     {
         SocketException { SocketErrorCode: SocketError.AddressNotAvailable } => "the socket does not exist",
@@ -134,7 +129,7 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield(); // the host starts the next part while the socket is tried
+        await Task.Yield(); // connecting must not delay the host's startup
         var retry = FirstRetry;
         while (!stoppingToken.IsCancellationRequested)
         {

@@ -1,8 +1,8 @@
 namespace Ha.Api.Agent;
 
 /// <summary>
-/// The mailbox of one reader of the agent's pushes. The reader may be as slow as it likes: states overwrite each
-/// other, and events beyond the capacity are dropped, which the reader is told.
+/// One reader's mailbox for the agent's pushes. A slow reader blocks nothing: states overwrite each other, and events
+/// beyond the capacity are dropped and flagged as lost.
 /// </summary>
 internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDisposable
 {
@@ -50,7 +50,7 @@ internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDis
         }
     }
 
-    // Who does not read them loses the oldest: they are told again.
+    // A slow reader loses the oldest messages; their senders repeat them.
     internal void PostMessage(PeerMessage message)
     {
         lock (gate)
@@ -81,18 +81,17 @@ internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDis
         agent.Remove(this);
         lock (gate)
         {
-            closed = true; // a post may be under way that still sees this mailbox
+            closed = true; // a concurrent post may still see this mailbox
             signal.Dispose();
         }
     }
 }
 
-/// <summary>What was in a mailbox.</summary>
-/// <param name="StateChanged">The state is another one than at the last look.</param>
+/// <param name="StateChanged">The state has changed since the mailbox was last emptied.</param>
 /// <param name="LostEntries">Events are missing after the last ones: read them from the history.</param>
 /// <param name="Entries">Events in journal order.</param>
 internal readonly record struct AgentNews(bool StateChanged, bool LostEntries, ImmutableArray<JournalEntry> Entries)
 {
-    /// <summary>What programs on other nodes have said.</summary>
+    /// <summary>Messages from the APIs on other nodes.</summary>
     public required ImmutableArray<PeerMessage> Messages { get; init; }
 }

@@ -1,23 +1,21 @@
 namespace Ha.Api.Agent;
 
-/// <summary>What this process knows of its agent, replaced whole with every push.</summary>
-/// <param name="Connected">The subscription stands.</param>
-/// <param name="Snapshot">The last snapshot; null when there never was one.</param>
-/// <param name="Alive">The last sign of life; null when there never was one.</param>
-/// <param name="HeardAt">Timestamp of the clock when the agent last pushed anything.</param>
+/// <summary>The last known state of the agent, replaced with every push.</summary>
+/// <param name="Connected">Whether the subscription is active.</param>
+/// <param name="HeardAt">The monotonic timestamp of the last push.</param>
 internal sealed record AgentState(bool Connected, ClusterSnapshot? Snapshot, AliveSign? Alive, long HeardAt)
 {
-    /// <summary>An agent that pushes its signs of life each second is not silent for longer than this.</summary>
+    /// <summary>A healthy agent pushes a keepalive every second.</summary>
     private static readonly TimeSpan FreshFor = TimeSpan.FromSeconds(3);
 
     public static readonly AgentState Nothing = new(Connected: false, null, null, 0);
 
-    /// <summary>How old the snapshot may be: silence on the socket plus the time its heartbeat loop hung.</summary>
+    /// <summary>The time since the last push, plus any stall of the heartbeat loop.</summary>
     public TimeSpan? Age(TimeProvider clock) => Snapshot is null
         ? null
         : clock.GetElapsedTime(HeardAt) + TimeSpan.FromMilliseconds(Alive?.LastLoopMs ?? 0);
 
-    /// <summary>Whether the snapshot can be taken for the present. Role probes answer only by a fresh one.</summary>
+    /// <summary>Role probes rely only on a fresh snapshot.</summary>
     public bool IsFresh(TimeProvider clock) => Connected && Age(clock) <= FreshFor;
 
     public LiveSign Sign(TimeProvider clock) => new(Connected, (long?)Age(clock)?.TotalMilliseconds, Alive);

@@ -1,23 +1,20 @@
 namespace Ha.Api.Agent;
 
-/// <summary>
-/// The agent could not be asked, or did not answer. The root of each request turns it into a problem.
-/// </summary>
+/// <summary>The agent is unreachable or did not respond. Middleware turns this into a problem response.</summary>
 internal sealed class AgentUnavailableException(AgentFault fault, string message, Exception? inner = null)
     : Exception(message, inner)
 {
     public AgentFault Fault { get; } = fault;
 }
 
-/// <summary>Why the agent did not answer.</summary>
 internal enum AgentFault
 {
-    /// <summary>Nobody listens on its socket: nothing was done.</summary>
+    /// <summary>No process listens on the socket, so the request was not executed.</summary>
     NotRunning,
 
-    /// <summary>The request was sent and no answer came: it is unknown whether it was carried out.</summary>
+    /// <summary>The request was sent without a response, so its outcome is unknown.</summary>
     NoAnswer,
 
-    /// <summary>It answered that the request cannot be read: the two programs do not fit together.</summary>
+    /// <summary>The agent could not parse the request: the two programs are incompatible.</summary>
     Refused,
 }

@@ -5,7 +5,7 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Ha.Api.Agent;
 
-/// <summary>One connection to the agent's control socket: lines out, lines in.</summary>
+/// <summary>A line-based connection to the agent's control socket.</summary>
 internal sealed class ControlConnection : IAsyncDisposable
 {
     private readonly NetworkStream stream;
@@ -41,7 +41,7 @@ internal sealed class ControlConnection : IAsyncDisposable
     }
 
     /// <summary>The next line, or null when the agent closed the connection.</summary>
-    /// <exception cref="InvalidDataException">The line is too long or is not what it should be.</exception>
+    /// <exception cref="InvalidDataException">The line is too long or malformed.</exception>
     public async Task<T?> ReceiveAsync<T>(JsonTypeInfo<T> type, CancellationToken cancel) where T : class
     {
         while (true)

@@ -1,9 +1,7 @@
 namespace Ha.Api.Agent;
 
-/// <summary>
-/// A place in this node's journal, with the event found there: positions alone begin anew when a journal is lost.
-/// </summary>
-/// <param name="Position">Position of the last event taken; 0 when none was.</param>
+/// <summary>A journal position with its event id, because positions restart when a journal is lost.</summary>
+/// <param name="Position">The position of the last consumed event; 0 if none.</param>
 /// <param name="EventId">Id of that event; empty when none was.</param>
 internal sealed record JournalMark(long Position, string EventId)
 {
@@ -33,15 +31,14 @@ internal sealed record JournalMark(long Position, string EventId)
     }
 }
 
-/// <summary>How a mark relates to the journal.</summary>
 internal enum MarkState
 {
-    /// <summary>The event is where it was: go on after it.</summary>
+    /// <summary>The event is still at its position; continue after it.</summary>
     Holds,
 
-    /// <summary>The journal dropped it for age: go on with the oldest that is left; those between are lost.</summary>
+    /// <summary>The event has expired; continue with the oldest one left. Those in between are lost.</summary>
     RotatedAway,
 
-    /// <summary>Another event is there, or none: the journal began anew and has to be read from its start.</summary>
+    /// <summary>The journal was recreated and must be read from the start.</summary>
     OtherJournal,
 }

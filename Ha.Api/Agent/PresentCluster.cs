@@ -7,16 +7,11 @@ using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Api.Agent;
 
-/// <summary>What decisions are made from now, as the agent of this node tells it.</summary>
-/// <param name="Situation">What is.</param>
-/// <param name="Facts">What a document must fit.</param>
-/// <param name="Text">The document that holds, with its secrets.</param>
-/// <param name="Document">The same, read.</param>
-/// <param name="Active">What the engine runs of it.</param>
+/// <summary>The current inputs of placement decisions, as reported by the local agent.</summary>
+/// <param name="Text">The active configuration, including its secrets.</param>
 internal sealed record PresentCluster(ClusterSituation Situation, ClusterFacts Facts, ReadOnlyMemory<byte> Text,
     ConfigurationDocument Document, ActiveConfiguration Active)
 {
-    /// <summary>Asks the agent.</summary>
     public static async Task<PresentCluster> AskAsync(AgentClient agent, CancellationToken cancel)
     {
         var reply = await agent.AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.Situation }, cancel);
@@ -33,7 +28,6 @@ internal sealed record PresentCluster(ClusterSituation Situation, ClusterFacts F
                 AgentFault.Refused, "The agent's configuration is from an incompatible version.");
     }
 
-    /// <summary>What the cluster would do from a state.</summary>
     public Simulation Simulate(
         ActiveConfiguration configuration, ClusterState supposed, ImmutableArray<string> suppositions)
     {

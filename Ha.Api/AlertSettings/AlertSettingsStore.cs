@@ -62,10 +62,8 @@ internal sealed class AlertSettingsStore : RecordReplicator<SettingRecord>
         });
     }
 
-    /// <inheritdoc cref="SetMailServer" path="/exception"/>
     public void SetDashboardUrl(string? url) => Set([new(DashboardUrlId) { Url = url }]);
 
-    /// <inheritdoc cref="SetMailServer" path="/exception"/>
     public void SetDeadMansSwitch(string? url) => Set([new(DeadMansSwitchId) { Url = url }]);
 
     protected override Replica<SettingRecord> Read() => ReplicaOf(records);

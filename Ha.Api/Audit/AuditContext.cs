@@ -17,7 +17,7 @@ internal sealed class AuditContext(DbContextOptions<AuditContext> options) : DbC
         });
 }
 
-/// <summary>One request that changed something, or was to.</summary>
+/// <summary>One attempted or completed change.</summary>
 internal sealed class AuditRow
 {
     public long Id { get; init; }

@@ -76,7 +76,6 @@ internal sealed class AuditExchange(AuditStore store, TimeProvider clock)
     }
 
     /// <summary>The message to send now, if any.</summary>
-    /// <param name="localNode">The name of this node.</param>
     /// <param name="view">Changes whenever messages may have been lost.</param>
     public PeerMessage? Next(string localNode, string view)
     {

@@ -15,7 +15,7 @@ namespace Ha.Api.Audit;
 internal sealed class AuditLog(
     AuditStore store, AuditReplication replication, AgentClient agent, TimeProvider clock, ILogger<AuditLog> log)
 {
-    /// <summary>The address of the browser, as a dashboard tells it.</summary>
+    /// <summary>The browser's address, as forwarded by a dashboard.</summary>
     public const string ForHeader = "X-Asked-For";
 
     private const int MaxClientLength = 64;
@@ -23,7 +23,6 @@ internal sealed class AuditLog(
     private const int MaxValue = 256;
     private const int MaxChanges = 20;
 
-    /// <summary>Part of each request's way.</summary>
     public static async Task NoteAsync(HttpContext context, RequestDelegate next)
     {
         if (context.User.Identity is not { IsAuthenticated: true, Name: { } actor }
@@ -67,7 +66,7 @@ internal sealed class AuditLog(
 
     private void Note(HttpContext context, Endpoint endpoint, string actor, int status, bool isSignIn = false)
     {
-        if (status == StatusCodes.Status429TooManyRequests) return; // nobody looked at it
+        if (status == StatusCodes.Status429TooManyRequests) return; // the request was never processed
         var note = AuditNote.Of(context);
         if (note.IsDryRun) return;
         var target = note.Target ?? AuditTargets.OfRoute(context);

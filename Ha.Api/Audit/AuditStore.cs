@@ -44,7 +44,6 @@ internal sealed class AuditStore(SqliteFile<AuditContext> file, ApiOptions optio
         });
     }
 
-    /// <summary>Deletes the entries beyond the retention.</summary>
     public void Prune() => file.Use(Prune);
 
     /// <summary>The lowest key that the retention allows in a class.</summary>

@@ -4,7 +4,6 @@ using Ha.Api.Users;
 
 namespace Ha.Api.Audit;
 
-/// <summary>The targets of audit log entries.</summary>
 internal static class AuditTargets
 {
     public static AuditTarget User(string? name, string? id) => new("user", name, id);

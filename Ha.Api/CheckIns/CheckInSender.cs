@@ -21,7 +21,6 @@ internal sealed class CheckInSender(
 
     private Round? round;
 
-    /// <summary>Makes the call that is due, if any.</summary>
     public async Task CallIfDueAsync(AgentState state, CancellationToken cancel)
     {
         var setting = settings.DeadMansSwitch;

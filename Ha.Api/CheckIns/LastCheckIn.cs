@@ -9,7 +9,6 @@ namespace Ha.Api.CheckIns;
 /// <param name="Id">Always the same, because only the last call is kept.</param>
 /// <param name="Setting">The stamp of the URL that was called.</param>
 /// <param name="Stamp">Orders the calls.</param>
-/// <param name="Call">The result.</param>
 internal sealed record CheckInRecord(string Id, long Setting, long Stamp, CheckIn Call) : IReplicated;
 
 /// <summary>Replicates the last call of any node. It changes every minute, so it is kept only in memory.</summary>

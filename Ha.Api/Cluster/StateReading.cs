@@ -3,7 +3,6 @@ using Ha.Api.Problems;
 
 namespace Ha.Api.Cluster;
 
-/// <summary>The state that reads answer with, and what is said about its age.</summary>
 internal static class StateReading
 {
     public const string ServedBy = "X-Served-By";
@@ -12,7 +11,7 @@ internal static class StateReading
 
     public static readonly ProblemResult NoState = new(ProblemType.NoState, ProblemType.NoState.Help);
 
-    /// <summary>Says on every answer which node gave it and how old the state behind it is.</summary>
+    /// <summary>Adds the responding node and the age of its state to every response.</summary>
     public static void UseStateHeaders(this WebApplication app) => app.Use((context, next) =>
     {
         context.Response.OnStarting(Write, context);

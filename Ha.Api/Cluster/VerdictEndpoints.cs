@@ -40,11 +40,11 @@ internal static class VerdictEndpoints
     private static Results<Ok<ClusterVerdict>, ProblemResult> Verdict(AgentClient agent, TimeProvider clock) =>
         Of(agent.State, clock) is { } verdict ? TypedResults.Ok(verdict) : StateReading.NoState;
 
-    /// <summary>The verdict on what is known; null when nothing is.</summary>
+    /// <summary>Cluster health; null without a snapshot.</summary>
     public static ClusterVerdict? Of(AgentState state, TimeProvider clock)
     {
         if (state.Snapshot is not { } snapshot || state.Age(clock) is not { } age) return null;
-        // A snapshot is sent when something changes; signs of life say for how long it holds.
+        // Snapshots are sent only on change; keepalives confirm that the last one is still valid.
         var now = clock.GetUtcNow();
         return VerdictRules.Of(snapshot with { TakenAt = now - age }, now);
     }

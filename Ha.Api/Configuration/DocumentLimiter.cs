@@ -3,32 +3,28 @@ using Ha.Api.Problems;
 namespace Ha.Api.Configuration;
 
 /// <summary>
-/// Lets a few documents in at a time: each may have megabytes, is held several times on its way, and may come slowly.
+/// Limits concurrent uploads: each can be megabytes in size, is copied several times, and may arrive slowly.
 /// </summary>
 internal sealed class DocumentLimiter : IDisposable
 {
-    /// <summary>Documents at a time.</summary>
     public const int MaxConcurrent = 4;
 
-    /// <summary>How long one may take to arrive.</summary>
+    /// <summary>The timeout for receiving one upload.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
     private readonly SemaphoreSlim turns = new(MaxConcurrent, MaxConcurrent);
 
-    /// <summary>Takes a turn; false when all are taken. The caller gives it back with <see cref="End"/>.</summary>
+    /// <summary>Acquires a slot, which the caller must release with <see cref="End"/>.</summary>
     public bool TryBegin() => turns.Wait(0);
 
-    /// <summary>Gives a turn back.</summary>
     public void End() => turns.Release();
 
-    /// <summary>What is answered when all turns are taken.</summary>
     public static ProblemResult Busy => new(ProblemType.Busy, $"{MaxConcurrent} uploads are already in progress.")
     {
         RetryAfter = TimeSpan.FromSeconds(2),
     };
 
-    /// <summary>Reads a document.</summary>
-    /// <exception cref="BadHttpRequestException">It came too slowly.</exception>
+    /// <exception cref="BadHttpRequestException">The upload timed out.</exception>
     public static async Task<ReadOnlyMemory<byte>> ReadAsync(HttpRequest request)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(request.HttpContext.RequestAborted);

@@ -24,5 +24,5 @@ internal sealed record DocumentResult(ConfigurationView Version, ClusterSnapshot
     }
 }
 
-/// <summary>Endpoint metadata: a greater body than other requests may have.</summary>
+/// <summary>Endpoint metadata that raises the limit of the request body size.</summary>
 internal sealed record BodyLimit(long? MaxRequestBodySize) : IRequestSizeLimitMetadata;

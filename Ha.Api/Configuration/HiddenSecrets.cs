@@ -4,12 +4,12 @@ using Ha.Api.Masking;
 namespace Ha.Api.Configuration;
 
 /// <summary>
-/// Secrets do not leave the node: where one stands in a configuration, clients read <c>***</c>. Sent back like that it
-/// means what the cluster has.
+/// Replaces secrets in a configuration with <c>***</c>, so that they never leave the node. A mask that a client sends
+/// back keeps the stored value.
 /// </summary>
 internal static class HiddenSecrets
 {
-    // A member that stands there twice would be found only when the tree is walked.
+    // Otherwise a duplicate member would be detected only when the tree is walked.
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false };
 
     /// <summary>A document without the values of secret parameters.</summary>
@@ -51,15 +51,15 @@ internal static class HiddenSecrets
         [.. ConfiguredValue.In(Parse(document)).Where(static value => value.IsMask)
             .SelectMany(static value => new[] { value.Pointer, Parent(value.Pointer), Parent(Parent(value.Pointer)) })];
 
-    /// <summary>Whether a text may stand for secrets that are to be put in.</summary>
+    /// <summary>Whether the document may contain masks to restore.</summary>
     /// <remarks>A JSON writer may escape the asterisk.</remarks>
     public static bool MayHide(ReadOnlySpan<byte> document) =>
         document.IndexOf("***"u8) >= 0 || document.IndexOf(@"\u002a"u8) >= 0 || document.IndexOf(@"\u002A"u8) >= 0;
 
-    /// <summary>Puts the secrets of one document into another.</summary>
-    /// <param name="document">What a client sent; what is no JSON stays as it is, the agent says what is wrong.</param>
+    /// <summary>Replaces masks with the secrets of a known document.</summary>
+    /// <param name="document">The client's document. Invalid JSON is left for the agent to reject.</param>
     /// <param name="known">The document that it was made from.</param>
-    /// <param name="errors">Receives each place that stands for a secret which is not known.</param>
+    /// <param name="errors">Receives each mask that has no known secret.</param>
     public static ReadOnlyMemory<byte> Restore(ReadOnlyMemory<byte> document, ReadOnlySpan<byte> known,
         ImmutableArray<ProblemError>.Builder errors)
     {

@@ -8,14 +8,13 @@ using Document = Microsoft.OpenApi.OpenApiDocument;
 namespace Ha.Api.Documentation;
 
 /// <summary>
-/// The cluster configuration in the OpenAPI document: the very schema that its reader checks by, for the records behind
-/// it know nothing of how durations and scores are written.
+/// Puts the configuration parser's own schema into the OpenAPI document, because the C# records do not describe the
+/// syntax of durations and scores.
 /// </summary>
 internal sealed class ConfigurationSchemas : IDocumentFilter
 {
     private const string Definitions = "#/$defs/";
 
-    /// <summary>Stands where the document refers to the configuration.</summary>
     public static OpenApiSchema Reference() =>
         new() { AllOf = [new OpenApiSchemaReference(nameof(ConfigurationDocument))] };
 

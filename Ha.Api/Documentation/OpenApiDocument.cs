@@ -6,14 +6,12 @@ using Swashbuckle.AspNetCore.SwaggerGen;
 
 namespace Ha.Api.Documentation;
 
-/// <summary>
-/// The OpenAPI document at /openapi/v1.json and its reader at /swagger: both describe the product, not the cluster.
-/// </summary>
+/// <summary>Serves /openapi/v1.json and Swagger UI at /swagger. Neither contains cluster data.</summary>
 internal static class OpenApiDocument
 {
     private const string Name = "v1";
 
-    // The API calls operators' commands operations: what a type is called here changes nothing there.
+    // The API calls commands "operations"; internal type names must not change the public ones.
     private static readonly Dictionary<Type, string> PublicNames = new()
     {
         [typeof(CommandSnapshot)] = "OperationSnapshot",
@@ -25,7 +23,7 @@ internal static class OpenApiDocument
 
     public static void AddTo(IServiceCollection parts)
     {
-        // The same spelling as the answers: the generator would read the options of MVC, which is not used here.
+        // Use the JSON options of the responses; the generator would read those of MVC, which is not used.
         parts.AddTransient<ISerializerDataContractResolver>(provider => new JsonSerializerDataContractResolver(
             provider.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions));
         parts.AddEndpointsApiExplorer();

@@ -8,7 +8,7 @@ using Swashbuckle.AspNetCore.SwaggerGen;
 
 namespace Ha.Api.Documentation;
 
-/// <summary>What endpoints say about themselves in metadata: problems, query parameters, key, token.</summary>
+/// <summary>Documents endpoint metadata: problems, query parameters, idempotency key and token.</summary>
 internal sealed class OperationRules : IOperationFilter
 {
     public const string SecurityScheme = "bearer";

@@ -6,7 +6,7 @@ using Swashbuckle.AspNetCore.SwaggerGen;
 
 namespace Ha.Api.Documentation;
 
-/// <summary>What is never null is required, and bodies have an example.</summary>
+/// <summary>Marks non-nullable properties as required, and adds examples to bodies.</summary>
 internal sealed partial class SchemaRules : ISchemaFilter
 {
     private static readonly Dictionary<Type, string> Examples = new()

@@ -4,7 +4,7 @@ using Document = Microsoft.OpenApi.OpenApiDocument;
 
 namespace Ha.Api.Documentation;
 
-/// <summary>What each chapter of the document is about, in the order in which somebody new reads them.</summary>
+/// <summary>Describes the OpenAPI tags, in reading order for a new user.</summary>
 internal sealed class TagDescriptions : IDocumentFilter
 {
     private static readonly ImmutableArray<(string Name, string Text)> All =

@@ -9,9 +9,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Drills;
 
-/// <summary>
-/// Trying a takeover on the running cluster. The events of a drill are its report, so the history has all.
-/// </summary>
+/// <summary>Takeover drills on the live cluster. Their reports are built from the event history.</summary>
 internal static class DrillEndpoints
 {
     private const string Path = "/api/v1/drills";
@@ -78,7 +76,7 @@ internal static class DrillEndpoints
             : new ProblemResult(ProblemType.NotFound,
                 $"Drill '{id}' is not among the last {MaxDrills} drills on this node.");
 
-    // Each has an event at its beginning and, unless its node has died, one at its end.
+    // A drill has a start event and, unless its node died, an end event.
     private static IEnumerable<DrillReport> Read(SqliteFile<HistoryContext> file, int most) => file.Use(history =>
             Last(history, EventKind.DrillBegan, most).Concat(Last(history, EventKind.DrillEnded, most)).ToList())
         .Select(static row => DrillReport.Of(row.ToEvent())).OfType<DrillReport>()

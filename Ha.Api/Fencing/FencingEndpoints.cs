@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Fencing;
 
-/// <summary>Switching nodes off, and saying that one is off: what needs the scope of its own.</summary>
+/// <summary>Fencing and its manual confirmation, which need a separate permission.</summary>
 internal static class FencingEndpoints
 {
     public static void MapFencing(this RouteGroupBuilder api)

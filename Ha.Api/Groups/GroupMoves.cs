@@ -9,12 +9,12 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Groups;
 
-/// <summary>How long the last moves of a group took, by the history: so long will the next one take.</summary>
+/// <summary>Estimates the duration of a group's next move from its recent moves.</summary>
 internal static class GroupMoves
 {
     private const int MaxMoves = 10;
 
-    // Two plans may have one name when the whole cluster was restarted between them.
+    // A restart of the whole cluster can give two plans the same id.
     private static readonly long MaxMicroseconds = (long)TimeSpan.FromHours(1).TotalMicroseconds;
 
     public static void MapMoves(this RouteGroupBuilder groups) =>
@@ -46,7 +46,7 @@ internal static class GroupMoves
                 (one.End.MonotonicMicroseconds - one.Begin!.MonotonicMicroseconds) / 1000, one.End.Sentence))];
     }
 
-    // Told by the node that decided, in the same life: its monotonic clock measures.
+    // Both events must come from the same node and generation, so that they share a monotonic clock.
     private static EventRow? BeginOf(HistoryContext history, EventRow end) => history.Events.AsNoTracking()
         .Where(row => row.Kind == EventKind.TransitionStarted && row.TransitionId == end.TransitionId
             && row.Node == end.Node && row.AtMicroseconds > end.AtMicroseconds - MaxMicroseconds

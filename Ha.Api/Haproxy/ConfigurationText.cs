@@ -2,10 +2,11 @@ using Ha.Core.Model;
 
 namespace Ha.Api.Haproxy;
 
-/// <summary>What the main files of an HAProxy say, without their secrets. What they name is not read: it may be a key.
+/// <summary>
+/// The redacted text of an HAProxy's main files. Referenced files are not read, because they may be keys.
 /// </summary>
 /// <param name="Files">Each file with its lines, in the order in which HAProxy reads them.</param>
-/// <param name="Problem">Why there are none, one sentence; null when there are.</param>
+/// <param name="Problem">Why the files could not be read; null on success.</param>
 internal sealed record ConfigurationText(ImmutableArray<ConfigurationFile> Files, string? Problem)
 {
     private const int MaxFiles = 100;
@@ -32,7 +33,7 @@ internal sealed record ConfigurationText(ImmutableArray<ConfigurationFile> Files
         }
     }
 
-    /// <summary>When the last of its files was written; long ago when nobody can tell.</summary>
+    /// <summary>The latest modification time of the files; the distant past if unknown.</summary>
     public static DateTimeOffset WrittenAt(string path)
     {
         try
@@ -51,5 +52,4 @@ internal sealed record ConfigurationText(ImmutableArray<ConfigurationFile> Files
             .Order(StringComparer.Ordinal);
 }
 
-/// <summary>One file.</summary>
 internal sealed record ConfigurationFile(string Path, ImmutableArray<string> Lines);

@@ -4,7 +4,7 @@ using Ha.Api.Agent;
 
 namespace Ha.Api.Haproxy;
 
-/// <summary>Asks its like on the other nodes for their files, and answers them, over the agents.</summary>
+/// <summary>Exchanges HAProxy files with the APIs on other nodes, through the agents.</summary>
 internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProvider clock) : BackgroundService
 {
     private const string Topic = "haproxy-files";
@@ -15,9 +15,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
 
     private readonly ConcurrentDictionary<string, Question> open = new(StringComparer.Ordinal);
 
-    /// <summary>What other nodes tell within two seconds.</summary>
-    /// <param name="nodes">Those that are there.</param>
-    /// <param name="cancel">Nobody waits any more.</param>
+    /// <summary>Returns the responses that arrive within two seconds.</summary>
     public async Task<ImmutableArray<FilesOfNode>> AskAsync(IEnumerable<string> nodes, CancellationToken cancel)
     {
         var question = new Question([.. nodes]);
@@ -31,7 +29,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
         }
         catch (Exception error) when (error is TimeoutException or AgentUnavailableException)
         {
-            // Whoever is missing is told as missing.
+            // Nodes that did not respond are reported as missing.
         }
         finally
         {
@@ -56,7 +54,8 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
                 catch (Exception error) when (error is JsonException or InvalidDataException
                     or InvalidOperationException or AgentUnavailableException)
                 {
-                    // Of another version, or nobody is there to be told: who asked sees that this node is missing.
+                    // Another version's format, or the reply cannot be sent. The requester reports this node as
+                    // missing.
                 }
             }
 
@@ -108,7 +107,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
             : JsonSerializer.Deserialize(text.AsSpan(0, length), ApiJson.Shared.ImmutableArrayFilesOfNode);
     }
 
-    // Written to by the one loop that hears.
+    // Written only by the receive loop.
     private sealed record Question(ImmutableHashSet<string> Awaited)
     {
         public ConcurrentDictionary<string, ImmutableArray<FilesOfNode>> Told { get; } = new(StringComparer.Ordinal);
@@ -124,7 +123,5 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     }
 }
 
-/// <summary>What the programs say to each other.</summary>
-/// <param name="Question">Id of the question.</param>
-/// <param name="Files">The answer, compressed; null: this asks.</param>
+/// <param name="Files">The compressed response; null in a request.</param>
 internal sealed record FilesMessage(string Question, byte[]? Files);

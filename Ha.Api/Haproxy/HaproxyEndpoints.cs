@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Ha.Api.Haproxy;
 
-/// <summary>HAProxy as this node reads it, and what operators want of the servers behind it.</summary>
+/// <summary>The local HAProxy's status, and the desired state of its backend servers.</summary>
 internal static class HaproxyEndpoints
 {
     public const string Type = "builtin:haproxy";

@@ -9,7 +9,7 @@ internal sealed class HaproxyFiles(AgentClient agent, LoadedTexts loaded)
     public static bool AreIn(ClusterSnapshot cluster) =>
         cluster.Groups.Any(static group => group.Resources.Any(static one => one.Type == HaproxyEndpoints.Type));
 
-    /// <exception cref="AgentUnavailableException">The agent does not tell which they are.</exception>
+    /// <exception cref="AgentUnavailableException">The agent did not supply the list of HAProxies.</exception>
     public async Task<ImmutableArray<FilesOfNode>> ReadAsync(CancellationToken cancel)
     {
         var reply = await agent.AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.Haproxy }, cancel);
@@ -42,18 +42,15 @@ internal sealed class HaproxyFiles(AgentClient agent, LoadedTexts loaded)
     }
 }
 
-/// <summary>The files of one HAProxy on one node, as the nodes tell them to each other.</summary>
-/// <param name="Node">The node.</param>
-/// <param name="Resource">Id of the resource.</param>
+/// <summary>The files of one HAProxy on one node, as exchanged between nodes.</summary>
 /// <param name="Path">The main file, or a directory.</param>
-/// <param name="Hash">Over these and all files that they name; null when they cannot be read.</param>
-/// <param name="Text">What they say, without secrets.</param>
+/// <param name="Hash">Covers the main files and all files they reference; null if unreadable.</param>
+/// <param name="Text">The redacted content.</param>
 internal sealed record FilesOfNode(string Node, string Resource, string Path, string? Hash, ConfigurationText Text)
 {
     /// <summary>How they differ from what is loaded.</summary>
     public ImmutableArray<HaproxyDifference> Unread { get; init; } = [];
 
-    /// <summary>How these files differ from the same ones of another node.</summary>
     public ImmutableArray<HaproxyDifference> ComparedWith(FilesOfNode other) => Hash is not null && Hash == other.Hash
         ? []
         : Compare(other.Text, Text, new HaproxyDifference
@@ -61,7 +58,7 @@ internal sealed record FilesOfNode(string Node, string Resource, string Path, st
             Resource = Resource, Node = Node, Path = Path, ComparedWith = other.Node,
         });
 
-    /// <summary>What differs between two states that are known to be no equal ones.</summary>
+    /// <summary>Compares two states that are already known to differ.</summary>
     public static ImmutableArray<HaproxyDifference> Compare(
         ConfigurationText before, ConfigurationText after, HaproxyDifference difference)
     {

@@ -4,7 +4,7 @@ using Ha.Core.Model;
 namespace Ha.Api.Haproxy;
 
 /// <summary>
-/// Hides what is secret in a line of <c>haproxy.cfg</c>; in doubt too much: all that follows a word which names one.
+/// Redacts a line of <c>haproxy.cfg</c> conservatively: everything after a keyword that suggests a secret.
 /// </summary>
 internal static partial class LineRedaction
 {

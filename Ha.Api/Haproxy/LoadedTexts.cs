@@ -4,19 +4,19 @@ using Ha.Api.Agent;
 namespace Ha.Api.Haproxy;
 
 /// <summary>
-/// Remembers what each HAProxy of this node has loaded: it does not tell that itself, and its files may say something
-/// else by now. The agent is asked only when something has happened or a file was written.
+/// Caches the configuration that each local HAProxy has loaded, because HAProxy does not report it and the files may
+/// have changed. The agent is queried only after an event or a file write.
 /// </summary>
 internal sealed class LoadedTexts(AgentClient agent, TimeProvider clock) : BackgroundService
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
-    // What has just begun is done by then.
+    // Enough polls for an operation that has just begun to finish.
     private const int LooksAfterNews = 3;
 
     private readonly ConcurrentDictionary<string, Loaded> known = new(StringComparer.Ordinal);
 
-    /// <summary>What the worker that runs now has loaded; null: nobody saw it.</summary>
+    /// <summary>The text that the current worker has loaded; null if it was not captured.</summary>
     public ConfigurationText? Of(HaproxyStatus status) =>
         known.TryGetValue(status.Resource, out var one) && one.Worker == status.Process?.Pid ? one.Text : null;
 
@@ -47,7 +47,7 @@ internal sealed class LoadedTexts(AgentClient agent, TimeProvider clock) : Backg
         }
         catch (AgentUnavailableException)
         {
-            return false; // asked again after the pause
+            return false; // retried after the delay
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
         {
@@ -55,7 +55,7 @@ internal sealed class LoadedTexts(AgentClient agent, TimeProvider clock) : Backg
         }
     }
 
-    /// <summary>Keeps the present text of the files, if the agent has found that very text loaded.</summary>
+    /// <summary>Captures the files if the agent reports that exactly this content is loaded.</summary>
     public void Note(HaproxyStatus status)
     {
         if (status is not { Process.Pid: > 0 and var worker, Configuration: { IsLoaded: true, CheckedAt: { } at } })

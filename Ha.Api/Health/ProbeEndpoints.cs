@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Ha.Api.Health;
 
 /// <summary>
-/// Probes for load balancers and watchers: anonymous, without any detail. A role is claimed by fresh state only.
+/// Anonymous probes without details, for load balancers and monitors. Role probes require fresh state.
 /// </summary>
 internal static class ProbeEndpoints
 {

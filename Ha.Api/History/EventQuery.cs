@@ -34,7 +34,6 @@ internal sealed record EventQueryText
     public string? Limit { get; init; }
 }
 
-/// <summary>A valid query for events.</summary>
 internal sealed record EventQuery
 {
     public const int DefaultLimit = 100;
@@ -52,7 +51,6 @@ internal sealed record EventQuery
     public required EventCursor? Cursor { get; init; }
     public required int Limit { get; init; }
 
-    /// <summary>The query, or everything that is wrong with it.</summary>
     public static (EventQuery? Query, ImmutableArray<ProblemError> Errors) Parse(EventQueryText text)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
@@ -88,10 +86,10 @@ internal sealed record EventQuery
             rows = rows.Where(row =>
                 EF.Functions.Like(row.Sentence, pattern, @"\") || EF.Functions.Like(row.Subject, pattern, @"\"));
         }
-        // By time, not as they came in: a node that was away learns later what happened.
+        // Sorted by time, not arrival: a node that was offline receives events late.
         if (Cursor is { RowId: var last, At: var at })
         {
-            // A bound of its own on the time lets SQLite begin in the index where the page begins.
+            // A separate bound on the time lets SQLite seek to the start of the page in the index.
             rows = OldestFirst
                 ? rows.Where(row => row.AtMicroseconds >= at && (row.AtMicroseconds > at || row.RowId > last))
                 : rows.Where(row => row.AtMicroseconds <= at && (row.AtMicroseconds < at || row.RowId < last));
@@ -111,9 +109,8 @@ internal sealed record EventQuery
     }
 }
 
-/// <summary>Where a page of events ended: a row with its time, in one life of the database.</summary>
-/// <param name="Epoch">The life of the database.</param>
-/// <param name="RowId">The row.</param>
+/// <summary>The last row of a page of events.</summary>
+/// <param name="Epoch">Identifies the database instance in which the row id is valid.</param>
 /// <param name="At">Its time; null in a cursor of an earlier version, which ordered by rows.</param>
 internal sealed record EventCursor(string Epoch, long RowId, long? At)
 {

@@ -103,7 +103,7 @@ internal sealed class HistoryMark
 
     public required string EventId { get; set; }
 
-    /// <summary>Names this life of the database: row numbers, and so cursors, mean nothing in another one.</summary>
+    /// <summary>Identifies this database instance; row ids and cursors are invalid in any other.</summary>
     public required string Epoch { get; init; }
 
     public JournalMark ToMark() => new(Position, EventId);

@@ -35,7 +35,7 @@ internal sealed class EventsMigration : Migration
         """);
 }
 
-// A page of a filtered list is read from the end of an index: the rows that it shows, however many there are.
+// With these indexes a filtered page reads only the rows that it returns.
 [DbContext(typeof(HistoryContext)), Migration("0002_FiltersByTime")]
 internal sealed class FiltersByTimeMigration : Migration
 {

@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.History;
 
-/// <summary>Writes the journal into the history, each event once, and removes what is too old or too much.</summary>
+/// <summary>Copies each journal event into the history once, and applies the age and count limits.</summary>
 internal sealed class HistoryProjection(SqliteFile<HistoryContext> file, ApiOptions options, TimeProvider clock)
     : IJournalSink
 {
@@ -85,7 +85,7 @@ internal sealed class HistoryProjection(SqliteFile<HistoryContext> file, ApiOpti
             .Take(RemovedAtOnce);
     }
 
-    // By their numbers, which have hardly a gap: to count them all would read them all, again and again.
+    // Row ids are nearly contiguous; counting would scan the whole table each time.
     internal static IQueryable<EventRow> Surplus(HistoryContext history, int kept)
     {
         var last = (history.Events.Max(row => (long?)row.RowId) ?? 0) - kept;

@@ -1,8 +1,6 @@
 namespace Ha.Api.Hosting;
 
-/// <summary>
-/// Where things are and how much is kept: section <c>Api</c> of the configuration, and the command line.
-/// </summary>
+/// <summary>The <c>Api</c> configuration section, and the command-line settings.</summary>
 internal sealed class ApiOptions
 {
     public const int MaxConnections = 1000;
@@ -15,39 +13,37 @@ internal sealed class ApiOptions
     /// <summary>A file with the token, for clusters whose nodes share one; null: generated at first start.</summary>
     public string? TokenFile { get; set; }
 
-    /// <summary>Events kept at most; the oldest go first.</summary>
+    /// <summary>The maximum number of events; the oldest are deleted first.</summary>
     public int HistoryEvents { get; set; } = 1_000_000;
 
-    /// <summary>Days an event or operation is kept at most.</summary>
+    /// <summary>The retention of events and operations.</summary>
     public int HistoryDays { get; set; } = 400;
 
-    /// <summary>Seconds that one search in the events may take.</summary>
+    /// <summary>The timeout of one event search.</summary>
     public int SearchSeconds { get; set; } = 10;
 
-    /// <summary>Requests per second that one token, or one address without a token, may make in the long run.</summary>
+    /// <summary>The sustained rate per token, or per address for anonymous clients.</summary>
     public int RequestsPerSecond { get; set; } = 50;
 
-    /// <summary>Requests that may come at once before the rate counts.</summary>
     public int RequestBurst { get; set; } = 100;
 
-    /// <summary>Connections that one address may have at a time; this machine is not counted.</summary>
+    /// <summary>Concurrent connections; the local machine is exempt.</summary>
     public int ConnectionsPerAddress { get; set; } = 100;
 
-    /// <summary>Seconds after which a connection ends on which nothing is asked and no token was shown.</summary>
+    /// <summary>The idle timeout of a connection that has presented no token.</summary>
     public int AnonymousIdleSeconds { get; set; } = 10;
 
     /// <summary>Seconds that <c>token --new</c> waits for the confirmations of the nodes.</summary>
     public int RenewalSeconds { get; set; } = 10;
 
-    /// <summary>Section <c>Webhooks</c>.</summary>
     public WebhookOptions Webhooks { get; set; } = new();
 
-    /// <summary>What is this process' own under the state directory; mode 0700.</summary>
+    /// <summary>The private directory of ha-api; mode 0700.</summary>
     public string OwnDirectory => Path.Combine(StateDirectory, "api");
 
     public string OwnFile(string name) => Path.Combine(OwnDirectory, name);
 
-    /// <summary>Everything that is wrong with the options, each with its key; empty when nothing is.</summary>
+    /// <summary>The validation errors, each with its configuration key.</summary>
     public IEnumerable<string> Errors()
     {
         if (!Path.IsPathRooted(RuntimeDirectory)) yield return "--runtime-dir must be an absolute path.";

@@ -8,24 +8,23 @@ internal sealed class WebhookOptions
     /// <summary>Receivers on private networks are the usual case for an appliance.</summary>
     public bool AllowPrivateNetworks { get; set; } = true;
 
-    /// <summary>Receivers on this machine: off, they could reach what is meant for this machine alone.</summary>
+    /// <summary>Off by default, because a webhook could reach services meant only for this machine.</summary>
     public bool AllowLoopback { get; set; }
 
-    /// <summary>Wait before the first retry, ms; it doubles from then on.</summary>
+    /// <summary>Doubles with each further retry.</summary>
     public int FirstRetryMs { get; set; } = 1000;
 
-    /// <summary>Longest wait between two attempts, seconds.</summary>
     public int LongestRetrySeconds { get; set; } = 15 * 60;
 
-    /// <summary>A message is given up this long after it was put into the outbox, seconds.</summary>
+    /// <summary>Counted from when the message entered the outbox.</summary>
     public int GiveUpAfterSeconds { get; set; } = 3 * 24 * 60 * 60;
 
-    /// <summary>How long an attempt may take, seconds.</summary>
+    /// <summary>The timeout of one attempt.</summary>
     public int AttemptSeconds { get; set; } = 20;
 
     /// <summary>
-    /// A node that is not the coordinator keeps the events of the last seconds back, and sends them when it becomes the
-    /// coordinator: longer than it takes to notice the death of the old one.
+    /// How long other nodes retain events to send if they become the coordinator. Must exceed the time to detect the
+    /// coordinator's failure.
     /// </summary>
     public int OverlapSeconds { get; set; } = 120;
 
@@ -35,7 +34,7 @@ internal sealed class WebhookOptions
     /// <summary>The mail server, <c>mail.example.com:25</c>. A cluster setting overrides the mail options.</summary>
     public string? MailServer { get; set; }
 
-    /// <summary>Who they come from; null: ha-appliance at this node.</summary>
+    /// <summary>Default: ha-appliance at this node.</summary>
     public string? MailFrom { get; set; }
 
     /// <summary>Whether STARTTLS is required. It is always required with <see cref="MailUser"/>.</summary>
@@ -47,10 +46,9 @@ internal sealed class WebhookOptions
     /// <summary>A PEM file with the authorities that sign the server's certificate. Default: the system's.</summary>
     public string? MailCaFile { get; set; }
 
-    /// <summary>User at the server; null: it asks for none.</summary>
+    /// <summary>Null disables authentication.</summary>
     public string? MailUser { get; set; }
 
-    /// <summary>A file with that user's password.</summary>
     public string? MailPasswordFile { get; set; }
 
     /// <summary>The server of the mail options, without the content of their files; null if none is set.</summary>

@@ -3,7 +3,6 @@ namespace Ha.Api.Incidents;
 /// <summary>What this node knows about incidents at one moment.</summary>
 /// <param name="Archive">The archive, which may not contain the agent's latest report yet.</param>
 /// <param name="Recent">The incidents that the agent retains.</param>
-/// <param name="Cluster">The agent's snapshot.</param>
 /// <param name="At">The present or, if the agent is not reporting, the time of its last report.</param>
 internal sealed record ArchiveReading(
     ArchiveContent Archive, RecentIncidents Recent, ClusterSnapshot Cluster, DateTimeOffset At)

@@ -3,7 +3,6 @@ using Ha.Api.Storage;
 
 namespace Ha.Api.Incidents;
 
-/// <summary>Registers the incident archive and its replication.</summary>
 internal static class IncidentParts
 {
     public static void AddTo(IServiceCollection parts)

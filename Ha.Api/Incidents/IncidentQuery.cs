@@ -30,7 +30,6 @@ internal enum IncidentState
     Resolved,
 }
 
-/// <summary>A valid query for incidents.</summary>
 internal sealed record IncidentQuery(
     ImmutableArray<IncidentState> States, ImmutableArray<IncidentKind> Kinds, DateTimeOffset? From, DateTimeOffset? To,
     IncidentCursor? Cursor, int Limit)
@@ -38,7 +37,6 @@ internal sealed record IncidentQuery(
     public const int DefaultLimit = 50;
     public const int MaxLimit = 500;
 
-    /// <summary>The query, or everything that is wrong with it.</summary>
     public static (IncidentQuery? Query, ImmutableArray<ProblemError> Errors) Parse(IncidentQueryText text)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();

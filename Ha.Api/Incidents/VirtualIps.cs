@@ -1,6 +1,5 @@
 namespace Ha.Api.Incidents;
 
-/// <summary>Finds the virtual IPs in a snapshot.</summary>
 internal static class VirtualIps
 {
     /// <summary>Each configured virtual IP once, with the id of its group.</summary>

@@ -4,31 +4,29 @@ using Ha.Api.Storage;
 
 namespace Ha.Api.Journal;
 
-/// <summary>Something that takes in the agent's journal, in order. Called by one follower only.</summary>
+/// <summary>Consumes the agent's journal in order. Called by a single follower.</summary>
 internal interface IJournalSink
 {
     /// <summary>Its name in the log.</summary>
     string Name { get; }
 
-    /// <summary>How far the journal was taken in.</summary>
+    /// <summary>The position up to which the journal has been consumed.</summary>
     JournalMark ReadMark();
 
     /// <summary>Fetches what <see cref="Take"/> needs for new events.</summary>
     Task PrepareAsync(CancellationToken cancel) => Task.CompletedTask;
 
-    /// <summary>
-    /// Takes in the next events together with the new mark, or nothing. Also called, at rest, with no events.
-    /// </summary>
+    /// <summary>Stores the events and the new mark atomically. Also called with no events when idle.</summary>
     void Take(IReadOnlyList<JournalEntry> entries);
 }
 
-/// <summary>Reads the journal into one sink: from its mark to the end, then on at each new event.</summary>
+/// <summary>Feeds one sink from its mark to the end of the journal, and then follows new events.</summary>
 internal sealed class JournalFollower(AgentClient agent, IJournalSink sink, TimeProvider clock, ILogger log)
     : BackgroundService
 {
     private const int PageSize = 200; // far below what fits into one line of the control protocol
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1);
-    private const int FaultsUntilSaid = 3; // a database that is just being made is no trouble
+    private const int FaultsUntilSaid = 3; // brief faults are normal while a database is created
     private int faults;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)

@@ -2,9 +2,7 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace Ha.Api.Live;
 
-/// <summary>
-/// What the hub pushes. Clients only listen: changes go through REST, where they are checked and kept.
-/// </summary>
+/// <summary>The hub's push messages. Changes go through REST, where they are validated and recorded.</summary>
 public interface IClusterClient
 {
     /// <summary>The whole cluster: on connecting and after each change, at most one per 100 ms.</summary>
@@ -13,14 +11,13 @@ public interface IClusterClient
     /// <summary>A new event of the journal, in order.</summary>
     Task EventAppended(JournalEntry entry);
 
-    /// <summary>Each second, and at once when the agent comes or goes.</summary>
+    /// <summary>Each second, and immediately when the agent connects or disconnects.</summary>
     Task Alive(LiveSign sign);
 
-    /// <summary>Events were left out for this client: it reads the list again.</summary>
+    /// <summary>Events were dropped for this client, which must reload the list.</summary>
     Task Resync(string reason);
 }
 
-/// <summary>The hub of one node.</summary>
 internal sealed class ClusterHub(LiveClients clients) : Hub<IClusterClient>
 {
     public override Task OnConnectedAsync()

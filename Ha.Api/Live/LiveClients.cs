@@ -9,13 +9,12 @@ using Microsoft.AspNetCore.SignalR;
 
 namespace Ha.Api.Live;
 
-/// <summary>One pump for each client of the hub, so that a slow one holds up nobody but itself.</summary>
+/// <summary>Runs one pump per hub client, so that a slow client delays only itself.</summary>
 internal sealed class LiveClients(
     AgentClient agent, IHubContext<ClusterHub, IClusterClient> hub, TokenHolders holders,
     KnownSecrets secrets, TimeProvider clock, ILogger<LiveClients> log)
     : IAsyncDisposable
 {
-    /// <summary>Clients at a time.</summary>
     public const int MaxClients = 200;
 
     private readonly ConcurrentDictionary<string, (CancellationTokenSource Stop, Task Pump)> pumps = new();
@@ -35,7 +34,7 @@ internal sealed class LiveClients(
     public static void OverWebSockets(HttpConnectionDispatcherOptions options) =>
         options.Transports = HttpTransportType.WebSockets;
 
-    /// <summary>Lets a client in when there is a place for it; tells it when there is none.</summary>
+    /// <summary>Admits a client, or rejects it at the client limit.</summary>
     public async Task FollowAsync(HttpContext context, RequestDelegate next)
     {
         try
@@ -88,12 +87,12 @@ internal sealed class LiveClients(
         }
         catch (Exception error)
         {
-            // Whatever it was: this client connects anew, and the others go on.
+            // On any error this client reconnects, and the others are unaffected.
             log.LiveClientBroken(error, connection.ConnectionId);
         }
         finally
         {
-            connection.Abort(); // the token was replaced, or the pump broke: never a connection that nothing comes from
+            connection.Abort(); // the token was replaced or the pump failed; do not leave a silent connection
         }
     }
 

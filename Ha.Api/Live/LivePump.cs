@@ -3,7 +3,7 @@ using Ha.Api.Masking;
 
 namespace Ha.Api.Live;
 
-/// <summary>Pushes to one client: states coalesced, events in order, a sign of life each second.</summary>
+/// <summary>Pushes coalesced states, ordered events and a keepalive each second to one client.</summary>
 internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSecrets secrets, TimeProvider clock)
 {
     private const int MaxEventsWaiting = 1000;
@@ -18,7 +18,6 @@ internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSe
 
     /// <summary>Runs until the token is no longer valid.</summary>
     /// <param name="permissions">The present permissions of the token; null when it is no longer valid.</param>
-    /// <param name="stop">Ends the pump.</param>
     public async Task RunAsync(Func<ImmutableArray<Right>?> permissions, CancellationToken stop)
     {
         using var news = agent.Listen(MaxEventsWaiting);
@@ -64,7 +63,7 @@ internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSe
     {
         if (since is not { } last) return TimeSpan.Zero;
         var left = interval - clock.GetElapsedTime(last);
-        // Never a fraction of a millisecond: it would be waited for as zero, in a loop.
+        // Round up: a fraction of a millisecond would wait for zero and spin.
         return left <= TimeSpan.Zero ? TimeSpan.Zero : TimeSpan.FromMilliseconds(Math.Ceiling(left.TotalMilliseconds));
     }
 }

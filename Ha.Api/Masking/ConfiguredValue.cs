@@ -11,7 +11,6 @@ namespace Ha.Api.Masking;
 /// <param name="Node">The value in its JSON tree.</param>
 /// <param name="Container">The member that holds it: one of <see cref="Containers"/>.</param>
 /// <param name="Name">The name of a parameter; empty otherwise.</param>
-/// <param name="Pointer">Its JSON pointer.</param>
 /// <param name="Place">Identifies it across versions: list items count by their ids.</param>
 internal sealed record ConfiguredValue(JsonValue Node, string Container, string Name, string Pointer, string Place)
 {
@@ -85,7 +84,6 @@ internal sealed record ConfiguredValue(JsonValue Node, string Container, string 
         return found;
     }
 
-    /// <summary>All strings of a tree.</summary>
     public static IEnumerable<JsonValue> Strings(JsonNode? node) => node switch
     {
         JsonObject members => members.SelectMany(static member => Strings(member.Value)),

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Masking;
 
-/// <summary>Masks the answer of every REST endpoint for a caller without the permission <c>configure</c>.</summary>
+/// <summary>Masks every REST response for a caller without the permission <c>configure</c>.</summary>
 internal static class MaskFilter
 {
     /// <summary>The mask of a request, for results that write themselves; null when the caller may see all.</summary>

@@ -5,8 +5,8 @@ using System.Text.Json.Serialization.Metadata;
 namespace Ha.Api.Masking;
 
 /// <summary>
-/// Decides how each string of an answer is masked. A field that is not listed here counts as a message, so a new field
-/// is masked by default.
+/// Decides how each string of a response is masked. An unlisted field counts as a message, so a new field is masked by
+/// default.
 /// </summary>
 internal static class MaskedFields
 {

@@ -16,7 +16,6 @@ internal sealed partial class ScriptIds
 
     private ScriptIds(Dictionary<string, string> ids) => this.ids = ids;
 
-    /// <summary>The real id of each alias.</summary>
     public IReadOnlyDictionary<string, string> ByAlias => ids;
 
     public static ScriptIds Of(JsonNode? document)

@@ -13,7 +13,6 @@ internal sealed class SecretMask
     private readonly bool isComplete;
     private volatile Tuple<ClusterSnapshot, ClusterSnapshot>? lastSnapshot;
 
-    /// <param name="secrets">The strings to mask.</param>
     /// <param name="names">Names of nodes and resources: they stay, also where a masked value is the same.</param>
     /// <param name="ids">The ids that are shown by an alias.</param>
     /// <param name="isComplete">False when secrets may be missing: every quotation is masked then.</param>
@@ -34,7 +33,7 @@ internal sealed class SecretMask
 
     public ScriptIds Ids { get; }
 
-    /// <summary>Serializes any answer with its strings masked.</summary>
+    /// <summary>Serializes any response with its strings masked.</summary>
     public JsonSerializerOptions Json => json.Value;
 
     /// <summary>For text that repeats the caller's input, where masking a value would confirm a guess.</summary>

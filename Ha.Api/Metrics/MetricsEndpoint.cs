@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Ha.Api.Metrics;
 
 /// <summary>
-/// The cluster as this node sees it, for Prometheus. Names and labels are in other people's alerts: they stay.
+/// Prometheus metrics of this node's view. Names and labels are stable: users' alerts depend on them.
 /// </summary>
 internal static class MetricsEndpoint
 {

@@ -3,8 +3,8 @@ using System.Text;
 namespace Ha.Api.Metrics;
 
 /// <summary>
-/// Writes the text format of Prometheus (0.0.4). Call <see cref="Family"/> first, then one method for each of its
-/// series: the format wants them together.
+/// Writes the Prometheus text format (0.0.4). Call <see cref="Family"/> and then write all its series, because the
+/// format requires them to be contiguous.
 /// </summary>
 internal sealed class MetricsText
 {
@@ -12,8 +12,7 @@ internal sealed class MetricsText
     private string name = "";
 
     /// <summary>Begins a family of gauges.</summary>
-    /// <param name="family">Its name; the unit stands last.</param>
-    /// <param name="help">One line that says what it is.</param>
+    /// <param name="family">The metric name, ending in its unit.</param>
     public MetricsText Family(string family, string help) => Begin(family, help, "gauge");
 
     /// <summary>Begins a family of counters, whose name ends in <c>_total</c>.</summary>
@@ -34,7 +33,6 @@ internal sealed class MetricsText
         return this;
     }
 
-    /// <summary>One series.</summary>
     public void Value(double value, params ReadOnlySpan<(string Name, string Value)> labels) =>
         Sample("", value, labels);
 
@@ -70,13 +68,10 @@ internal sealed class MetricsText
         text.Append(' ').Append(value.ToString(CultureInfo.InvariantCulture)).Append('\n');
     }
 
-    /// <summary>One series for yes or no.</summary>
     public void Flag(bool value, params ReadOnlySpan<(string Name, string Value)> labels) =>
         Value(value ? 1 : 0, labels);
 
-    /// <summary>
-    /// One series for each state there can be, 1 for the present one: an alert never misses a state by its number.
-    /// </summary>
+    /// <summary>One series per possible state, 1 for the current one, so that alerts need no numeric codes.</summary>
     public void State<TState>(TState present, params ReadOnlySpan<(string Name, string Value)> labels)
         where TState : struct, Enum
     {

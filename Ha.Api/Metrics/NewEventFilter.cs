@@ -14,11 +14,9 @@ internal sealed class NewEventFilter(DateTimeOffset started)
     private DateTimeOffset horizon = started;
 
     /// <summary>Whether to count the event.</summary>
-    /// <param name="happened">The event.</param>
     /// <param name="isDelayed">
     /// It was replayed or fetched from a peer. Only then is its time checked, because the nodes' clocks can differ.
     /// </param>
-    /// <param name="now">The current time.</param>
     public bool Accept(ClusterEvent happened, bool isDelayed, DateTimeOffset now)
     {
         if (isDelayed && (happened.At <= horizon || now - happened.At > MaxDelay)) return false;

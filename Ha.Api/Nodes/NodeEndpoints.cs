@@ -52,7 +52,7 @@ internal static class NodeEndpoints
         if (!errors.IsEmpty) return ProblemResult.Malformed(errors);
         if (agent.State is not { Snapshot: { } snapshot } state) return StateReading.NoState;
         if (snapshot.Nodes.FirstOrDefault(node => node.Name == name) is not { } node) return Unknown(name, snapshot);
-        // Only when nothing is under way: a standby just accepted does not show in the mode yet.
+        // Only while no operation is pending: a standby that was just accepted is not in the mode yet.
         var isSo = node.Mode == change.Mode && node.StandbyUntil == change.Until;
         if (isSo && state.IsFresh(clock) && !operations.AnyUnderWay) return TypedResults.Ok(node);
         var kind = change.Mode switch

@@ -9,11 +9,11 @@ using Microsoft.AspNetCore.Http.Metadata;
 
 namespace Ha.Api.Operations;
 
-/// <summary>From a valid request to a command, and from the agent's answer to the client's.</summary>
+/// <summary>Sends a validated command to the agent, and maps its reply to an HTTP response.</summary>
 internal sealed class CommandSender(
     AgentClient agent, OperationLog operations, IdempotencyKeys keys, TimeProvider clock, ILogger<CommandSender> log)
 {
-    /// <summary>What every command may be answered with.</summary>
+    /// <summary>The problems that any command can return.</summary>
     public static readonly ImmutableArray<ProblemType> Problems =
     [
         ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType, ProblemType.TooLarge, ProblemType.NodeNotOnline,
@@ -30,10 +30,7 @@ internal sealed class CommandSender(
         Reason = reason ?? "",
     };
 
-    /// <summary>Sends a command.</summary>
-    /// <param name="context">The request.</param>
-    /// <param name="command">The command, complete and checked.</param>
-    /// <param name="fingerprint">Path and body: what an idempotency key stands for.</param>
+    /// <param name="fingerprint">The path and body, to which an idempotency key is bound.</param>
     public async Task<CommandResult> SendAsync(HttpContext context, OperatorCommand command, string fingerprint)
     {
         await AuditCommands.RecordAsync(context, command, Describe(command), agent);
@@ -41,7 +38,7 @@ internal sealed class CommandSender(
         if (key.Error is { } error) return new(null, ProblemResult.Malformed([error]));
         if (key.Hash is not null)
         {
-            command = command with { Id = "key-" + key.Hash[..40] }; // the agent carries out one id once
+            command = command with { Id = "key-" + key.Hash[..40] }; // the agent executes each id only once
             var earlier = keys.Remember(key.Hash, key.Fingerprint!);
             if (earlier.OtherRequest)
                 return new(null, new ProblemResult(ProblemType.KeyReused, ProblemType.KeyReused.Help));
@@ -76,15 +73,15 @@ internal sealed class CommandSender(
         Steps = [],
     };
 
-    // The agent's own node has no name here.
+    // A null node means the agent's own.
     private static string Describe(OperatorCommand command) =>
         CommandText.Title(command with { Node = command.Node ?? "this node" });
 }
 
-/// <summary>What became of a command: one of the two.</summary>
+/// <summary>Exactly one member is set.</summary>
 internal readonly record struct CommandResult(AcceptedOperation? Accepted, ProblemResult? Problem);
 
-/// <summary>202: the command is under way, here is where to follow it.</summary>
+/// <summary>202 Accepted, with the location of the pending operation.</summary>
 internal sealed record AcceptedOperation(CommandSnapshot Operation)
     : IResult, IEndpointMetadataProvider, IStatusCodeHttpResult
 {

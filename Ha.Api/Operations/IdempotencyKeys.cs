@@ -6,20 +6,20 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Operations;
 
-/// <summary>Endpoint metadata: the header Idempotency-Key counts here. The OpenAPI document shows it.</summary>
+/// <summary>Endpoint metadata: the Idempotency-Key header is supported, and shown in OpenAPI.</summary>
 internal sealed class TakesIdempotencyKey
 {
     public static readonly TakesIdempotencyKey Yes = new();
 }
 
-/// <summary>Remembers which key stood for which request, for at least a day.</summary>
+/// <summary>Maps idempotency keys to their requests for at least a day.</summary>
 internal sealed class IdempotencyKeys(
     SqliteFile<OperationsContext> file, TimeProvider clock, ILogger<IdempotencyKeys> log)
 {
     private const int RemovedAtOnce = 1000;
     private static readonly TimeSpan KeptFor = TimeSpan.FromDays(2);
 
-    /// <summary>Keeps the key, and tells what it stood for before.</summary>
+    /// <summary>Stores the key and returns its earlier use, if any.</summary>
     public EarlierRequest Remember(string key, string fingerprint)
     {
         try
@@ -28,13 +28,12 @@ internal sealed class IdempotencyKeys(
         }
         catch (Exception error) when (SqliteFault.IsStorageFault(error))
         {
-            // A full disk must not keep an operator from moving a service: the agent still does one id once.
+            // A full disk must not block a switchover; the agent still executes each id only once.
             log.IdempotencyNotKept(error.GetBaseException().Message);
             return EarlierRequest.None;
         }
     }
 
-    /// <summary>Keeps what the request made.</summary>
     public void Complete(string key, string resultId)
     {
         try
@@ -53,7 +52,7 @@ internal sealed class IdempotencyKeys(
         var now = clock.GetUtcNow();
         var oldest = (now - KeptFor).ToMicroseconds();
         kept.Keys.Where(row => row.CreatedAtMicroseconds < oldest).Take(RemovedAtOnce).ExecuteDelete();
-        // Two requests with one key at once: the first to write decides what the key stands for.
+        // Of concurrent requests with the same key, the first write wins.
         kept.Database.ExecuteSql(
             $"""
              INSERT OR IGNORE INTO "Keys" ("Key", "Fingerprint", "CreatedAtMicroseconds")
@@ -64,18 +63,17 @@ internal sealed class IdempotencyKeys(
     }
 }
 
-/// <summary>What a key stood for before this request.</summary>
+/// <summary>The earlier use of an idempotency key.</summary>
 /// <param name="OtherRequest">The key belongs to a request with another path or body.</param>
-/// <param name="ResultId">What the same request made earlier; null: nothing that is known.</param>
+/// <param name="ResultId">The id that the same request created earlier; null if unknown.</param>
 internal readonly record struct EarlierRequest(bool OtherRequest, string? ResultId)
 {
     public static readonly EarlierRequest None = new(OtherRequest: false, null);
 }
 
 /// <summary>The idempotency key of a request, if it has one.</summary>
-/// <param name="Hash">Hash of actor and key: one actor's keys are not another's.</param>
+/// <param name="Hash">Includes the actor, so that each actor has separate keys.</param>
 /// <param name="Fingerprint">Hash of path and body.</param>
-/// <param name="Error">What is wrong with the header.</param>
 internal readonly record struct KeyReading(string? Hash, string? Fingerprint, ProblemError? Error)
 {
     public const string Header = "Idempotency-Key";

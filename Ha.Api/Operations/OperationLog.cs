@@ -6,8 +6,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Ha.Api.Operations;
 
 /// <summary>
-/// Follows operations to their end and keeps them in the database, which lags behind and may fail: what is under way
-/// is always in memory.
+/// Tracks operations to completion and persists them. The database lags and may fail, so pending operations are always
+/// held in memory.
 /// </summary>
 internal sealed class OperationLog(
     AgentClient agent, SqliteFile<OperationsContext> file, ApiOptions options, TimeProvider clock,
@@ -34,7 +34,6 @@ internal sealed class OperationLog(
         parts.AddSingleton<IdempotencyKeys>().AddSingleton<CommandSender>();
     }
 
-    /// <summary>Whether any operation has not ended yet.</summary>
     public bool AnyUnderWay
     {
         get
@@ -47,9 +46,7 @@ internal sealed class OperationLog(
         }
     }
 
-    /// <summary>
-    /// Takes in an operation that the agent has just accepted, before its first snapshot tells of it.
-    /// </summary>
+    /// <summary>Tracks a newly accepted operation before it appears in a snapshot.</summary>
     public CommandSnapshot Accept(CommandSnapshot accepted)
     {
         lock (gate)
@@ -61,7 +58,7 @@ internal sealed class OperationLog(
         }
     }
 
-    /// <summary>The operation, or null when it is not known or too long ago.</summary>
+    /// <summary>Null if the operation is unknown or has expired.</summary>
     public CommandSnapshot? Find(string id)
     {
         lock (gate)
@@ -72,7 +69,7 @@ internal sealed class OperationLog(
         return file.Use(kept => kept.Operations.AsNoTracking().SingleOrDefault(row => row.Id == id))?.ToOperation();
     }
 
-    /// <summary>A page, newest first, of the operations requested before a place in the list.</summary>
+    /// <summary>Newest first.</summary>
     public List<CommandSnapshot> List(OperationCursor? before, int limit)
     {
         var rows = file.Use(kept =>
@@ -154,7 +151,7 @@ internal sealed class OperationLog(
         unsaved.Remove(oldest.Operation.Id);
     }
 
-    // Records compare their arrays by reference; what was read anew from the socket is never the same object.
+    // Records compare arrays by reference, and each deserialization creates new ones.
     private static bool IsSame(TrackedOperation a, TrackedOperation b) => a.Generation == b.Generation
         && (ReferenceEquals(a.Operation, b.Operation) || Bytes(a).AsSpan().SequenceEqual(Bytes(b)));
 
@@ -184,7 +181,6 @@ internal sealed class OperationLog(
     }
 }
 
-/// <summary>A place in the list of operations.</summary>
 internal sealed record OperationCursor(long RequestedAt, string Id)
 {
     public bool IsAfter(CommandSnapshot operation) => operation.RequestedAt.ToMicroseconds() is var time

@@ -35,10 +35,10 @@ internal sealed class OperationRow
 
     public required long RequestedAtMicroseconds { get; init; }
 
-    /// <summary>It ended; only its end is of interest from then on.</summary>
+    /// <summary>Whether the operation has ended.</summary>
     public required bool Final { get; set; }
 
-    /// <summary>Life of the agent in which it was last seen.</summary>
+    /// <summary>The agent's generation when the operation was last seen.</summary>
     public required long Generation { get; set; }
 
     public required string Json { get; set; }
@@ -63,7 +63,7 @@ internal sealed class RequestKey
     /// <summary>Hash of path and body.</summary>
     public required string Fingerprint { get; init; }
 
-    /// <summary>What the request made; null while it is not known.</summary>
+    /// <summary>The id that the request created; null while unknown.</summary>
     public string? ResultId { get; set; }
 
     public required long CreatedAtMicroseconds { get; init; }

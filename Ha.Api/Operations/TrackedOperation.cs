@@ -1,6 +1,6 @@
 namespace Ha.Api.Operations;
 
-/// <summary>An operation and the life of the agent in which it was last seen.</summary>
+/// <summary>An operation and the agent's generation in which it was last seen.</summary>
 internal sealed record TrackedOperation(CommandSnapshot Operation, long Generation)
 {
     public bool IsFinal => Operation.State switch
@@ -9,10 +9,7 @@ internal sealed record TrackedOperation(CommandSnapshot Operation, long Generati
         CommandState.Succeeded or CommandState.Failed => true,
     };
 
-    /// <summary>
-    /// The agent has begun a new life and does not know the operation: nobody will ever report its end, and a client
-    /// that waits must be told so.
-    /// </summary>
+    /// <summary>Ends an operation that a restarted agent does not know, so that clients stop waiting for it.</summary>
     public TrackedOperation Orphaned(ClusterSnapshot snapshot) => new(Operation with
     {
         State = CommandState.Failed,

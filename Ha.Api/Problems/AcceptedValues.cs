@@ -2,21 +2,18 @@ using System.Text.RegularExpressions;
 
 namespace Ha.Api.Problems;
 
-/// <summary>
-/// What a field takes, for a client that has sent something else; the serialiser only names our type.
-/// </summary>
+/// <summary>Describes the values that a field accepts, because the serializer only names the C# type.</summary>
 internal static partial class AcceptedValues
 {
     private static readonly Dictionary<string, Type> Contracts = typeof(NodeMode).Assembly.GetExportedTypes()
         .ToDictionary(type => type.FullName!, StringComparer.Ordinal);
 
-    /// <summary>One sentence.</summary>
     /// <param name="error">"… could not be converted to TYPE. Path: …".</param>
     public static string Of(JsonException error)
     {
         var name = TypeName().Match(error.Message).Groups["type"].Value.TrimEnd('.');
         var type = Contracts.GetValueOrDefault(name) ?? Type.GetType(name);
-        // Of a field that a record's constructor takes, the serialiser names the record.
+        // For a constructor parameter, the serializer names the record instead of the field's type.
         if (type is { IsEnum: false } && error.Path?.Split('.')[^1] is { } field)
         {
             type = type.GetProperties()

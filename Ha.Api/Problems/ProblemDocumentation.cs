@@ -1,8 +1,6 @@
 namespace Ha.Api.Problems;
 
-/// <summary>
-/// Endpoint metadata: the problems that an endpoint may answer with. The OpenAPI document lists them.
-/// </summary>
+/// <summary>Endpoint metadata: the problems that an endpoint can return, for the OpenAPI document.</summary>
 internal sealed record MayAnswer(ImmutableArray<ProblemType> Types);
 
 internal static class ProblemDocumentation

@@ -3,7 +3,6 @@ using Ha.Api.Storage;
 
 namespace Ha.Api.Problems;
 
-/// <summary>From what went wrong to what the client reads.</summary>
 internal static class ProblemMapping
 {
     private static readonly TimeSpan BusyRetry = TimeSpan.FromSeconds(2);
@@ -61,9 +60,7 @@ internal static class ProblemMapping
         AgentFault.Refused => ProblemType.AgentRefused,
     }, error.Message);
 
-    /// <summary>
-    /// The problem for an exception that reached the root of a request; null: unexpected, to be logged.
-    /// </summary>
+    /// <summary>Null for an unexpected exception, which the caller logs.</summary>
     public static ProblemResult? ForException(Exception error) => error switch
     {
         AgentUnavailableException agent => agent.ToProblem(),
@@ -73,7 +70,7 @@ internal static class ProblemMapping
         _ => null,
     };
 
-    /// <summary>The problem for a status that the framework answered with, without a body.</summary>
+    /// <summary>The problem for a framework response without a body.</summary>
     public static ProblemResult ForStatus(int status) => status switch
     {
         400 => new ProblemResult(ProblemType.MalformedRequest, "The request is malformed."),
@@ -101,7 +98,7 @@ internal static class ProblemMapping
                 ? "a JSON body is required." : "it cannot be parsed.")),
     };
 
-    /// <summary>The serialiser's sentences name our types; the client needs its own words.</summary>
+    /// <summary>Rewords the serializer's messages, which name internal types.</summary>
     private static string Explain(JsonException error)
     {
         const string Missing = "missing required properties including: ";

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Ha.Api.Problems;
 
-/// <summary>The root of each request: no answer but a success leaves without a problem body.</summary>
+/// <summary>Middleware that gives every error response a problem body.</summary>
 internal static class ProblemPages
 {
     public static void UseProblems(this WebApplication app)

@@ -2,14 +2,14 @@ using System.Diagnostics;
 
 namespace Ha.Api.Problems;
 
-/// <summary>An answer that is not a success.</summary>
+/// <summary>An error response.</summary>
 internal sealed record ProblemResult(ProblemType Type, string Detail) : IResult, IStatusCodeHttpResult
 {
     public const string MediaType = "application/problem+json";
 
     public ImmutableArray<ProblemError> Errors { get; init; } = [];
 
-    /// <summary>Another status than the type's own; only for statuses that have no type.</summary>
+    /// <summary>Overrides the type's status; only for statuses that have no type.</summary>
     public int? OtherStatus { get; init; }
 
     public TimeSpan? RetryAfter { get; init; }

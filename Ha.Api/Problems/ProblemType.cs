@@ -1,9 +1,7 @@
 namespace Ha.Api.Problems;
 
-/// <summary>One kind of problem. Codes are stable: programs switch on them.</summary>
+/// <summary>One kind of problem. Codes are stable because API clients depend on them.</summary>
 /// <param name="Code">Last part of the type URI.</param>
-/// <param name="Status">HTTP status.</param>
-/// <param name="Title">The kind in a few words.</param>
 /// <param name="Help">What it means and what to do: the text behind the type URI.</param>
 /// <param name="Retryable">Whether the same request may succeed later without any change.</param>
 internal sealed record ProblemType(string Code, int Status, string Title, string Help, bool Retryable = false)

@@ -7,9 +7,7 @@ internal sealed record KnownQuery(ImmutableArray<KnownParameter> Parameters)
 {
     private static readonly KnownQuery None = new([]);
 
-    /// <summary>
-    /// Refuses parameters that nobody reads: a filter with a typing mistake must not look like an answer.
-    /// </summary>
+    /// <summary>Rejects unknown parameters, so that a mistyped filter does not return a plausible result.</summary>
     public static async ValueTask<object?> Filter(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
         var request = context.HttpContext.Request;
@@ -27,10 +25,8 @@ internal sealed record KnownQuery(ImmutableArray<KnownParameter> Parameters)
 }
 
 /// <summary>One query parameter, as the OpenAPI document shows it.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Description">What it does.</param>
-/// <param name="Words">The words it takes; default: any text.</param>
-/// <param name="Limits">The numbers it takes; null: it is no number.</param>
+/// <param name="Words">The allowed values. Default: any text.</param>
+/// <param name="Limits">The numeric range and default, if any.</param>
 internal sealed record KnownParameter(
     string Name, string Description, ImmutableArray<string> Words = default,
     (int Least, int Most, int Usual)? Limits = null)

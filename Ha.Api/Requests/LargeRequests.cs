@@ -4,12 +4,12 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Ha.Api.Requests;
 
 /// <summary>
-/// Refuses what is too large or too much with an answer that arrives: a server that closes while the client still sends
-/// is a broken pipe to it, and the answer is lost.
+/// Rejects oversized requests so that the response arrives: closing while the client is still sending would give it a
+/// broken pipe instead.
 /// </summary>
 internal static class LargeRequests
 {
-    /// <summary>Longest path with its query, bytes.</summary>
+    /// <summary>The limit of path and query together, in bytes.</summary>
     public const int MaxTargetLength = 8 * 1024;
 
     private const long MaxSkipped = 64 * 1024 * 1024;
@@ -27,7 +27,7 @@ internal static class LargeRequests
             body.MaxRequestBodySize = MaxSkipped;
             await ProblemMapping.ForStatus(StatusCodes.Status413PayloadTooLarge).ExecuteAsync(context);
             await context.Response.CompleteAsync();
-            // Who waits to be told to go on sends nothing after this answer.
+            // A client that waits for 100 Continue sends no body after this response.
             if (context.Request.Headers.Expect.Count == 0) await SkipAsync(context);
         }
         else
@@ -46,7 +46,7 @@ internal static class LargeRequests
         }
         catch (Exception gone) when (gone is OperationCanceledException or IOException)
         {
-            // It has its answer, or does not want it.
+            // The client has the response or has disconnected.
         }
     }
 }

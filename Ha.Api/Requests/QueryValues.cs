@@ -3,7 +3,7 @@ namespace Ha.Api.Requests;
 /// <summary>Parses query values: enum words as the JSON spells them, limits and times.</summary>
 internal static class QueryValues
 {
-    /// <summary>The words of an enumeration as clients spell them.</summary>
+    /// <summary>The enum's values as spelled in JSON.</summary>
     public static ImmutableArray<string> Of<TEnum>() where TEnum : struct, Enum =>
         [.. Enum.GetNames<TEnum>().Select(JsonNamingPolicy.CamelCase.ConvertName)];
 

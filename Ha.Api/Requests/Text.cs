@@ -2,9 +2,7 @@ using System.Buffers;
 
 namespace Ha.Api.Requests;
 
-/// <summary>
-/// Limits on words that a request hands on to the agent: what is wrong is refused here and goes no further.
-/// </summary>
+/// <summary>Validates request strings before they reach the agent.</summary>
 internal static class Text
 {
     public const int MaxName = 64;

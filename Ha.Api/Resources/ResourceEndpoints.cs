@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Resources;
 
-/// <summary>What this node did to its resources.</summary>
+/// <summary>The results of this node's resource operations.</summary>
 internal static class ResourceEndpoints
 {
     public static void MapResources(this RouteGroupBuilder api)
@@ -32,7 +32,7 @@ internal static class ResourceEndpoints
         var reply = await agent.AskAsync(
             new ControlRequest { Id = 1, Method = ControlMethod.Results, Resource = resource }, cancel);
         if (reply.Results is [var known]) return TypedResults.Ok(new Page<ResourceResult>(known.Results, null));
-        // What is configured is known, although nothing was done to it yet.
+        // A configured resource exists even if no operation has run on it yet.
         return snapshot.Groups.Any(group => group.Resources.Any(one => one.Id == resource))
             ? TypedResults.Ok(new Page<ResourceResult>([], null))
             : new ProblemResult(ProblemType.UnknownResource, $"Resource '{resource}' does not exist.");

@@ -12,7 +12,8 @@ using Microsoft.Net.Http.Headers;
 namespace Ha.Api.Security;
 
 /// <summary>
-/// Who asks: the bearer token in the header, or for the hub alone in the query, as browsers can only there.
+/// Reads the bearer token from the header. Only the hub also accepts it in the query, because browsers cannot set the
+/// header there.
 /// </summary>
 internal sealed class BearerAuthentication(
     IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logging, UrlEncoder encoder,
@@ -21,7 +22,7 @@ internal sealed class BearerAuthentication(
 {
     public const string SchemeName = "Bearer";
 
-    /// <summary>The token, which a long connection verifies again and again.</summary>
+    /// <summary>Holds the token, so that a long-lived connection can revalidate it.</summary>
     public const string TokenClaim = "token";
 
     /// <summary>The account id of a user who signed in with a password.</summary>

@@ -5,9 +5,8 @@ using Microsoft.AspNetCore.Connections;
 namespace Ha.Api.Security;
 
 /// <summary>
-/// Who may have how many connections at a time, counted before TLS. One address has a limit; the last places are kept
-/// for this machine (its probes, its dashboard, its administrators) and for addresses that have shown the right token.
-/// Who has shown none is let go when he asks nothing for a while.
+/// Limits concurrent connections per address, before TLS. The last slots are reserved for this machine (probes,
+/// dashboard, administrators) and for addresses that have authenticated. Idle anonymous connections are closed.
 /// </summary>
 internal sealed class ConnectionLimiter(ApiOptions options, TimeProvider clock, ILogger<ConnectionLimiter> log)
 {
@@ -21,12 +20,12 @@ internal sealed class ConnectionLimiter(ApiOptions options, TimeProvider clock, 
     private int all;
     private long? toldAt;
 
-    /// <summary>Serves a connection when there is a place for it; ends it without a word when there is none.</summary>
+    /// <summary>Closes the connection silently if no slot is free.</summary>
     public async Task ServeAsync(ConnectionContext connection, ConnectionDelegate next)
     {
         var remote = (connection.RemoteEndPoint as IPEndPoint)?.Address;
         var address = RefusedTokens.NameOf(remote);
-        // Who asks this machine by its own address comes with that address, too.
+        // A local client that connects to one of this machine's addresses also has it as its source.
         if (!Take(address, isHere: remote is null || IPAddress.IsLoopback(remote)
             || remote.Equals((connection.LocalEndPoint as IPEndPoint)?.Address)))
         {
@@ -47,10 +46,9 @@ internal sealed class ConnectionLimiter(ApiOptions options, TimeProvider clock, 
         }
     }
 
-    /// <summary>How long somebody without a token may ask nothing.</summary>
     internal TimeSpan AnonymousIdle => TimeSpan.FromSeconds(options.AnonymousIdleSeconds);
 
-    /// <summary>An address has shown the right token.</summary>
+    /// <summary>Records that an address has presented a valid token.</summary>
     internal void Know(string address)
     {
         lock (gate)
@@ -91,7 +89,7 @@ internal sealed class ConnectionLimiter(ApiOptions options, TimeProvider clock, 
     }
 }
 
-/// <summary>One connection's place.</summary>
+/// <summary>One connection's slot.</summary>
 internal sealed class ConnectionPlace(
     ConnectionLimiter places, string address, ConnectionContext connection, TimeProvider clock)
 {
@@ -99,7 +97,7 @@ internal sealed class ConnectionPlace(
     private int underWay;
     private volatile bool isKnown;
 
-    /// <summary>Notes each request, and whether it came with the right token.</summary>
+    /// <summary>Records each request, and whether it was authenticated.</summary>
     public static async Task NoteAsync(HttpContext context, RequestDelegate next)
     {
         if (context.Features.Get<ConnectionPlace>() is not { } place)
@@ -124,7 +122,7 @@ internal sealed class ConnectionPlace(
         }
     }
 
-    /// <summary>Ends the connection when nobody known has asked anything for long.</summary>
+    /// <summary>Closes an anonymous connection after the idle timeout.</summary>
     public void EndWhenIdle()
     {
         if (isKnown || Volatile.Read(ref underWay) > 0

@@ -5,8 +5,8 @@ using Ha.Api.Hosting;
 namespace Ha.Api.Security;
 
 /// <summary>
-/// Counts wrong tokens per address. Too many are answered 429 and no longer logged; the right token is always let in,
-/// or anybody could lock the operators out.
+/// Counts invalid tokens per address. Beyond the limit they get 429 and are not logged. A valid token is always
+/// accepted, or an attacker could lock the operators out.
 /// </summary>
 internal sealed class RefusedTokens(ILogger<RefusedTokens> log) : IDisposable
 {
@@ -28,13 +28,12 @@ internal sealed class RefusedTokens(ILogger<RefusedTokens> log) : IDisposable
         else context.Items[WasTooMany] = OneMoreEach;
     }
 
-    /// <summary>How long to wait, when this request had one wrong token too many; otherwise null.</summary>
+    /// <summary>The retry delay if this request exceeded the limit; otherwise null.</summary>
     public static TimeSpan? TooMany(HttpContext context) => context.Items[WasTooMany] as TimeSpan?;
 
-    /// <summary>The client's address; for IPv6 its network, of which one client has all addresses.</summary>
+    /// <summary>For IPv6 this is the network, because one client controls all its addresses.</summary>
     public static string AddressOf(HttpContext context) => NameOf(context.Connection.RemoteIpAddress);
 
-    /// <summary>The same of an address.</summary>
     public static string NameOf(IPAddress? address)
     {
         if (address is null) return "unknown";

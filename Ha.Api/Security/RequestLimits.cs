@@ -6,16 +6,16 @@ using Microsoft.AspNetCore.Authorization;
 
 namespace Ha.Api.Security;
 
-/// <summary>What one client may ask of this process.</summary>
+/// <summary>Per-client limits on request size and rate.</summary>
 internal static class RequestLimits
 {
-    /// <summary>Largest body but for documents: commands are short.</summary>
+    /// <summary>Commands are short; uploads have their own limit.</summary>
     public const long MaxBodyBytes = 64 * 1024;
 
     /// <summary>The routes for signing in, which have a request rate of their own.</summary>
     public const string SignInPath = "/auth/v1";
 
-    // So many are refused by ConnectionLimiter, who knows whom to let in; more by the server, who does not.
+    // Headroom, so that ConnectionLimiter, which knows the trusted clients, rejects before Kestrel does.
     private const int MaxConnections = ApiOptions.MaxConnections + 200;
     private const int PeriodsPerSecond = 10;
 
@@ -27,7 +27,7 @@ internal static class RequestLimits
             kestrel.Limits.MaxRequestBodySize = MaxBodyBytes;
             kestrel.Limits.MaxConcurrentConnections = MaxConnections;
             kestrel.Limits.RequestHeadersTimeout = TimeSpan.FromSeconds(10);
-            // What is longer than allowed is refused with a problem document; only the utterly long by the server.
+            // Headroom, so that most overlong URLs get a problem response instead of Kestrel's rejection.
             kestrel.Limits.MaxRequestLineSize = 2 * LargeRequests.MaxTargetLength;
             var places = kestrel.ApplicationServices.GetRequiredService<ConnectionLimiter>();
             kestrel.ConfigureEndpointDefaults(listen =>
@@ -41,8 +41,8 @@ internal static class RequestLimits
         context.GetEndpoint()?.Metadata.GetMetadata<IAllowAnonymous>() is null ? "address"
         : context.Request.Path.StartsWithSegments(SignInPath, StringComparison.OrdinalIgnoreCase) ? "sign-in" : "probe";
 
-    // A rate for each token, and for each address that has none. Probes have their own: wrong tokens from behind the
-    // same address must not look like a dead node.
+    // One rate per token, and per address for anonymous clients. Probes have their own, so that invalid tokens from the
+    // same address cannot make the node look dead.
     private static void AddRate(IServiceCollection parts, ApiOptions options) => parts.AddRateLimiter(limiter =>
     {
         limiter.GlobalLimiter = PartitionedRateLimiter.Create<HttpContext, string>(context =>

@@ -6,7 +6,7 @@ internal static class SecurityHeaders
     private const string ForSwagger =
         "default-src 'self'; img-src 'self' data:; style-src 'self' 'unsafe-inline'; frame-ancestors 'none'";
 
-    /// <summary>Tells browsers to guess no types, frame nothing, load nothing foreign and keep nothing.</summary>
+    /// <summary>Disables MIME sniffing, framing, third-party content and caching.</summary>
     public static void UseSecurityHeaders(this WebApplication app) => app.Use((context, next) =>
     {
         context.Response.OnStarting(Write, context);

@@ -8,9 +8,7 @@ using Ha.Hosting;
 
 namespace Ha.Api.Security;
 
-/// <summary>
-/// The self-signed certificate, made at first start. An own one goes into Kestrel:Certificates:Default.
-/// </summary>
+/// <summary>The self-signed certificate created at first start. Kestrel:Certificates:Default overrides it.</summary>
 internal static class TlsCertificate
 {
     private const int Years = 10;
@@ -82,7 +80,7 @@ internal static class TlsCertificate
         request.CertificateExtensions.Add(
             new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication)], critical: false));
         var now = clock.GetUtcNow();
-        // A day earlier: the clocks of browser and node need not agree.
+        // Backdated by a day to tolerate clock skew.
         using var made = request.CreateSelfSigned(now.AddDays(-1), now.AddYears(Years));
         OwnerOnly.WriteFile(path, made.Export(X509ContentType.Pkcs12));
         return X509CertificateLoader.LoadPkcs12FromFile(path, password: null);

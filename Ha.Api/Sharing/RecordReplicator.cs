@@ -8,9 +8,6 @@ namespace Ha.Api.Sharing;
 /// Replicates one kind of record through the agents. A node starts a round after each change, in each new membership
 /// view and twice a minute: it sends its digests, and both sides then send the records that differ.
 /// </summary>
-/// <param name="agent">The connection to the other nodes.</param>
-/// <param name="topic">The topic of the messages.</param>
-/// <param name="clock">Times the rounds.</param>
 internal abstract class RecordReplicator<T>(AgentClient agent, string topic, TimeProvider clock) : BackgroundService
     where T : class, IReplicated
 {
@@ -41,7 +38,6 @@ internal abstract class RecordReplicator<T>(AgentClient agent, string topic, Tim
         changed.Raise();
     }
 
-    /// <summary>The messages that start a round.</summary>
     public List<PeerMessage> BeginRound()
     {
         var digests = Message(null, new() { Digests = OwnBuckets().Digests, Asks = true });

@@ -1,6 +1,6 @@
 namespace Ha.Api.Sharing;
 
-/// <summary>Tells somebody that there is something new, without waiting for them.</summary>
+/// <summary>A non-blocking wake-up signal.</summary>
 internal class Signal : IDisposable
 {
     private readonly Lock gate = new();

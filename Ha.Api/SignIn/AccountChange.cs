@@ -8,7 +8,6 @@ namespace Ha.Api.SignIn;
 /// it, and sends it to the other nodes as a message.
 /// </summary>
 /// <param name="Command">The command, for the audit log.</param>
-/// <param name="Account">The changed record.</param>
 internal sealed record AccountChange(string Command, AccountRecord Account)
 {
     public const string RequestTopic = "account-change";

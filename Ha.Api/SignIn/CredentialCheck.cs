@@ -4,7 +4,7 @@ using Ha.Api.Users;
 
 namespace Ha.Api.SignIn;
 
-/// <summary>Verifies passwords and authenticator codes within the limits on attempts and processor time.</summary>
+/// <summary>Verifies passwords and authenticator codes within the limits on attempts and CPU time.</summary>
 internal sealed class CredentialCheck(AccountStore accounts, AttemptLimits attempts, TimeProvider clock) : IDisposable
 {
     public const int MaxWaiting = 24;
@@ -33,7 +33,7 @@ internal sealed class CredentialCheck(AccountStore accounts, AttemptLimits attem
             return Busy;
         }
 
-        // One hash at a time and an equal pause after it: at most half of one processor.
+        // One hash at a time and an equal pause after it: at most half of one CPU.
         await pause;
         var began = clock.GetTimestamp();
         var matches = Passwords.Matches(account?.Password.Value, password ?? "");

@@ -7,7 +7,6 @@ internal static class PasswordPrompt
 {
     /// <summary>The password; null if the two entries differ.</summary>
     /// <param name="input">Standard input; null if it is a terminal.</param>
-    /// <param name="prompts">Where the prompts go.</param>
     public static string? Read(TextReader? input, TextWriter prompts)
     {
         if (input is not null) return input.ReadLine() ?? "";

@@ -7,7 +7,6 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.SignIn;
 
-/// <summary>The settings of single sign-on.</summary>
 internal static class ProviderEndpoints
 {
     private const int MaxGroups = 32;

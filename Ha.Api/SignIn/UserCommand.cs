@@ -22,7 +22,6 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
 
     private static readonly string[] Actions = [List, Add, SetRole, ResetPassword, RemoveTotp];
 
-    /// <summary>What is wrong with the arguments; null if nothing is.</summary>
     public string? UsageError => this switch
     {
         _ when !Actions.Contains(Action) => $"'user' requires one of these commands: {string.Join(", ", Actions)}.",
@@ -33,7 +32,6 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
         _ => null,
     };
 
-    /// <param name="options">The service's settings.</param>
     /// <param name="input">Standard input; null if it is a terminal.</param>
     /// <param name="output">Receives the list of users.</param>
     /// <param name="errors">Receives prompts and each node's result.</param>

@@ -118,7 +118,7 @@ internal static class UserEndpoints
                 return null;
             }
 
-            // Otherwise a new token of somebody else would give rights that one does not have.
+            // Otherwise renewing another user's token would escalate the caller's permissions.
             refusal = Rights.Exceed(person.RightsOf(), context.User);
             if (refusal is not null) return null;
             before = person;

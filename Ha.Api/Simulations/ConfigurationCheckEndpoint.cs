@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Simulations;
 
-/// <summary>Reads a cluster configuration as if it was to hold, and tells what it would change.</summary>
+/// <summary>Validates a proposed cluster configuration and reports what it would change.</summary>
 internal static class ConfigurationCheckEndpoint
 {
     public static void MapConfigurationCheck(this RouteGroupBuilder api) =>
@@ -45,7 +45,7 @@ internal static class ConfigurationCheckEndpoint
         }
     }
 
-    // The answer must neither quote a masked value nor confirm a guess of one. So each value that the caller wrote in
+    // The response must neither quote a masked value nor confirm a guess of one. So each value that the caller wrote in
     // place of a mask counts as a change, and is not simulated.
     private static ConfigurationCheck CheckWithoutSecrets(ReadOnlyMemory<byte> text, PresentCluster cluster)
     {

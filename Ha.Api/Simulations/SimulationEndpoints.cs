@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Simulations;
 
-/// <summary>What the cluster would do if something happened. Decided here, from what the agent knows.</summary>
+/// <summary>What-if simulations, computed in this process from the agent's state.</summary>
 internal static class SimulationEndpoints
 {
     private const int MaxSuppositions = 64;

@@ -12,7 +12,6 @@ internal sealed record FrameRequest(IReadOnlyList<FramePosition> From, long To);
 
 /// <summary>Consecutive blocks of one tier. A node that has none does not respond.</summary>
 /// <param name="From">The requested position, which identifies a late or repeated response.</param>
-/// <param name="Parts">The blocks.</param>
 internal sealed record FrameResponse(FramePosition From, IReadOnlyList<FramePart> Parts);
 
 /// <summary>Identifies a block by its tier, the time of its frame and its index.</summary>

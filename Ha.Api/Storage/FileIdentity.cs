@@ -2,19 +2,14 @@ using System.Runtime.InteropServices;
 
 namespace Ha.Api.Storage;
 
-/// <summary>
-/// Which file a path leads to: SQLite goes on writing to a file that was removed, and nobody would notice.
-/// </summary>
-/// <param name="Device">Device number.</param>
-/// <param name="Inode">Inode number.</param>
-/// <param name="BornAt">Birth time in ns, where the file system has one: inode numbers are used again at once.</param>
+/// <summary>Detects a deleted or replaced file, to which SQLite would silently keep writing.</summary>
+/// <param name="BornAt">Birth time in ns, if the file system has one, because inode numbers are reused at once.</param>
 internal readonly partial record struct FileIdentity(ulong Device, ulong Inode, long BornAt)
 {
     private const int AtCurrentDirectory = -100; // AT_FDCWD
     private const uint WantInodeAndBirth = 0x100 | 0x800; // STATX_INO | STATX_BTIME
     private const int NoSuchFile = 2; // ENOENT
 
-    /// <summary>The file's identity; null when there is no such file.</summary>
     public static FileIdentity? Of(string path)
     {
         var result = StatX(AtCurrentDirectory, path, 0, WantInodeAndBirth, out var facts);

@@ -8,19 +8,19 @@ internal static class OwnerOnly
     public static void CreateDirectory(string path) =>
         Directory.CreateDirectory(path, ReadWrite | UnixFileMode.UserExecute);
 
-    /// <summary>Makes an empty file where there is none.</summary>
+    /// <summary>Creates an empty file if none exists.</summary>
     public static void CreateFile(string path) => new FileStream(path, new FileStreamOptions
     {
         Mode = FileMode.OpenOrCreate, Access = FileAccess.Write, UnixCreateMode = ReadWrite,
     }).Dispose();
 
-    /// <summary>Takes a file away from others; nothing where there is none.</summary>
+    /// <summary>Removes other users' access, if the file exists.</summary>
     public static void Protect(string path)
     {
         if (File.Exists(path)) File.SetUnixFileMode(path, ReadWrite);
     }
 
-    /// <summary>Writes a whole file or none: into a temporary file that then takes the name.</summary>
+    /// <summary>Writes atomically, through a temporary file and a rename.</summary>
     public static void WriteFile(string path, ReadOnlySpan<byte> content) => Write(path, content, owner: null);
 
     /// <summary>The same, but a file that root writes gets the owner of a service's directory.</summary>

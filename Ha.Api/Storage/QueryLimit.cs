@@ -5,15 +5,15 @@ using SQLitePCL;
 
 namespace Ha.Api.Storage;
 
-/// <summary>Ends a query that reads for too long, as a search for a text in a large table may.</summary>
+/// <summary>Interrupts a slow query, such as a text search in a large table.</summary>
 internal static class QueryLimit
 {
     private const int Interrupted = 9;
 
-    // Steps of SQLite's machine between two looks at the clock: well below a millisecond.
+    // SQLite VM instructions between clock checks: well below a millisecond.
     private const int StepsBetweenLooks = 1000;
 
-    /// <summary>What the query gives; null when it was not done in time.</summary>
+    /// <summary>Null on timeout.</summary>
     public static T? Run<T>(DbContext context, TimeSpan limit, Func<T> query) where T : class
     {
         context.Database.OpenConnection();

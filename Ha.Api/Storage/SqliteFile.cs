@@ -6,8 +6,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Ha.Api.Storage;
 
 /// <summary>
-/// One SQLite database that may vanish or be damaged while it is in use: every use looks whether the file is still
-/// the one that was prepared, and makes it anew if not.
+/// A SQLite database that may be deleted or damaged while in use. Each use checks the file's identity, and recreates
+/// the database if necessary.
 /// </summary>
 internal sealed class SqliteFile<TContext>(
     string path, Func<DbContextOptions<TContext>, TContext> create, TimeProvider clock, ILogger log)
@@ -28,7 +28,7 @@ internal sealed class SqliteFile<TContext>(
         DataSource = path, DefaultTimeout = BusyTimeoutSeconds, Pooling = true,
     }.ToString();
 
-    // Connected: the framework makes itself at home on each connection, which takes longer than most questions.
+    // Kept open, because EF Core's setup of a connection takes longer than most queries.
     private readonly ConcurrentQueue<(FileIdentity File, TContext Context)> idle = new();
 
     private FileIdentity? prepared;
@@ -42,7 +42,7 @@ internal sealed class SqliteFile<TContext>(
     /// <summary>How often this instance has created an empty database.</summary>
     public int Creations { get; private set; }
 
-    /// <summary>Runs one unit of work. It may wait for another writer for two seconds, not longer.</summary>
+    /// <summary>Runs one unit of work, waiting at most two seconds for another writer.</summary>
     /// <exception cref="SqliteException">The database cannot be used; damage is repaired before the next
     /// use.</exception>
     public T Use<T>(Func<TContext, T> work)
@@ -73,7 +73,7 @@ internal sealed class SqliteFile<TContext>(
         return 0;
     });
 
-    /// <summary>Closes what is open, so that the write-ahead log is played into the database.</summary>
+    /// <summary>Closing the connections checkpoints the write-ahead log.</summary>
     public void Dispose() => ReleaseConnections();
 
     private DbContextOptions<TContext> Options() =>
@@ -182,7 +182,7 @@ internal static class SqliteFault
     public static bool IsDamage(Exception error) =>
         error.GetBaseException() is SqliteException { SqliteErrorCode: Corrupt or NotADatabase };
 
-    /// <summary>A fault of disk or database that may pass: full, locked, not writable, just being made anew.</summary>
+    /// <summary>A possibly transient fault: the database is full, locked, read-only or being recreated.</summary>
     public static bool IsStorageFault(Exception error) =>
         error is SqliteException or DbUpdateException or IOException or UnauthorizedAccessException;
 }

@@ -1,6 +1,6 @@
 namespace Ha.Api.Storage;
 
-/// <summary>Wall clock times in a column: microseconds since 1970, which sort and compare as they are.</summary>
+/// <summary>Stores times as microseconds since 1970, which SQL can sort and compare directly.</summary>
 internal static class UnixTime
 {
     public static long ToMicroseconds(this DateTimeOffset time) =>

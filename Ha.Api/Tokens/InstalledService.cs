@@ -1,7 +1,6 @@
 namespace Ha.Api.Tokens;
 
 /// <summary>The settings that the package's unit gives to ha-api. A command in a shell does not inherit them.</summary>
-/// <param name="root">The root of the file system.</param>
 internal sealed class InstalledService(string root = "/")
 {
     public const string StateDirectory = "/var/lib/ha-api";

@@ -12,7 +12,7 @@ internal static class RenewalRollout
     private static readonly TimeSpan ResendInterval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Each node that can have an API, and whether it accepts the new token.</summary>
-    /// <exception cref="AgentUnavailableException">This node's agent does not answer.</exception>
+    /// <exception cref="AgentUnavailableException">The local agent does not respond.</exception>
     public static Task<List<(NodeSnapshot Node, bool Confirmed)>> RunAsync(ApiOptions options, TokenRecord renewal) =>
         RunAsync(options,
             new(RenewalListener.RequestTopic, JsonSerializer.Serialize(renewal, ApiJson.Shared.TokenRecord)),

@@ -124,6 +124,5 @@ internal sealed class TokenFiles(ApiOptions options)
 /// <summary>A token as it is stored.</summary>
 /// <param name="Name">Name of the actor that it stands for.</param>
 /// <param name="Sha256">Hash in hex. A token of 32 random bytes needs no slow hash.</param>
-/// <param name="CreatedAt">When it was made.</param>
 /// <param name="ForCluster">It replaces the token of every node; false for the token of a first start.</param>
 internal sealed record StoredToken(string Name, string Sha256, DateTimeOffset CreatedAt, bool ForCluster = false);

@@ -20,11 +20,8 @@ internal sealed class TokenStore : RecordReplicator<TokenRecord>
     private volatile TokenState state = TokenState.Empty;
     private TokenState stored = TokenState.Empty;
 
-    /// <param name="options">Where the tokens are.</param>
     /// <param name="announce">Shows the token of a first start, once.</param>
-    /// <param name="agent">The connection to the other nodes.</param>
-    /// <param name="clock">The clock.</param>
-    /// <param name="log">The log; never sees a token.</param>
+    /// <param name="log">Must never receive a token.</param>
     /// <exception cref="InvalidDataException">There is a token file that must not or cannot be used.</exception>
     public TokenStore(
         ApiOptions options, TextWriter announce, AgentClient agent, TimeProvider clock, ILogger<TokenStore> log)

@@ -8,8 +8,6 @@ namespace Ha.Api.Users;
 internal sealed record LegacyUsers(ImmutableArray<LegacyUser> People, bool Asks = false);
 
 /// <summary>One user of that release.</summary>
-/// <param name="Id">The id.</param>
-/// <param name="Name">The name.</param>
 /// <param name="Rights">Names of the permissions, separated by commas.</param>
 /// <param name="Sha256">Hash of the token; empty for a removed user.</param>
 /// <param name="TokenSince">When the token was created, microseconds since 1970.</param>

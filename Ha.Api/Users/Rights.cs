@@ -5,18 +5,17 @@ using Microsoft.AspNetCore.Authorization;
 namespace Ha.Api.Users;
 
 /// <summary>
-/// Which right a request needs. Whatever changes something needs <see cref="Right.Operate"/>, unless its endpoint says
-/// otherwise: what somebody forgets to mark is closed to readers, not open.
+/// Maps requests to permissions. Changes need <see cref="Right.Operate"/> by default, so an unmarked endpoint is closed
+/// to read-only users.
 /// </summary>
 internal static class Rights
 {
     private const string ClaimType = "right";
 
-    /// <summary>Those of the token that the first start prints.</summary>
+    /// <summary>The permissions of the token that the first start prints.</summary>
     public static readonly ImmutableArray<Right> OfFirstToken =
         [Right.Read, Right.Operate, Right.Configure, Right.Administer];
 
-    /// <summary>All there are.</summary>
     public static readonly ImmutableArray<Right> All = [.. Enum.GetValues<Right>()];
 
     public static void AddTo(AuthorizationBuilder rules, string scheme)
@@ -28,11 +27,9 @@ internal static class Rights
         }
     }
 
-    /// <summary>Somebody with these rights.</summary>
     public static IEnumerable<Claim> Claims(string name, IEnumerable<Right> rights) =>
         [new(ClaimTypes.Name, name), .. rights.Select(right => new Claim(ClaimType, right.ToString()))];
 
-    /// <summary>The rights of who asks.</summary>
     public static ImmutableArray<Right> Of(ClaimsPrincipal caller) =>
         [.. All.Where(right => caller.HasClaim(ClaimType, right.ToString()))];
 
@@ -45,15 +42,14 @@ internal static class Rights
                 "You cannot grant permissions that you lack, or manage a user who has them: "
                 + string.Join(", ", missing.Select(right => right.ToString().ToLowerInvariant())) + ".") : null;
 
-    /// <summary>What these endpoints need, reading included.</summary>
+    /// <summary>Requires a permission for all requests, including reads.</summary>
     public static T Need<T>(this T endpoints, Right right) where T : IEndpointConventionBuilder =>
         endpoints.WithMetadata(new NeededRight(right, ForReading: true));
 
-    /// <summary>What these endpoints need where they change something.</summary>
     public static T NeedForChanges<T>(this T endpoints, Right right) where T : IEndpointConventionBuilder =>
         endpoints.WithMetadata(new NeededRight(right, ForReading: false));
 
-    /// <summary>Asks for the rights, when all endpoints have said what they need.</summary>
+    /// <summary>Enforces the permissions after all endpoints have declared theirs.</summary>
     public static RouteGroupBuilder WithRights(this RouteGroupBuilder api)
     {
         ((IEndpointConventionBuilder)api).Finally(static endpoint =>
@@ -65,7 +61,7 @@ internal static class Rights
         return api;
     }
 
-    /// <summary>The right that an endpoint needs; null: any token will do.</summary>
+    /// <summary>Null if any valid token suffices.</summary>
     public static Right? NeededBy(IEnumerable<object> metadata)
     {
         var all = metadata.ToList();
@@ -73,17 +69,15 @@ internal static class Rights
         return needed is { ForReading: true } || Changes(all) ? needed?.Right ?? Right.Operate : null;
     }
 
-    /// <summary>Whether an endpoint changes something.</summary>
     public static bool Changes(IEnumerable<object> metadata) =>
         !metadata.OfType<ChangesNothing>().Any()
         && metadata.OfType<HttpMethodMetadata>().Any(static one => one.HttpMethods.Any(static method =>
             !HttpMethods.IsGet(method) && !HttpMethods.IsHead(method)));
 }
 
-/// <summary>Endpoint metadata: the right that it needs.</summary>
 internal sealed record NeededRight(Right Right, bool ForReading);
 
-/// <summary>Endpoint metadata: it only answers a question, whatever its method.</summary>
+/// <summary>Endpoint metadata: read-only, regardless of the HTTP method.</summary>
 internal sealed class ChangesNothing
 {
     public static readonly ChangesNothing Yes = new();

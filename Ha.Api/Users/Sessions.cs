@@ -12,7 +12,6 @@ namespace Ha.Api.Users;
 internal sealed record TokenHolder(string Name, ImmutableArray<Right> Rights, string? AccountId = null);
 
 /// <summary>The signed content of a session token.</summary>
-/// <param name="Id">The session id.</param>
 /// <param name="ExpiresAt">Seconds since 1970.</param>
 /// <param name="NeedsCode">Marks the challenge between password and authenticator code, which permits nothing.</param>
 /// <param name="Name">The name of a provider's user.</param>
@@ -22,7 +21,7 @@ internal sealed record SessionClaims(
 
 /// <summary>
 /// Issues and verifies session tokens: <c>ha_session_OWNER.STAMP.CLAIMS.MAC</c>. The key belongs to the replicated
-/// account or provider, so every node accepts a new session without hearing of it. Permissions are not in the token.
+/// account or provider, so sessions themselves need no replication. Permissions are not in the token.
 /// </summary>
 internal sealed class Sessions(
     AccountStore accounts, ProviderStore providers, SignOutStore signOuts, TimeProvider clock)
@@ -65,7 +64,7 @@ internal sealed class Sessions(
             ? new(name, rights) : null;
     }
 
-    /// <summary>Whether a rejected session has ended, and does not just depend on a record that is under way.</summary>
+    /// <summary>Whether a rejected session has ended, as opposed to awaiting the replication of its record.</summary>
     public bool HasEnded(string token) => OwnerOf(token) is var (id, stamp)
         && ((accounts.Find(id)?.ChangedAt ?? providers.Find(id)?.ChangedAt) >= stamp
             || accounts.All.Removed.Contains(id) || providers.All.Removed.Contains(id));

@@ -6,7 +6,6 @@ using Ha.Api.Storage;
 namespace Ha.Api.Users;
 
 /// <summary>A dashboard session that its user has ended.</summary>
-/// <param name="Id">Id of the session.</param>
 /// <param name="Actor">Name of the token that reported it.</param>
 /// <param name="KeptUntil">When the record is dropped, microseconds since 1970.</param>
 internal sealed record SignOutRecord(string Id, string Actor, long KeptUntil) : IReplicated;

@@ -57,7 +57,6 @@ internal sealed class UserStore
     /// <summary>Merges the list of an older node; true when something has changed.</summary>
     public bool MergeLegacy(ImmutableArray<LegacyUser> theirs) => Apply(() => WithLegacy(theirs));
 
-    /// <summary>A new token and the hash that is stored.</summary>
     public static (string Token, string Sha256) NewToken()
     {
         var token = Secrets.NewToken();

@@ -46,7 +46,6 @@ internal sealed class DeliveryAttempts(
     };
 }
 
-/// <summary>The result of one attempt.</summary>
 /// <param name="Response">The response; null if there was none.</param>
 /// <param name="Error">Why the attempt failed; null if it succeeded.</param>
 internal sealed record AttemptResult(WebhookAnswer? Response, string? Error)

@@ -44,7 +44,6 @@ internal sealed class DeliveryLog(
     }
 
     /// <summary>Makes the undelivered incident alerts of a receiver match the given ones.</summary>
-    /// <param name="webhookId">The receiver.</param>
     /// <param name="queued">The alerts that this node is going to send.</param>
     /// <param name="rejected">The ids of the dead letters that are still due.</param>
     public void ListIncidentAlerts(string webhookId, IReadOnlyList<OutgoingMessage> queued, string[] rejected) =>

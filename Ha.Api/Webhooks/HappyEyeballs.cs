@@ -4,19 +4,16 @@ using System.Net.Sockets;
 namespace Ha.Api.Webhooks;
 
 /// <summary>
-/// Connects to whichever address of a name answers first, as browsers do (RFC 8305): the next one is tried a moment
-/// after the one before, so that a dead address costs a moment and not the whole attempt.
+/// Connects to the first address that responds (RFC 8305). Attempts are staggered, so a dead address costs only a short
+/// delay.
 /// </summary>
 internal static class HappyEyeballs
 {
     private static readonly TimeSpan Head = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Connects.</summary>
     /// <param name="addresses">At least one, the preferred first.</param>
-    /// <param name="port">Port.</param>
-    /// <param name="limit">How long all of them have together.</param>
-    /// <param name="cancel">Ends it.</param>
-    /// <exception cref="HttpRequestException">None of them answered; it says which were tried.</exception>
+    /// <param name="limit">The timeout for all addresses together.</param>
+    /// <exception cref="HttpRequestException">No address responded; the message lists those tried.</exception>
     public static async Task<Socket> ConnectAsync(
         IReadOnlyList<IPAddress> addresses, int port, TimeSpan limit, CancellationToken cancel)
     {
@@ -54,7 +51,7 @@ internal static class HappyEyeballs
         }
         catch (Exception error) when (error is SocketException or OperationCanceledException)
         {
-            // It was not needed any more.
+            // The attempt is no longer needed.
         }
     }
 
@@ -73,7 +70,7 @@ internal static class HappyEyeballs
         }
     }
 
-    // The kinds in turn: when one has no way out, all addresses of it are dead.
+    // Alternate the address families: if one has no route, all its addresses fail.
     private static IEnumerable<IPAddress> Alternating(IReadOnlyList<IPAddress> addresses)
     {
         var first = addresses.Where(one => one.AddressFamily == addresses[0].AddressFamily).ToList();

@@ -1,8 +1,5 @@
 namespace Ha.Api.Webhooks;
 
-/// <summary>One alert about an incident.</summary>
-/// <param name="Stage">What it reports.</param>
-/// <param name="Incident">The incident.</param>
 /// <param name="KnownAs">The id under which the receiver knows the incident: its own, or a merged one.</param>
 internal sealed record IncidentAlert(AlertStage Stage, Incident Incident, string KnownAs)
 {
@@ -17,11 +14,8 @@ internal sealed record IncidentAlert(AlertStage Stage, Incident Incident, string
     public string SeverityName => Severity.ToString().ToLowerInvariant();
 
     /// <summary>The alerts that a receiver lacks. Those of one incident must be delivered in this order.</summary>
-    /// <param name="incident">The incident.</param>
-    /// <param name="receiver">The receiver.</param>
     /// <param name="delivered">The receiver's ledger entry for an incident id.</param>
     /// <param name="since">An incident that ended before this time is not opened.</param>
-    /// <param name="now">The current time.</param>
     public static IEnumerable<IncidentAlert> Due(Incident incident, WebhookRow receiver,
         Func<string, LedgerEntry?> delivered, DateTimeOffset since, DateTimeOffset now)
     {

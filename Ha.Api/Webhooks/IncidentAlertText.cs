@@ -2,7 +2,6 @@ using Ha.Api.Webhooks.Services;
 
 namespace Ha.Api.Webhooks;
 
-/// <summary>Formats an incident alert as readable text.</summary>
 internal static class IncidentAlertText
 {
     public static AlertText Of(IncidentAlert alert, string cluster, string link)

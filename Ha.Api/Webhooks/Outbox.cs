@@ -41,7 +41,7 @@ internal sealed class Outbox(
 
     public void Take(IReadOnlyList<JournalEntry> entries)
     {
-        Release(); // first what is there: when it cannot be written, nothing more is taken in
+        Release(); // held events first: if the write fails, no more are consumed
         foreach (var entry in entries) held.Enqueue(new Held(entry, clock.GetUtcNow(), clock.GetTimestamp()));
         if (entries.Count > 0) taken = JournalMark.Of(entries[^1]);
         Release();
@@ -64,12 +64,12 @@ internal sealed class Outbox(
         if (sends) signal.Raise();
     }
 
-    // A node that does not send still follows what each receiver was told.
+    // A node that does not send still tracks what each receiver was notified of.
     private void Enqueue(WebhooksContext outbox, List<Held> released, bool sends)
     {
         var now = clock.GetUtcNow();
-        // What is old is no alert any more: a journal read from its start must not raise a storm. What this node missed
-        // was sent by the one that coordinated then.
+        // Skip old events, so that replaying a journal causes no alert storm. Events that this node missed were sent by
+        // the coordinator of that time.
         var recent = released.Where(one => !one.Entry.WasMissed && now - one.Event.At < LedgerEntry.MaxAlertAge
             && (notBefore is null || one.Event.At >= notBefore)).ToList();
         if (recent.Count == 0) return;
@@ -116,13 +116,12 @@ internal sealed class Outbox(
 }
 
 /// <summary>An event on its way into the outbox.</summary>
-/// <param name="Entry">The event.</param>
-/// <param name="ArrivedAt">When it was read here: a webhook gets nothing from before it was made.</param>
+/// <param name="ArrivedAt">When this node read it. A webhook gets no events from before its creation.</param>
 /// <param name="ArrivedTimestamp">The same on the monotonic clock.</param>
 internal readonly record struct Held(JournalEntry Entry, DateTimeOffset ArrivedAt, long ArrivedTimestamp)
 {
     public ClusterEvent Event => Entry.Event;
 }
 
-/// <summary>Tells the sender that there is something new.</summary>
+/// <summary>Wakes the sender when the outbox changes.</summary>
 internal sealed class OutboxSignal : Signal;

@@ -3,7 +3,6 @@ namespace Ha.Api.Webhooks;
 /// <summary>The undelivered messages of one webhook on one node.</summary>
 /// <param name="Id">The webhook id.</param>
 /// <param name="Pending">The number of queued messages.</param>
-/// <param name="DeadLetters">The number of dead letters.</param>
 /// <param name="Error">Why the oldest queued message failed; null if it has not.</param>
 internal sealed record OutboxSummary(string Id, int Pending, int DeadLetters, string? Error)
 {

@@ -1,8 +1,8 @@
 namespace Ha.Api.Webhooks;
 
 /// <summary>
-/// Whoever was told that something is broken is told that it works again, whatever else they asked for. Each node
-/// follows that by itself, so that a new coordinator knows it, too.
+/// A receiver that was notified of a failure also gets the recovery, regardless of its filter. Every node tracks this,
+/// so that a new coordinator can continue.
 /// </summary>
 internal static class Recovery
 {
@@ -11,14 +11,14 @@ internal static class Recovery
     // Starts the stored line that names the transition whose recovery was delivered. No subject starts with a tab.
     private const char EndingMark = '\t';
 
-    /// <summary>Whether such an event says that something works again.</summary>
+    /// <summary>Whether the event reports a recovery.</summary>
     public static bool IsEnd(EventKind kind) => kind is EventKind.GroupActive or EventKind.NodeHeard
         or EventKind.NodeRestarted or EventKind.PartitionHealed or EventKind.IsolationEnded or EventKind.CheckRecovered
         or EventKind.InterfaceRecovered or EventKind.AddressRestored or EventKind.AddressConfirmed
         or EventKind.MediumRecovered or EventKind.QuorumRegained or EventKind.ServiceConfigurationRepaired
         or EventKind.ConfigurationAgreed or EventKind.StorageRecovered;
 
-    /// <summary>Whether a webhook gets an event; notes what it was told of.</summary>
+    /// <summary>Whether a webhook gets an event. Also updates the webhook's open problems.</summary>
     public static bool Wants(WebhookRow webhook, ClusterEvent happened, ImmutableArray<EventKind> kinds)
     {
         var lines = webhook.Troubles.Split('\n', StringSplitOptions.RemoveEmptyEntries);

@@ -19,7 +19,6 @@ internal static class SenderElection
         agent is { Connected: true, Snapshot: { } cluster } && ForEvents(cluster) == cluster.Node;
 
     /// <summary>The node that sends incident alerts to a receiver; null if there is no membership.</summary>
-    /// <param name="cluster">The snapshot.</param>
     /// <param name="receiver">The receiver's <see cref="LabelOf">label</see>.</param>
     /// <param name="substitute">
     /// The node that last delivered for a failing one. It keeps sending: otherwise each alert would fail again first,

@@ -85,7 +85,7 @@ internal sealed class SharedWebhooks(
         foreach (var id in ids.Where(removed.Add)) known.Removed.Add(new() { Id = id, AtMicroseconds = now });
     }
 
-    // When each node had its own list, the same receiver was set up on every one: it is one webhook now.
+    // Older releases had per-node lists, with the same receiver on each node. Such copies become one webhook.
     private static List<WebhookRow> Twins(IEnumerable<WebhookRow> rows) =>
     [
         .. rows
@@ -97,17 +97,16 @@ internal sealed class SharedWebhooks(
 }
 
 /// <summary>The webhooks as the release db4ea691 sends them. That release rejects unknown fields.</summary>
-/// <param name="Webhooks">The webhooks.</param>
 /// <param name="Removed">When each deleted webhook was deleted, by id; microseconds since 1970.</param>
 /// <param name="Asks">Whether a receiver with a different list replies with it.</param>
 internal sealed record LegacyWebhooks(
     ImmutableArray<SharedWebhook> Webhooks, Dictionary<string, long> Removed, bool Asks = false);
 
-/// <summary>One webhook as it is told to another node: with its secret, for that node may have to sign.</summary>
+/// <summary>A replicated webhook. It includes the secret because any node may have to sign.</summary>
 internal sealed record SharedWebhook(string Id, string Url, string Secret, bool Enabled, string? DisabledReason,
     EventSeverity MinimumSeverity, string Kinds, long CreatedAt, long ChangedAt)
 {
-    /// <summary>Left out where it is signed: a node of an older version reads such a list.</summary>
+    /// <summary>Omitted for the signed format, so that older nodes can read the list.</summary>
     public WebhookFormat? Format { get; init; }
 
     public static SharedWebhook Of(WebhookRow row) => new(row.Id, row.Url, row.Secret, row.Enabled, row.DisabledReason,

@@ -15,8 +15,6 @@ internal static class StatusEndpoint
                 "Sums the outboxes of all nodes, and waits up to 2 s for their replies. A node that does not report " +
                 "is listed without counts, and the state is then never 'ok'.");
 
-    /// <summary>The status of one webhook.</summary>
-    /// <param name="webhook">The webhook.</param>
     /// <param name="nodes">The nodes, without counts.</param>
     /// <param name="reports">The summaries of the nodes that reported.</param>
     /// <param name="sender">The node that is elected to send; null if that is unknown.</param>

@@ -6,11 +6,10 @@ using Ha.Api.Hosting;
 namespace Ha.Api.Webhooks;
 
 /// <summary>
-/// Where webhooks may not go: a client of the API must not reach, through this node, what only the node can reach. The
-/// address is checked where the connection is made, so a name cannot change its meaning in between.
+/// Prevents SSRF: an API client must not use webhooks to reach what only this node can reach. Addresses are checked at
+/// connection time, which defeats DNS rebinding.
 /// </summary>
-/// <param name="options">What is allowed.</param>
-/// <param name="virtualAddresses">The cluster's virtual addresses: each may be this machine's in a moment.</param>
+/// <param name="virtualAddresses">The virtual IPs, any of which may move to this machine.</param>
 internal sealed class TargetGuard(WebhookOptions options, Func<IEnumerable<string>> virtualAddresses)
 {
     private const int MaxUrl = 2048;
@@ -32,9 +31,7 @@ internal sealed class TargetGuard(WebhookOptions options, Func<IEnumerable<strin
     /// <summary>Whether the cluster has a mail server, which replaces that of the options.</summary>
     public Func<bool> HasClusterMailServer { get; init; } = static () => false;
 
-    /// <summary>
-    /// What is wrong with the URL of a webhook; null when nothing that can be seen without asking DNS.
-    /// </summary>
+    /// <summary>Validates a URL without a DNS lookup. Returns the error, or null.</summary>
     public string? Check(string url)
     {
         if (url.StartsWith(MailRequest.Scheme, StringComparison.Ordinal))
@@ -57,7 +54,7 @@ internal sealed class TargetGuard(WebhookOptions options, Func<IEnumerable<strin
     public ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancel) =>
         ConnectAsync(context.DnsEndPoint.Host, context.DnsEndPoint.Port, cancel);
 
-    /// <summary>Connects to the allowed address of a name that answers first.</summary>
+    /// <summary>Connects to the first allowed address that responds.</summary>
     public async ValueTask<Stream> ConnectAsync(string host, int port, CancellationToken cancel)
     {
         var addresses = await Dns.GetHostAddressesAsync(host, cancel);
@@ -66,7 +63,7 @@ internal sealed class TargetGuard(WebhookOptions options, Func<IEnumerable<strin
             throw new HttpRequestException(addresses.Length == 0
                 ? $"{host} does not resolve to an address."
                 : $"{host} resolves to {addresses[0]}: {WhyRefused(addresses[0])}");
-        // Before the whole attempt ends, so that the reason says which addresses were tried.
+        // Shorter than the attempt's timeout, so that the error lists the addresses tried.
         var limit = TimeSpan.FromSeconds(options.AttemptSeconds * 0.75);
         return new NetworkStream(await HappyEyeballs.ConnectAsync(allowed, port, limit, cancel), ownsSocket: true);
     }

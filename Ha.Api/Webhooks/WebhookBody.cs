@@ -50,7 +50,7 @@ internal static class WebhookBody
         : new($"{AlertText.SignOf(happened.Severity, Recovery.IsEnd(happened.Kind))} {cluster}: {happened.Sentence} " +
             $"({happened.Node}, {happened.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC)", happened.Severity);
 
-    // Slack takes these three for the beginning of links and mentions.
+    // Slack treats these three characters as markup for links and mentions.
     private static string Escaped(string text) => text.Replace("&", "&amp;", StringComparison.Ordinal)
         .Replace("<", "&lt;", StringComparison.Ordinal).Replace(">", "&gt;", StringComparison.Ordinal);
 

@@ -180,7 +180,7 @@ internal static class WebhookEndpoints
 
     private static Webhook Show(WebhooksContext outbox, WebhookRow row)
     {
-        // One query: between two, the sender could give up a pending message, which would then count twice.
+        // One query: between two, a pending message could become a dead letter and count twice.
         var counts = outbox.Deliveries.Where(message => message.WebhookId == row.Id)
             .GroupBy(message => message.State, (state, messages) => new { State = state, Count = messages.Count() })
             .ToDictionary(static group => group.State, static group => group.Count);

@@ -23,7 +23,6 @@ internal sealed record IncidentMessage(
     string Type, DateTimeOffset Timestamp, string Cluster, string Url, Incident Data);
 
 /// <summary>A message that is ready to be sent to one receiver.</summary>
-/// <param name="Id">The message id.</param>
 /// <param name="Title">What the list of deliveries shows.</param>
 /// <param name="Body">The content in the receiver's format.</param>
 internal sealed record OutgoingMessage(string Id, string? Title, string Body);

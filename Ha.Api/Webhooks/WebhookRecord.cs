@@ -7,7 +7,6 @@ namespace Ha.Api.Webhooks;
 /// A webhook as the nodes replicate it. Name, content, address, key, enabled state and filter merge separately, so an
 /// edit of one never restores an old value of another. Stamps come from <see cref="ChangeStamp"/>.
 /// </summary>
-/// <param name="Settings">The settings.</param>
 /// <param name="TargetAt">Stamp of address and format.</param>
 /// <param name="SecretAt">Stamp of the signing key.</param>
 /// <param name="EnabledAt">Stamp of the enabled state.</param>

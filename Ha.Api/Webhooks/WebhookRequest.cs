@@ -5,9 +5,8 @@ using Ha.Api.Webhooks.Services;
 
 namespace Ha.Api.Webhooks;
 
-/// <summary>What a receiver answered.</summary>
 /// <param name="Status">HTTP status, or the reply code of the mail server.</param>
-/// <param name="RetryAfter">How long it wants to be left alone; null when it says nothing.</param>
+/// <param name="RetryAfter">The delay that the receiver requests, if any.</param>
 /// <param name="MailReply">The text of the mail server's reply; null for HTTP.</param>
 internal readonly record struct WebhookAnswer(int Status, TimeSpan? RetryAfter, string? MailReply = null)
 {
@@ -26,7 +25,7 @@ internal readonly record struct WebhookAnswer(int Status, TimeSpan? RetryAfter, 
 
     public bool IsGone => IsDeleted || (MailReply is null && Status == StatusCodes.Status410Gone);
 
-    /// <summary>The receiver understood and does not want this message: another try would end the same.</summary>
+    /// <summary>A permanent rejection: a retry would have the same result.</summary>
     /// <remarks>In SMTP every 4xx is transient and every 5xx permanent (RFC 5321, 4.2.1).</remarks>
     public bool IsRefusal => MailReply is not null ? Status >= 500 : Status is >= 400 and < 500
         and not (StatusCodes.Status408RequestTimeout or TooEarly or StatusCodes.Status429TooManyRequests);
@@ -60,7 +59,7 @@ internal sealed class WebhookRequest : IDisposable
         client.DefaultRequestHeaders.UserAgent.Add(new ProductInfoHeaderValue("ha-api", "1"));
     }
 
-    /// <exception cref="HttpRequestException">There was no answer.</exception>
+    /// <exception cref="HttpRequestException">There was no response.</exception>
     public async Task<WebhookAnswer> SendAsync(
         WebhookRow webhook, string messageId, string body, CancellationToken cancel)
     {
@@ -103,14 +102,12 @@ internal sealed class WebhookRequest : IDisposable
         return request;
     }
 
-    /// <summary>
-    /// The id as receivers get it: a dot, as in the name of a node, would end it within what is signed.
-    /// </summary>
+    /// <summary>Replaces dots, as in node names, because a dot delimits the id in the signed content.</summary>
     internal static string HeaderId(string messageId) => messageId.Replace('.', '_');
 
     /// <summary>
-    /// <c>v1,base64(HMAC-SHA256(secret, id.timestamp.body))</c>, for each key that a receiver may take the secret for:
-    /// it accepts the message when one of them is right.
+    /// <c>v1,base64(HMAC-SHA256(secret, id.timestamp.body))</c> for each way in which a receiver may decode the secret.
+    /// Receivers accept any matching signature.
     /// </summary>
     internal static string Sign(string secret, string messageId, long timestamp, string body)
     {
@@ -119,7 +116,7 @@ internal sealed class WebhookRequest : IDisposable
             KeysOf(secret).Select(key => "v1," + Convert.ToBase64String(HMACSHA256.HashData(key, signed))));
     }
 
-    // The libraries of Standard Webhooks take every secret for base64, with or without the prefix.
+    // Standard Webhooks libraries decode every secret as base64, with or without the prefix.
     private static IEnumerable<byte[]> KeysOf(string secret)
     {
         var isMarked = secret.StartsWith(EncodedSecretPrefix, StringComparison.Ordinal);
@@ -132,7 +129,7 @@ internal sealed class WebhookRequest : IDisposable
     public static string NewSecret() =>
         EncodedSecretPrefix + Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
 
-    /// <summary>What is wrong with a secret; null when nothing.</summary>
+    /// <summary>Returns the error, or null.</summary>
     public static string? CheckSecret(string secret)
     {
         if (secret.Length is < 16 or > 256 || !secret.All(c => c is > ' ' and <= '~'))

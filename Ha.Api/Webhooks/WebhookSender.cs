@@ -7,8 +7,8 @@ using Polly.Retry;
 namespace Ha.Api.Webhooks;
 
 /// <summary>
-/// Empties the outbox: one worker for each receiver that has messages, one message after the other, each until it is
-/// delivered, given up or the webhook is changed.
+/// Drains the outbox with one worker per receiver. Messages are sent in order, each until it is delivered or abandoned,
+/// or the webhook changes.
 /// </summary>
 internal sealed class WebhookSender(
     SqliteFile<WebhooksContext> file, DeliveryAttempts attempts, DeliveryLog deliveries, DuplicateFilter duplicates,
@@ -20,9 +20,7 @@ internal sealed class WebhookSender(
     private readonly Lock gate = new();
     private readonly Dictionary<string, (Task Work, CancellationTokenSource Restart)> workers = [];
 
-    /// <summary>
-    /// A webhook was changed: what is waiting for its next attempt is tried at once, with the new settings.
-    /// </summary>
+    /// <summary>Retries a changed webhook's pending messages immediately, with the new settings.</summary>
     public void Restart(string webhookId)
     {
         lock (gate)

@@ -6,7 +6,6 @@ namespace Ha.Api.Webhooks;
 /// <summary>Checks the settings of a webhook. No message quotes a URL or a secret.</summary>
 internal static class WebhookValidation
 {
-    /// <summary>The errors in the settings.</summary>
     /// <param name="settings">The request, with the stored credential in place of a mask.</param>
     /// <param name="stored">The webhook that is changed; null for a new one.</param>
     /// <param name="guard">The allowed destinations.</param>

@@ -36,7 +36,6 @@ internal sealed class WebhooksContext(DbContextOptions<WebhooksContext> options)
     }
 }
 
-/// <summary>One webhook.</summary>
 internal class WebhookRow
 {
     public required string Id { get; init; }
@@ -45,12 +44,12 @@ internal class WebhookRow
 
     public required string Url { get; set; }
 
-    /// <summary>Needed in the clear to sign; the file is for this user alone.</summary>
+    /// <summary>Stored in clear text for signing; only the owner can read the file.</summary>
     public required string Secret { get; set; }
 
     public WebhookFormat Format { get; set; }
 
-    /// <summary>What it was told is broken, a subject a line, until it is told that it works again.</summary>
+    /// <summary>The subjects reported as failed and not yet as recovered, one per line.</summary>
     public string Troubles { get; set; } = "";
 
     public required bool Enabled { get; set; }
@@ -59,7 +58,7 @@ internal class WebhookRow
 
     public required EventSeverity MinimumSeverity { get; set; }
 
-    /// <summary>Kinds as a JSON array of words.</summary>
+    /// <summary>A JSON array of event kind names.</summary>
     public required string Kinds { get; set; }
 
     /// <summary>The content that was chosen explicitly; null if the default applies.</summary>
@@ -69,7 +68,7 @@ internal class WebhookRow
 
     public required long CreatedAtMicroseconds { get; init; }
 
-    /// <summary>When it was made or changed last; 0: before nodes shared their webhooks.</summary>
+    /// <summary>0 for a webhook from a release without replication.</summary>
     public long ChangedAtMicroseconds { get; set; }
 
     // The stamps and fingerprints of WebhookRecord.

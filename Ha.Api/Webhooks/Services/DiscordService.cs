@@ -29,7 +29,7 @@ internal sealed class DiscordService : AlertService
         }.ToJsonString();
     }
 
-    // Discord restricts clients that keep calling a deleted webhook. The code tells its 404 from that of a proxy.
+    // Discord restricts clients that keep calling a deleted webhook. The code distinguishes its 404 from a proxy's.
     public override WebhookAnswer Explain(WebhookAnswer answer, JsonElement error) =>
         answer.Status == StatusCodes.Status404NotFound && Number(error, "code") is UnknownWebhook
             ? answer with { IsDeleted = true, Remedy = "The webhook was deleted in Discord. Enter a new URL." }

@@ -5,7 +5,6 @@ namespace Ha.Api.Webhooks.Services;
 
 /// <summary>A URL that has a credential in its path.</summary>
 /// <param name="Prefix">Everything before the credential, starting with the scheme.</param>
-/// <param name="Token">The credential.</param>
 /// <param name="Suffix">The rest of the path.</param>
 /// <param name="Query">The query with its question mark, or empty.</param>
 internal sealed record TokenUrl(string Prefix, string Token, string Suffix, string Query)
