@@ -10,7 +10,6 @@ public static class ArbiterMessages
         : Message.Of($"The arbiter is not responding to {node}. Until it does, {node} cannot take over, and releases "
             + $"its resources if its peer becomes unreachable. Error: {detail:text}");
 
-    /// <summary>The arbiter responds again.</summary>
     public static Message ArbiterReachable(string node) => Message.Of($"The arbiter is responding to {node} again.");
 
     /// <summary>A response is older than an earlier one.</summary>

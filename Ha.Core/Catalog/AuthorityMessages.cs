@@ -3,15 +3,12 @@ namespace Ha.Core.Catalog;
 /// <summary>The decisions of the two-node decision table, and the reasons why a node may not run resources.</summary>
 public static class AuthorityMessages
 {
-    /// <summary>Heartbeats pass in both directions.</summary>
     public static Message AuthorityNormal(string node, string peer) =>
         Message.Of($"Nodes {node} and {peer} reach each other. Normal placement applies.");
 
-    /// <summary>The peer has shut down gracefully.</summary>
     public static Message AuthorityPeerLeft(string node, string peer) =>
         Message.Of($"Node {peer} has left. Node {node} takes over without fencing.");
 
-    /// <summary>A fence device or an operator has confirmed that the peer is off.</summary>
     public static Message AuthorityPeerFenced(string node, string peer) =>
         Message.Of($"Node {peer} is fenced or confirmed off. Node {node} takes over.");
 
@@ -20,57 +17,45 @@ public static class AuthorityMessages
         Message.Of($"Node {node} has not seen {peer} since boot and will not start resources or fence. If {peer} is "
             + $"off, run `ha-agent start-alone`.");
 
-    /// <summary>The owner has lost the arbiter's grant.</summary>
     public static Message AuthorityReleasesToGrantHolder(string node, string peer) =>
         Message.Of($"Node {node} releases its resources, virtual IPs first: {peer} holds the arbiter's grant. Its "
             + $"watchdog, if any, enforces this.");
 
-    /// <summary>The passive node does not get the arbiter's grant.</summary>
     public static Message AuthorityYieldsToGrantHolder(string node, string peer) =>
         Message.Of($"Node {node} stays passive and does not fence: {peer} holds the arbiter's grant.");
 
-    /// <summary>The owner fences its peer.</summary>
     public static Message AuthorityKeepsAndFences(string node, string peer) =>
         Message.Of($"Node {node} keeps its resources and fences unreachable node {peer}.");
 
-    /// <summary>The passive node could fence its peer, but is probably the faulty one.</summary>
     public static Message AuthorityIsolatedDoesNotFence(string node, string peer) =>
         Message.Of($"Node {node} does not fence {peer}: it reaches no ping node either, so its own network is probably "
             + $"down.");
 
-    /// <summary>The passive node fences its peer before the failover.</summary>
     public static Message AuthorityFencesThenTakesOver(string node, string peer) =>
         Message.Of($"Node {node} fences unreachable node {peer} after the fencing delay, then takes over.");
 
-    /// <summary>The owner cannot fence its peer.</summary>
     public static Message AuthorityKeepsAndRetriesFencing(string node, string peer) =>
         Message.Of($"Node {node} cannot fence unreachable node {peer}. It keeps its resources and retries.");
 
-    /// <summary>The passive node cannot fence its peer.</summary>
     public static Message AuthorityBlockedByFencing(string node, string peer) =>
         Message.Of($"Failover is blocked: {node} cannot fence unreachable node {peer}. Repair a fence device, or run "
             + $"`ha-agent confirm-off` if {peer} is off.");
 
-    /// <summary>The owner holds the arbiter's grant.</summary>
     public static Message AuthorityKeepsWithGrant(string node, string peer) =>
         Message.Of($"Node {peer} is unreachable. Node {node} keeps its resources while it holds the arbiter's grant.");
 
-    /// <summary>The passive node holds the grant and waits for the peer's watchdog.</summary>
     public static Message AuthorityTakesOverAfterWatchdog(string node, string peer) =>
         Message.Of($"Node {node} holds the arbiter's grant and takes over once the watchdog of {peer} must have "
             + $"fired.");
 
-    /// <summary>The passive node holds the grant and waits for the peer's lease.</summary>
     public static Message AuthorityTakesOverAfterLease(string node, string peer) =>
         Message.Of($"Node {node} holds the arbiter's grant and takes over once the lease of {peer} has expired. "
             + $"Split-brain is possible without a watchdog.");
 
-    /// <summary>The owner reaches neither its peer nor the arbiter.</summary>
     public static Message AuthorityReleasesOnExpiry(string node, string peer) =>
         Message.Of($"Node {node} reaches neither {peer} nor the arbiter and releases its resources when its authority "
             + $"expires. Its watchdog, if any, enforces this.");
 
-    /// <summary>The passive node reaches neither its peer nor the arbiter.</summary>
     public static Message AuthorityPassiveWithoutArbiter(string node, string peer) =>
         Message.Of($"Node {node} reaches neither {peer} nor the arbiter and stays passive.");
 
@@ -87,27 +72,21 @@ public static class AuthorityMessages
     public static Message AuthorityIsolatedWaits(string node, string peer) =>
         Message.Of($"Node {node} reaches neither {peer} nor a ping node and does not take over.");
 
-    /// <summary>The owner continues without fencing or an arbiter.</summary>
     public static Message AuthorityKeepsUnprotected(string node, string peer) =>
         Message.Of($"Node {node} keeps its resources without fencing {peer}. Split-brain is possible if {peer} is "
             + $"still running.");
 
-    /// <summary>The passive node takes over without fencing or an arbiter.</summary>
     public static Message AuthorityTakesOverUnprotected(string node, string peer) =>
         Message.Of($"Node {node} takes over without fencing {peer}. Split-brain is possible if {peer} is still "
             + $"running.");
 
-    /// <summary>Reason: the node has booted alone.</summary>
     public static Message AuthorityPeerNotSeen() =>
         Message.Of($"the node has not seen its peer since boot (waitForAll)");
 
-    /// <summary>Reason: the arbiter has chosen the peer.</summary>
     public static Message AuthorityPeerHoldsGrant() => Message.Of($"the peer holds the arbiter's grant");
 
-    /// <summary>Reason: the node is isolated.</summary>
     public static Message AuthorityNoPingNode() => Message.Of($"the node reaches neither its peer nor a ping node");
 
-    /// <summary>Reason: no tie-breaker is left.</summary>
     public static Message AuthorityNoArbiter() => Message.Of($"the node reaches neither its peer nor the arbiter");
 
     /// <summary>Reason: the time-limited permission to run resources has run out.</summary>
@@ -127,7 +106,6 @@ public static class AuthorityMessages
         Message.Of($"node {peer} is unreachable, and failover waits until it must have stopped ({delay:s} after its "
             + $"last contact with a member)");
 
-    /// <summary>The self-fencing settings of a peer are unsafe together with those of this node.</summary>
     public static Message AuthorityPeerRejected(string peer, Message problem) =>
         Message.Of($"Node {peer} may not join: {problem}.");
 

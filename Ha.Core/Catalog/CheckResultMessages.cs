@@ -3,14 +3,11 @@ namespace Ha.Core.Catalog;
 /// <summary>The result of one probe of a health check.</summary>
 public static class CheckResultMessages
 {
-    /// <summary>The probe has exceeded its timeout.</summary>
     public static Message CheckProbeTimedOut(TimeSpan timeout) => Message.Of($"no response within {timeout:exact}");
 
-    /// <summary>The interface that the probe must use is missing.</summary>
     public static Message CheckInterfaceMissing(string device) =>
         Message.Of($"interface {device} does not exist on this node");
 
-    /// <summary>An echo reply has arrived.</summary>
     public static Message PingCheckReplied() => Message.Of($"echo reply received");
 
     /// <summary>An ICMP destination unreachable message has arrived.</summary>
@@ -22,33 +19,25 @@ public static class CheckResultMessages
             _ => Message.Of($"destination unreachable (code {icmpCode})"),
         };
 
-    /// <summary>The port has accepted the connection.</summary>
     public static Message TcpCheckConnected() => Message.Of($"connected");
 
-    /// <summary>The status line of the response.</summary>
     public static Message HttpCheckStatus(int status, string phrase) =>
         Message.Of($"HTTP {status}{(phrase.Length == 0 ? "" : " ")}{phrase:text}");
 
-    /// <summary>The body lacks the configured text.</summary>
     public static Message HttpCheckTextMissing(Message response, string expected) =>
         Message.Of($"{response}, but the body does not contain '{expected:text}'");
 
-    /// <summary>The first line of the response is no status line.</summary>
     public static Message HttpCheckNotHttp(string firstLine) =>
         Message.Of($"the response is not HTTP: '{firstLine:text}'");
 
-    /// <summary>The server has closed the connection before the end of the header.</summary>
     public static Message HttpCheckClosed() =>
         Message.Of($"the server closed the connection without a complete response");
 
-    /// <summary>The header exceeds the limit.</summary>
     public static Message HttpCheckHeaderTooLong(int maxKib) =>
         Message.Of($"the response header is longer than {maxKib} KiB");
 
-    /// <summary>The body violates its length or transfer coding.</summary>
     public static Message HttpCheckBodyMalformed() => Message.Of($"the response body is malformed");
 
-    /// <summary>The server sends only 1xx responses.</summary>
     public static Message HttpCheckTooManyInterim() => Message.Of($"too many interim (1xx) responses");
 
     /// <summary>The TLS handshake has failed for a reason other than the certificate.</summary>
@@ -58,10 +47,8 @@ public static class CheckResultMessages
     public static Message TlsCheckAuthorityInvalid(string path, string detail) =>
         Message.Of($"cannot load the CA file {path}: {detail:text}");
 
-    /// <summary>The server has sent no certificate.</summary>
     public static Message TlsCheckNoCertificate() => Message.Of($"the server sent no certificate");
 
-    /// <summary>The certificate has expired.</summary>
     public static Message TlsCheckExpired(DateTimeOffset expiry) =>
         Message.Of($"the certificate expired on {expiry:yyyy-MM-dd HH:mm} UTC");
 
@@ -70,52 +57,39 @@ public static class CheckResultMessages
         Message.Of($"the certificate expires on {expiry:yyyy-MM-dd HH:mm} UTC, in less than {days} "
             + $"{(days == 1 ? "day" : "days")}");
 
-    /// <summary>The certificate is for another host.</summary>
     public static Message TlsCheckNameMismatch(string holder) =>
         Message.Of($"the certificate does not match the host name: {holder:text}");
 
-    /// <summary>The certificate chain is not trusted.</summary>
     public static Message TlsCheckUntrusted(string holder, string issuer) =>
         Message.Of($"the certificate is not trusted: {holder:text}, issued by {issuer:text}");
 
-    /// <summary>The response code is not zero.</summary>
     public static Message DnsCheckError(string name, int rcode) =>
         Message.Of($"the query for {name} returned {ResponseCode(rcode)}");
 
-    /// <summary>The answer section has no record of the requested type.</summary>
     public static Message DnsCheckNoRecord(string name, string record, bool isTruncated) =>
         Message.Of($"{name} has no {record} record{(isTruncated ? " in the truncated response" : "")}");
 
-    /// <summary>The answer section has a record of the requested type.</summary>
     public static Message DnsCheckHasRecords(string name, string record) => Message.Of($"{name} has {record} records");
 
-    /// <summary>The name resolves to the configured address.</summary>
     public static Message DnsCheckResolved(string name, string address) => Message.Of($"{name} resolves to {address}");
 
-    /// <summary>The name resolves only to other addresses.</summary>
     public static Message DnsCheckWrongAddress(string name, IReadOnlyList<string> addresses, string address) =>
         Message.Of($"{name} resolves to {addresses} instead of {address}");
 
-    /// <summary>The PID file holds no positive number.</summary>
     public static Message ProcessCheckPidFileInvalid(string path) => Message.Of($"{path} contains no valid PID");
 
-    /// <summary>The process of a PID file has exited.</summary>
     public static Message ProcessCheckPidGone(int pid, string path, bool isZombie) =>
         Message.Of($"process {pid} from {path} {(isZombie ? "is a zombie" : "is not running")}");
 
-    /// <summary>The process of a PID file exists.</summary>
     public static Message ProcessCheckPidRunning(int pid) => Message.Of($"process {pid} is running");
 
-    /// <summary>Enough processes of the name exist.</summary>
     public static Message ProcessCheckRunning(int count) =>
         Message.Of($"{count} {(count == 1 ? "process is" : "processes are")} running");
 
-    /// <summary>Too few processes of the name exist.</summary>
     public static Message ProcessCheckTooFew(string name, int count, int required, int zombies) =>
         count == 0 ? Message.Of($"no process named {name} is running{Zombies(zombies)}")
             : Message.Of($"only {count} of {required} required processes running{Zombies(zombies)}");
 
-    /// <summary>Whether the file or directory exists.</summary>
     public static Message FileCheckExistence(string path, bool exists) =>
         Message.Of($"{path} {(exists ? "exists" : "does not exist")}");
 
@@ -123,18 +97,14 @@ public static class CheckResultMessages
     public static Message FileCheckTooOld(string path, DateTimeOffset modified, string maxAge) =>
         Message.Of($"{path} was last modified at {modified:yyyy-MM-dd HH:mm:ss} UTC, more than {maxAge} ago");
 
-    /// <summary>The file contains the configured text.</summary>
     public static Message FileCheckTextFound(string path) => Message.Of($"{path} contains the expected text");
 
-    /// <summary>The file lacks the configured text.</summary>
     public static Message FileCheckTextMissing(string path, string expected) =>
         Message.Of($"{path} does not contain '{expected:text}'");
 
-    /// <summary>Access to the file blocks.</summary>
     public static Message FileCheckBlocked(string path) =>
         Message.Of($"cannot access {path}: its file system is not responding");
 
-    /// <summary>The executable has exited.</summary>
     public static Message ExecCheckExited(int exitCode, string output) =>
         Message.Of($"exited with {exitCode}{(output.Length == 0 ? "" : ": ")}{output:text}");
 

@@ -6,10 +6,9 @@ internal static class Clauses
     /// <summary>The period after a clause. A clause that quotes a process may already end with one.</summary>
     public static string PeriodAfter(Message clause) => PeriodAfter(clause.Text);
 
-    /// <summary>The period that a sentence needs after quoted text; empty if the text ends a sentence.</summary>
+    /// <summary>The period to append to quoted text; empty if the text already ends a sentence.</summary>
     public static string PeriodAfter(string text) => text is [.., '.' or '?' or '!'] ? "" : ".";
 
-    /// <summary>Quoted text as the end of a sentence.</summary>
     public static string WithPeriod(string text) => text + PeriodAfter(text);
 
     /// <summary>The text without its final period. An ellipsis stays: the API masks the word before it.</summary>
@@ -23,7 +22,6 @@ internal static class Clauses
     public static string Enumerate(IReadOnlyList<Message> clauses) => clauses.Count < 2 ? Join("", clauses)
         : $"{Join(", ", [.. clauses.SkipLast(1)])} and {clauses[^1]}";
 
-    /// <summary>A clause at the beginning of a sentence.</summary>
     public static string Capitalize(string clause) =>
         clause.Length == 0 ? "" : char.ToUpperInvariant(clause[0]) + clause[1..];
 }

@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about the reset of connections to the previous owner of a virtual IP.</summary>
 public static class ClientResetMessages
 {
     /// <summary>The new owner has sent tickle ACKs to the clients of a peer.</summary>
@@ -15,7 +14,6 @@ public static class ClientResetMessages
             + $"{peer} had served, so waiting clients hang. This node's firewall drops TCP resets or packets in state "
             + $"'invalid'. Allow both for the virtual IP.");
 
-    /// <summary>The kernel has rejected the query for open connections.</summary>
     public static Message ConnectionsUnreadable(string error) =>
         Message.Of($"Waiting clients will not be reset if this node fails: {error:text}.");
 

@@ -6,12 +6,10 @@ namespace Ha.Core.Catalog;
 /// </summary>
 public static class ClusterHealthMessages
 {
-    /// <summary>The summary of a healthy cluster.</summary>
     public static Message HealthOk(Message placement, IReadOnlyList<string> candidates) => candidates.Count == 0
         ? Message.Of($"{placement}; no group depends on failover")
         : Message.Of($"{placement}; {candidates:and} {(candidates.Count == 1 ? "is" : "are")} ready for failover");
 
-    /// <summary>The summary of a cluster that serves its clients but has a warning.</summary>
     public static Message HealthWarning(Message placement, string problem) =>
         Message.Of($"{placement}, but {problem:text}");
 
@@ -23,22 +21,17 @@ public static class ClusterHealthMessages
     public static Message HealthServiceActive(string service, IReadOnlyList<string> nodes, bool isProbed) =>
         Message.Of($"{service} is {(isProbed ? "responding" : "active")} on {nodes:and}");
 
-    /// <summary>Several groups that can fail over are active.</summary>
     public static Message HealthGroupsActive(int count, IReadOnlyList<string> nodes) =>
         Message.Of($"all {count} groups are active on {nodes:and}");
 
-    /// <summary>The cluster has only clones.</summary>
     public static Message HealthClonesActive() => Message.Of($"all resources are active on their nodes");
 
-    /// <summary>The configuration has no resources.</summary>
     public static Message HealthNoResources() =>
         Message.Of($"no resources are configured, so there is nothing to fail over");
 
-    /// <summary>The snapshot is too old to be trusted.</summary>
     public static Message HealthStateStale(string node, TimeSpan age) =>
         Message.Of($"no status update from {node} for {age.TotalSeconds:0} s; the state shown may be stale");
 
-    /// <summary>The queried node is not a member yet.</summary>
     public static Message HealthNotJoined(string node) => Message.Of($"{node} has not joined the cluster yet");
 
     /// <summary>Maintenance mode is on. The actor is null if the command is no longer in the snapshot.</summary>
@@ -51,20 +44,16 @@ public static class ClusterHealthMessages
     public static Message HealthConfigurationConflict() =>
         Message.Of($"the nodes have conflicting versions of the cluster configuration");
 
-    /// <summary>Directives of ha.cf, or the configurations imported from haresources, differ.</summary>
     public static Message HealthFilesDiffer() => Message.Of($"ha.cf or haresources differs between the nodes");
 
-    /// <summary>A group is being started or moved.</summary>
     public static Message HealthGroupMoving(string service, string node) =>
         Message.Of($"{service} is moving to {node}");
 
-    /// <summary>A group is being stopped and has no next node.</summary>
     public static Message HealthGroupStopping(string service) => Message.Of($"{service} is stopping");
 
     /// <summary>Probes or reports of a group are missing.</summary>
     public static Message HealthGroupUnknown(string service) => Message.Of($"the state of {service} is not known yet");
 
-    /// <summary>A group is stopped or has failed everywhere.</summary>
     public static Message HealthGroupDown(string service, string reason) =>
         Message.Of($"{service} is not running on any node{Detail(reason)}");
 
@@ -72,20 +61,16 @@ public static class ClusterHealthMessages
     public static Message HealthGroupBlocked(string service, string reason) =>
         Message.Of($"{service} is blocked{Detail(reason)}");
 
-    /// <summary>A group that is not a clone runs on several nodes.</summary>
     public static Message HealthGroupConflict(string service, IReadOnlyList<string> nodes, string reason) =>
         Message.Of($"{service} is active on {nodes:and} at once (split-brain){Detail(reason)}");
 
-    /// <summary>Some resources of a group are not running.</summary>
     public static Message HealthGroupPartial(
         string service, IReadOnlyList<string> nodes, IReadOnlyList<string> resources) =>
         Message.Of($"{service} is running on {nodes:and} without {resources:and}");
 
-    /// <summary>An HAProxy that receives client traffic has no server for a backend.</summary>
     public static Message HealthBackendEmpty(string backend) =>
         Message.Of($"backend {backend} has no server available, so clients get errors");
 
-    /// <summary>A health check is unhealthy on the node that runs its group.</summary>
     public static Message HealthCheckFailingOnActiveNode(string service, string node, string check, string detail) =>
         Message.Of($"{service} is active on {node}, but health check {check} is failing there{Detail(detail)}");
 
@@ -116,11 +101,9 @@ public static class ClusterHealthMessages
         : Message.Of($"{count} servers of backend {backend} are down: {servers}"
             + $"{(count > servers.Count ? $" and {count - servers.Count} more" : "")}");
 
-    /// <summary>Deliveries to some receivers fail.</summary>
     public static Message HealthAlertsFailing(IReadOnlyList<string> receivers) =>
         Message.Of($"alerts cannot be delivered to {receivers:and}");
 
-    /// <summary>Receivers exist, but no member runs ha-api.</summary>
     public static Message HealthAlertsNoSender(IReadOnlyList<string> nodes) =>
         Message.Of($"alerts cannot be sent: ha-api is not running on {nodes:or}");
 
@@ -132,26 +115,21 @@ public static class ClusterHealthMessages
     /// <summary>A node has reported a problem of a local service.</summary>
     public static Message HealthServiceFinding(string finding) => Message.Of($"{finding:text}");
 
-    /// <summary>A running service has an invalid configuration on disk.</summary>
     public static Message HealthRestartWouldFail(string resource, string node, string error) =>
         Message.Of($"{resource} would fail to restart on {node}: {error:text}");
 
-    /// <summary>An online node needs repair before it can take over.</summary>
     public static Message HealthNodeNotReady(string node, Message obstacle) =>
         Message.Of($"{node} is not ready for failover: {obstacle}");
 
-    /// <summary>No group could fail over.</summary>
     public static Message HealthNoFailover(IReadOnlyList<Message> obstacles) =>
         Message.Of($"no node is ready for failover{Detail(string.Join("; ", obstacles))}");
 
-    /// <summary>Some of the groups could not fail over.</summary>
     public static Message HealthNoFailoverOf(IReadOnlyList<string> services, IReadOnlyList<Message> obstacles) =>
         Message.Of($"no node is ready for failover of {services:and}{Detail(string.Join("; ", obstacles))}");
 
     /// <summary>A node is quarantined, or its fence device reported false success.</summary>
     public static Message HealthFencingNeedsOperator(string state) => Message.Of($"{state:text}");
 
-    /// <summary>A fence device failed its status query.</summary>
     public static Message HealthFenceDeviceFailed(string device, string node, string detail) =>
         Message.Of($"fence device {device} did not respond to {node}: {detail:text}");
 

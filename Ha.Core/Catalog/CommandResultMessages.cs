@@ -2,27 +2,22 @@ using static Ha.Core.Catalog.Clauses;
 
 namespace Ha.Core.Catalog;
 
-/// <summary>The ends of operators' commands, and the clauses that explain them.</summary>
+/// <summary>The results of operator commands, and the clauses that explain them.</summary>
 public static class CommandResultMessages
 {
-    /// <summary>A command has reached its goal.</summary>
     public static Message CommandSucceeded(string title) => Message.Of($"Command succeeded: {title:text}.");
 
-    /// <summary>A command cannot reach its goal.</summary>
     public static Message CommandFailed(string title, Message failure) =>
         Message.Of($"Command failed: {title:text}. Cause: {failure}{PeriodAfter(failure)}");
 
-    /// <summary>The result of a command that has reached its goal.</summary>
     public static Message CommandResultDone(string title) => Message.Of($"{title:text}: done");
 
     /// <summary>A result that exists only as text, such as a rejection.</summary>
     public static Message CommandResultText(string detail) => Message.Of($"{detail:text}");
 
-    /// <summary>A command was queued when the coordinator changed.</summary>
     public static Message CommandResultCoordinatorChanged() =>
         Message.Of($"the coordinator changed before it accepted the command. Repeat the command");
 
-    /// <summary>Some nodes cannot run a new configuration.</summary>
     public static Message CommandResultPartlyApplied(string version, IReadOnlyList<Message> rejections) =>
         Message.Of($"configuration version {version} is active, but not on all nodes: {Join("; ", rejections)}");
 
@@ -38,7 +33,7 @@ public static class CommandResultMessages
     public static Message CommandResultNotRunning(string group, string node, string reason) =>
         Message.Of($"{group} is not running on {node}: {reason:text}");
 
-    /// <summary>A cleanup has not helped.</summary>
+    /// <summary>The group is still failed after a cleanup.</summary>
     public static Message CommandResultStillFailed(string group, string reason) =>
         Message.Of($"{group} still cannot run: {reason:text}");
 
@@ -61,10 +56,8 @@ public static class CommandResultMessages
         ? Message.Of($"{group} is down: {reason:text}. Run 'ha-agent status' for the cause")
         : Message.Of($"{group} is down: {reason:text}. Run 'ha-agent online {node}' to restore it");
 
-    /// <summary>The groups are already where a command wants them.</summary>
     public static Message CommandResultNothingToMove() => Message.Of($"no group had to be moved");
 
-    /// <summary>Groups have moved to or from a peer that runs Heartbeat.</summary>
     public static Message CommandResultHandedOver(string peer) =>
         Message.Of($"the handover with Heartbeat node {peer} is complete");
 }

@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Parts that messages of several areas share.</summary>
 public static class CommonMessages
 {
     /// <summary>The end of a rate-limited event: the number of equal events that were not reported.</summary>

@@ -1,35 +1,27 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about ping nodes, isolation and network partitions.</summary>
 public static class ConnectivityMessages
 {
-    /// <summary>A ping node has not replied within deadping.</summary>
     public static Message PingNodeDown(string pingNode, string node, TimeSpan deadping) =>
         Message.Of($"Ping node {pingNode} is down: no reply to {node} for {deadping:s} (deadping).");
 
-    /// <summary>A ping node replies reliably again.</summary>
     public static Message PingNodeUp(string pingNode, string node) =>
         Message.Of($"Ping node {pingNode} is up: it is replying to {node} again.");
 
-    /// <summary>A ping node is an address of this node.</summary>
     public static Message PingNodeIsLocal(string pingNode, string node) => Message.Of(
         $"Ping node {pingNode} is ignored: it is an address of {node} and cannot test the network. "
         + $"Use the gateway's address in ha.cf instead.");
 
-    /// <summary>A node has lost a ping node.</summary>
     public static TransitionCause PingNodeDownCause(string pingNode, string node) =>
         new(CauseKind.ConnectivityLost, node, Message.Of($"node {node} cannot reach ping node {pingNode}"));
 
-    /// <summary>A node reaches a ping node again.</summary>
     public static TransitionCause PingNodeUpCause(string pingNode, string node) =>
         new(CauseKind.ConnectivityRestored, node, Message.Of($"node {node} can reach ping node {pingNode} again"));
 
-    /// <summary>This node reaches neither a peer nor a ping node.</summary>
     public static Message IsolationBegan(string node) => Message.Of(
         $"Node {node} is isolated: all peers are unreachable and all ping nodes are down. "
         + $"Check its network interface, cable and switch.");
 
-    /// <summary>This node reaches a peer or a ping node again.</summary>
     public static Message IsolationEnded(string node, bool reachesPeer) => Message.Of(
         $"Node {node} is no longer isolated: {(reachesPeer ? "a peer is reachable" : "a ping node is up")}.");
 

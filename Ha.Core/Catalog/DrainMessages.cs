@@ -1,23 +1,18 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about connection draining when a virtual IP moves.</summary>
 public static class DrainMessages
 {
-    /// <summary>The old owner keeps serving the open connections.</summary>
     public static Message DrainStarted(string address, string peer, int connections, TimeSpan timeout) =>
         Message.Of($"Virtual IP {address} is moving to {peer}. "
             + $"Draining {connections} {Noun(connections)} on this node for up to {timeout:s}.");
 
-    /// <summary>The last connection has closed.</summary>
     public static Message DrainCompleted(string address, TimeSpan duration) =>
         Message.Of($"Draining of {address} completed after {duration:s}: all connections have closed.");
 
-    /// <summary>The virtual IP has returned during the drain.</summary>
     public static Message DrainReverted(string address, int connections) =>
         Message.Of($"Virtual IP {address} returned to this node while draining, "
             + $"and kept {connections} {Noun(connections)}.");
 
-    /// <summary>The drain has ended with open connections, usually at its timeout.</summary>
     public static Message DrainExpired(string address, TimeSpan duration, int connections) =>
         Message.Of($"Draining of {address} ended after {duration:s}, "
             + $"dropping {connections} open {Noun(connections)}.");
@@ -32,7 +27,6 @@ public static class DrainMessages
         Message.Of($"Virtual IP {address} is moving to {peer} without draining, "
             + $"dropping {connections} {Noun(connections)}. Cause: {cause}.");
 
-    /// <summary>The new owner cannot forward packets to the old owner.</summary>
     public static Message DrainForwardingFailed(string address, string peer, Message cause) =>
         Message.Of($"Connections to {address} on {peer} cannot be drained and are dropped. Cause: {cause}.");
 
@@ -41,7 +35,6 @@ public static class DrainMessages
         Message.Of($"Local connections to {address} cannot be redirected to {peer}, "
             + $"and reach the service on this node until draining ends. Cause: {error:text}.");
 
-    /// <summary>The agent has reinstalled its nftables rules.</summary>
     public static Message DrainRulesRestored(string address, bool wereReset, Message repeats) =>
         Message.Of($"The nftables rules for draining {address} were removed, probably by a firewall reload, and have "
             + $"been restored{(wereReset ? "; connections that sent data in the meantime were reset" : "")}. "
@@ -51,33 +44,27 @@ public static class DrainMessages
     /// <summary>A cause: nft is missing or has failed.</summary>
     public static Message DrainFilterFailed(string error) => Message.Of($"{error:text}");
 
-    /// <summary>A cause: the rules are gone, and reinstalling them has failed.</summary>
     public static Message DrainRulesLost(Message problem) =>
         Message.Of($"the nftables rules were removed and cannot be restored: {problem}");
 
     /// <summary>A cause: the rules cannot distinguish the interfaces of a link-local address.</summary>
     public static Message DrainAddressAmbiguous() => Message.Of($"the address is configured on several interfaces");
 
-    /// <summary>A cause: the new owner has reported that it cannot forward.</summary>
     public static Message DrainPeerCannotForward(string peer) =>
         Message.Of($"node {peer} cannot forward packets to this node");
 
-    /// <summary>A cause: the service of the old owner is unhealthy.</summary>
     public static Message DrainCheckFailing(string check) =>
         Message.Of($"health check {check} is failing on this node");
 
-    /// <summary>A cause: the service of the old owner has stopped.</summary>
     public static Message DrainServiceStopped(string service) => Message.Of($"{service} is not running on this node");
 
     /// <summary>A cause: the new owner has no hardware address to forward to.</summary>
     public static Message DrainPeerInterfaceUnknown(string peer) =>
         Message.Of($"the interface that has the address on {peer} is unknown");
 
-    /// <summary>A cause: the interface name cannot be written in a rule.</summary>
     public static Message DrainInterfaceNameUnsupported(string interfaceName) =>
         Message.Of($"the interface name {interfaceName} cannot be used in nftables rules");
 
-    /// <summary>A cause: the new owner's connections do not fit into the rules.</summary>
     public static Message DrainTooManyConnections(int limit) =>
         Message.Of($"this node already has more than {limit} {Noun(limit)}");
 

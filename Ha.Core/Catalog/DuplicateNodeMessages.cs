@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about two machines that use the same node name.</summary>
 public static class DuplicateNodeMessages
 {
     /// <summary>A second machine sends a newer generation under the name of a reachable member.</summary>
@@ -14,11 +13,9 @@ public static class DuplicateNodeMessages
         $"Duplicate node name: two machines claim to be {node}, and packets from the second ({machine}) are ignored. "
         + $"Rename one of them.{repeated}");
 
-    /// <summary>The rejected machine has stopped sending.</summary>
     public static Message DuplicateNodeGone(string node, string machine) =>
         Message.Of($"The other machine that claimed to be {node} ({machine}) has stopped sending heartbeats.");
 
-    /// <summary>Another machine sends under the name of this node.</summary>
     public static Message DuplicateNodeUsesLocalName(string node, string machine) => Message.Of(
         $"Duplicate node name: another machine ({machine}) also claims to be {node}. "
         + $"Power it off, or rename it in ha.cf and nodeinfo.");

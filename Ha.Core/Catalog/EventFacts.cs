@@ -3,7 +3,7 @@ namespace Ha.Core.Catalog;
 /// <summary>Reads the catalog's data from an event. An event of an older node has a text, but no such data.</summary>
 public static class EventFacts
 {
-    /// <summary>Whether the catalog entry with this method name has made the message of the event.</summary>
+    /// <summary>Whether the event's message comes from the catalog entry with this method name.</summary>
     public static bool Is(this ClusterEvent happened, string entry) =>
         happened.Fact(Message.CodeKey) == Message.CodeOf(entry);
 
@@ -11,6 +11,5 @@ public static class EventFacts
     public static bool Has(this ClusterEvent happened, string fact, string entry) =>
         happened.Fact(fact) == Message.CodeOf(entry);
 
-    /// <summary>The value of a fact; null if the event has none of that name.</summary>
     public static string? Fact(this ClusterEvent happened, string name) => happened.Data.GetValueOrDefault(name);
 }

@@ -31,16 +31,13 @@ public static class EventRepeats
 }
 
 /// <summary>An event and its consecutive repeats.</summary>
-/// <param name="First">The first entry of the series.</param>
 public sealed record FoldedEvent(JournalEntry First)
 {
     /// <summary>The number of events, including the first.</summary>
     public int Count { get; private init; } = 1;
 
-    /// <summary>The time of the newest event.</summary>
     public DateTimeOffset LastAt { get; private init; } = First.Event.At;
 
-    /// <summary>The series with one more repeat.</summary>
     public FoldedEvent Add(JournalEntry repeat) =>
         this with { Count = Count + 1, LastAt = repeat.Event.At > LastAt ? repeat.Event.At : LastAt };
 }

@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about a node that has run out of a system resource.</summary>
 public static class ExhaustionMessages
 {
     /// <summary>The first failure for lack of a system resource.</summary>
@@ -13,18 +12,14 @@ public static class ExhaustionMessages
     public static Message ExhaustionCleared(string node, SystemResource exhausted, TimeSpan duration) =>
         Message.Of($"Node {node} has free {PrefixOf(exhausted)}{exhausted} again after {duration:s}.");
 
-    /// <summary>The failure to start a process.</summary>
     public static Message ExhaustionAtProcessStart(string command) =>
         Message.Of($"{command:text} could not be started");
 
-    /// <summary>The failure of a script to start a child process.</summary>
     public static Message ExhaustionInScript(string command) => Message.Of($"{command:text} could not fork");
 
-    /// <summary>The failure to run an operation.</summary>
     public static Message ExhaustionInOperation(OperationKind operation, string resource) =>
         Message.Of($"the {operation} operation of {resource} could not run");
 
-    /// <summary>The failure to set up the monitoring of HAProxy.</summary>
     public static Message ExhaustionInHaproxySetup() => Message.Of($"a new HAProxy resource cannot be monitored yet");
 
     internal static string PrefixOf(SystemResource exhausted) => exhausted == SystemResource.Descriptors ? "file " : "";
@@ -33,15 +28,11 @@ public static class ExhaustionMessages
 /// <summary>The system resources that a node can run out of. Events carry these names, so they do not change.</summary>
 public enum SystemResource
 {
-    /// <summary>Processes.</summary>
     Processes,
 
-    /// <summary>Threads.</summary>
     Threads,
 
-    /// <summary>File descriptors.</summary>
     Descriptors,
 
-    /// <summary>Memory.</summary>
     Memory,
 }

@@ -1,24 +1,19 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Events about fencing a node and about fence devices.</summary>
 public static class FenceMessages
 {
-    /// <summary>Fencing begins without a delay.</summary>
     public static Message FenceRequested(string node, uint generation, Message reason) =>
         Message.Of($"Node {node} (generation {generation}{NeverSeen(generation)}) will be fenced: {reason}.");
 
-    /// <summary>Fencing begins after a delay.</summary>
     public static Message FenceScheduled(string node, uint generation, TimeSpan delay, Message reason) =>
         Message.Of($"Node {node} (generation {generation}{NeverSeen(generation)}) will be fenced in {delay:exact}: "
             + $"{reason}.");
 
-    /// <summary>A fence device is called.</summary>
     public static Message FenceCallStarted(
         string node, uint generation, FenceAction action, string device, int level, int attempt) =>
         Message.Of($"Fencing node {node} (generation {generation}{NeverSeen(generation)}): sending `{action}` to "
             + $"{device} (level {level}, attempt {attempt}).");
 
-    /// <summary>A fence device has failed.</summary>
     public static Message FenceCallFailed(string device, string node, Message outcome, string? detail) =>
         Message.Of($"Fence device {device} did not fence node {node}: {outcome}.{Error(detail)}");
 
@@ -32,7 +27,6 @@ public static class FenceMessages
     public static Message FenceConfirmed(string node, uint generation, IReadOnlyList<string> devices, Message note) =>
         Message.Of($"Node {node} (generation {generation}) is fenced, confirmed by {devices:and}.{note}");
 
-    /// <summary>Note: the device has reset the node instead of powering it off.</summary>
     public static Message FenceResetInstead(string device) =>
         Message.Of($" Device {device} could not power it off and reset it instead.");
 
@@ -49,16 +43,13 @@ public static class FenceMessages
     public static Message FenceNeedsPowerOn(string device, Message connection) =>
         Message.Of($"{connection} Device {device} cannot restart it: power it on manually if it does not return.");
 
-    /// <summary>Fencing ends without a confirmation.</summary>
     public static Message FenceCanceled(string node, Message reason) =>
         Message.Of($"Fencing of node {node} was canceled: {reason}.");
 
-    /// <summary>A node is fenced too often.</summary>
     public static Message FenceQuarantined(string node, int count) =>
         Message.Of($"Node {node} was fenced {count} times within an hour and now stays powered off. Fix the cause, "
             + $"then run `ha-agent fence` once to clear the quarantine.");
 
-    /// <summary>A device of a level has not powered the node on again.</summary>
     public static Message FencePowerOnFailed(string device, string node, Message outcome) =>
         Message.Of($"Fence device {device} did not power node {node} back on: {outcome}. Power it on manually.");
 
@@ -72,27 +63,22 @@ public static class FenceMessages
         Message.Of($"Fence device {device} has already fenced node {node} and cannot undo that. Reboot the node, then "
             + $"turn the device on manually.");
 
-    /// <summary>An operator has confirmed that a node is off.</summary>
     public static Message FenceConfirmedManually(string node, uint generation, string actor) =>
         Message.Of($"Node {node} (generation {generation}) was confirmed off by {actor}. If it can still access its "
             + $"resources, this causes split-brain.");
 
-    /// <summary>A node that an operator confirmed off sends heartbeats.</summary>
     public static Message FenceConfirmationRevoked(string node, uint generation, string actor) =>
         Message.Of($"Node {node} (generation {generation}) is sending heartbeats although {actor} confirmed it off. "
             + $"The confirmation is revoked. Split-brain may have occurred.");
 
-    /// <summary>An operator has cleared a quarantine or a false success.</summary>
     public static Message FenceStateCleared(string node, string actor) =>
         Message.Of($"The fencing state of node {node} was cleared by {actor}. The node may join, and its fence devices "
             + $"are trusted again.");
 
-    /// <summary>A node that a fabric agent isolated sends heartbeats.</summary>
     public static Message FenceIsolatedNodeRuns(string node, uint generation, IReadOnlyList<string> devices) =>
         Message.Of($"Node {node} (generation {generation}) is still running after {devices:and} isolated it. Reboot "
             + $"it, then restore its connection. Until then it is not fenced automatically.");
 
-    /// <summary>A node that a device confirmed fenced sends heartbeats.</summary>
     public static Message FenceFalseSuccess(string node, uint generation, IReadOnlyList<string> devices) =>
         Message.Of($"Node {node} (generation {generation}) is sending heartbeats although {devices:and} reported it "
             + $"fenced; split-brain may have occurred. Automatic actions on the node are suspended. Repair the device, "
@@ -102,7 +88,6 @@ public static class FenceMessages
     public static Message FenceDeviceResponds(string device, string node, string peer, string state) =>
         Message.Of($"Fence device {device} responds to {node}: node {peer} is {state:text}.");
 
-    /// <summary>A status query has failed.</summary>
     public static Message FenceDeviceCheckFailed(string device, string node, string peer, string? detail) =>
         Message.Of($"Fence device {device} failed its status check on {node}, so {node} probably cannot fence "
             + $"{peer}.{Error(detail)}");

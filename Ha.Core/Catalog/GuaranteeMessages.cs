@@ -8,20 +8,16 @@ public static class GuaranteeMessages
         ? Message.Of($"{guarantee}")
         : Message.Of($"{guarantee} Not guaranteed: {string.Join("; ", limits)}.");
 
-    /// <summary>There is one node.</summary>
     public static Message GuaranteeSingleNode() =>
         Message.Of($"A single node monitors its resources, but there is no failover.");
 
-    /// <summary>Only one node of a pair has a fence device.</summary>
     public static Message GuaranteeWithUnfencedNode(string node, Message rest) =>
         Message.Of($"Node {node} has no fence device, so fencing does not protect this cluster. {rest}");
 
-    /// <summary>Veto mode needs a ping node.</summary>
     public static Message GuaranteeWithoutPingNode(Message rest) =>
         Message.Of($"`unprotectedTakeover: veto` has no effect: ha.cf defines no ping node, so a node cannot detect "
             + $"that it is isolated. {rest}");
 
-    /// <summary>Both nodes can be powered off.</summary>
     public static Message GuaranteeFencing(bool hasArbiter) =>
         Message.Of($"With fencing, each resource has one owner at any time, even in a network partition. Failover "
             + $"waits until a fence device confirms that the unreachable node is off.{Grant(hasArbiter)}");
@@ -31,28 +27,23 @@ public static class GuaranteeMessages
         Message.Of($"With fencing by isolation, the disks and networks behind {devices:and} have one owner. Failover "
             + $"waits until a fence device confirms that the unreachable node is off or isolated.{Grant(hasArbiter)}");
 
-    /// <summary>The configured devices cannot be used.</summary>
     public static Message GuaranteeUnusableDevices(IReadOnlyList<string> nodes, bool hasArbiter) =>
         Message.Of($"The fence devices of {nodes:and} are unusable. Failover waits until an operator confirms that the "
             + $"unreachable node is off.{Grant(hasArbiter)}");
 
-    /// <summary>An arbiter without watchdogs.</summary>
     public static Message GuaranteeArbiter(TimeSpan lease) =>
         Message.Of($"With an arbiter, only the node that holds its grant serves, as long as no stall or hung stop "
             + $"outlasts the lease ({lease:exact}).");
 
-    /// <summary>An arbiter with watchdogs.</summary>
     public static Message GuaranteeArbiterAndWatchdog(TimeSpan timeout, TimeSpan resetLatency, TimeSpan delay) =>
         Message.Of($"With an arbiter and watchdogs, each resource has one owner, as long as clocks drift by at most "
             + $"500 ppm and a watchdog resets its node within {timeout:exact} + {resetLatency:exact}. Failover begins "
             + $"{delay:exact} after the last heartbeat, once the peer's grant has expired.");
 
-    /// <summary>A pair without protection.</summary>
     public static Message GuaranteeUnprotected() =>
         Message.Of($"Without fencing, each resource has one owner as long as a heartbeat link works and no node stalls "
             + $"for longer than deadtime.");
 
-    /// <summary>A pair in veto mode.</summary>
     public static Message GuaranteeVeto() =>
         Message.Of($"Without fencing, each resource has one owner as long as a heartbeat link works and no node stalls "
             + $"for longer than deadtime. A node that reaches neither its peer nor a ping node releases its resources "
@@ -68,31 +59,25 @@ public static class GuaranteeMessages
     public static Message GuaranteeQuorum(int needed, int expected, Message policy) =>
         Message.Of($"Starting and recovering resources requires quorum ({needed} of {expected} votes). {policy}");
 
-    /// <summary>Policy <c>stop</c> with watchdogs.</summary>
     public static Message GuaranteeStopEnforced(TimeSpan stop, TimeSpan delay) =>
         Message.Of($"A partition without quorum stops its resources, or its watchdogs reset it within {stop:exact}. "
             + $"The majority recovers them after {delay:exact}.");
 
-    /// <summary>Policy <c>stop</c> without watchdogs.</summary>
     public static Message GuaranteeStopUnenforced() =>
         Message.Of($"A partition without quorum stops its resources, but no watchdog enforces that. The majority "
             + $"recovers them only after fencing.");
 
-    /// <summary>Policy <c>freeze</c>.</summary>
     public static Message GuaranteeFreeze() =>
         Message.Of($"A partition without quorum keeps its resources and starts no others. The majority recovers them "
             + $"only after fencing.");
 
-    /// <summary>Policy <c>ignore</c>.</summary>
     public static Message GuaranteeIgnore() =>
         Message.Of($"A partition without quorum continues. Without fencing, every partition serves.");
 
-    /// <summary>Policy <c>fence</c> with watchdogs.</summary>
     public static Message GuaranteeSelfFence(TimeSpan stop, TimeSpan delay) =>
         Message.Of($"Watchdogs reset a partition without quorum within {stop:exact}. The majority recovers its "
             + $"resources after {delay:exact}.");
 
-    /// <summary>Policy <c>fence</c> without watchdogs.</summary>
     public static Message GuaranteeSelfFenceWithoutWatchdog() =>
         Message.Of($"A partition without quorum stops its resources, because it has no watchdogs to reset it. The "
             + $"majority recovers them only after fencing.");
@@ -102,7 +87,6 @@ public static class GuaranteeMessages
         Message.Of($"one owner of a virtual IP if an agent freezes (two nodes can hold it for up to {overlap:exact}, "
             + $"because deadtime is shorter than its lease plus 1 s)");
 
-    /// <summary>Limit: a virtual IP has no lease.</summary>
     public static Message GuaranteeLimitNoLease() =>
         Message.Of($"one owner of a virtual IP if an agent freezes (it has no lease, so two nodes can hold it until "
             + $"that agent resumes)");
@@ -112,23 +96,18 @@ public static class GuaranteeMessages
         Message.Of($"one owner of resources that are not behind {devices:and}, such as a virtual IP (an isolated node "
             + $"keeps running)");
 
-    /// <summary>Limit: no level is usable.</summary>
     public static Message GuaranteeLimitUnfenceable(IReadOnlyList<string> nodes) =>
         Message.Of($"fencing of {nodes:and} (no configured level can do it safely)");
 
-    /// <summary>Limit: failover needs a fence device.</summary>
     public static Message GuaranteeLimitNoDevice() =>
         Message.Of($"failover while no fence device responds, unless an operator confirms that the node is off");
 
-    /// <summary>Limit: confirmations are trusted.</summary>
     public static Message GuaranteeLimitFalseConfirmation() =>
         Message.Of($"one owner after a false confirmation by a fence device or an operator");
 
-    /// <summary>Limit: nothing stops a stalled holder of the grant.</summary>
     public static Message GuaranteeLimitLongStall() =>
         Message.Of($"one owner after a longer stall (no watchdog resets the node)");
 
-    /// <summary>Limit: a node needs its peer or the arbiter.</summary>
     public static Message GuaranteeLimitNoArbiter() =>
         Message.Of($"service while both the arbiter and the peer are unreachable");
 
@@ -136,7 +115,6 @@ public static class GuaranteeMessages
     public static Message GuaranteeLimitWatchdog() =>
         Message.Of($"one owner if a watchdog does not fire, as in a paused virtual machine");
 
-    /// <summary>Limit: a pair without protection.</summary>
     public static Message GuaranteeLimitSplitBrain() =>
         Message.Of($"one owner during a network partition or a longer stall (split-brain: both nodes serve until "
             + $"contact is restored)");
@@ -150,10 +128,8 @@ public static class GuaranteeMessages
     public static Message GuaranteeLimitNoPingNode() =>
         Message.Of($"service during a partition in which neither node reaches a ping node");
 
-    /// <summary>Limit: a minority does not serve.</summary>
     public static Message GuaranteeLimitMinority(int needed) => Message.Of($"service with fewer than {needed} nodes");
 
-    /// <summary>Limit: neither half of an even number of nodes serves.</summary>
     public static Message GuaranteeLimitTie(int needed, int half) =>
         Message.Of($"service with fewer than {needed} nodes, including a {half}:{half} tie");
 
@@ -161,7 +137,6 @@ public static class GuaranteeMessages
     public static Message GuaranteeLimitFenceRace() =>
         Message.Of($"that more than one node survives a network partition");
 
-    /// <summary>Limit: partitions that ignore quorum all serve.</summary>
     public static Message GuaranteeLimitPartition() =>
         Message.Of($"one owner during a network partition (split-brain)");
 

@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about the configuration files and certificates of HAProxy.</summary>
 public static class HaproxyFileMessages
 {
     /// <summary>The executable or a configuration file is missing.</summary>
@@ -10,14 +9,12 @@ public static class HaproxyFileMessages
     public static WaitCondition HaproxyValidationCondition(string path, string output) =>
         new(WaitKind.ValidConfiguration, path, Message.Of($"a configuration that passes haproxy -c: {output:text}"));
 
-    /// <summary>The result of a failed validation.</summary>
     public static Message HaproxyValidationFailed(string config, string output) =>
         Message.Of($"{config:text} is rejected by haproxy -c: {output:text}.");
 
     /// <summary>The result of a start that has failed although validation passed.</summary>
     public static Message HaproxyStartFailed(string output) => Message.Of($"HAProxy did not start: {output:text}.");
 
-    /// <summary>The result of a reload that was not attempted.</summary>
     public static Message HaproxyReloadSkipped(string output) =>
         Message.Of($"HAProxy was not reloaded and keeps its current configuration: {Clauses.WithPeriod(output)}");
 
@@ -26,22 +23,18 @@ public static class HaproxyFileMessages
         Message.Of($"The reload failed. If the new process could not bind an address, all frontends refused "
             + $"connections for about two seconds. HAProxy keeps its previous configuration: {output:text}.");
 
-    /// <summary>An instance without a virtual IP has been reloaded after a change of its files.</summary>
     public static Message HaproxyReloadedAutomatically(string resource, string node) =>
         Message.Of($"HAProxy {resource} on {node} was reloaded automatically: its configuration changed while the "
             + $"node held none of its virtual IPs.");
 
-    /// <summary>Such a reload has failed.</summary>
     public static Message HaproxyAutomaticReloadFailed(string resource, string node, string detail) =>
         Message.Of($"HAProxy {resource} on {node} could not load its changed configuration: "
             + $"{Clauses.WithPeriod(detail)}");
 
-    /// <summary>An instance that serves clients has not been reloaded since its files changed.</summary>
     public static Message HaproxyReloadPending(string resource, string node) =>
         Message.Of($"The configuration of HAProxy {resource} on {node} has changed on disk and takes effect at the "
             + $"next start. To apply it now, {HaproxyMessages.HaproxyReloadAdvice(resource, node)}.");
 
-    /// <summary>The running configuration matches the files again.</summary>
     public static Message HaproxyReloadNoLongerPending(string resource, string node) =>
         Message.Of($"HAProxy {resource} on {node} is running the configuration that is on disk.");
 
@@ -49,7 +42,7 @@ public static class HaproxyFileMessages
     public static Message HaproxyFileIgnored(string resource, string node, string path, string config) =>
         Message.Of($"HAProxy {resource} on {node} does not read {path}. Set the parameter config to `{config:text}`.");
 
-    /// <summary>That directory is read, or is empty.</summary>
+    /// <summary>The <c>conf.d</c> directory is read, or is empty.</summary>
     public static Message HaproxyNoFileIgnored(string resource, string node) =>
         Message.Of($"HAProxy {resource} on {node} no longer ignores any file in conf.d.");
 
@@ -58,16 +51,13 @@ public static class HaproxyFileMessages
         string resource, string node, string path, string host, Message validity) =>
         Message.Of($"Certificate {path} ({host}) of HAProxy {resource} on {node} {validity}. Renew it.");
 
-    /// <summary>That certificate is no longer in use.</summary>
     public static Message HaproxyCertificateReplaced(string resource, string node, string path) =>
         Message.Of($"Certificate {path} of HAProxy {resource} on {node} was replaced or removed.");
 
-    /// <summary>A predicate: when a certificate expires.</summary>
     public static Message HaproxyCertificateExpires(DateTimeOffset expiry, TimeSpan remaining) =>
         Message.Of($"expires on {expiry:yyyy-MM-dd HH:mm} UTC, in "
             + $"{(remaining.Days < 2 ? $"{(int)remaining.TotalHours} h" : $"{remaining.Days} days")}");
 
-    /// <summary>A predicate: when a certificate expired.</summary>
     public static Message HaproxyCertificateExpired(DateTimeOffset expiry) =>
         Message.Of($"expired on {expiry:yyyy-MM-dd HH:mm} UTC");
 
@@ -76,7 +66,6 @@ public static class HaproxyFileMessages
         Message.Of($"certificate {path} on {node} {validity}"
             + $"{(others == 0 ? "" : $" (and {others} more within 14 days)")}");
 
-    /// <summary>The remedy for an expiring certificate.</summary>
     public static Message HaproxyCertificateRemedy(string resource, string node) =>
         Message.Of($"renew the certificate, then {HaproxyMessages.HaproxyReloadAdvice(resource, node)}");
 }

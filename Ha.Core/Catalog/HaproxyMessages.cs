@@ -3,17 +3,14 @@ namespace Ha.Core.Catalog;
 /// <summary>Messages about the processes and the load of <c>builtin:haproxy</c>.</summary>
 public static class HaproxyMessages
 {
-    /// <summary>The master or the current worker has exited.</summary>
     public static Message HaproxyProcessExited(bool isMaster, int pid) =>
         Message.Of($"HAProxy {(isMaster ? "master" : "worker")} process {pid} has exited");
 
-    /// <summary>A process is stopped by a signal and does not respond.</summary>
     public static Message HaproxyProcessStopped(int pid) => Message.Of($"HAProxy process {pid} is stopped (SIGSTOP)");
 
     /// <summary>The agent's own check of a running HAProxy has failed.</summary>
     public static Message HaproxyCheckFailed(string detail) => Message.Of($"{Clauses.WithoutPeriod(detail)}");
 
-    /// <summary>An HAProxy that the cluster has not started uses the same files.</summary>
     public static WaitCondition HaproxyUnmanagedCondition(int pid) =>
         new(WaitKind.Service, "haproxy", Message.Of($"an unmanaged HAProxy (process {pid}) to exit"));
 
@@ -26,15 +23,12 @@ public static class HaproxyMessages
     public static Message HaproxyNoLongerBusy(string resource, string node, TimeSpan duration) =>
         Message.Of($"HAProxy {resource} on {node} is no longer busy, after {duration:s}.");
 
-    /// <summary>A reason for being busy: the global connection limit.</summary>
     public static Message HaproxyMaxconnReached(long maxconn) =>
         Message.Of($"its connection limit is reached (maxconn {maxconn})");
 
-    /// <summary>A reason for being busy: the connection limit of a frontend.</summary>
     public static Message HaproxyFrontendFull(string frontend, long maxconn) =>
         Message.Of($"the connection limit of frontend {frontend} is reached (maxconn {maxconn})");
 
-    /// <summary>A reason for being busy: a backend has a queue.</summary>
     public static Message HaproxyRequestsQueued(string backend) =>
         Message.Of($"requests are queued in backend {backend}");
 
@@ -53,12 +47,10 @@ public static class HaproxyMessages
             + $"workers are still running. Statistics and server overrides are unavailable until a reload with fewer "
             + $"old workers. Add `mworker-max-reloads 100` to the global section and reload to stop the oldest ones");
 
-    /// <summary>HAProxy has rejected runtime commands that set the state or weight of servers.</summary>
     public static Message HaproxyOverridesRejected(string resource, string node, IReadOnlyList<Message> rejections) =>
         Message.Of($"HAProxy {resource} on {node} rejected server overrides: {string.Join("; ", rejections.Take(3))}"
             + $"{(rejections.Count > 3 ? $"; and {rejections.Count - 3} more" : "")}.");
 
-    /// <summary>One rejected runtime command with HAProxy's response.</summary>
     public static Message HaproxyOverrideRejection(string command, string response) =>
         Message.Of($"'{command:text}' ({Clauses.WithoutPeriod(response)})");
 
@@ -67,20 +59,16 @@ public static class HaproxyMessages
         Message.Of($"The cluster's drop-in for {unit} on {node} is not in effect, so systemd may restart the unit "
             + $"outside the cluster's control: {Clauses.WithPeriod(detail)}");
 
-    /// <summary>A health problem: an HAProxy that the cluster has not started uses the same files.</summary>
     public static Message HaproxyUnmanagedInstance(string node, int pid, bool isSecond) =>
         Message.Of($"{(isSecond ? "a second" : "an")} HAProxy (process {pid}) is running on {node} with the same "
             + $"configuration files, outside the cluster's control");
 
-    /// <summary>The remedy for an unmanaged HAProxy.</summary>
     public static Message HaproxyUnmanagedRemedy(string node, int pid) =>
         Message.Of($"stop that process; 'systemctl status {pid}' on {node} shows which unit started it");
 
-    /// <summary>A health problem: the configuration has no frontend.</summary>
     public static Message HaproxyNoFrontend(string node) =>
         Message.Of($"HAProxy on {node} has no frontend and accepts no connections");
 
-    /// <summary>The remedy for a missing frontend.</summary>
     public static Message HaproxyNoFrontendRemedy(string resource, string node, string path) =>
         Message.Of($"add a service in the dashboard or with `ha-agent service add`, or add a frontend to {path} and "
             + $"{HaproxyReloadAdvice(resource, node)}");
@@ -89,11 +77,9 @@ public static class HaproxyMessages
     public static Message HaproxyOutdatedBinary(string node) =>
         Message.Of($"HAProxy on {node} was upgraded but is still running the old binary");
 
-    /// <summary>The remedy for an outdated executable.</summary>
     public static Message HaproxyOutdatedBinaryRemedy(string resource, string node) =>
         Message.Of($"{HaproxyReloadAdvice(resource, node)}; a reload drops no connections");
 
-    /// <summary>The part of a remedy that names the reload command.</summary>
     public static Message HaproxyReloadAdvice(string resource, string node) =>
         Message.Of($"run 'ha-agent haproxy reload --resource {resource}' on {node}");
 }

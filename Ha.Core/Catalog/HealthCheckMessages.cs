@@ -42,7 +42,6 @@ public static class HealthCheckMessages
     /// <summary>Fewer than <c>fall</c> probes have failed.</summary>
     public static Message HealthCheckFailing(string detail) => Message.Of($"has started to fail{Result(detail)}");
 
-    /// <summary>A probe of an unhealthy check has failed.</summary>
     public static Message HealthCheckFailingAgain(string detail) => Message.Of($"is failing again{Result(detail)}");
 
     /// <summary><c>fall</c> probes have failed.</summary>

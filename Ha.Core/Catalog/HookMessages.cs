@@ -1,9 +1,7 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about the hooks that run on events.</summary>
 public static class HookMessages
 {
-    /// <summary>All hooks of an event have succeeded.</summary>
     public static Message HooksSucceeded(int count, string eventKind, string eventId, TimeSpan duration) =>
         Message.Of($"Ran {count} {(count == 1 ? "hook" : "hooks")} for event {eventKind} ({eventId}) in {duration}.");
 
@@ -11,32 +9,25 @@ public static class HookMessages
     public static Message HooksFailed(int failed, int count, string eventKind, string eventId, string failures) =>
         Message.Of($"Hooks for event {eventKind} ({eventId}): {failed} of {count} failed. {failures:text}");
 
-    /// <summary>The hook directory cannot be read.</summary>
     public static Message HooksUnreadable(string eventKind, string eventId, string detail) =>
         Message.Of($"Cannot list the hooks for event {eventKind} ({eventId}): {detail.TrimEnd('.')}.");
 
-    /// <summary>The queue of events that wait for their hooks has overflowed.</summary>
     public static Message HooksSkipped(long skipped, int capacity) =>
         Message.Of($"Skipped the hooks for {skipped} {(skipped == 1 ? "event" : "events")}: the queue was full "
             + $"(limit {capacity}). Make the hooks faster, or run them for fewer event kinds.");
 
-    /// <summary>A hook cannot be executed.</summary>
     public static Message HookNotExecutable(string path, string detail) =>
         Message.Of($"Hook {path} cannot be executed: {detail:text}.");
 
-    /// <summary>A hook has exited with a code other than 0.</summary>
     public static Message HookExited(string path, int exitCode, string output) =>
         Message.Of($"Hook {path} exited with {exitCode}{Ending(output)}");
 
-    /// <summary>A hook has exceeded its timeout.</summary>
     public static Message HookTimedOut(string path, TimeSpan timeout, string output) =>
         Message.Of($"Hook {path} timed out after {timeout:exact} and was killed{Ending(output)}");
 
-    /// <summary>A signal has terminated a hook.</summary>
     public static Message HookKilled(string path, int signal, string output) =>
         Message.Of($"Hook {path} was terminated by signal {signal}{Ending(output)}");
 
-    /// <summary>The exit code of a hook could not be collected.</summary>
     public static Message HookExitUnknown(string path) => Message.Of($"Hook {path} exited with an unknown code.");
 
     /// <summary>A clause: resource exhaustion prevents reading the hook directory.</summary>

@@ -6,12 +6,10 @@ public static class HostNoticeMessages
     /// <summary>A validation finding, exactly as <c>ha-agent check-config</c> prints it.</summary>
     public static Message HostFinding(string finding) => Message.Of($"{finding:text}");
 
-    /// <summary>A configuration has more findings than are reported individually.</summary>
     public static Message HostFindingsOmitted(int omitted) =>
         Message.Of($"The configuration has {omitted} more {(omitted == 1 ? "warning" : "warnings")}. "
             + $"Run 'ha-agent config check FILE' to list all of them.");
 
-    /// <summary>A configuration change has resolved a finding.</summary>
     public static Message HostFindingCleared(string setting) =>
         Message.Of($"A change to the cluster configuration has cleared the warning about {setting}.");
 
@@ -19,7 +17,6 @@ public static class HostNoticeMessages
     public static Message HostUnitDisabled(string unit) =>
         Message.Of($"Unit {unit} no longer starts at boot on this node.");
 
-    /// <summary>An operator has reloaded a service.</summary>
     public static Message HostServiceReloaded(string resource, string node, string actor) =>
         Message.Of($"Resource {resource} was reloaded on {node} by {actor}.");
 }

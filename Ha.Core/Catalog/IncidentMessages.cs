@@ -3,13 +3,10 @@ namespace Ha.Core.Catalog;
 /// <summary>The causes, effects and events of incidents.</summary>
 public static class IncidentMessages
 {
-    /// <summary>The node that served has stopped sending heartbeats.</summary>
     public static Message OutageNodeUnreachable(string node) => Message.Of($"node {node} became unreachable");
 
-    /// <summary>The node that served was frozen, or its agent was.</summary>
     public static Message OutageNodeStalled(string node) => Message.Of($"node {node} stalled");
 
-    /// <summary>No node was running, so the service started with the first one that returned.</summary>
     public static Message OutageClusterDown() => Message.Of($"no node of the cluster was running");
 
     /// <summary>A group has stopped without a transition. The reason is that of its placement.</summary>
@@ -22,7 +19,6 @@ public static class IncidentMessages
         : Message.Of($"the service on {services}"
             + $"{(count > services.Count ? $" and {count - services.Count} more" : "")}");
 
-    /// <summary>An outage is in progress.</summary>
     public static Message EffectUnavailable(string service, DateTimeOffset since) =>
         Message.Of($"{service} has been unavailable since {since.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC");
 
@@ -39,7 +35,6 @@ public static class IncidentMessages
     public static Message EffectNone(bool isActive) =>
         Message.Of($"clients {(isActive ? "are" : "were")} not affected");
 
-    /// <summary>An incident has become critical.</summary>
     public static Message IncidentCritical(string incident, string title, string effect) =>
         Message.Of($"Cluster health is critical (incident {incident}): {effect:text}. Cause: {title:text}.");
 

@@ -8,7 +8,6 @@ public static class IntentMessages
         Message.Of($"User {actor} requested: {title:text}{Reason(reason)}."
             + $"{(obstacle is null ? "" : $" The command was forced although {obstacle}.")}");
 
-    /// <summary>A command makes the coordinator calculate a transition.</summary>
     public static TransitionCause IntentRequestedCause(CommandKind kind, string actor, string title, string subject) =>
         new(kind == CommandKind.Online ? CauseKind.NodeOnline : CauseKind.Command, subject,
             Message.Of($"user {actor} requested to {title:text}"));
@@ -24,23 +23,18 @@ public static class IntentMessages
         Message.Of($"Invalid {command} command of user {actor} rejected{Reason(reason)}. Cause: {detail:text}."
             + $"{Suppressed(suppressed)}");
 
-    /// <summary>Maintenance mode has reached its end time.</summary>
     public static Message IntentMaintenanceExpired() =>
         Message.Of($"Maintenance mode ended as scheduled. Monitoring and failover have resumed.");
 
-    /// <summary>The end of maintenance mode makes the coordinator calculate a transition.</summary>
     public static TransitionCause IntentMaintenanceExpiredCause() =>
         new(CauseKind.IntentExpired, "", Message.Of($"maintenance mode ended as scheduled"));
 
-    /// <summary>A standby has reached its end time.</summary>
     public static Message IntentStandbyExpired(string node) =>
         Message.Of($"Standby of node {node} ended as scheduled. The node can run resources again.");
 
-    /// <summary>The end of a standby makes the coordinator calculate a transition.</summary>
     public static TransitionCause IntentStandbyExpiredCause(string node) =>
         new(CauseKind.IntentExpired, node, Message.Of($"the standby of node {node} ended as scheduled"));
 
-    /// <summary>The override of an HAProxy server's state, weight or both has reached its end time.</summary>
     public static Message IntentServerOverrideExpired(
         string resource, string backend, string server, string actor, HaproxyServerAdmin? state, int? weight) =>
         Message.Of($"Override of server {backend}/{server} in {resource} expired ({Override(state, weight)}, set by "

@@ -1,29 +1,23 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about the start, stalls and shutdown of the local agent.</summary>
 public static class LifecycleMessages
 {
-    /// <summary>The agent has started.</summary>
     public static Message AgentStarted(string node, uint generation, int nodeCount, int groupCount, string guarantee) =>
         Message.Of($"Agent started on {node} (generation {generation}, {nodeCount} node{Plural(nodeCount)}, "
             + $"{groupCount} group{Plural(groupCount)}). Guarantee: {guarantee.TrimEnd('.')}.");
 
-    /// <summary>A warning about the files that the agent has read at startup.</summary>
     public static Message AgentStartupWarning(string warning) =>
         Message.Of($"Configuration warning: {warning.TrimEnd('.')}.");
 
-    /// <summary>A graceful shutdown has begun.</summary>
     public static Message AgentStopping(string node) =>
         Message.Of($"Node {node} is shutting down and handing over its resources.");
 
-    /// <summary>This node is shutting down.</summary>
     public static TransitionCause AgentStoppingCause(string node) =>
         new(CauseKind.NodeStopping, node, Message.Of($"node {node} is shutting down"));
 
     /// <summary>The agent has stopped all resources that it manages.</summary>
     public static Message AgentStopped(string node, Message? note) => Message.Of($"Agent stopped on {node}.{note}");
 
-    /// <summary>The agent has exited although resources failed to stop.</summary>
     public static Message AgentStoppedUncleanly(string node, IReadOnlyList<string> resources, Message? note) =>
         Message.Of($"Agent stopped on {node} but could not stop {resources:and}, which may still be running.{note}");
 
@@ -31,7 +25,6 @@ public static class LifecycleMessages
     public static Message AgentLeftResourcesRunning(IReadOnlyList<string> unmanaged) =>
         Message.Of($" Left running (in maintenance or unmanaged): {unmanaged}.");
 
-    /// <summary>The heartbeat loop did not run.</summary>
     public static Message AgentStalled(string node, TimeSpan stall) => Message.Of(
         $"The heartbeat loop on {node} stalled for {stall}. This time does not count toward the deadtime of its "
         + $"peers.");

@@ -1,13 +1,11 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about load-balanced services.</summary>
 public static class LoadBalancerMessages
 {
     /// <summary>An HAProxy has no connection to the stick tables of other nodes.</summary>
     public static Message TablesNotShared(string node, IReadOnlyList<string> peers) => Message.Of(
         $"HAProxy on {node} shares no tables with {peers:and}; a failover resets source persistence and rate limits");
 
-    /// <summary>The remedy for <see cref="TablesNotShared"/>.</summary>
     public static Message TablesNotSharedRemedy(int port) =>
         Message.Of($"Allow TCP port {port} between the nodes, and check that their host names differ");
 

@@ -1,13 +1,10 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about changes of the membership.</summary>
 public static class MembershipMessages
 {
-    /// <summary>The nodes have agreed on a membership.</summary>
     public static Message MembershipChanged(IReadOnlyList<string> members, string coordinator) =>
         Message.Of($"Cluster members: {members}. The coordinator is {coordinator}.");
 
-    /// <summary>The first membership of a cluster.</summary>
     public static TransitionCause MembershipFormedCause(IReadOnlyList<string> nodes) => new(
         CauseKind.ClusterStarted, "",
         Message.Of($"the cluster has formed with {(nodes.Count == 1 ? "only " : "")}{nodes:and}"));

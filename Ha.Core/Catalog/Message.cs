@@ -19,35 +19,29 @@ public sealed class Message : IEquatable<Message>
     private Message(string entry, string text, ImmutableArray<KeyValuePair<string, string>> facts) =>
         (this.entry, Text, Facts) = (entry, text, facts);
 
-    /// <summary>The absence of a message. Its text is empty.</summary>
     public static Message None { get; } = new("", "", []);
 
     /// <summary>The stable identifier: the name of the catalog entry in camel case.</summary>
     public string Code => CodeOf(entry);
 
-    /// <summary>The English text.</summary>
     public string Text { get; }
 
     /// <summary>The named values in the text, in the order of their appearance.</summary>
     public ImmutableArray<KeyValuePair<string, string>> Facts { get; }
 
-    /// <summary>Whether this is <see cref="None"/>.</summary>
     public bool IsNone => entry.Length == 0;
 
-    /// <summary>Compares as <see cref="Equals(Message)"/> does.</summary>
     public static bool operator ==(Message? left, Message? right) => Equals(left, right);
 
-    /// <summary>Compares as <see cref="Equals(Message)"/> does.</summary>
     public static bool operator !=(Message? left, Message? right) => !Equals(left, right);
 
     /// <summary>The code of the catalog entry with this method name.</summary>
     public static string CodeOf(string entry) =>
         entry.Length == 0 ? "" : char.ToLowerInvariant(entry[0]) + entry[1..];
 
-    /// <summary>Whether the catalog entry with this method name has made the message.</summary>
+    /// <summary>Whether the message comes from the catalog entry with this method name.</summary>
     public bool Is(string entry) => this.entry == entry;
 
-    /// <summary>The value of a fact; null if the message has none of that name.</summary>
     public string? Fact(string name) => Facts.FirstOrDefault(fact => fact.Key == name).Value;
 
     /// <summary>The data of an event: the given entries, then the code, then as many facts as fit.</summary>
@@ -68,13 +62,10 @@ public sealed class Message : IEquatable<Message>
     /// <summary>Whether both come from the same entry with the same arguments.</summary>
     public bool Equals(Message? other) => other is not null && entry == other.entry && Text == other.Text;
 
-    /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as Message);
 
-    /// <inheritdoc/>
     public override int GetHashCode() => entry.Length ^ Text.Length;
 
-    /// <inheritdoc/>
     public override string ToString() => Text;
 
     internal static Message Of(MessageTemplate template, [CallerMemberName] string entry = "") =>

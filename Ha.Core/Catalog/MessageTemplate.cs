@@ -22,7 +22,7 @@ internal readonly ref struct MessageTemplate(int literalLength, int formattedCou
 
     public void AppendLiteral(string literal) => text.Append(literal);
 
-    /// <summary>With the format <c>text</c> the value is prose or the output of a process, and is no fact.</summary>
+    /// <summary>The format <c>text</c> marks prose or process output, which does not become a fact.</summary>
     public void AppendFormatted(
         string? value, string? format = null, [CallerArgumentExpression(nameof(value))] string name = "")
     {

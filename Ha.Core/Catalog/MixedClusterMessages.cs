@@ -3,11 +3,10 @@ namespace Ha.Core.Catalog;
 /// <summary>Messages about the placement of groups while the peer runs Heartbeat.</summary>
 public static class MixedClusterMessages
 {
-    /// <summary>A group that cannot run here is offered to the peer.</summary>
     public static Message MixedClusterGroupHandedOver(string group, string node, string peer) =>
         Message.Of($"Group {group} cannot run on {node}. Handing it over to Heartbeat node {peer}.");
 
-    /// <summary>The two nodes have changed their shares.</summary>
+    /// <summary>The groups have been redistributed between the two nodes.</summary>
     public static TransitionCause MixedClusterRedistributedCause(string peer, string node) => new(
         CauseKind.HeartbeatPeer, peer, Message.Of($"Heartbeat node {peer} and {node} are redistributing the groups"));
 

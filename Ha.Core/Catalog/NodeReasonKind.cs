@@ -9,13 +9,11 @@ public enum NodeReasonKind
     /// <summary>The node was lost without a graceful shutdown.</summary>
     Unreachable,
 
-    /// <summary>The node is not a member.</summary>
     NotMember,
 
     /// <summary>The node has shut down gracefully.</summary>
     Left,
 
-    /// <summary>The node is fenced.</summary>
     Fenced,
 
     /// <summary>The node is a member, but must be fenced.</summary>
@@ -27,31 +25,24 @@ public enum NodeReasonKind
     /// <summary>The node has not reported its state in the current membership.</summary>
     NotReported,
 
-    /// <summary>The node runs a different configuration.</summary>
     OtherConfiguration,
 
     /// <summary>The node has rejected the configuration whose version is the subject.</summary>
     ConfigurationRejected,
 
-    /// <summary>The node runs Heartbeat.</summary>
     RunsHeartbeat,
 
-    /// <summary>The node is in standby.</summary>
     Standby,
 
-    /// <summary>The node is shutting down.</summary>
     ShuttingDown,
 
-    /// <summary>The node is in maintenance mode.</summary>
     Maintenance,
 
-    /// <summary>The resource runs there.</summary>
     Running,
 
     /// <summary>The resource may run there after a failed start.</summary>
     PossiblyRunning,
 
-    /// <summary>The resource runs there and is not managed.</summary>
     RunningUnmanaged,
 
     /// <summary>The configuration prefers the node.</summary>

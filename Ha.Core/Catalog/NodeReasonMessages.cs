@@ -62,7 +62,6 @@ public static class NodeReasonMessages
             NodeReasonKind.HeldByHeartbeat => Message.Of($"has ceded it to the Heartbeat peer"),
         };
 
-    /// <summary>The ping nodes that two nodes reach.</summary>
     public static Message PlacementPingCounts(int reached, int total, int peerReached, int peerTotal) =>
         Message.Of($"{reached} of {total} versus {peerReached} of {peerTotal}");
 
@@ -78,21 +77,16 @@ public static class NodeReasonMessages
             RecordedFailure.Unknown => Message.Of($"{operation} of {resource} failed"),
         };
 
-    /// <summary>A failure, and the configured response to it.</summary>
     public static Message PlacementOnFail(Message failure, string onFail) => Message.Of($"{failure}; on-fail={onFail}");
 
-    /// <summary>A failure that blocks a resource.</summary>
     public static Message PlacementFailureOnNode(Message failure, string node) => Message.Of($"on {node}, {failure}");
 
-    /// <summary>A resource is blocked because it is active on several nodes.</summary>
     public static Message PlacementMultipleActive(string resource, IReadOnlyList<string> nodes) =>
         Message.Of($"{resource} is active on {nodes:and} (multiple-active=block)");
 
-    /// <summary>A node must be fenced because of a resource.</summary>
     public static Message PlacementUncleanResource(string resource) =>
         Message.Of($"{resource} may still be active there");
 
-    /// <summary>A node must be fenced because of its membership state.</summary>
     public static Message PlacementUncleanNode(UncleanCause unclean) => unclean switch
     {
         UncleanCause.NotSeenSinceStart => Message.Of($"it has not been seen since the cluster started"),
@@ -115,7 +109,6 @@ public enum RecordedFailure
     /// <summary>With an exit code that has no special meaning.</summary>
     ExitCode,
 
-    /// <summary>It timed out.</summary>
     TimedOut,
 
     /// <summary>The resource agent or the software is not installed.</summary>
@@ -143,13 +136,10 @@ public enum UncleanCause
     /// <summary>The membership has no record of the node.</summary>
     NeverSeen,
 
-    /// <summary>The cluster has rejected the node.</summary>
     JoinRejected,
 
-    /// <summary>The node has dropped out of the membership.</summary>
     MembershipLost,
 
-    /// <summary>The node is a member, but its agent does not respond.</summary>
     AgentUnresponsive,
 
     /// <summary>The node has the terminate attribute.</summary>

@@ -3,7 +3,6 @@ namespace Ha.Core.Catalog;
 /// <summary>Messages about rejected and lost heartbeat packets, and the keys that sign them.</summary>
 public static class PacketMessages
 {
-    /// <summary>An authentic packet comes from a node that ha.cf does not list.</summary>
     public static Message PacketFromUnknownNode(string? source, string medium, Message repeated) => Message.Of(
         $"Rejected packets{From(source)}{source} on {medium}: they are signed with the cluster's key, but the sender "
         + $"is not listed in ha.cf. Add a node line for it, or keep that host off this port.{repeated}");
@@ -12,19 +11,15 @@ public static class PacketMessages
     public static Message PacketRejected(string? source, string medium, Message cause, Message repeated) =>
         Message.Of($"Rejected packets{From(source)}{source} on {medium}: {cause}.{repeated}");
 
-    /// <summary>A cause of rejection: authkeys lacks the key.</summary>
     public static Message PacketKeyUnknown() => Message.Of($"they are signed with a key that is not in authkeys");
 
-    /// <summary>A cause of rejection: the key is too weak.</summary>
     public static Message PacketKeyWeak() => Message.Of($"they are signed with a weaker method than the active key");
 
-    /// <summary>A cause of rejection: the signature does not match.</summary>
     public static Message PacketSignatureInvalid(bool isSerial) => isSerial
         ? Message.Of($"invalid signature (line noise, or authkeys differs between the nodes)")
         : Message.Of($"invalid signature (a node with different authkeys, another cluster on the same udpport, "
             + $"or forged packets)");
 
-    /// <summary>A cause of rejection: the packet cannot be decoded.</summary>
     public static Message PacketMalformed(string decodeResult) =>
         Message.Of($"they are not valid Heartbeat messages ({decodeResult})");
 
@@ -37,7 +32,6 @@ public static class PacketMessages
     public static Message PacketsLost(string node, long count, Message repeated) => Message.Of(
         $"Lost {count} {(count == 1 ? "packet" : "packets")} from node {node}; requesting retransmission.{repeated}");
 
-    /// <summary>An authentic message cannot be decrypted.</summary>
     public static Message PacketUndecryptable(string node, Message repeated) => Message.Of(
         $"Dropped an authenticated message from node {node} that could not be decrypted. "
         + $"Check that both nodes run compatible versions.{repeated}");
@@ -47,7 +41,7 @@ public static class PacketMessages
         $"Dropped an authenticated {messageType} message from {(node is null ? "a peer" : "node ")}{node} that could "
         + $"not be parsed. Cause: the two nodes run different versions of HaAppliance.{repeated}");
 
-    /// <summary>A peer requests large packets again and again.</summary>
+    /// <summary>A peer repeatedly requests the retransmission of large packets.</summary>
     public static Message PacketsTooLarge(string node, string localNode, int bytes) => Message.Of(
         $"Packets of {bytes} bytes from {localNode} do not reach node {node}, but smaller ones do. Likely cause: a "
         + $"low MTU, or a firewall that drops fragments. Switching to smaller packets.");

@@ -5,11 +5,9 @@ namespace Ha.Core.Catalog;
 /// <summary>Clauses that explain where a group or resource runs, or why it does not.</summary>
 public static class PlacementMessages
 {
-    /// <summary>The reasons in favor of a node.</summary>
     public static Message PlacementFavored(string node, IReadOnlyList<Message> reasons) =>
         Message.Of($"{node} {Enumerate(reasons)}");
 
-    /// <summary>The reasons against a node.</summary>
     public static Message PlacementExcluded(string node, IReadOnlyList<Message> reasons) =>
         Message.Of($"{node} {Enumerate(reasons)}");
 
@@ -18,11 +16,9 @@ public static class PlacementMessages
         string node, IReadOnlyList<Message> favoring, IReadOnlyList<Message> excluding) =>
         Message.Of($"{node} {Enumerate(favoring)} but {Enumerate(excluding)}");
 
-    /// <summary>A node has the highest score.</summary>
     public static Message PlacementHighestScore(Message favored, IReadOnlyList<Message> excluded) =>
         Message.Of($"{favored}{After("; ", excluded)}");
 
-    /// <summary>All other nodes are excluded.</summary>
     public static Message PlacementOnlyEligibleNode(string node, IReadOnlyList<Message> excluded) =>
         Message.Of($"{node} is the only eligible node{After(": ", excluded)}");
 
@@ -30,7 +26,6 @@ public static class PlacementMessages
     public static Message PlacementTie(string node, IReadOnlyList<string> peers, IReadOnlyList<Message> excluded) =>
         Message.Of($"{node} ranks equal to {peers:and}{After("; ", excluded)}");
 
-    /// <summary>All nodes are excluded.</summary>
     public static Message PlacementNoEligibleNode(string resource, IReadOnlyList<Message> excluded) =>
         Message.Of($"no node can run {resource}{After(": ", excluded)}");
 
@@ -39,39 +34,30 @@ public static class PlacementMessages
         Message.Of($"{failure}; it may still be running there, so it is not started elsewhere until an operator "
             + $"checks the node and runs 'ha-agent cleanup'");
 
-    /// <summary>A resource or the cluster is in maintenance mode.</summary>
     public static Message PlacementInMaintenance(IReadOnlyList<string> nodes) =>
         Message.Of($"unmanaged because of maintenance mode; {RunningOn(nodes)}");
 
-    /// <summary>The node of a resource is in maintenance mode.</summary>
     public static Message PlacementNodeInMaintenance(IReadOnlyList<string> nodes) =>
         Message.Of($"unmanaged because its node is in maintenance mode; {RunningOn(nodes)}");
 
-    /// <summary>Fencing is enabled without a device.</summary>
     public static Message PlacementNoFenceDevice(IReadOnlyList<string> nodes) =>
         Message.Of($"unmanaged because fencing is enabled but there is no fence device (configure one, or set "
             + $"stonith-enabled=false); {RunningOn(nodes)}");
 
-    /// <summary>A resource is configured as unmanaged.</summary>
     public static Message PlacementUnmanaged(IReadOnlyList<string> nodes) =>
         Message.Of($"unmanaged; {RunningOn(nodes)}");
 
-    /// <summary>A resource was removed from the configuration.</summary>
     public static Message PlacementOrphaned(string resource) => Message.Of($"{resource} is no longer configured");
 
-    /// <summary>A clone has more instances than it needs.</summary>
     public static Message PlacementSurplusInstance(string resource) =>
         Message.Of($"{resource} is not needed: enough instances are running (clone-max)");
 
-    /// <summary>A resource stays stopped after a failure.</summary>
     public static Message PlacementStoppedOnFailure(string resource, Message failure) =>
         Message.Of($"{resource} stays stopped: {failure} (on-fail=stop)");
 
-    /// <summary>A resource is configured as stopped.</summary>
     public static Message PlacementDisabled(string resource) =>
         Message.Of($"{resource} is disabled (target-role=Stopped)");
 
-    /// <summary>All resources are configured as stopped.</summary>
     public static Message PlacementAllDisabled(string resource) =>
         Message.Of($"{resource} is disabled with all other resources (stop-all-resources)");
 
@@ -79,7 +65,6 @@ public static class PlacementMessages
     public static Message PlacementNoPartnerInstance(string resource) =>
         Message.Of($"{resource} depends on a clone that has no instance on its node");
 
-    /// <summary>A group is empty.</summary>
     public static Message PlacementNoResources() => Message.Of($"the group has no resources");
 
     /// <summary>A group has a node, but the cluster lacks quorum.</summary>
@@ -98,7 +83,6 @@ public static class PlacementMessages
     public static Message PlacementCheckOverruled(string reason, string check) =>
         Message.Of($"{reason:text}; health check {check} fails there, but no healthier node is available");
 
-    /// <summary>The coordinator has no placement for a group.</summary>
     public static Message PlacementPending() => Message.Of($"no placement has been calculated yet");
 
     /// <summary>Placement is suspended while a reachable node joins.</summary>

@@ -3,25 +3,19 @@ namespace Ha.Core.Catalog;
 /// <summary>The failures of service probes, and the events of backend servers.</summary>
 public static class ProbeMessages
 {
-    /// <summary>The host rejected the connection.</summary>
     public static Message ProbeRefused(string target) => Message.Of($"{target} refused the connection");
 
-    /// <summary>No host responds for the address.</summary>
     public static Message ProbeUnreachable(string target) => Message.Of($"{target} is unreachable");
 
-    /// <summary>The connection was not established in time.</summary>
     public static Message ProbeConnectTimedOut(string target, TimeSpan timeout) =>
         Message.Of($"{target} did not accept a connection within {timeout}");
 
-    /// <summary>The connection was established, but no response arrived in time.</summary>
     public static Message ProbeResponseTimedOut(string target, TimeSpan timeout) =>
         Message.Of($"{target} did not respond within {timeout}");
 
-    /// <summary>The connection ended before the response.</summary>
     public static Message ProbeClosed(string target) =>
         Message.Of($"{target} closed the connection without a response");
 
-    /// <summary>The response is not of the port's protocol.</summary>
     public static Message ProbeInvalidResponse(string target) => Message.Of($"{target} returned an invalid response");
 
     /// <summary>A proxy has no server that responds.</summary>
@@ -32,12 +26,10 @@ public static class ProbeMessages
     public static Message ProbeNoListener(string node, int port) =>
         Message.Of($"{node} does not listen on port {port}");
 
-    /// <summary>A backend server fails HAProxy's check.</summary>
     public static Message BackendServerDown(string server, string node, string cause) =>
         Message.Of($"Backend server {server} is down: it fails the health check of HAProxy on {node} ({cause}). "
             + $"Check the server and the network path to it.");
 
-    /// <summary>It passes the check again.</summary>
     public static Message BackendServerUp(string server, string node) =>
         Message.Of($"Backend server {server} is up: it passes the health check of HAProxy on {node} again.");
 

@@ -1,9 +1,8 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>What an operator does about a problem of cluster health. Each clause begins with an imperative.</summary>
+/// <summary>Remedies for cluster health problems. Each clause begins with an imperative.</summary>
 public static class RemedyMessages
 {
-    /// <summary>For a cluster without resources.</summary>
     public static Message RemedyAddResource() => Message.Of($"add a resource with 'ha-agent config edit'");
 
     /// <summary>For an agent that no longer updates its state.</summary>
@@ -14,7 +13,6 @@ public static class RemedyMessages
     public static Message RemedyCheckNode(string node) =>
         Message.Of($"check power, network and 'systemctl status ha-agent' on {node}");
 
-    /// <summary>For an isolated node.</summary>
     public static Message RemedyCheckNetwork(string node) =>
         Message.Of($"check the network of {node}, and query another node");
 
@@ -26,29 +24,22 @@ public static class RemedyMessages
     public static Message RemedyRemoveAddress(string hardware) =>
         Message.Of($"remove the address from the host with the MAC address {hardware}");
 
-    /// <summary>For receivers whose deliveries fail.</summary>
     public static Message RemedyCheckReceivers() =>
         Message.Of($"see the delivery errors on the dashboard's Alerts page, or in GET /api/v1/webhooks/status");
 
-    /// <summary>For a cluster without a running ha-api.</summary>
     public static Message RemedyStartApi() => Message.Of($"check 'systemctl status ha-api' on each node");
 
-    /// <summary>For a node that has left.</summary>
     public static Message RemedyStartAgent(string node) => Message.Of($"run 'systemctl start ha-agent' on {node}");
 
-    /// <summary>For a node in standby.</summary>
     public static Message RemedyBringOnline(string node) => Message.Of($"run 'ha-agent online {node}'");
 
-    /// <summary>For maintenance mode.</summary>
     public static Message RemedyEndMaintenance() =>
         Message.Of($"run 'ha-agent maintenance off' when the work is done");
 
-    /// <summary>For a configuration conflict.</summary>
     public static Message RemedyChooseConfiguration() =>
         Message.Of($"keep one version on the dashboard's Configuration page, or run 'ha-agent config show > FILE' and "
             + $"'ha-agent config set FILE' on the node that has the correct one");
 
-    /// <summary>For ha.cf or haresources files that differ.</summary>
     public static Message RemedyAlignClusterFiles() =>
         Message.Of($"correct the differences shown by 'ha-agent status --verbose', then restart ha-agent on the "
             + $"changed node");
@@ -61,7 +52,6 @@ public static class RemedyMessages
     public static Message RemedyFindPendingOperation() =>
         Message.Of($"run 'ha-agent status' to see which operation is still in progress");
 
-    /// <summary>For a service that no node runs.</summary>
     public static Message RemedyFindPlacement() =>
         Message.Of($"run 'ha-agent status' to see why no node runs the service");
 
@@ -73,7 +63,6 @@ public static class RemedyMessages
     public static Message RemedyCleanUp(string group) =>
         Message.Of($"fix the cause, then run 'ha-agent cleanup {group}'");
 
-    /// <summary>For a group that is down.</summary>
     public static Message RemedyCleanUpAfterStatus(string group) =>
         Message.Of($"fix the cause shown by 'ha-agent status', then run 'ha-agent cleanup {group}'");
 
@@ -89,7 +78,6 @@ public static class RemedyMessages
     public static Message RemedyMeetCondition() =>
         Message.Of($"restore the missing dependency or correct the configuration; the group then starts automatically");
 
-    /// <summary>For an invalid configuration of a running service.</summary>
     public static Message RemedyFixService(string resource, string node) =>
         Message.Of($"fix the configuration of {resource} on {node}");
 
@@ -97,11 +85,9 @@ public static class RemedyMessages
     public static Message RemedyFixServiceAndCleanUp(string resource, string node, string group) =>
         Message.Of($"fix the configuration of {resource} on {node}, then run 'ha-agent cleanup {group}'");
 
-    /// <summary>For service configurations that differ.</summary>
     public static Message RemedySynchronizeFiles(string node, string peer) =>
         Message.Of($"make the files identical on {peer} and {node}, then run 'ha-agent haproxy reload'");
 
-    /// <summary>For a backend whose servers are down.</summary>
     public static Message RemedyCheckServers(string node) =>
         Message.Of($"run 'ha-agent haproxy' on {node} to see why the servers are down");
 
@@ -110,22 +96,17 @@ public static class RemedyMessages
         Message.Of($"run 'ha-agent haproxy ready {backend}/{server}'; {actor} took this server out of service"
             + $"{(reason.Length > 0 ? $" ({reason})" : "")}");
 
-    /// <summary>For a failing health check.</summary>
     public static Message RemedyCheckTarget(string target, string node) =>
         Message.Of($"check {target:text} from {node}");
 
-    /// <summary>For a service that fails client requests.</summary>
     public static Message RemedyCheckService(IReadOnlyList<string> nodes) =>
         Message.Of($"check 'ha-agent haproxy' and the service's log on {nodes:and}");
 
-    /// <summary>For a virtual IP that a peer cannot reach.</summary>
     public static Message RemedyCheckVirtualIp(IReadOnlyList<string> nodes, string peer) =>
         Message.Of($"verify that the virtual IP is configured on {nodes:and}, and check the network path from {peer}");
 
-    /// <summary>For a quarantined node, or a fence device that reported false success.</summary>
     public static Message RemedyReviewFencing() => Message.Of($"see 'ha-agent fence --help'");
 
-    /// <summary>For a fence device that did not respond.</summary>
     public static Message RemedyQueryFenceDevice(string node) =>
         Message.Of($"check the device, then query it again with 'ha-agent fence {node} --status'");
 }

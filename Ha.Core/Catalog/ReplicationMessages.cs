@@ -6,13 +6,11 @@ namespace Ha.Core.Catalog;
 /// </summary>
 public static class ReplicationMessages
 {
-    /// <summary>A node has adopted a new version.</summary>
     public static Message ReplicationApplied(
         string node, string version, string previousVersion, string actor, string? reason) =>
         Message.Of($"Node {node} applied version {version} of the cluster configuration (previously "
             + $"{previousVersion}), created by {actor}{(string.IsNullOrEmpty(reason) ? "" : $" (reason: {reason})")}.");
 
-    /// <summary>A new version makes the coordinator calculate a transition.</summary>
     public static TransitionCause ReplicationAppliedCause(string version) => new(
         CauseKind.ConfigurationChanged, "", Message.Of($"version {version} of the cluster configuration was applied"));
 
@@ -20,7 +18,6 @@ public static class ReplicationMessages
     public static TransitionCause ReplicationBorrowedCause(string peer) => new(CauseKind.ConfigurationChanged, "",
         Message.Of($"the nodes' configurations differ, and that of {peer} applies"));
 
-    /// <summary>A node no longer uses a peer's configuration.</summary>
     public static TransitionCause ReplicationRestoredCause(string node) =>
         new(CauseKind.ConfigurationChanged, "", Message.Of($"node {node} uses its own configuration again"));
 
@@ -39,7 +36,6 @@ public static class ReplicationMessages
     public static Message ReplicationIncompatible(string node) =>
         Message.Of($"the HaAppliance release on {node} interprets the configuration differently; upgrade {node}");
 
-    /// <summary>A conflict has ended.</summary>
     public static Message ReplicationAgreed() => Message.Of($"All nodes have the same cluster configuration again.");
 
     /// <summary>A node uses a peer's version during a conflict, and has no stored version to compare it with.</summary>
@@ -63,14 +59,11 @@ public static class ReplicationMessages
         string setting, string node, string? value, string peer, string? peerValue) =>
         Message.Of($"{setting} is {value ?? "missing":text} on {node} and {peerValue ?? "missing":text} on {peer}");
 
-    /// <summary>The end of a shortened list of differences.</summary>
     public static Message ReplicationMoreDifferences(int count) => Message.Of($"and {count} more");
 
-    /// <summary>Directives of ha.cf that must be equal on all nodes differ.</summary>
     public static Message ReplicationDirectivesDiffer(string differences) =>
         Message.Of($"File ha.cf differs between nodes: {differences:text}. Each node uses its own settings. Make the "
             + $"files identical, then run 'ha-agent reload' on the nodes that you changed.");
 
-    /// <summary>The directives of ha.cf are equal again.</summary>
     public static Message ReplicationDirectivesAgree() => Message.Of($"File ha.cf matches on all nodes again.");
 }

@@ -2,18 +2,14 @@ using static Ha.Core.Catalog.Clauses;
 
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about the resources of a node and the results of their operations.</summary>
 public static class ResourceMessages
 {
-    /// <summary>A start has succeeded.</summary>
     public static Message ResourceStarted(string resource, string node, TimeSpan duration) =>
         Message.Of($"Resource {resource} started on {node} in {duration}.");
 
-    /// <summary>A stop has succeeded.</summary>
     public static Message ResourceStopped(string resource, string node, TimeSpan duration) =>
         Message.Of($"Resource {resource} stopped on {node} in {duration}.");
 
-    /// <summary>A virtual IP has been announced to the network.</summary>
     public static Message ResourceAnnounced(string resource, string node, TimeSpan duration) =>
         Message.Of($"Resource {resource} was announced on {node} in {duration}.");
 
@@ -21,15 +17,12 @@ public static class ResourceMessages
     public static Message ResourceMonitorSucceeded(string resource, string node) =>
         Message.Of($"Monitor of {resource} on {node} succeeded.");
 
-    /// <summary>A probe has found the resource running.</summary>
     public static Message ResourceFoundRunning(string resource, string node) =>
         Message.Of($"Resource {resource} is already running on {node}.");
 
-    /// <summary>A probe has found the resource stopped.</summary>
     public static Message ResourceFoundStopped(string resource, string node) =>
         Message.Of($"Resource {resource} is not running on {node}.");
 
-    /// <summary>An operation has failed.</summary>
     public static Message ResourceOperationFailed(OperationKind operation, string resource, string node,
         OperationOutcome outcome, TimeSpan duration, bool willRetry, string? detail) =>
         Message.Of($"{Capitalize(NounOf(operation))} of {resource} on {node} {Describe(operation, outcome, duration)}"
@@ -52,7 +45,6 @@ public static class ResourceMessages
     public static Message ResourceFailureDetected(string resource, string node, Message problem) =>
         Message.Of($"Resource {resource} has failed on {node}: {problem}{PeriodAfter(problem.Text)}");
 
-    /// <summary>The problem of a systemd unit that has lost its main process.</summary>
     public static Message ResourceMainProcessExited(string unit, int pid) =>
         Message.Of($"the main process of {unit} (PID {pid}) has exited");
 
@@ -65,19 +57,15 @@ public static class ResourceMessages
         Message.Of($"Resource {resource} is running on {node} but is not monitored: {path} does not report its status. "
             + $"Make its `status` action print `running` or `stopped`.");
 
-    /// <summary>The problem of a systemd unit that was started outside the cluster.</summary>
     public static Message ResourceUnitStartedOutside(string unit, string node) =>
         Message.Of($"{unit} is running on {node} although the cluster has stopped it there");
 
-    /// <summary>The remedy for <see cref="ResourceUnitStartedOutside"/>.</summary>
     public static Message ResourceUnitStopRemedy(string unit, string node) =>
         Message.Of($"run 'systemctl stop {unit}' on {node}");
 
-    /// <summary>A node may not keep its resources.</summary>
     public static Message ResourcesReleasing(string node, Message cause) =>
         Message.Of($"Node {node} is releasing all its resources. Cause: {cause}.");
 
-    /// <summary>A node may not keep its resources, and runs none.</summary>
     public static Message ResourcesNoneToRelease(string node, Message cause) =>
         Message.Of($"Node {node} may not run resources, and has none to release. Cause: {cause}.");
 
@@ -85,7 +73,6 @@ public static class ResourceMessages
     public static Message ResourcesReleasingReason(string node, Message cause) =>
         Message.Of($"node {node} is releasing its resources: {cause}");
 
-    /// <summary>A peer reports that it has released its resources on its own.</summary>
     public static TransitionCause ResourcesReleasedCause(string node) =>
         new(CauseKind.ResourcesReleased, node, Message.Of($"node {node} has released its resources"));
 

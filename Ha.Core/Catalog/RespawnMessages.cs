@@ -3,7 +3,6 @@ namespace Ha.Core.Catalog;
 /// <summary>Messages about the processes of the <c>respawn</c> and <c>failfast</c> lines in ha.cf.</summary>
 public static class RespawnMessages
 {
-    /// <summary>A process has ended and will be restarted.</summary>
     public static Message RespawnScheduled(string path, Message outcome, TimeSpan delay, string output) =>
         Message.Of($"Process {path} {outcome}. Restarting it in {delay:s}.{Quoted(output)}");
 
@@ -16,17 +15,13 @@ public static class RespawnMessages
         Message.Of($"Process {path} {outcome}. Resetting this node, because ha.cf lists the process under "
             + $"`failfast`.{Quoted(output)}");
 
-    /// <summary>The reset that <c>failfast</c> requires has failed.</summary>
     public static Message RespawnResetFailed(string detail) =>
         Message.Of($"Cannot reset this node: {detail:text}. It releases its resources and leaves the cluster instead.");
 
-    /// <summary>An outcome: the process has exited.</summary>
     public static Message RespawnExited(int exitCode) => Message.Of($"exited with code {exitCode}");
 
-    /// <summary>An outcome: a signal has terminated the process.</summary>
     public static Message RespawnKilled(int signal) => Message.Of($"was terminated by signal {signal}");
 
-    /// <summary>An outcome: the process has not started.</summary>
     public static Message RespawnStartFailed(string detail) =>
         Message.Of($"could not be started: {detail.TrimEnd('.')}");
 

@@ -3,7 +3,6 @@ namespace Ha.Core.Catalog;
 /// <summary>Messages about managed files. They never quote a validator, whose output may contain secrets.</summary>
 public static class RolloutMessages
 {
-    /// <summary>A rollout has succeeded.</summary>
     public static Message RolloutCommitted(string set, long version, string actor, IReadOnlyList<string> nodes) =>
         Message.Of($"Version {version} of file set {set}, changed by {actor}, is live on {nodes:and}.");
 
@@ -15,11 +14,10 @@ public static class RolloutMessages
     public static Message RolloutRolledBack(string set, string node, string location) =>
         Message.Of($"A change of file set {set} failed on {node} ({location}) and was rolled back.");
 
-    /// <summary>A returning node has installed the committed version.</summary>
     public static Message FilesCaughtUp(string set, string node, long version) =>
         Message.Of($"Node {node} has caught up with version {version} of file set {set}.");
 
-    /// <summary>It had to replace files that differed on its disk.</summary>
+    /// <summary>A node that caught up had to replace files that differed on its disk.</summary>
     public static Message FilesReplaced(string set, string node, string path, int others, string directory) =>
         Message.Of($"To catch up with file set {set}, {node} replaced its differing copy of {path}{More(others)}. "
             + $"The previous content is in {directory}.");
@@ -27,16 +25,13 @@ public static class RolloutMessages
     /// <summary>Completes "s1 is waiting for ...".</summary>
     public static Message FilesAwaited() => Message.Of($"the current version of the managed files");
 
-    /// <summary>A health problem: drift.</summary>
     public static Message FileDriftProblem(string node, string path, int others) =>
         Message.Of($"managed file {path}{More(others)} changed on the disk of {node}");
 
-    /// <summary>The remedy for drift.</summary>
     public static Message FileDriftRemedy(string set, string node) =>
         Message.Of($"keep the edit with `ha-agent files adopt --set {set} --from {node}`, or discard it with "
             + $"`ha-agent files overwrite --set {set:text}`");
 
-    /// <summary>A health problem: a node cannot catch up.</summary>
     public static Message FilesOutdatedProblem(string set, string node) =>
         Message.Of($"{node} cannot install the current version of file set {set}");
 
@@ -44,15 +39,13 @@ public static class RolloutMessages
     public static Message FilesNotGeneratedProblem(string set) =>
         Message.Of($"the configured services could not be applied to {set}");
 
-    /// <summary>The remedy for both.</summary>
+    /// <summary>The remedy for files that are outdated or not generated.</summary>
     public static Message FilesFailureRemedy() => Message.Of($"fix the cause that `ha-agent files list` shows");
 
-    /// <summary>A health problem: diverged versions.</summary>
     public static Message FileConflictProblem(string set, long version) =>
         Message.Of($"file set {set} was changed on nodes that were out of contact, and the changes in version "
             + $"{version} are not in use");
 
-    /// <summary>The remedy for diverged versions.</summary>
     public static Message FileConflictRemedy(string set, long version) =>
         Message.Of($"use them with `ha-agent files rollback {version} --set {set}`, or keep the current files with "
             + $"`ha-agent files overwrite --set {set:text}`");

@@ -10,14 +10,12 @@ public static class ServiceCheckMessages
     public static Message ServiceCheckWorksElsewhere(Message fault, string otherNode) =>
         Message.Of($"{fault}, but not on {otherNode}");
 
-    /// <summary>A port fails its probe.</summary>
     public static Message ServiceCheckPortFailed(string problem) => Message.Of($"{problem:text}");
 
     /// <summary>Other hosts could not reach a port, and no probe has shown a repair.</summary>
     public static Message ServiceCheckPortBlocked(string problem) =>
         Message.Of($"{problem:text} while this node was active; check its firewall, then run `ha-agent cleanup`");
 
-    /// <summary>A backend has no server left.</summary>
     public static Message ServiceCheckBackendEmpty(string backend) =>
         Message.Of($"all servers of backend {backend} are down");
 }

@@ -3,11 +3,9 @@ namespace Ha.Core.Catalog;
 /// <summary>Messages about the configuration files of services, and about service findings.</summary>
 public static class ServiceMessages
 {
-    /// <summary>The files of a service fail validation on a node.</summary>
     public static Message ServiceConfigurationInvalid(string resource, string node, string problem) =>
         Message.Of($"The configuration of {resource} on {node} is invalid: {Clauses.WithPeriod(problem)}");
 
-    /// <summary>They pass validation again.</summary>
     public static Message ServiceConfigurationValid(string resource, string node) =>
         Message.Of($"The configuration of {resource} on {node} is valid again.");
 
@@ -16,26 +14,20 @@ public static class ServiceMessages
         Message.Of($"The configuration of {resource} differs between nodes ({string.Join("; ", versions)}). "
             + $"Copy the intended files to every node and reload the service.");
 
-    /// <summary>The same as a clause, for the cluster status.</summary>
     public static Message ServiceDriftProblem(string resource, IReadOnlyList<Message> versions) =>
         Message.Of($"the configuration of {resource} differs between nodes ({string.Join("; ", versions)})");
 
-    /// <summary>One version of the files and the nodes that have it.</summary>
     public static Message ServiceVersionOnNodes(string hash, IReadOnlyList<string> nodes) =>
         Message.Of($"{hash} on {nodes:and}");
 
-    /// <summary>All members have loaded the same files.</summary>
     public static Message ServiceDriftEnded(string resource, IReadOnlyList<string> nodes) =>
         Message.Of($"The configuration of {resource} is identical on {nodes:and} again.");
 
-    /// <summary>A node has found a problem with one of its services.</summary>
     public static Message ServiceFindingRaised(string resource, string node, string problem, string remedy) =>
         Message.Of($"Resource {resource} needs attention on {node}: {problem:text}. To fix this, {remedy:text}.");
 
-    /// <summary>That problem has ended.</summary>
     public static Message ServiceFindingCleared(string resource, string node, string problem) =>
         Message.Of($"This problem of resource {resource} on {node} is resolved: {problem:text}.");
 
-    /// <summary>What resource exhaustion has delayed: the probes of other nodes' services.</summary>
     public static Message ServiceProbesDelayed() => Message.Of($"service probes are delayed");
 }

@@ -3,7 +3,6 @@ namespace Ha.Core.Catalog;
 /// <summary>Messages about the reports of peers, and the reasons that a snapshot gives for a state.</summary>
 public static class SnapshotMessages
 {
-    /// <summary>An overdue report has arrived.</summary>
     public static Message ReportsResumed(string node) => Message.Of($"Reports from node {node} are arriving again.");
 
     /// <summary>Follows the local node's name: its name is in use.</summary>
@@ -23,7 +22,6 @@ public static class SnapshotMessages
     public static Message SnapshotNodeWaiting(IReadOnlyList<string> peers) =>
         Message.Of($"is waiting for {peers:and}");
 
-    /// <summary>Two hosts use the name of a peer.</summary>
     public static Message SnapshotDuplicateName(string node, string host) =>
         Message.Of($"a second host uses the node name {node} and is rejected: {host:text}");
 
@@ -34,14 +32,11 @@ public static class SnapshotMessages
     /// <summary>The placement reason while the local node is not a member.</summary>
     public static Message SnapshotNotJoined(string node, Message reason) => Message.Of($"{node} {reason}");
 
-    /// <summary>The placement reason while the coordinator lacks reports.</summary>
     public static Message SnapshotAwaitingReports() => Message.Of($"waiting for reports from all members");
 
-    /// <summary>The placement reason until the coordinator's decision arrives.</summary>
     public static Message SnapshotAwaitingCoordinator(string coordinator) =>
         Message.Of($"waiting for a decision from the coordinator, {coordinator}");
 
-    /// <summary>The placement reason of a failed group, with its next retry.</summary>
     public static Message SnapshotNextRetry(string reason, string node, DateTimeOffset at) =>
         Message.Of($"{reason:text}; next retry on {node} at {at.UtcDateTime:HH:mm:ss} UTC");
 }

@@ -1,21 +1,16 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about a node's log, event journal and state directory.</summary>
 public static class StorageMessages
 {
-    /// <summary>A log file or syslog rejects writes.</summary>
     public static Message StorageLogUnwritable(string path, string detail) =>
         Message.Of($"Cannot write the log to {path}: {detail.TrimEnd('.')}. Log lines are dropped until it recovers.");
 
-    /// <summary>A log or the state directory accepts writes again.</summary>
     public static Message StorageWritable(string path) => Message.Of($"Writing to {path} works again.");
 
-    /// <summary>The journal cannot be read at startup.</summary>
     public static Message StorageJournalUnreadable(int capacity, string detail) =>
         Message.Of($"The event journal is unavailable: {detail.TrimEnd('.')}. "
             + $"Only the last {capacity} events are kept, in memory.");
 
-    /// <summary>The journal rejects writes.</summary>
     public static Message StorageJournalUnwritable(string path, int capacity, string detail) =>
         Message.Of($"Cannot write the event journal in {path}: {detail.TrimEnd('.')}. "
             + $"Only the last {capacity} events are kept, in memory. Free disk space or repair the disk.");
@@ -24,11 +19,9 @@ public static class StorageMessages
     public static Message StorageJournalOverrun(long lost, long position) =>
         Message.Of($"The event journal could not keep up and lost {lost} {Events(lost)} before position {position}.");
 
-    /// <summary>The journal is written again and is complete.</summary>
     public static Message StorageJournalRecovered(string path) =>
         Message.Of($"The event journal in {path} is being written again. No events were lost.");
 
-    /// <summary>The journal is written again and has a gap.</summary>
     public static Message StorageJournalRecoveredWithLoss(string path, long lost, long position) =>
         Message.Of($"The event journal in {path} is being written again. "
             + $"It lost {lost} {Events(lost)} before position {position}.");

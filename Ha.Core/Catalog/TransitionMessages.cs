@@ -5,7 +5,6 @@ namespace Ha.Core.Catalog;
 /// <summary>Messages about transitions: their plans, their ends, and the causes that they create themselves.</summary>
 public static class TransitionMessages
 {
-    /// <summary>The coordinator has started a transition.</summary>
     public static Message TransitionStarted(MoveKind move, IReadOnlyList<Message> changes, Message causeMessage)
     {
         var plan = move == MoveKind.None ? Capitalize(Join("; ", changes)) : $"{move}: {Join("; ", changes)}";
@@ -13,49 +12,39 @@ public static class TransitionMessages
             : Message.Of($"{plan:text}. Cause: {causeMessage}{PeriodAfter(causeMessage)}");
     }
 
-    /// <summary>All actions of a transition have succeeded.</summary>
     public static Message TransitionCompleted(TimeSpan duration, int actions) =>
         Message.Of($"Transition completed in {duration} ({actions} {(actions == 1 ? "action" : "actions")}).");
 
-    /// <summary>The coordinator has abandoned a transition.</summary>
     public static Message TransitionAborted(Message reason) => reason.IsNone
         ? Message.Of($"Transition aborted; recalculating the plan.")
         : Message.Of($"Transition aborted; recalculating the plan. Cause: {reason}{PeriodAfter(reason)}");
 
-    /// <summary>A transition is aborted by a new membership.</summary>
     public static Message TransitionMembershipChanged() => Message.Of($"the cluster membership changed");
 
     /// <summary>A transition is aborted without a new cause.</summary>
     public static Message TransitionPlanOutdated() => Message.Of($"the plan no longer matches the cluster state");
 
-    /// <summary>Part of a plan: resources start.</summary>
     public static Message TransitionStarts(IReadOnlyList<string> resources, IReadOnlyList<string> nodes) =>
         Message.Of($"starting {resources:and} on {nodes:and}");
 
-    /// <summary>Part of a plan: resources stop and start on the same nodes.</summary>
     public static Message TransitionRestarts(IReadOnlyList<string> resources, IReadOnlyList<string> nodes) =>
         Message.Of($"restarting {resources:and} on {nodes:and}");
 
-    /// <summary>Part of a plan: resources stop, and start elsewhere.</summary>
     public static Message TransitionMoves(
         IReadOnlyList<string> resources, IReadOnlyList<string> from, IReadOnlyList<string> nodes) =>
         Message.Of($"moving {resources:and} from {from:and} to {nodes:and}");
 
-    /// <summary>Part of a plan: resources stop.</summary>
     public static Message TransitionStops(IReadOnlyList<string> resources, IReadOnlyList<string> from) =>
         Message.Of($"stopping {resources:and} on {from:and}");
 
-    /// <summary>Part of a plan: resources stop on some of their nodes.</summary>
     public static Message TransitionKeeps(
         IReadOnlyList<string> resources, IReadOnlyList<string> from, IReadOnlyList<string> nodes) =>
         Message.Of($"keeping {resources:and} on {nodes:and} and stopping {(resources.Count == 1 ? "it" : "them")} "
             + $"on {from:and}");
 
-    /// <summary>Part of a plan: virtual IPs are announced again.</summary>
     public static Message TransitionAnnounces(IReadOnlyList<string> resources, IReadOnlyList<string> nodes) =>
         Message.Of($"announcing {resources:and} on {nodes:and}");
 
-    /// <summary>Part of a plan, with the reason of the placement.</summary>
     public static Message TransitionChangeWithReason(Message change, string reason) =>
         Message.Of($"{change} ({reason:text})");
 
@@ -79,7 +68,6 @@ public static class TransitionMessages
     public static TransitionCause TransitionResourceRecoveredCause(string resource, string node) =>
         new(CauseKind.ResourceRecovered, resource, Message.Of($"resource {resource} has recovered on {node}"));
 
-    /// <summary>The backoff of a failed group has elapsed.</summary>
     public static TransitionCause TransitionRetryDueCause(string group, string node) =>
         new(CauseKind.RetryDue, group, Message.Of($"the next retry of {group} is due on {node}"));
 }

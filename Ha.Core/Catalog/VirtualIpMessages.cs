@@ -2,7 +2,6 @@ using static Ha.Core.Catalog.Clauses;
 
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about virtual IPs.</summary>
 public static class VirtualIpMessages
 {
     /// <summary>No peer on the same link resolves the virtual IP to its owner.</summary>
@@ -12,13 +11,10 @@ public static class VirtualIpMessages
             + $"{string.Join(", ", sightings.Select(static sighting => sighting.Text))}. It was announced again. "
             + $"Clients may be unable to reach it: check for a duplicate address and for filtering on the switch.");
 
-    /// <summary>A peer resolves the virtual IP to this hardware address.</summary>
     public static Message VipSighting(string peer, string hardware) => Message.Of($"{peer} sees it at {hardware}");
 
-    /// <summary>A peer cannot resolve the virtual IP.</summary>
     public static Message VipNoSighting(string peer) => Message.Of($"{peer} gets no response");
 
-    /// <summary>A peer resolves the virtual IP to its owner again.</summary>
     public static Message VipConfirmed(string resource, string node, IReadOnlyList<string> peers) =>
         Message.Of($"Virtual IP {resource} on {node} is visible to {peers:and} again.");
 
@@ -34,12 +30,10 @@ public static class VirtualIpMessages
         Message.Of($"Virtual IP {address} is also in use by the host with MAC address {hardware} on {interfaceName}. "
             + $"Remove the address from that host.{repeats}");
 
-    /// <summary>The kernel has rejected the renewal of a lease.</summary>
     public static Message VipLeaseRenewalFailed(string address, string error, TimeSpan lease, Message repeats) =>
         Message.Of($"The lease of virtual IP {address} cannot be renewed: {error:text}. "
             + $"It expires within {lease:s}.{repeats}");
 
-    /// <summary>A lease was renewed too late.</summary>
     public static Message VipRestoredAfterExpiry(string address, TimeSpan lease, Message repeats) =>
         Message.Of($"Virtual IP {address} was restored after its lease of {lease:s} had expired. "
             + $"Cause: the agent was stalled, or the node had no authority to run resources.{repeats}");
@@ -67,7 +61,6 @@ public static class VirtualIpMessages
         Message.Of($"Virtual IP {address} was removed from {interfaceName}: another process had added it, "
             + $"but the cluster does not run it on this node.{repeats}");
 
-    /// <summary>As <see cref="VipStrayRemoved"/>, but the removal has failed.</summary>
     public static Message VipStrayNotRemoved(string address, string interfaceName, string error, Message repeats) =>
         Message.Of($"Virtual IP {address} was added to {interfaceName} by another process, and removing it failed: "
             + $"{error:text}{PeriodAfter(error)}{repeats}");

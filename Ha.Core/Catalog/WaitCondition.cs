@@ -1,25 +1,20 @@
 namespace Ha.Core.Catalog;
 
 /// <summary>A precondition that a resource lacks on a node, and that can come true without the cluster.</summary>
-/// <param name="Kind">The kind of precondition.</param>
 /// <param name="Subject">The interface, hardware address, file or service that it concerns; may be empty.</param>
 /// <param name="Description">A phrase that follows "s1 is waiting for ".</param>
 public sealed record WaitCondition(WaitKind Kind, string Subject, Message Description)
 {
-    /// <summary>Nothing is missing.</summary>
     public static WaitCondition None { get; } = new(WaitKind.None, "", Message.None);
 
-    /// <summary>Whether nothing is missing.</summary>
     public bool IsNone => Kind == WaitKind.None;
 
-    /// <inheritdoc/>
     public override string ToString() => Description.Text;
 }
 
 /// <summary>The kinds of <see cref="WaitCondition"/>.</summary>
 public enum WaitKind
 {
-    /// <summary>Nothing is missing.</summary>
     None,
 
     /// <summary>An interface is missing, down or without carrier.</summary>

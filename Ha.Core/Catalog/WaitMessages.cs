@@ -3,11 +3,9 @@ namespace Ha.Core.Catalog;
 /// <summary>The conditions that a resource can wait for on a node, and the messages about waiting.</summary>
 public static class WaitMessages
 {
-    /// <summary>A resource cannot start until a condition is met.</summary>
     public static Message WaitStarted(string node, string resource, Message condition) =>
         Message.Of($"Node {node} cannot start {resource}: it is waiting for {condition}.");
 
-    /// <summary>No resource of the node waits for the condition.</summary>
     public static Message WaitEnded(string node, Message condition) =>
         Message.Of($"Node {node} is no longer waiting for {condition}.");
 
@@ -15,7 +13,6 @@ public static class WaitMessages
     public static TransitionCause WaitStartedCause(string node, string resource, string condition) =>
         new(CauseKind.ConditionMissing, resource, Message.Of($"node {node} is waiting for {condition:text}"));
 
-    /// <summary>The condition of a resource is met.</summary>
     public static TransitionCause WaitEndedCause(string node, string resource) =>
         new(CauseKind.ConditionMet, resource, Message.Of($"node {node} now meets the prerequisites of {resource}"));
 
@@ -23,23 +20,18 @@ public static class WaitMessages
     public static Message WaitAsFailure(WaitCondition condition) =>
         Message.Of($"it is waiting for {condition.Description}");
 
-    /// <summary>An interface does not exist.</summary>
     public static WaitCondition WaitForInterface(string interfaceName) =>
         new(WaitKind.Interface, interfaceName, Message.Of($"interface {interfaceName} to appear"));
 
-    /// <summary>An interface is administratively down.</summary>
     public static WaitCondition WaitForInterfaceUp(string interfaceName) =>
         new(WaitKind.Interface, interfaceName, Message.Of($"interface {interfaceName} to come up"));
 
-    /// <summary>An interface has no carrier.</summary>
     public static WaitCondition WaitForCarrier(string interfaceName) =>
         new(WaitKind.Interface, interfaceName, Message.Of($"carrier on {interfaceName}"));
 
-    /// <summary>An interface has lost the node's own addresses.</summary>
     public static WaitCondition WaitForHostAddress(string interfaceName) =>
         new(WaitKind.Network, interfaceName, Message.Of($"its own IP address on {interfaceName}"));
 
-    /// <summary>The node has no address in the subnet of a virtual IP.</summary>
     public static WaitCondition WaitForSubnet(string address) =>
         new(WaitKind.Network, "", Message.Of($"its own IP address in the subnet of {address}"));
 
@@ -49,11 +41,9 @@ public static class WaitMessages
             ? Message.Of($"the host with MAC address {hardware} to release {address}")
             : Message.Of($"node {peer} (MAC address {hardware}) to release {address}"));
 
-    /// <summary>A netlink request has failed.</summary>
     public static WaitCondition WaitForNetlink() =>
         new(WaitKind.Service, "netlink", Message.Of($"the kernel to respond to netlink requests"));
 
-    /// <summary>The kernel has no memory for another address.</summary>
     public static WaitCondition WaitForKernelMemory() =>
         new(WaitKind.SystemResource, "", Message.Of($"free kernel memory"));
 
@@ -61,7 +51,6 @@ public static class WaitMessages
     public static WaitCondition WaitForSystemResource(SystemResource exhausted) =>
         new(WaitKind.SystemResource, "", Message.Of($"free {ExhaustionMessages.PrefixOf(exhausted)}{exhausted}"));
 
-    /// <summary>The block device of a file system does not exist.</summary>
     public static WaitCondition WaitForDevice(string device) =>
         new(WaitKind.File, device, Message.Of($"device {device:text} to appear"));
 
@@ -69,11 +58,9 @@ public static class WaitMessages
     public static WaitCondition WaitForSafePermissions(string path) =>
         new(WaitKind.File, path, Message.Of($"{path} to be owned and writable only by root"));
 
-    /// <summary>An executable is open for writing.</summary>
     public static WaitCondition WaitForFileWrite(string path) =>
         new(WaitKind.File, path, Message.Of($"another process to finish writing {path}"));
 
-    /// <summary>Reading an executable has failed with an I/O error.</summary>
     public static WaitCondition WaitForDisk(string path) =>
         new(WaitKind.File, path, Message.Of($"the disk that stores {path} to recover from I/O errors"));
 }

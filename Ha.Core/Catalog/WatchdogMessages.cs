@@ -6,30 +6,24 @@ public static class WatchdogMessages
     /// <summary>The event for a change or problem of the running watchdog.</summary>
     public static Message WatchdogAlarm(string node, Message problem) => Message.Of($"On node {node}, {problem}.");
 
-    /// <summary>The node has no authority, so the watchdog is not fed.</summary>
     public static Message WatchdogNotFed(string device) =>
         Message.Of($"watchdog {device} is not being fed because the node's authority has expired; it will reset the "
             + $"node unless the authority is renewed in time");
 
-    /// <summary>A write to the device has failed.</summary>
     public static Message WatchdogWriteFailed(string device, string detail) =>
         Message.Of($"watchdog {device} cannot be fed and will reset the node ({detail:text})");
 
-    /// <summary>The watchdog is fed again.</summary>
     public static Message WatchdogFedAgain(string device) =>
         Message.Of($"watchdog {device} is being fed again; no reset is pending");
 
-    /// <summary>The driver has <c>nowayout</c> set.</summary>
     public static Message WatchdogCannotBeDisarmed(string device) =>
         Message.Of($"watchdog {device} cannot be disarmed (nowayout): when the agent stops, the node is reset unless "
             + $"the agent restarts in time");
 
-    /// <summary>The driver never resets.</summary>
     public static Message WatchdogOnlyAlarms(string device, string driver) =>
         Message.Of($"watchdog {device} ({driver}) only raises an alarm and never resets the node; configure another "
             + $"device in ha.cf");
 
-    /// <summary>The driver stops when the device is closed.</summary>
     public static Message WatchdogLacksMagicClose(string device, string driver) =>
         Message.Of($"watchdog {device} ({driver}) lacks magic close, so it does not reset the node if the agent is "
             + $"killed; load its driver with nowayout=1, or configure another device in ha.cf");
@@ -38,7 +32,6 @@ public static class WatchdogMessages
     public static Message WatchdogUnreliable(Message defect) =>
         Message.Of($"/fencing/watchdog cannot guarantee a single owner: {defect}");
 
-    /// <summary>The driver keeps its pretimeout.</summary>
     public static Message WatchdogPretimeoutActive(string device, TimeSpan grace) =>
         Message.Of($"the pretimeout of watchdog {device} cannot be disabled, so the kernel may panic {grace:s} after "
             + $"the last feed; disable it in the driver's parameters");
@@ -48,7 +41,6 @@ public static class WatchdogMessages
         Message.Of($"watchdog {device} resets a hung node after {timeout:s}, possibly after the failover (deadtime "
             + $"{deadtime:exact}), so it does not prevent split-brain");
 
-    /// <summary>The driver does not report its timeout.</summary>
     public static Message WatchdogTimeoutUnknown(string device) =>
         Message.Of($"watchdog {device} does not report its timeout, which the cluster configuration relies on; use "
             + $"another device");

@@ -11,16 +11,12 @@ namespace Ha.Core.Configuration;
 /// </summary>
 public sealed record ActiveConfiguration
 {
-    /// <summary>Version of the document it was made from.</summary>
     public required ConfigurationVersion Version { get; init; }
 
-    /// <summary>SHA-256 of that document's text; equal versions with different hashes are a conflict.</summary>
+    /// <summary>SHA-256 of the source text. Equal versions with different hashes are a conflict.</summary>
     public string Hash { get; init; } = "";
 
-    /// <summary>
-    /// What the policy engine needs: options, nodes with attributes, resources, constraints, defaults. Without history;
-    /// <see cref="ClusterModel.Now"/> is not set.
-    /// </summary>
+    /// <summary>The policy engine's input, without history. <see cref="ClusterModel.Now"/> is not set.</summary>
     public required ClusterModel Model { get; init; }
 
     /// <summary>
@@ -38,7 +34,7 @@ public sealed record ActiveConfiguration
         }
     }
 
-    // Asked thousands of times for each plan.
+    // Indexed, because each plan makes thousands of lookups.
     private readonly Dictionary<string, Entry> resources = [];
     private readonly Dictionary<string, ResourceGroup> groups = [];
 
@@ -54,24 +50,19 @@ public sealed record ActiveConfiguration
     /// <summary>Votes of the nodes, in the order of ha.cf; empty: one each.</summary>
     public ImmutableArray<int> Votes { get; init; } = [];
 
-    /// <summary>The group that a resource belongs to; null when it is not configured.</summary>
     public ResourceGroup? GroupOf(string resource) => resources.GetValueOrDefault(resource).Group;
 
-    /// <summary>The group that a constraint means by an id: that of the group itself, or of a member.</summary>
+    /// <summary>Finds a group by its own id or that of a member, as constraints do.</summary>
     public ResourceGroup? GroupNamed(string id) => groups.GetValueOrDefault(id) ?? GroupOf(id);
 
     /// <summary>The position of a resource in configured order; -1 when it is not configured.</summary>
     public int PositionOf(string resource) => resources.TryGetValue(resource, out var entry) ? entry.Place : -1;
 
-    /// <summary>How many resources there are.</summary>
     public int ResourceCount => resources.Count;
 
-    /// <summary>A resource; null when it is not configured.</summary>
     public ResourceDefinition? Find(string resource) => resources.GetValueOrDefault(resource).Resource;
 
-    /// <summary>What a node tells of a resource; null when nothing.</summary>
-    /// <param name="resource">Its id.</param>
-    /// <param name="reports">All that the node tells: in configured order, unless it runs another version.</param>
+    /// <param name="reports">One node's reports: in configured order, unless it runs another version.</param>
     public ResourceReport? ReportOf(string resource, ImmutableArray<ResourceReport> reports)
     {
         var place = resources.GetValueOrDefault(resource).Place;
@@ -95,15 +86,13 @@ public sealed record ActiveConfiguration
         return null;
     }
 
-    /// <summary>Nodes on which the configuration wants nothing touched (<c>maintenance</c>).</summary>
+    /// <summary>Nodes with <c>maintenance</c> set in the configuration.</summary>
     public ImmutableArray<string> NodesInMaintenance { get; init; } = [];
 
-    /// <summary>How many actions are under way in the cluster at once, at most. Default 30.</summary>
+    /// <summary>The maximum number of concurrent actions in the cluster.</summary>
     public int BatchLimit { get; init; } = 30;
 
-    /// <summary>
-    /// How often time-based rules and failure timeouts are looked at, at least. Default 15 min.
-    /// </summary>
+    /// <summary>The maximum time between evaluations of time-based rules and failure timeouts.</summary>
     public TimeSpan RecheckInterval { get; init; } = TimeSpan.FromMinutes(15);
 
     private static Dictionary<string, Entry> IndexOf(ImmutableArray<ResourceGroup> groups)

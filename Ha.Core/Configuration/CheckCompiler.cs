@@ -3,7 +3,6 @@ using Ha.Core.Model;
 
 namespace Ha.Core.Configuration;
 
-/// <summary>Compiles health checks.</summary>
 internal static class CheckCompiler
 {
     private static readonly CheckDefinition Presets = new() { Id = "", Kind = default };
@@ -18,10 +17,8 @@ internal static class CheckCompiler
     public static ImmutableArray<CheckDefinition> Compile(ConfigurationDocument document) =>
         [.. document.Checks.Select(check => Compile(FollowIntoGroup(check, document.Groups)))];
 
-    /// <summary>Time from one probe to the next.</summary>
     public static TimeSpan Interval(ConfiguredCheck check) => check.Interval ?? PresetsOf(check).Interval;
 
-    /// <summary>How long one probe may take.</summary>
     public static TimeSpan Timeout(ConfiguredCheck check) => check.Timeout
         ?? (Presets.Timeout < Interval(check) ? Presets.Timeout : Interval(check));
 

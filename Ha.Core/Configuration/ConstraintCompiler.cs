@@ -5,7 +5,7 @@ using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Configuration;
 
-/// <summary>Compiles constraints; what sets mean is written out as single constraints.</summary>
+/// <summary>Compiles constraints, and expands resource sets into single constraints.</summary>
 internal static class ConstraintCompiler
 {
     private const string NodeName = "#uname";
@@ -83,7 +83,7 @@ internal static class ConstraintCompiler
         return all.ToImmutable();
     }
 
-    /// <summary>The parts of a calendar with their ranges as written; those not named are left out.</summary>
+    /// <summary>The specified parts of a calendar, with their unparsed ranges.</summary>
     internal static IEnumerable<(CalendarPart Part, string Range)> Parts(ConfiguredCalendar calendar) =>
         new (CalendarPart Part, string? Range)[]
         {
@@ -114,7 +114,7 @@ internal static class ConstraintCompiler
         var own = set.Score ?? score;
         for (var i = 1; i < set.Resources.Length; i++)
         {
-            // Members that repel each other repel every earlier one, not only their neighbour.
+            // Anti-colocation applies to every earlier member, not only to the adjacent one.
             for (var j = own < 0 ? 0 : i - 1; j < i; j++) together(set.Resources[i], set.Resources[j], own);
         }
     }
@@ -139,7 +139,7 @@ internal static class ConstraintCompiler
         {
             FirstAction = first.Action ?? OrderedAction.Start, ThenAction = then.Action ?? OrderedAction.Start,
         };
-        // Each with each, also of sequential sets: what between them does not run breaks no chain.
+        // Order all pairs, even of sequential sets, so that a stopped member does not break the chain.
         foreach (var last in then.Resources)
         {
             if (first.RequireAll == false)

@@ -5,13 +5,10 @@ using Ha.Core.Policy.Model;
 namespace Ha.Core.Configuration;
 
 /// <summary>
-/// Turns a checked document into what the engine runs: references resolved, defaults filled in. A document that was
-/// not checked may make it throw.
+/// Resolves the references and fills in the defaults of a configuration. May throw unless it was validated.
 /// </summary>
 public static class DocumentCompiler
 {
-    /// <summary>Compiles a document.</summary>
-    /// <param name="document">A document free of errors.</param>
     /// <param name="nodes">Nodes of ha.cf, in its order.</param>
     public static ActiveConfiguration Compile(ConfigurationDocument document, ImmutableArray<string> nodes)
     {
@@ -71,7 +68,7 @@ public static class DocumentCompiler
         };
     }
 
-    // A unit stands where its first resource stands.
+    // Units are ordered by their first resource.
     private static List<Unit> Units(DocumentIndex index)
     {
         var document = index.Document;
@@ -131,12 +128,12 @@ public static class DocumentCompiler
         };
     }
 
-    // Staying is worth 1 even with failback: it never beats a preference, and a resource that prefers no node does
-    // not wander when one more node comes.
+    // Stickiness is 1 even with failback: it never beats a preference, but keeps a resource without one in place when a
+    // node joins.
     private static ImmutableArray<AttributeSet> ResourceDefaults(ConfiguredOptions options, ResourceMeta? defaults) =>
         ResourceCompiler.Meta(options.Failback is not { } failback ? defaults
             : (defaults ?? new ResourceMeta()) with { Stickiness = failback ? Score.Stay : Score.Infinity });
 
-    /// <summary>A top-level resource with the ids of its primitives, and the clone that it is.</summary>
+    /// <summary>A top-level resource with the ids of its primitives, and its clone settings if any.</summary>
     private sealed record Unit(ResourceModel Model, ImmutableArray<string> Primitives, ConfiguredClone? Copies);
 }

@@ -2,9 +2,7 @@ using Ha.Core.Configuration.Documents;
 
 namespace Ha.Core.Configuration;
 
-/// <summary>
-/// Who belongs to what in a checked document. Thousands of resources ask: none of them looks through all others.
-/// </summary>
+/// <summary>Indexes a validated configuration, to avoid a linear search for each of thousands of resources.</summary>
 internal sealed class DocumentIndex
 {
     private readonly Dictionary<string, ConfiguredResource> resources = new(StringComparer.Ordinal);
@@ -29,21 +27,15 @@ internal sealed class DocumentIndex
         }
     }
 
-    /// <summary>The document.</summary>
     public ConfigurationDocument Document { get; }
 
-    /// <summary>A resource; null when it is no primitive.</summary>
     public ConfiguredResource? Resource(string id) => resources.GetValueOrDefault(id);
 
-    /// <summary>The group that a resource is in.</summary>
     public ConfiguredGroup? GroupOf(string member) => groupOfMember.GetValueOrDefault(member);
 
-    /// <summary>The clone that repeats a resource or group.</summary>
     public ConfiguredClone? CloneOf(string id) => cloneOf.GetValueOrDefault(id);
 
-    /// <summary>
-    /// The node for which something has the greatest preference, under either of its ids; of equal ones the first.
-    /// </summary>
+    /// <summary>The node with the highest preference under either id; the first wins a tie.</summary>
     public string? PreferredNode(string id, string otherId)
     {
         if (!preferred.TryGetValue(id, out var one)) return preferred.GetValueOrDefault(otherId).Location?.Node;

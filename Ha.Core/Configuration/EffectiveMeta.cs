@@ -6,10 +6,7 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Configuration;
 
-/// <summary>
-/// Meta attributes as the nodes that run a resource need them: its own win over its group's, those over its clone's,
-/// those over the defaults.
-/// </summary>
+/// <summary>Resolves meta attributes in order of precedence: resource, group, clone, defaults.</summary>
 internal sealed class EffectiveMeta
 {
     private readonly List<ResourceMeta> chain = [];
@@ -30,18 +27,16 @@ internal sealed class EffectiveMeta
             .All(one => one.Name == OperationName.Stop || IsRestart(one.OnFail));
     }
 
-    /// <summary>What staying where it is counts for.</summary>
     public int Stickiness => chain.Find(one => one.Stickiness is not null)?.Stickiness
         ?? options.Failback switch { true => Score.Stay, false => Score.Infinity, null => 0 };
 
-    /// <summary>Whether of several that run the one in the right place goes on without a stop.</summary>
+    /// <summary>Whether a resource active on several nodes keeps running on its assigned one.</summary>
     public bool KeepsOne => chain.Find(one => one.MultipleActive is not null)?.MultipleActive
         == MultipleActivePolicy.StopUnexpected;
 
-    /// <summary>Whether the target role is stopped.</summary>
     public bool IsDisabled => chain.Find(one => one.TargetRole is not null)?.TargetRole == ResourceTarget.Stopped;
 
-    /// <summary>A definition with what its node must know.</summary>
+    /// <summary>Adds the meta attributes that the resource's node needs.</summary>
     public ResourceDefinition Complete(ResourceDefinition definition) => definition with
     {
         FailureTimeout = chain.Find(one => one.FailureTimeout is not null)?.FailureTimeout ?? TimeSpan.Zero,
@@ -58,7 +53,7 @@ internal sealed class EffectiveMeta
     private bool InMaintenance =>
         chain.Find(one => one.Maintenance is not null)?.Maintenance == true || options.MaintenanceMode == true;
 
-    /// <summary>Tells apart what needs a restart: agent, parameters, arguments.</summary>
+    /// <summary>Covers the settings whose change needs a restart: agent, parameters and arguments.</summary>
     public static string Digest(ConfiguredResource resource)
     {
         var text = new StringBuilder(resource.Type).Append('\n');

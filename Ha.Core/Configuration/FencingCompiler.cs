@@ -3,10 +3,8 @@ using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Configuration;
 
-/// <summary>Compiles fencing, watchdog and arbiter.</summary>
 internal static class FencingCompiler
 {
-    /// <summary>Whether nodes are fenced.</summary>
     public static bool IsEnabled(ConfiguredFencing? fencing) =>
         fencing is not null && (fencing.Enabled ?? !fencing.Devices.IsEmpty);
 
@@ -17,7 +15,7 @@ internal static class FencingCompiler
         var enabled = IsEnabled(fencing);
         return new SafetySettings
         {
-            // Devices that are configured and switched off are not used.
+            // Configured devices are not used while fencing is disabled.
             Devices = enabled ? [.. fencing.Devices.Select(Device)] : [],
             Levels = enabled
                 ? [.. fencing.Levels.Select(level => new FenceLevel(level.Node, level.Index, level.Devices))
@@ -25,7 +23,7 @@ internal static class FencingCompiler
                 : [],
             Watchdog = fencing.Watchdog is { } watchdog
                 ? new WatchdogSettings(watchdog.Timeout, watchdog.ResetLatency ?? TimeSpan.FromSeconds(1)) : null,
-            // Of three nodes and more the majority decides.
+            // With three or more nodes, the majority decides.
             HasArbiter = fencing.Arbiter is not null && nodes == 2,
             ArbiterEndpoints = fencing.Arbiter?.Endpoints ?? [],
             ArbiterAccess = fencing.Arbiter is { } arbiter ? Access(arbiter) : preset.ArbiterAccess,

@@ -12,7 +12,6 @@ internal static class ResourceCompiler
     /// <summary>Parameter that stands for a script's arguments where parameters are compared.</summary>
     internal const string ArgumentsParameter = "arguments";
 
-    /// <summary>The default monitor interval.</summary>
     internal static readonly TimeSpan DefaultInterval = TimeSpan.FromSeconds(10);
 
     /// <summary>The three parts of <c>class:provider:type</c> or <c>class:type</c>; a path or unit may have colons of
@@ -83,10 +82,8 @@ internal static class ResourceCompiler
         };
     }
 
-    /// <summary>Meta attributes in the policy engine's words.</summary>
     public static ImmutableArray<AttributeSet> Meta(ResourceMeta? meta) => Set(MetaValues(meta));
 
-    /// <summary>Meta attributes of a clone.</summary>
     public static ImmutableArray<AttributeSet> Meta(ConfiguredClone clone)
     {
         var values = MetaValues(clone.Meta);
@@ -97,7 +94,6 @@ internal static class ResourceCompiler
         return Set(values);
     }
 
-    /// <summary>Defaults of operations in the policy engine's words.</summary>
     public static ImmutableArray<AttributeSet> OperationDefaults(OperationDefaults? defaults)
     {
         var values = new List<KeyValuePair<string, string>>();
@@ -212,17 +208,15 @@ internal static class VipParameters
     public const string Label = "label";
     public const string Broadcast = "broadcast";
 
-    /// <summary>Reads checked parameters.</summary>
     public static VirtualIp Read(ImmutableSortedDictionary<string, string> values) => new(
         values[Address],
         values.GetValueOrDefault(Prefix) is { } prefix ? int.Parse(prefix, CultureInfo.InvariantCulture) : null,
         values.GetValueOrDefault(Interface), values.GetValueOrDefault(Label), values.GetValueOrDefault(Broadcast));
 
-    /// <summary>What is no part of the address itself.</summary>
+    /// <summary>The numeric settings, which are not part of the address.</summary>
     public static ImmutableSortedDictionary<string, string> Numbers(ImmutableSortedDictionary<string, string> values) =>
         SortedText.Empty.AddRange(values.Where(one => VirtualIpNumbers.All.Any(number => number.Name == one.Key)));
 
-    /// <summary>Writes an address as parameters.</summary>
     public static ImmutableSortedDictionary<string, string> Write(VirtualIp vip)
     {
         var values = SortedText.Empty.ToBuilder();

@@ -4,7 +4,6 @@ namespace Ha.Core.Driver;
 /// Which virtual IPs of this node received packets from other hosts during the last <see cref="Interval"/>. The driver
 /// reports each interval while it holds a virtual IP and has no contact with a node that may still serve.
 /// </summary>
-/// <param name="resources">Ids of the virtual IPs; empty when none received a packet.</param>
 public sealed class ClientTrafficSeen(ImmutableArray<string> resources) : ClusterInput
 {
     /// <summary>Time between two reports; the same on every node, because nodes compare their counts.</summary>

@@ -16,7 +16,6 @@ public sealed class EffectList
     /// <summary>The effects in order; valid until the list is changed.</summary>
     public ReadOnlySpan<ClusterEffect> Items => CollectionsMarshal.AsSpan(effects);
 
-    /// <summary>How many effects there are.</summary>
     public int Count => effects.Count;
 
     /// <summary>Forgets all effects; their datagram buffers are reused from now on.</summary>
@@ -26,7 +25,6 @@ public sealed class EffectList
         datagramsUsed = 0;
     }
 
-    /// <summary>Adds an effect.</summary>
     /// <param name="effect">Anything but a <see cref="SendDatagram"/>.</param>
     public void Add(ClusterEffect effect)
     {
@@ -36,7 +34,6 @@ public sealed class EffectList
 
     /// <summary>Adds a datagram; the bytes are copied.</summary>
     /// <param name="mediaMask">Bit i set: send over medium i.</param>
-    /// <param name="datagram">The payload.</param>
     public void AddDatagram(ulong mediaMask, ReadOnlySpan<byte> datagram)
     {
         if (datagramsUsed == datagrams.Count)

@@ -1,7 +1,6 @@
 namespace Ha.Core.Driver;
 
 /// <summary>The managed files on this node have changed.</summary>
-/// <param name="sets">All sets that belong to a resource.</param>
 public sealed class FileSetsInstalled(ImmutableArray<InstalledFileSet> sets) : ClusterInput
 {
     /// <summary>All sets that belong to a resource.</summary>

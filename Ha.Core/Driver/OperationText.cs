@@ -1,15 +1,13 @@
 namespace Ha.Core.Driver;
 
-/// <summary>Classifies and describes the results of operations.</summary>
 internal static class OperationText
 {
     private const int MaxDetailLength = 400;
 
-    /// <summary>Whether an outcome is a failure of the operation.</summary>
     public static bool IsFailure(OperationKind kind, OperationOutcome outcome) => kind switch
     {
         OperationKind.Probe => outcome is not (OperationOutcome.Succeeded or OperationOutcome.NotRunning),
-        // Nothing to stop with means nothing that was started by it.
+        // An agent that is not installed cannot have started anything.
         OperationKind.Stop => outcome
             is not (OperationOutcome.Succeeded or OperationOutcome.NotRunning or OperationOutcome.NotInstalled),
         OperationKind.Start or OperationKind.Announce or OperationKind.Monitor or OperationKind.Cancel

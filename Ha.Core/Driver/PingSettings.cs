@@ -1,14 +1,13 @@
 namespace Ha.Core.Driver;
 
-/// <summary>The ping nodes, and what their answers are for.</summary>
 public sealed record PingSettings
 {
-    /// <summary>Their names; the driver asks them, and tells by <see cref="PingHeard"/>.</summary>
+    /// <summary>The driver pings these and reports each result as <see cref="PingHeard"/>.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 
-    /// <summary>How long one may be silent (<c>deadping</c>).</summary>
+    /// <summary>The silence after which a ping node is down.</summary>
     public TimeSpan Deadping { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Whether groups move to where more of them are seen (<c>respawn ... ipfail</c>).</summary>
+    /// <summary>Whether groups move to the node that reaches more ping nodes (<c>respawn ... ipfail</c>).</summary>
     public bool MovesGroups { get; init; }
 }

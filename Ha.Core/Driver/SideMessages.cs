@@ -1,25 +1,21 @@
 namespace Ha.Core.Driver;
 
 /// <summary>
-/// Something that programs beside the engine tell their like on other nodes: it rides in the cluster's own protocol,
-/// signed and asked for again when it is lost. The engine carries it and does not read it. Nobody waits for it, and
-/// what is said to a node that is not heard is lost.
+/// An opaque message between components outside the engine. The cluster protocol signs and retransmits it. It is never
+/// awaited, and is lost if the peer is unreachable.
 /// </summary>
-/// <param name="peer">Name of the node it goes to; null: to all.</param>
-/// <param name="topic">What it is about; who does not know the topic leaves it alone.</param>
+/// <param name="peer">The recipient; null for all nodes.</param>
+/// <param name="topic">Receivers ignore unknown topics.</param>
 /// <param name="text">At most <see cref="MaxTextLength"/> characters.</param>
 public sealed class SendSideMessage(string? peer, string topic, string text) : ClusterInput
 {
-    /// <summary>Longer ones are not carried.</summary>
+    /// <summary>Longer messages are not sent.</summary>
     public const int MaxTextLength = 256 * 1024;
 
-    /// <summary>Name of the node it goes to; null: to all.</summary>
     public string? Peer { get; } = peer;
 
-    /// <summary>What it is about.</summary>
     public string Topic { get; } = topic;
 
-    /// <summary>What is said.</summary>
     public string Text { get; } = text;
 
     /// <summary>
@@ -30,17 +26,11 @@ public sealed class SendSideMessage(string? peer, string topic, string text) : C
 }
 
 /// <summary>A <see cref="SendSideMessage"/> of another node has come in.</summary>
-/// <param name="Peer">Name of that node.</param>
-/// <param name="Topic">What it is about.</param>
-/// <param name="Text">What is said.</param>
 public sealed class SideMessageReceived(string Peer, string Topic, string Text) : ClusterEffect
 {
-    /// <summary>Name of that node.</summary>
     public string Peer { get; } = Peer;
 
-    /// <summary>What it is about.</summary>
     public string Topic { get; } = Topic;
 
-    /// <summary>What is said.</summary>
     public string Text { get; } = Text;
 }

@@ -4,23 +4,22 @@ using System.Text;
 namespace Ha.Core.Primitives;
 
 /// <summary>
-/// Text of files that may be in any encoding: UTF-8 is read as such, and a byte that is no part of it is kept as a
-/// character that becomes this byte again. What is written out are the bytes that were read, as with Heartbeat.
+/// Round-trips text of any encoding byte for byte, as Heartbeat does. UTF-8 is decoded, and each invalid byte is mapped
+/// to a character that encodes back to it.
 /// </summary>
 public static class ByteText
 {
-    // Of the private use area. Where a file itself has one of these, its bytes are kept one by one as well.
+    // In the private use area. If a file contains one of these characters, its bytes are escaped too.
     private const char FirstStray = '\uF780';
     private const char LastStray = '\uF7FF';
     private const char StrayBase = '\uF700';
 
-    /// <summary>Reads text that has one character for each byte; any other is left as it is.</summary>
+    /// <summary>Decodes text that has one character per byte; returns any other text unchanged.</summary>
     public static string OfBytes(string text) =>
         text.AsSpan().IndexOfAnyExceptInRange('\0', '\u007F') < 0
             || text.AsSpan().IndexOfAnyExceptInRange('\0', '\u00FF') >= 0
             ? text : Decode(Encoding.Latin1.GetBytes(text));
 
-    /// <summary>Reads text.</summary>
     public static string Decode(ReadOnlySpan<byte> bytes)
     {
         var text = new StringBuilder(bytes.Length);
@@ -44,9 +43,7 @@ public static class ByteText
         return text.ToString();
     }
 
-    /// <summary>Writes text.</summary>
-    /// <param name="text">What <see cref="Decode"/> gave, or any other text.</param>
-    /// <param name="target">Room for as many bytes as the text has in UTF-8.</param>
+    /// <param name="target">Must have room for the text's length in UTF-8.</param>
     /// <returns>How many bytes were written.</returns>
     public static int Encode(ReadOnlySpan<char> text, Span<byte> target)
     {
@@ -61,17 +58,16 @@ public static class ByteText
         return written + Encoding.UTF8.GetBytes(text, target[written..]);
     }
 
-    /// <summary>Writes text.</summary>
     public static byte[] Encode(string text)
     {
         var bytes = new byte[Encoding.UTF8.GetByteCount(text)];
         return bytes[..Encode(text, bytes)];
     }
 
-    /// <summary>Whether all of a text was UTF-8.</summary>
+    /// <summary>Whether the source was entirely valid UTF-8.</summary>
     public static bool IsWhole(string text) => text.AsSpan().IndexOfAnyInRange(FirstStray, LastStray) < 0;
 
-    /// <summary>For eyes: bytes that are not UTF-8 as the characters that they most often mean (Latin-1).</summary>
+    /// <summary>For display: shows invalid bytes as Latin-1, their most likely encoding.</summary>
     public static string Readable(string text) => IsWhole(text) ? text
         : string.Concat(text.Select(c => c is >= FirstStray and <= LastStray ? (char)(c - StrayBase) : c));
 }

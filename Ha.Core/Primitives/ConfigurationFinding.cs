@@ -1,12 +1,11 @@
 namespace Ha.Core.Primitives;
 
-/// <summary>Something wrong, or worth knowing, in a configuration file: where, and what to write instead.</summary>
+/// <summary>An error or warning in a configuration file, with its location and remedy.</summary>
 /// <param name="Severity">Errors keep the daemon from starting.</param>
-/// <param name="File">Path of the file.</param>
 /// <param name="Line">Line, from 1; 0 when it concerns the file as a whole.</param>
 /// <param name="Directive">The directive or word it is about; empty when it concerns the file as a whole.</param>
-/// <param name="Problem">What is wrong, without a final stop.</param>
-/// <param name="Advice">What to write or do instead, without a final stop.</param>
+/// <param name="Problem">Has no final period.</param>
+/// <param name="Advice">Has no final period.</param>
 public sealed record ConfigurationFinding(
     FindingSeverity Severity, string File, int Line, string Directive, string Problem, string Advice)
 {
@@ -22,7 +21,6 @@ public sealed record ConfigurationFinding(
     }
 }
 
-/// <summary>How bad a finding is.</summary>
 public enum FindingSeverity
 {
     /// <summary>The daemon starts; the operator should know.</summary>

@@ -14,7 +14,7 @@ internal static class ConfigurationLines
     {
         var text = ByteText.OfBytes(content);
         var start = text.StartsWith('\uFEFF') ? 1 : 0;
-        // A file without a line feed has the line ends of old Macs, or one line.
+        // A file without a line feed has classic Mac OS line endings, or only one line.
         var lineEnd = text.Contains('\n', StringComparison.Ordinal) ? '\n' : '\r';
         while (start < text.Length)
         {
@@ -33,8 +33,7 @@ internal static class ConfigurationLines
     }
 
     /// <summary>
-    /// The first character that looks like a blank, or like nothing, and separates no words, as copied from a web page;
-    /// null when there is none.
+    /// The first invisible or space-like character that is not a separator, as pasted from a web page.
     /// </summary>
     public static string? StrangeBlank(string text)
     {
@@ -55,7 +54,7 @@ internal static class ConfigurationLines
         return null;
     }
 
-    /// <summary>A line with such characters as plain blanks: what was meant.</summary>
+    /// <summary>Replaces invisible and space-like characters with spaces.</summary>
     public static string WithPlainBlanks(string text) =>
         string.Concat(text.Select(c => IsStrangeBlank(c) ? ' ' : c));
 

@@ -2,17 +2,14 @@ using System.Globalization;
 
 namespace Ha.Core.Primitives;
 
-/// <summary>Lengths of time as the document writes them: a whole number and <c>ms</c>, <c>s</c>, <c>min</c> or
-/// <c>h</c>.</summary>
+/// <summary>Durations in the configuration: an integer and <c>ms</c>, <c>s</c>, <c>min</c> or <c>h</c>.</summary>
 public static class DurationText
 {
-    /// <summary>The syntax of a duration.</summary>
     public const string Pattern = "^(0|[1-9][0-9]{0,8})(ms|s|min|h)$";
 
-    /// <summary>Longest duration.</summary>
     public static readonly TimeSpan Max = TimeSpan.FromDays(365);
 
-    /// <summary>Reads one; null when it is none, or too long.</summary>
+    /// <summary>Null if the duration is invalid or too long.</summary>
     public static TimeSpan? TryParse(string text)
     {
         var digits = 0;
@@ -30,7 +27,7 @@ public static class DurationText
         return unit is null || number > Max.Ticks / unit.Value ? null : TimeSpan.FromTicks(number * unit.Value);
     }
 
-    /// <summary>Writes one with the greatest unit that leaves no rest; single minutes in seconds.</summary>
+    /// <summary>Uses the largest unit that divides the duration evenly, but minutes only from 5 min.</summary>
     public static string Show(TimeSpan time) =>
         time.Ticks == 0 ? "0s"
         : time.Ticks % TimeSpan.TicksPerHour == 0 ? $"{time.Ticks / TimeSpan.TicksPerHour}h"

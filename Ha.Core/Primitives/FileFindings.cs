@@ -4,8 +4,6 @@ using System.Text;
 namespace Ha.Core.Primitives;
 
 /// <summary>The findings of one file while it is parsed: bounded in number, each short and printable.</summary>
-/// <param name="file">Path of the file.</param>
-/// <param name="findings">Receives the findings.</param>
 internal sealed class FileFindings(string file, ICollection<ConfigurationFinding> findings)
 {
     /// <summary>A file with more findings than this is not a configuration file: the rest is not listed.</summary>
@@ -15,19 +13,16 @@ internal sealed class FileFindings(string file, ICollection<ConfigurationFinding
     private readonly Dictionary<int, string> strangeBlanks = [];
     private int count;
 
-    /// <summary>How many errors were found.</summary>
     public int Errors { get; private set; }
 
-    /// <summary>True once an error was found.</summary>
     public bool HasErrors => Errors > 0;
 
-    /// <summary>True when no further finding is listed: reading on would only cost time.</summary>
+    /// <summary>Whether further findings are dropped, so that parsing can stop.</summary>
     public bool IsFull => count > Limit;
 
-    /// <summary>Added to the advice of errors; empty: nothing.</summary>
+    /// <summary>Appended to the advice of errors.</summary>
     public string Hint { get; set; } = "";
 
-    /// <summary>Adds an error.</summary>
     public void Error(int line, string directive, string problem, string advice)
     {
         Errors++;
@@ -54,7 +49,6 @@ internal sealed class FileFindings(string file, ICollection<ConfigurationFinding
         return true;
     }
 
-    /// <summary>Adds a warning.</summary>
     public void Warning(int line, string directive, string problem, string advice) =>
         Add(FindingSeverity.Warning, line, directive, problem, advice);
 

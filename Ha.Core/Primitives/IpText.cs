@@ -6,7 +6,6 @@ namespace Ha.Core.Primitives;
 /// <summary>IP addresses as text, strictly: four decimal numbers or RFC 4291 text, no short or octal forms.</summary>
 internal static class IpText
 {
-    /// <summary>Reads a dotted IPv4 address.</summary>
     public static bool TryParseV4(string text, out uint address)
     {
         address = 0;
@@ -23,11 +22,10 @@ internal static class IpText
         return true;
     }
 
-    /// <summary>Dotted text of an IPv4 address.</summary>
     public static string ShowV4(uint address) =>
         $"{address >> 24}.{(address >> 16) & 255}.{(address >> 8) & 255}.{address & 255}";
 
-    /// <summary>Canonical text of an IPv6 address without scope; null when it is none.</summary>
+    /// <summary>The canonical form of an IPv6 address without a scope; null if it is invalid.</summary>
     public static string? CanonicalV6(string text)
     {
         // IPAddress would also take brackets, ports and scopes.

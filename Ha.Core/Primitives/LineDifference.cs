@@ -3,15 +3,15 @@ namespace Ha.Core.Primitives;
 /// <summary>Compares two texts line by line.</summary>
 public static class LineDifference
 {
-    /// <summary>The most lines that are returned; a diff may have more.</summary>
+    /// <summary>A longer diff is truncated.</summary>
     public const int MaxLines = 500;
 
     private const int Around = 3;
 
-    // What a table of this size costs is some milliseconds and 8 MB.
+    // A table of this size costs a few milliseconds and 8 MB.
     private const int MaxCells = 2_000_000;
 
-    /// <summary>What differs, with three lines around it; nothing when both say the same.</summary>
+    /// <summary>The differences with three lines of context; empty if the texts are equal.</summary>
     public static ImmutableArray<ComparedLine> Of(ImmutableArray<string> before, ImmutableArray<string> after)
     {
         var begin = 0;
@@ -36,7 +36,7 @@ public static class LineDifference
         return false;
     }
 
-    // By their longest common part; where that would take too long, one whole in place of the other.
+    // Uses the longest common subsequence, or replaces the whole block if that would take too long.
     private static void Compare(
         ImmutableArray<string> before, ImmutableArray<string> after, int offset, List<ComparedLine> all)
     {
@@ -65,7 +65,7 @@ public static class LineDifference
         }
     }
 
-    // How many lines the rest of both has in common, from each pair of places on.
+    // The length of the longest common subsequence for each pair of suffixes.
     private static int[] CommonParts(ImmutableArray<string> before, ImmutableArray<string> after)
     {
         var width = after.Length + 1;

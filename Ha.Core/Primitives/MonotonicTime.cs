@@ -13,44 +13,34 @@ public readonly record struct MonotonicTime(long Microseconds) : IComparable<Mon
     /// <summary>An instant before all others, with room for durations on both sides: "not yet".</summary>
     public static readonly MonotonicTime LongAgo = new(long.MinValue / 4);
 
-    /// <summary>The later of two instants.</summary>
     public static MonotonicTime Max(MonotonicTime a, MonotonicTime b) => a < b ? b : a;
 
-    /// <summary>The earlier of two instants.</summary>
     public static MonotonicTime Min(MonotonicTime a, MonotonicTime b) => a < b ? a : b;
 
-    /// <inheritdoc/>
     public int CompareTo(MonotonicTime other) => Microseconds.CompareTo(other.Microseconds);
 
     /// <summary>This instant moved by a duration; <see cref="Never"/> stays <see cref="Never"/>.</summary>
     public static MonotonicTime operator +(MonotonicTime time, TimeSpan duration) =>
         time == Never ? Never : new(time.Microseconds + (duration.Ticks / TimeSpan.TicksPerMicrosecond));
 
-    /// <summary>This instant moved back by a duration.</summary>
     public static MonotonicTime operator -(MonotonicTime time, TimeSpan duration) =>
         new(time.Microseconds - (duration.Ticks / TimeSpan.TicksPerMicrosecond));
 
-    /// <summary>The time that passed from <paramref name="earlier"/> to <paramref name="later"/>.</summary>
     public static TimeSpan operator -(MonotonicTime later, MonotonicTime earlier) =>
         TimeSpan.FromTicks((later.Microseconds - earlier.Microseconds) * TimeSpan.TicksPerMicrosecond);
 
-    /// <summary>Whether <paramref name="a"/> is before <paramref name="b"/>.</summary>
     public static bool operator <(MonotonicTime a, MonotonicTime b) => a.Microseconds < b.Microseconds;
 
-    /// <summary>Whether <paramref name="a"/> is after <paramref name="b"/>.</summary>
     public static bool operator >(MonotonicTime a, MonotonicTime b) => a.Microseconds > b.Microseconds;
 
-    /// <summary>Whether <paramref name="a"/> is not after <paramref name="b"/>.</summary>
     public static bool operator <=(MonotonicTime a, MonotonicTime b) => a.Microseconds <= b.Microseconds;
 
-    /// <summary>Whether <paramref name="a"/> is not before <paramref name="b"/>.</summary>
     public static bool operator >=(MonotonicTime a, MonotonicTime b) => a.Microseconds >= b.Microseconds;
 
     /// <summary>Seconds with microseconds, for traces.</summary>
     public override string ToString() =>
         this == Never ? "never" : $"{Microseconds / 1_000_000}.{Microseconds % 1_000_000:D6}";
 
-    /// <summary>The earliest of several times.</summary>
     public static MonotonicTime Min(params ReadOnlySpan<MonotonicTime> times)
     {
         var earliest = Never;

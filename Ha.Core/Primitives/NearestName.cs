@@ -8,12 +8,12 @@ public sealed class NearestName
 {
     private const int MaxComparedLength = 64;
 
-    /// <summary>Most letters that are compared with each other for one document: some ten milliseconds.</summary>
+    /// <summary>Limits the character comparisons for one configuration to tens of milliseconds.</summary>
     private const int MaxCompared = 4_000_000;
 
     private int compared;
 
-    /// <summary>The nearest of the known names; null when none is near, or too much was looked for.</summary>
+    /// <summary>Null if no name is close, or the comparison budget is used up.</summary>
     public string? Find(string name, IEnumerable<string> known)
     {
         if (name.Length > 2 * MaxComparedLength || compared > MaxCompared) return null;
@@ -28,12 +28,12 @@ public sealed class NearestName
             if (compared > MaxCompared) break;
             var other = Plain(candidate);
             var distance = other == plain ? 0
-                // resource-stickiness, with-rsc: Pacemaker's longer and shorter words for the same.
+                // Pacemaker has longer and shorter names for the same fields: resource-stickiness, with-rsc.
                 : plain.Length > 3 && (plain.EndsWith(other, StringComparison.Ordinal)
                     || other.EndsWith(plain, StringComparison.Ordinal)
                     || plain.StartsWith(other, StringComparison.Ordinal)
                     || other.StartsWith(plain, StringComparison.Ordinal)) ? 1
-                // Letters in another order: one slip of the fingers.
+                // Transposed letters count as one typo.
                 : plain.Length == other.Length && plain.Order().SequenceEqual(other.Order()) ? 1
                 : Distance(plain, other);
             if (distance >= least || distance > 1 + (plain.Length / 4)) continue;

@@ -3,16 +3,15 @@ using System.Text;
 namespace Ha.Core.Primitives;
 
 /// <summary>
-/// What people write, as one line that reads the same everywhere: in terminals, logs, hooks and browsers. Line breaks
-/// would forge entries, escapes would color or erase them, and direction marks would reverse adjacent text.
+/// Sanitizes user input to one line for terminals, logs, hooks and browsers. Line breaks would forge entries, escapes
+/// would color or erase them, and direction marks would reverse adjacent text.
 /// </summary>
 public static class OneLine
 {
-    /// <summary>The command with its free words cleaned.</summary>
     public static OperatorCommand Of(OperatorCommand command) =>
         command with { Actor = Of(command.Actor), Reason = Of(command.Reason) };
 
-    /// <summary>The text with a blank for each character that is none, and without marks of direction.</summary>
+    /// <summary>Replaces control characters and line breaks with spaces, and removes direction marks.</summary>
     public static string Of(string text)
     {
         if (!text.EnumerateRunes().Any(static rune => rune.Value == Rune.ReplacementChar.Value || IsBreak(rune)

@@ -10,7 +10,7 @@ internal static class TimeText
     /// <summary>Seconds with at most one decimal.</summary>
     public static string Seconds(TimeSpan time) => $"{time.TotalSeconds:0.#} s";
 
-    /// <summary>Nothing rounded: for what is configured, or computed from it.</summary>
+    /// <summary>Unrounded, for configured values and those derived from them.</summary>
     public static string Exact(TimeSpan time)
     {
         const long second = 1_000_000;

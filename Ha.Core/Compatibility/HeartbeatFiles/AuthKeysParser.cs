@@ -18,10 +18,7 @@ public static class AuthKeysParser
     private const string KeyLine = "use `NUMBER METHOD SECRET`, for example `1 sha256` and a long random secret";
 
     /// <summary>Reads authkeys. Never throws; every error is a finding.</summary>
-    /// <param name="file">Path, for findings.</param>
     /// <param name="text">Content, one character per byte.</param>
-    /// <param name="unixMode">Permission bits of the file.</param>
-    /// <param name="findings">Receives what is wrong or worth knowing.</param>
     /// <returns>The keys; null when an error makes them unusable.</returns>
     public static AuthenticationKeys? Parse(
         string file, string text, int unixMode, ICollection<ConfigurationFinding> findings)
@@ -58,16 +55,14 @@ public static class AuthKeysParser
         private int authLine;
         private int? activeId;
 
-        /// <summary>Takes a line whose blanks may not be any.</summary>
-        /// <param name="line">Its number.</param>
-        /// <param name="content">The line.</param>
-        /// <param name="meant">The same with plain blanks; empty: nothing is in it.</param>
+        /// <summary>Parses a line that may contain characters that only resemble spaces.</summary>
+        /// <param name="meant">The line with those characters replaced by spaces; empty for a blank line.</param>
         public void Take(int line, string content, string meant)
         {
             if (meant.Length == 0) return;
             var errors = findings.Errors;
             Take(line, content);
-            // The key is there, only it cannot be read.
+            // The key is invalid, not missing.
             if (findings.Errors > errors && ReadId(meant.Split(' ')[0]) is { } id) unusable.Add(id);
         }
 
@@ -238,7 +233,7 @@ public static class AuthKeysParser
                 AuthenticationMethod.Sha1 or AuthenticationMethod.Sha256 => null,
             };
             if (problem is null) return;
-            // The strongest that is there already, or the next number that is free.
+            // Suggest the strongest existing key, or else the next free id.
             var stronger = keys.Values.Where(one => one.Key.Method > AuthenticationMethod.Md5)
                 .MaxBy(one => one.Key.Method)?.Key;
             var free = Enumerable.Range(1, 15).FirstOrDefault(number => !keys.ContainsKey(number));
@@ -251,7 +246,7 @@ public static class AuthKeysParser
                     + "to sha1 manually: see authkeys in docs/configuration.md)");
         }
 
-        // The word after id, method and, where there is one, the secret.
+        // The index of the word after the id, the method and the secret, if any.
         private static int SecretWords(AuthenticationMethod method) => method == AuthenticationMethod.Crc ? 2 : 3;
 
         private static string Name(AuthenticationMethod method) => method.ToString().ToLowerInvariant();

@@ -6,36 +6,25 @@ using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>What a node must know before its first packet: ha.cf, authkeys and haresources, free of errors.</summary>
+/// <summary>The validated ha.cf, authkeys and haresources, which a node needs before its first packet.</summary>
 public sealed record BootstrapConfiguration
 {
-    /// <summary>ha.cf.</summary>
     public required HaCf HaCf { get; init; }
 
-    /// <summary>authkeys.</summary>
     public required AuthenticationKeys Keys { get; init; }
 
     /// <summary>Groups of haresources, in the order of the file.</summary>
     public required ImmutableArray<ResourceGroup> Groups { get; init; }
 
-    /// <summary>Path of ha.cf, for findings.</summary>
     public string HaCfPath { get; init; } = "ha.cf";
 
-    /// <summary>Path of haresources, for findings.</summary>
     public string HaResourcesPath { get; init; } = "haresources";
 
     /// <summary>Warnings, by file and line.</summary>
     public required ImmutableArray<ConfigurationFinding> Findings { get; init; }
 
     /// <summary>Reads all three files and reports all their errors at once. Never throws.</summary>
-    /// <param name="haCf">ha.cf.</param>
-    /// <param name="authKeys">authkeys.</param>
-    /// <param name="haResources">haresources.</param>
-    /// <param name="localNode">Name of this node.</param>
-    /// <param name="host">Facts of this host.</param>
-    /// <param name="findings">
-    /// Every finding, in the order of the files as above and of their lines; those of a whole file first.
-    /// </param>
+    /// <param name="findings">Sorted by file in parameter order, then by line; file-level findings first.</param>
     /// <returns>The configuration; null when there is an error.</returns>
     public static BootstrapConfiguration? Parse(
         ConfigurationFile haCf, ConfigurationFile authKeys, ConfigurationFile haResources,
@@ -62,15 +51,10 @@ public sealed record BootstrapConfiguration
         };
     }
 
-    /// <summary>Version 1.0 of the cluster configuration: what the files say, where there is no document yet.</summary>
+    /// <summary>Derives version 1.0 of the cluster configuration, for a cluster that has none yet.</summary>
     public ConfigurationDocument Import() => StonithDevices.AddTo(
         HaresourcesImport.Import(Groups, HaCf.Nodes, HaCf.AutoFailback), HaCf.Stonith, HaCf.Nodes);
 
-    /// <summary>What the engine of one life of this node is created from.</summary>
-    /// <param name="localNode">Name of this node; one of the nodes of ha.cf.</param>
-    /// <param name="uuid">UUID of this node.</param>
-    /// <param name="generation">Generation of this life.</param>
-    /// <param name="seed">Seed of the delays that must differ between nodes.</param>
     public EngineOptions ToEngineOptions(string localNode, Guid uuid, uint generation, ulong seed) => new()
     {
         LocalNode = localNode.ToLowerInvariant(),

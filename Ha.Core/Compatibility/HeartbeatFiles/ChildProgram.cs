@@ -1,18 +1,15 @@
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary><c>respawn USER PROGRAM ARGUMENTS</c> or <c>failfast …</c>: a program that runs as long as the node is a
-/// member.</summary>
-/// <param name="User">The user that it runs as.</param>
-/// <param name="Path">Its path.</param>
-/// <param name="Arguments">Its arguments; no shell looks at them.</param>
-/// <param name="IsFailfast">Whether this machine must not go on when it dies.</param>
+/// <summary>
+/// <c>respawn USER PROGRAM ARGUMENTS</c> or <c>failfast …</c>: a process that runs while the node is a member.
+/// </summary>
+/// <param name="Arguments">Passed without a shell.</param>
+/// <param name="IsFailfast">Whether the node is reset when the process dies.</param>
 public sealed record ChildProgram(string User, string Path, ImmutableArray<string> Arguments, bool IsFailfast)
 {
-    /// <summary>Longest list of them.</summary>
     public const int MaxCount = 32;
 
-    /// <summary>The words of a command line, with quotes and backslashes as a shell reads them, and nothing else of
-    /// one.</summary>
+    /// <summary>Splits a command line. Quotes and backslashes are the only shell syntax supported.</summary>
     public static ImmutableArray<string> Words(string line)
     {
         var words = ImmutableArray.CreateBuilder<string>();

@@ -3,12 +3,12 @@ using System.Globalization;
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
 /// <summary>
-/// What ha.cf says that should be the same on all nodes, in its own words: nodes exchange it, because files change
-/// node by node, and sometimes only on some. What has its default value is left out where it follows from another line.
+/// The ha.cf directives that should match on all nodes. Nodes exchange them because the files are edited node by node.
+/// Defaults derived from another directive are omitted.
 /// </summary>
 public static class CommonDirectives
 {
-    /// <summary>The lines of a node, each a name and what follows it.</summary>
+    /// <summary>One line for each directive: its name, then its arguments.</summary>
     public static ImmutableArray<string> Of(HaCf file)
     {
         var lines = ImmutableArray.CreateBuilder<string>();
@@ -27,10 +27,7 @@ public static class CommonDirectives
         return lines.ToImmutable();
     }
 
-    /// <summary>
-    /// What differs, and where, as <c>deadtime is 10 on s1 and 30 on s2</c>; empty when nothing does.
-    /// </summary>
-    /// <param name="files">The lines of each node.</param>
+    /// <summary>For example <c>deadtime is 10 on s1 and 30 on s2</c>; empty if nothing differs.</summary>
     public static string Differences(IEnumerable<(string Node, ImmutableArray<string> Lines)> files)
     {
         var nodes = files.OrderBy(static one => one.Node, StringComparer.Ordinal)

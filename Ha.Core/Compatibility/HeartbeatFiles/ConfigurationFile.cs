@@ -3,23 +3,17 @@ using System.Text;
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
 /// <summary>A configuration file as the driver found it.</summary>
-/// <param name="Path">Path, for findings.</param>
 /// <param name="Text">Content decoded as Latin-1, one character per byte; null when it could not be read.</param>
 /// <param name="UnixMode">Permission bits; 0 when it could not be read.</param>
-/// <param name="Failure">Why it could not be read, without a final stop; empty when it was.</param>
+/// <param name="Failure">The read error, without a final period; empty on success.</param>
 public sealed record ConfigurationFile(string Path, string? Text, int UnixMode, string Failure)
 {
-    /// <summary>
-    /// What to do about the failure, without a final stop; empty: create the file or make it readable.
-    /// </summary>
+    /// <summary>The remedy, without a final period. If empty: create the file or make it readable.</summary>
     public string Advice { get; init; } = "";
 
     /// <summary>
     /// Decodes a file. UTF-16 is reported once for the file, because every line would otherwise be an error.
     /// </summary>
-    /// <param name="path">Path, for findings.</param>
-    /// <param name="content">All of its bytes.</param>
-    /// <param name="unixMode">Permission bits.</param>
     public static ConfigurationFile Of(string path, ReadOnlySpan<byte> content, int unixMode)
     {
         if (!content.IsEmpty && !content.ContainsAnyExcept((byte)0))
@@ -38,7 +32,7 @@ public sealed record ConfigurationFile(string Path, string? Text, int UnixMode, 
             : new(path, Encoding.Latin1.GetString(content), unixMode, "");
     }
 
-    // By its mark; without one, by the zero bytes beside each letter of ASCII.
+    // Detected by the byte order mark, or else by the zero bytes next to ASCII characters.
     private static string? WideEncoding(ReadOnlySpan<byte> content)
     {
         if (content.StartsWith((ReadOnlySpan<byte>)[0xFF, 0xFE, 0, 0])

@@ -2,10 +2,10 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>What ends a node that must not go on: its own watchdog, and the fence devices of the others.</summary>
+/// <summary>Collects the watchdog and fence device directives of ha.cf.</summary>
 internal sealed class FencingDraft(HostFacts host, ValueCheck check, FileFindings findings)
 {
-    // What `stonith -L` of cluster-glue lists, apart from the external/ and rhcs/ families.
+    // The types listed by cluster-glue's `stonith -L`, except the external/ and rhcs/ families.
     private static readonly ImmutableArray<string> StonithTypes =
     [
         "apcmaster", "apcmastersnmp", "apcsmart", "baytech", "bladehpi", "cyclades", "drac3", "ibmhmc", "ipmilan",
@@ -15,10 +15,8 @@ internal sealed class FencingDraft(HostFacts host, ValueCheck check, FileFinding
     private readonly List<StonithLine> stonithHosts = [];
     private StonithLine? stonith;
 
-    /// <summary>The watchdog device; null: none.</summary>
     public string? Watchdog { get; private set; }
 
-    /// <summary>The fence devices so far.</summary>
     public ImmutableArray<StonithLine> Stonith => [.. stonith is null ? [] : (StonithLine[])[stonith], .. stonithHosts];
 
     public void TakeWatchdog(DirectiveValue value)

@@ -1,13 +1,10 @@
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>One directive of ha.cf: how its arguments are read and what this product does with it.</summary>
-/// <param name="Name">Its name; case counts.</param>
-/// <param name="Form">How the rest of the line is taken.</param>
-/// <param name="Repeat">What a second value means.</param>
-/// <param name="Standing">What this product does with it.</param>
-/// <param name="Problem">For a directive that is not acted on: what is missing, for its one warning.</param>
-/// <param name="Advice">For a directive that is not acted on: what the operator should do.</param>
-/// <param name="Apply">Checks one value and takes it over. Called for every value.</param>
+/// <summary>How one directive of ha.cf is parsed and applied.</summary>
+/// <param name="Name">Case-sensitive.</param>
+/// <param name="Problem">The warning for a directive that has no effect.</param>
+/// <param name="Advice">The remedy in that warning.</param>
+/// <param name="Apply">Validates and stores a value. Called once per value.</param>
 internal sealed record HaCfDirective(
     string Name,
     ArgumentForm Form,
@@ -17,45 +14,37 @@ internal sealed record HaCfDirective(
     string Advice,
     Action<HaCfDraft, DirectiveValue> Apply);
 
-/// <summary>One value of a directive.</summary>
 /// <param name="Line">Line in the file, from 1.</param>
-/// <param name="Name">The directive.</param>
 /// <param name="Text">One word, or the whole rest of the line.</param>
 internal readonly record struct DirectiveValue(int Line, string Name, string Text)
 {
-    /// <summary>The words of a whole-line value.</summary>
     public string[] Words() => Text.Split([' ', '\t', '\r', '\f'], StringSplitOptions.RemoveEmptyEntries);
 }
 
-/// <summary>How the rest of a line is taken.</summary>
 internal enum ArgumentForm
 {
     /// <summary>Each word is a value of its own.</summary>
     EachWord = 0,
 
-    /// <summary>The whole line is one value.</summary>
     WholeLine = 1,
 }
 
 /// <summary>What a second value of the same directive means.</summary>
 internal enum Repetition
 {
-    /// <summary>The last value counts.</summary>
     LastWins = 0,
 
     /// <summary>All values count.</summary>
     List = 1,
 
-    /// <summary>An error.</summary>
+    /// <summary>A second value is an error.</summary>
     Once = 2,
 }
 
-/// <summary>What this product does with a directive.</summary>
 internal enum DirectiveStanding
 {
-    /// <summary>It has its effect.</summary>
     ActedOn = 0,
 
-    /// <summary>It is checked and named in one warning: it concerns a part that does not exist here.</summary>
+    /// <summary>Validated and reported in one warning, because HaAppliance has no such component.</summary>
     NoEffect = 1,
 }

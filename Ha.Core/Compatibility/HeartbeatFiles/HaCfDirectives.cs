@@ -13,7 +13,6 @@ internal static class HaCfDirectives
     private const string NoPacemaker = "ignored because HaAppliance does not run Pacemaker daemons";
     private const string PacemakerOnly = "ignored because this Pacemaker setting has no equivalent";
 
-    /// <summary>The table.</summary>
     public static readonly ImmutableArray<HaCfDirective> All =
     [
         // Timing
@@ -113,7 +112,6 @@ internal static class HaCfDirectives
     private static readonly FrozenDictionary<string, HaCfDirective> ByName =
         All.ToFrozenDictionary(d => d.Name, StringComparer.Ordinal);
 
-    /// <summary>The directive of a name; null when Heartbeat has none.</summary>
     public static HaCfDirective? Find(string name) => ByName.GetValueOrDefault(name);
 
     /// <summary>The directive that was probably meant; null when none is near.</summary>
@@ -125,7 +123,7 @@ internal static class HaCfDirectives
         return distance <= (directive.Length <= 4 ? 1 : 2) ? directive : null;
     }
 
-    // Edits (insert, delete, replace) that turn one word into the other.
+    // Levenshtein distance.
     private static int Distance(string a, string b)
     {
         var row = new int[b.Length + 1];

@@ -4,8 +4,8 @@ using Ha.Core.Protocol.Packets;
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
 /// <summary>
-/// ha.cf while it is read: each part keeps what its directives say, and checks at the end what only the whole file can
-/// tell.
+/// The state of parsing ha.cf. Each part collects its directives, and runs the checks that need the whole file at the
+/// end.
 /// </summary>
 internal sealed class HaCfDraft
 {
@@ -60,7 +60,6 @@ internal sealed class HaCfDraft
 
     public int RealtimePriority { get; set; } = 1;
 
-    /// <summary>Takes one value of a directive.</summary>
     public void Take(HaCfDirective directive, DirectiveValue value)
     {
         var before = Check.LineOf(value.Name);

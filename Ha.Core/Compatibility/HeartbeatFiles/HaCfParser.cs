@@ -5,26 +5,22 @@ namespace Ha.Core.Compatibility.HeartbeatFiles;
 /// <summary>Reads ha.cf (docs/configuration.md).</summary>
 public static class HaCfParser
 {
-    /// <summary>Longest line in characters; Heartbeat cuts longer ones into pieces.</summary>
+    /// <summary>In characters. Heartbeat splits longer lines.</summary>
     public const int MaxLineLength = 5119;
 
     private const string CommentHint = "; comments start with `#`";
 
-    // What Heartbeat splits arguments at.
+    // The same as Heartbeat's.
     private static readonly char[] Delimiters = [' ', '\t', ',', '\r', '\f'];
 
     /// <summary>Reads ha.cf. Never throws; every error is a finding.</summary>
-    /// <param name="file">Path, for findings.</param>
     /// <param name="text">Content, one character per byte.</param>
-    /// <param name="localNode">Name of this node.</param>
-    /// <param name="host">Facts of this host.</param>
-    /// <param name="findings">Receives what is wrong or worth knowing.</param>
     /// <returns>The configuration; null when an error makes it unusable.</returns>
     public static HaCf? Parse(
         string file, string text, string localNode, HostFacts host, ICollection<ConfigurationFinding> findings) =>
         Parse(file, text, localNode, host, findings, out _);
 
-    /// <summary>The same; the nodes are known even when something else is wrong, empty when they are not.</summary>
+    /// <summary>Also returns the nodes despite unrelated errors; empty if they are unknown.</summary>
     internal static HaCf? Parse(
         string file, string text, string localNode, HostFacts host, ICollection<ConfigurationFinding> findings,
         out ImmutableArray<string> nodes)
@@ -64,7 +60,7 @@ public static class HaCfParser
         var rest = end < 0 ? "" : content[end..].TrimStart(Delimiters);
         if (HaCfDirectives.Find(name) is not { } directive)
         {
-            // What was meant by a line is not missing as well.
+            // Do not also report the intended directive as missing.
             draft.Check.Fail(meant.Split(Delimiters, 2)[0]);
             ReportUnknown(number, name, findings);
             return;
@@ -79,7 +75,7 @@ public static class HaCfParser
 
         if (rest.Length == 0)
         {
-            // Heartbeat applies each word: here there is none.
+            // Heartbeat applies a directive once per word, and this line has none.
             var nothing = new DirectiveValue(number, name, "");
             if (directive.Form == ArgumentForm.EachWord)
                 draft.Check.Ignore(nothing, "the directive has no value and is ignored",

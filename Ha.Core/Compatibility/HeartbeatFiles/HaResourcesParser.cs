@@ -7,11 +7,8 @@ namespace Ha.Core.Compatibility.HeartbeatFiles;
 public static class HaResourcesParser
 {
     /// <summary>Reads haresources. Never throws; every error is a finding.</summary>
-    /// <param name="file">Path, for findings.</param>
     /// <param name="text">Content, one character per byte.</param>
-    /// <param name="nodes">Nodes of ha.cf, lower case; empty when ha.cf is unusable: they are not checked then.</param>
-    /// <param name="host">Facts of this host.</param>
-    /// <param name="findings">Receives what is wrong or worth knowing.</param>
+    /// <param name="nodes">In lower case. Empty if ha.cf is unusable, which skips the check of node names.</param>
     /// <returns>The groups that are free of errors, in the order of the file.</returns>
     public static ImmutableArray<ResourceGroup> Parse(
         string file, string text, ImmutableArray<string> nodes, HostFacts host,
@@ -70,7 +67,7 @@ public static class HaResourcesParser
             };
         }
 
-        // A node may have been taken out of the cluster: its services are wanted all the same.
+        // The node may have been removed from the cluster, but its services must still run.
         private bool MayBeNode(Word word, string node, int before)
         {
             var isResource = node.AsSpan().ContainsAny('/', ':') || IpText.TryParseV4(node, out _)

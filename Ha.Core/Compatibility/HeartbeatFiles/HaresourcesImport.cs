@@ -6,19 +6,16 @@ using Ha.Core.Policy.Model;
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
 /// <summary>
-/// Makes version 1.0 of the cluster configuration from haresources, where there is no document yet
-/// (docs/cluster-configuration.md). Every node makes the same one from the same files.
+/// Derives version 1.0 of the cluster configuration from haresources (docs/cluster-configuration.md). The same files
+/// give the same result on every node.
 /// </summary>
 public static class HaresourcesImport
 {
-    // What fails again and again is tried three times in place, then elsewhere, and again after a while.
+    // A failing resource is tried three times in place, then elsewhere, and again after a delay.
     private const int MigrationThreshold = 3;
     private static readonly TimeSpan FailureTimeout = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan MonitorInterval = TimeSpan.FromSeconds(10);
 
-    /// <summary>Makes the document.</summary>
-    /// <param name="groups">Groups of haresources, in its order.</param>
-    /// <param name="nodes">Nodes of ha.cf.</param>
     /// <param name="failback">auto_failback of ha.cf; legacy counts as on.</param>
     public static ConfigurationDocument Import(
         ImmutableArray<ResourceGroup> groups, ImmutableArray<string> nodes, AutoFailback failback) => new()
@@ -26,7 +23,7 @@ public static class HaresourcesImport
         Version = new ConfigurationVersion(1, 0),
         Options = new ConfiguredOptions
         {
-            // Two nodes of Heartbeat know no quorum: the survivor goes on.
+            // A Heartbeat pair has no quorum: the survivor continues.
             NoQuorumPolicy = nodes.Length > 2 ? NoQuorumPolicy.Stop : NoQuorumPolicy.Ignore,
             Failback = failback != AutoFailback.Off,
         },
@@ -88,7 +85,6 @@ public static class HaresourcesImport
         Score = Score.Preferred,
     };
 
-    /// <summary>What haresources means to the engine.</summary>
     public static ActiveConfiguration Configure(
         ImmutableArray<ResourceGroup> groups, ImmutableArray<string> nodes, AutoFailback failback) =>
         DocumentCompiler.Compile(Import(groups, nodes, failback), nodes);

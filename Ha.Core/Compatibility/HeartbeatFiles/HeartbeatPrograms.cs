@@ -3,8 +3,8 @@ using System.Collections.Frozen;
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
 /// <summary>
-/// Programs that came with Heartbeat, cluster-glue and Pacemaker, as <c>respawn</c> lines name them. None is started
-/// here, so neither the program nor its user needs to be there; what a cluster loses with it is said.
+/// Executables of Heartbeat, cluster-glue and Pacemaker in <c>respawn</c> lines. They are never started, so neither
+/// they nor their users need to exist. A warning names the lost function.
 /// </summary>
 internal static class HeartbeatPrograms
 {
@@ -12,12 +12,10 @@ internal static class HeartbeatPrograms
 
     private static readonly FrozenDictionary<string, (string Problem, string Advice)> ByName = Table();
 
-    /// <summary>Whether it is ipfail, which is built in: the line says that groups move by connectivity.</summary>
-    /// <param name="path">Its path, or its name alone.</param>
+    /// <summary>ipfail is built in: its line only enables failover by connectivity.</summary>
     public static bool IsIpfail(string path) => path.Split('/')[^1] == "ipfail";
 
-    /// <summary>What to say of a program; null when it is none of these.</summary>
-    /// <param name="path">Its path, or its name alone.</param>
+    /// <summary>The warning for a known executable, given its path or name; null for any other.</summary>
     public static (string Problem, string Advice)? Find(string path) =>
         ByName.TryGetValue(path.Split('/')[^1], out var found) ? found : null;
 

@@ -6,14 +6,8 @@ namespace Ha.Core.Compatibility.HeartbeatFiles;
 /// <summary>Heartbeat's times: <c>NUMBER[ms|us]</c>, seconds without a unit, rounded to whole milliseconds.</summary>
 internal static class HeartbeatTime
 {
-    /// <summary>Longest time that any directive takes.</summary>
     public static readonly TimeSpan Max = TimeSpan.FromDays(30);
 
-    /// <summary>Reads a time.</summary>
-    /// <param name="text">The argument, without white space.</param>
-    /// <param name="problem">What is wrong; empty when the time is good.</param>
-    /// <param name="advice">What to write instead.</param>
-    /// <returns>The time; null when it is none.</returns>
     public static TimeSpan? Parse(string text, out string problem, out string advice)
     {
         advice = "use seconds, such as `2` or `0.5`, or milliseconds, such as `2000ms`";
@@ -47,13 +41,12 @@ internal static class HeartbeatTime
         return TimeSpan.FromMilliseconds((long)milliseconds);
     }
 
-    /// <summary>A time as an operator would write it in a sentence.</summary>
     public static string Show(TimeSpan time) =>
         time.Ticks % TimeSpan.TicksPerSecond == 0
             ? $"{time.Ticks / TimeSpan.TicksPerSecond} s"
             : $"{time.Ticks / TimeSpan.TicksPerMillisecond} ms";
 
-    // Heartbeat compares units by prefix: `msec` is good because it begins with `ms`.
+    // Heartbeat compares units by prefix, so `msec` matches `ms`.
     private static decimal? MillisecondsPerUnit(string unit) =>
         unit.Length == 0 ? 1000m
         : !unit.All(char.IsAsciiLetter) ? null

@@ -1,21 +1,15 @@
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>
-/// What the configuration's meaning depends on outside its files: facts of this host, asked one at a time while the
-/// files are parsed. The agent answers from the system, tests from fixed sets. No answer may throw.
-/// </summary>
+/// <summary>The host lookups that parsing depends on, replaceable in tests. None may throw.</summary>
 public sealed record HostFacts
 {
-    /// <summary>Whether a network interface of this name exists now.</summary>
     public required Func<string, bool> InterfaceExists { get; init; }
 
-    /// <summary>Whether this path is a character device (serial lines, the watchdog).</summary>
     public required Func<string, bool> IsCharacterDevice { get; init; }
 
     /// <summary>Whether this path is a regular file that may be executed.</summary>
     public required Func<string, bool> IsExecutableFile { get; init; }
 
-    /// <summary>Whether a user of this name exists.</summary>
     public required Func<string, bool> UserExists { get; init; }
 
     /// <summary>Whether resource.d or init.d has an executable script of this name.</summary>
@@ -32,7 +26,7 @@ public sealed record HostFacts
     /// <summary>IPv6 address of a host name; null: it does not resolve now.</summary>
     public required Func<string, string?> ResolveIPv6 { get; init; }
 
-    /// <summary>Whether this host has an IP address (canonical text) itself.</summary>
+    /// <summary>Takes an IP address in canonical form.</summary>
     public Func<string, bool> IsOwnAddress { get; init; } = static _ => false;
 
     /// <summary>UDP port of the service <c>ha-cluster</c>; null: unknown here, 694 is used.</summary>

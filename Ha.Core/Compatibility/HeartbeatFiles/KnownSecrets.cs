@@ -20,7 +20,6 @@ internal static class KnownSecrets
             "the secret is the sha256 digest of empty input and is easy to guess", New),
     ];
 
-    /// <summary>What to say of a secret; null when it is none of these.</summary>
     public static (string Problem, string Advice)? Find(ReadOnlySpan<byte> secret)
     {
         foreach (var (known, problem, advice) in All)

@@ -1,6 +1,5 @@
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>Where messages go and how much they say.</summary>
 public sealed record LogSettings
 {
     /// <summary>File for all messages but debug ones (<c>logfile</c>); null: none.</summary>
@@ -18,6 +17,6 @@ public sealed record LogSettings
     /// <summary>Whether unreadable and unauthentic packets are reported (<c>log_badpack</c>). Default true.</summary>
     public bool BadPackets { get; init; } = true;
 
-    /// <summary>How much the debug log says (<c>debug</c>), 0 to 255. Default 0.</summary>
+    /// <summary>The <c>debug</c> directive, 0 to 255.</summary>
     public int DebugLevel { get; init; }
 }

@@ -5,9 +5,7 @@ namespace Ha.Core.Compatibility.HeartbeatFiles;
 /// <summary>A word of haresources and the line that it begins in.</summary>
 internal readonly record struct Word(int Line, string Text);
 
-/// <summary>
-/// Lines of haresources that backslashes join, without a separator, as Heartbeat does; each word knows its own line.
-/// </summary>
+/// <summary>Lines of haresources joined by backslashes, without a separator, as in Heartbeat.</summary>
 internal sealed class LogicalLine
 {
     private readonly StringBuilder text = new();
@@ -16,10 +14,9 @@ internal sealed class LogicalLine
     /// <summary>Its words; at least one.</summary>
     public List<Word> Words { get; private set; } = [];
 
-    /// <summary>The last of its lines.</summary>
     public int LastLine => parts[^1].Line;
 
-    /// <summary>All lines with words.</summary>
+    /// <summary>Skips lines without words.</summary>
     public static IEnumerable<LogicalLine> ReadAll(string text, FileFindings findings)
     {
         var pending = new LogicalLine();
@@ -34,7 +31,7 @@ internal sealed class LogicalLine
             var continued = trimmed.EndsWith('\\');
             if (continued && trimmed.Length < content.Length)
             {
-                // Read on as it is meant, so that the words below are not reported as a line of their own.
+                // Continue the line anyway, so that the next one is not reported as a separate line.
                 findings.Error(number, "\\", "whitespace after the backslash breaks the line continuation",
                     "remove everything after the backslash");
             }

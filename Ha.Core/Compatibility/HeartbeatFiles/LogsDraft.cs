@@ -2,7 +2,6 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>Where ha.cf sends messages.</summary>
 internal sealed class LogsDraft(ValueCheck check, FileFindings findings)
 {
     private static readonly ImmutableArray<string> Facilities =
@@ -11,7 +10,6 @@ internal sealed class LogsDraft(ValueCheck check, FileFindings findings)
         "local0", "local1", "local2", "local3", "local4", "local5", "local6", "local7",
     ];
 
-    /// <summary>What is given so far.</summary>
     public LogSettings Settings { get; private set; } = new();
 
     public void SetFile(DirectiveValue value) => Settings = Settings with { File = Path(value) ?? Settings.File };

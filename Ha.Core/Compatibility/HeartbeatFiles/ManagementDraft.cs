@@ -3,12 +3,11 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>How ha.cf wants resources managed: failback, and what belongs to Pacemaker.</summary>
+/// <summary>Collects the failback and Pacemaker directives of ha.cf.</summary>
 internal sealed class ManagementDraft(ValueCheck check, FileFindings findings)
 {
     private int resourceManagerLine;
 
-    /// <summary>What is given; null: nothing.</summary>
     public AutoFailback? Failback { get; private set; }
 
     public void SetAutoFailback(DirectiveValue value)
@@ -34,7 +33,7 @@ internal sealed class ManagementDraft(ValueCheck check, FileFindings findings)
         }
     }
 
-    // As Heartbeat 3 reads it: "on" means something only below an auto_failback line.
+    // As in Heartbeat 3, "on" has an effect only after an auto_failback line.
     public void SetNiceFailback(DirectiveValue value)
     {
         if (check.Boolean(value) is not { } nice) return;
@@ -91,7 +90,7 @@ internal sealed class ManagementDraft(ValueCheck check, FileFindings findings)
         }
     }
 
-    /// <summary>Says what is used when failback is not given clearly.</summary>
+    /// <summary>Reports the effective mode if failback is not configured clearly.</summary>
     public void Finish()
     {
         if (Failback is AutoFailback.On or AutoFailback.Off

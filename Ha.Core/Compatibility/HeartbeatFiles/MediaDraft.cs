@@ -12,7 +12,6 @@ internal sealed class MediaDraft(HostFacts host, ValueCheck check, FileFindings 
     private readonly List<MediumDefinition> media = [];
     private int port = host.ClusterServicePort ?? DefaultPort;
 
-    /// <summary>The media so far.</summary>
     public ImmutableArray<MediumDefinition> All => [.. media];
 
     public void SetUdpPort(DirectiveValue value)
@@ -71,7 +70,6 @@ internal sealed class MediaDraft(HostFacts host, ValueCheck check, FileFindings 
         Add(value, new MulticastMedium(name, group, groupPort.Value, ttl.Value, loop == 1));
     }
 
-    /// <summary>There must be a medium.</summary>
     public void Finish()
     {
         if (media.Count > 0 || check.Failed("bcast", "udp", "ucast", "ucast6", "mcast", "mcast6", "serial")) return;
@@ -79,7 +77,6 @@ internal sealed class MediaDraft(HostFacts host, ValueCheck check, FileFindings 
             "add one line for each network path to the peer, for example `ucast eth0 192.168.1.203`");
     }
 
-    /// <summary>Adds a medium that can be used.</summary>
     public void Add(DirectiveValue value, MediumDefinition medium)
     {
         if (media.Contains(medium))
@@ -110,7 +107,7 @@ internal sealed class MediaDraft(HostFacts host, ValueCheck check, FileFindings 
             return null;
         }
 
-        // A bridge, a bond or a late driver may bring it: the medium is opened as soon as it is there.
+        // A bridge, bond or driver may create the interface later; the medium is opened then.
         if (!host.InterfaceExists(name))
         {
             check.WarnOnce(value.Line, value.Name,
@@ -196,7 +193,7 @@ internal sealed class MediaDraft(HostFacts host, ValueCheck check, FileFindings 
 
     private static bool IsUnicast(uint address) => address != 0 && address >> 28 < 14;
 
-    // What the kernel allows, so that a name from the file can never be a path.
+    // The kernel's rules, so that a name from the file can never be a path.
     private static bool IsInterfaceName(string name) =>
         name.Length is > 0 and <= MaxInterfaceNameLength && name is not ("." or "..")
         && name.All(c => c is > ' ' and < '\u007F' and not ('/' or ':'));

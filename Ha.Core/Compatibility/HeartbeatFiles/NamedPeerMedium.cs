@@ -5,12 +5,9 @@ namespace Ha.Core.Compatibility.HeartbeatFiles;
 /// nothing can be sent over it.
 /// </summary>
 /// <param name="Interface">Interface that packets leave by and are accepted on.</param>
-/// <param name="PeerName">The peer's host name.</param>
 /// <param name="IPv6">True for <c>ucast6</c>: the name is to resolve to an IPv6 address.</param>
-/// <param name="Port">UDP port (<c>udpport</c>).</param>
 public sealed record NamedPeerMedium(string Interface, string PeerName, bool IPv6, int Port)
     : MediumDefinition(Interface)
 {
-    /// <inheritdoc/>
     public override string ToString() => $"{(IPv6 ? "ucast6" : "ucast")} {Interface} {PeerName}";
 }

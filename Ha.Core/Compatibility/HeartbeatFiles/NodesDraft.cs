@@ -3,7 +3,6 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>Node lines of ha.cf.</summary>
 internal sealed class NodesDraft(string localNode, ValueCheck check, FileFindings findings)
 {
     private const int MaxNodeNameLength = 63;
@@ -18,7 +17,7 @@ internal sealed class NodesDraft(string localNode, ValueCheck check, FileFinding
     /// <summary>The nodes; empty when a node line is wrong.</summary>
     public ImmutableArray<string> All => check.Failed("node") ? [] : [.. nodes];
 
-    /// <summary>The last line whose rest is taken for a remark; 0: none.</summary>
+    /// <summary>The last line whose remainder is treated as a comment; 0 if none.</summary>
     public int RemarkLine { get; private set; }
 
     public void Add(DirectiveValue value)
@@ -26,7 +25,7 @@ internal sealed class NodesDraft(string localNode, ValueCheck check, FileFinding
         var name = value.Text.ToLowerInvariant();
         if (!IsNodeName(name))
         {
-            // Heartbeat waits for a node of that name, and serves. What it means is judged by the nodes that are there.
+            // Heartbeat starts despite such a name. Finish decides from the valid nodes whether it is an error.
             remarks.Add(value);
             RemarkLine = value.Line;
         }
@@ -43,7 +42,6 @@ internal sealed class NodesDraft(string localNode, ValueCheck check, FileFinding
         }
     }
 
-    /// <summary>Checks the list as a whole.</summary>
     public void Finish()
     {
         foreach (var remark in remarks)
@@ -81,7 +79,6 @@ internal sealed class NodesDraft(string localNode, ValueCheck check, FileFinding
         }
     }
 
-    /// <summary>Whether a node is listed.</summary>
     public bool Contains(string name) => nodes.Contains(name);
 
     // The one node whose name is the same up to the first dot; null when there is none, or several.

@@ -2,7 +2,7 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>Ping nodes of ha.cf, and whether groups move by what is seen of them.</summary>
+/// <summary>Collects the ping nodes of ha.cf and the ipfail setting.</summary>
 internal sealed class PingDraft(
     HostFacts host, NodesDraft nodes, MediaDraft media, ValueCheck check, FileFindings findings)
 {
@@ -14,22 +14,18 @@ internal sealed class PingDraft(
     private readonly Dictionary<PingAddress, string> foundAt = [];
     private int ipfailLine;
 
-    /// <summary>The ping nodes so far.</summary>
     public ImmutableArray<PingNode> Nodes => [.. pingNodes.Select(static one => one.Node)];
 
-    /// <summary>What the file names, also what <see cref="Finish"/> leaves out.</summary>
+    /// <summary>All configured names, including those that <see cref="Finish"/> drops.</summary>
     public ImmutableArray<string> Written { get; private set; } = [];
 
-    /// <summary>Whether ipfail is to run.</summary>
     public bool MovesGroups => ipfailLine > 0;
 
-    /// <summary>Takes an address of a <c>ping</c> or <c>ping6</c> line.</summary>
     public void Take(DirectiveValue value, bool ipv6)
     {
         if (ReadPing(value, ipv6) is { } address) Add(value, new PingNode(Printable(value.Text), [address]));
     }
 
-    /// <summary>Takes a <c>ping_group</c> line.</summary>
     public void TakeGroup(DirectiveValue value)
     {
         var words = value.Text.Split([' ', '\t', ',', '\r', '\f'], StringSplitOptions.RemoveEmptyEntries);
@@ -48,7 +44,7 @@ internal sealed class PingDraft(
         if (addresses.Count > 0) Add(value, new PingNode(Printable(words[0]), addresses.ToImmutable()));
     }
 
-    /// <summary>Takes a line that starts ipfail, which is built in.</summary>
+    /// <summary>ipfail is built in, so no process is started.</summary>
     public void TakeIpfail(DirectiveValue value) => ipfailLine = value.Line;
 
     private void Add(DirectiveValue value, PingNode node)
@@ -104,7 +100,7 @@ internal sealed class PingDraft(
             check.WarnOnce(ipfailLine, "respawn",
                 "ipfail has no effect because no ping nodes are configured",
                 "add `ping ADDRESS` with the gateway's address, or remove this line");
-        // For no node: one that misses it would seem to see less of the network than the node itself.
+        // Dropped on every node: a peer that cannot reach the pinged node would seem less connected than it.
         foreach (var (node, value) in pingNodes.ToList())
         {
             var others = node.Addresses.RemoveAll(IsOfCluster);

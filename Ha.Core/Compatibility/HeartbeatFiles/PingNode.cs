@@ -8,7 +8,5 @@ namespace Ha.Core.Compatibility.HeartbeatFiles;
 /// <param name="Addresses">The addresses to ping; it is up when any of them responds. Never empty.</param>
 public sealed record PingNode(string Name, ImmutableArray<PingAddress> Addresses);
 
-/// <summary>One address of a ping node.</summary>
 /// <param name="Host">An IP address, or a name that need not resolve yet.</param>
-/// <param name="IPv6">Whether it is pinged over IPv6.</param>
 public sealed record PingAddress(string Host, bool IPv6);

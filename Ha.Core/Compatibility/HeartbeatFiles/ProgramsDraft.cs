@@ -2,19 +2,18 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>Programs of ha.cf that run alongside the cluster, and the environment of scripts.</summary>
+/// <summary>Collects the <c>respawn</c>, <c>failfast</c> and <c>env</c> directives of ha.cf.</summary>
 internal sealed class ProgramsDraft(HostFacts host, PingDraft ping, ValueCheck check, FileFindings findings)
 {
     private readonly List<ChildProgram> programs = [];
     private readonly List<string> variables = [];
 
-    /// <summary>The programs so far.</summary>
     public ImmutableArray<ChildProgram> All => [.. programs];
 
     /// <summary>The variables so far, as NAME=VALUE.</summary>
     public ImmutableArray<string> Variables => [.. variables];
 
-    /// <summary>Takes a program that runs beside the cluster. Heartbeat's own ones are built in, or named.</summary>
+    /// <summary>Heartbeat's own executables are not added: they are built in, or cause a warning.</summary>
     public void Add(DirectiveValue value, bool isFailfast)
     {
         var words = ChildProgram.Words(value.Text);

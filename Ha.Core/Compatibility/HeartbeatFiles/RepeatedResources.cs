@@ -5,8 +5,8 @@ using static Ha.Core.Primitives.FileFindings;
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
 /// <summary>
-/// Resources that haresources names more than once. Only the first of a line must be the only one of its kind: it names
-/// the group. A service that two groups name is one for each of them; where both are on one node they share it.
+/// Handles resources that haresources names more than once. The first resource of a line must be unique, because it
+/// names the group. A service in two groups is a resource in each, shared when both run on one node.
 /// </summary>
 internal sealed class RepeatedResources(FileFindings findings)
 {
@@ -14,13 +14,8 @@ internal sealed class RepeatedResources(FileFindings findings)
     private readonly HashSet<string> ids = new(StringComparer.Ordinal);
     private int groupLine;
 
-    /// <summary>Judges the next resource.</summary>
-    /// <param name="line">Its line.</param>
-    /// <param name="word">Its word.</param>
-    /// <param name="resource">The resource.</param>
-    /// <param name="isFirst">Whether it is the first one of its group.</param>
-    /// <param name="accepted">The same with an id of its own; null when it is ignored.</param>
-    /// <returns>False when the file cannot be used so, which is reported.</returns>
+    /// <param name="accepted">The resource with a unique id; null if it is ignored.</param>
+    /// <returns>False if an error was reported.</returns>
     public bool Accept(
         int line, string word, ResourceDefinition resource, bool isFirst, out ResourceDefinition? accepted)
     {

@@ -10,8 +10,6 @@ internal sealed class ResourceWordReader(HostFacts host, FileFindings findings)
     private readonly VipWordReader vips = new(host, findings);
     private readonly HashSet<string> missingScripts = new(StringComparer.Ordinal);
 
-    /// <summary>Reads one word.</summary>
-    /// <returns>The resource; null when the word is wrong, which is reported.</returns>
     public ResourceDefinition? Read(int line, string word)
     {
         if (word.Length > MaxWordLength || word.Any(static c => c is < ' ' or '\u007F'))
@@ -53,7 +51,7 @@ internal sealed class ResourceWordReader(HostFacts host, FileFindings findings)
     private static bool IsUnitName(string name) =>
         name.Length > 0 && name[0] is not ('.' or '-') && name.All(IsScriptNameCharacter);
 
-    // Ids are words in every document: what is no letter there is left to the arguments.
+    // An id must be one word. The arguments keep the characters that are replaced here.
     private static string IdOf(string word) => string.Concat(ByteText.Readable(word)
         .Select(static c => c is >= '\u007F' and <= '\u00A0' or '\u2028' or '\u2029' ? '_' : c));
 
@@ -86,7 +84,7 @@ internal sealed class ResourceWordReader(HostFacts host, FileFindings findings)
                     : "install it as an executable file in resource.d or /etc/init.d, or correct the name");
         }
 
-        // The shell drops empty arguments. The script gets the bytes of the file, people get letters.
+        // The shell drops empty arguments. The script gets the raw bytes, and users see readable text.
         return new ResourceDefinition
         {
             Id = IdOf(word),

@@ -4,10 +4,9 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>Serial lines of ha.cf and their speed.</summary>
 internal sealed class SerialDraft(HostFacts host, MediaDraft media, ValueCheck check, FileFindings findings)
 {
-    // A heartbeat in the classic form, bits on the wire.
+    // The size on the wire of a heartbeat in the classic format.
     private const int StatusBits = 4500;
 
     private static readonly ImmutableArray<int> BaudRates = [9600, 19200, 38400, 57600, 115200, 230400, 460800];
@@ -55,7 +54,7 @@ internal sealed class SerialDraft(HostFacts host, MediaDraft media, ValueCheck c
         baud = rate;
     }
 
-    // What does not fit is left out, oldest first: over the line alone the nodes would lose each other.
+    // A saturated line drops its oldest messages, so it could not keep the nodes in contact by itself.
     public void Finish(TimingDraft timing)
     {
         if (media.All.OfType<SerialMedium>().FirstOrDefault() is not { } line) return;

@@ -6,18 +6,16 @@ namespace Ha.Core.Compatibility.HeartbeatFiles;
 /// <param name="From">The node that the device is attached to; null: every node reaches it.</param>
 /// <param name="Plugin">Type of the device, as <c>stonith -L</c> lists it.</param>
 /// <param name="File">File with its parameters; null: they are in the line.</param>
-/// <param name="Parameters">Its parameters as the line has them; holds secrets. Empty with a file.</param>
+/// <param name="Parameters">The inline parameters, which contain secrets. Empty if a file is given.</param>
 public sealed record StonithLine(string? From, string Plugin, string? File, string Parameters);
 
 /// <summary>
-/// Makes fence devices of ha.cf's stonith lines, for version 1.0 of the cluster configuration: as haresources, they
-/// count until there is a document. Every node makes the same ones from the same file.
+/// Converts the stonith lines of ha.cf to fence devices for version 1.0 of the cluster configuration. Like haresources,
+/// they apply until a configuration is stored. The result is the same on every node.
 /// </summary>
 public static class StonithDevices
 {
-    /// <summary>
-    /// The fence agent that stands for Debian's program <c>stonith</c> (package cluster-glue). No file has this name.
-    /// </summary>
+    /// <summary>The pseudo-agent for Debian's <c>stonith</c> command (cluster-glue). No such file exists.</summary>
     public const string Agent = "fence_stonith";
 
     /// <summary>Parameter: type of the device, for example <c>external/ipmi</c>.</summary>
@@ -27,14 +25,10 @@ public static class StonithDevices
     public const string File = "file";
 
     /// <summary>
-    /// Parameter: the device's parameters in the order of <c>stonith -t TYPE -n</c>. Its name says that it is secret.
+    /// Parameter: the device's values, ordered as by <c>stonith -t TYPE -n</c>. The name marks it as secret.
     /// </summary>
     public const string Values = "secretValues";
 
-    /// <summary>Adds the devices to a document; one without lines stays as it is.</summary>
-    /// <param name="document">What haresources says.</param>
-    /// <param name="lines">The lines, in the order of the file.</param>
-    /// <param name="nodes">Nodes of ha.cf.</param>
     public static ConfigurationDocument AddTo(
         ConfigurationDocument document, ImmutableArray<StonithLine> lines, ImmutableArray<string> nodes)
     {
@@ -62,8 +56,8 @@ public static class StonithDevices
         };
     }
 
-    // Most types are told the names of the hosts that they control. Where none is, the device itself is asked before it
-    // is used. Nobody is fenced by what is attached to himself.
+    // Most types list their hosts in the parameters; otherwise the device is queried before use. A device never fences
+    // the node that it is attached to.
     private static List<string> Targets(StonithLine line, ImmutableArray<string> nodes)
     {
         var others = nodes.Where(node => node != line.From).ToList();

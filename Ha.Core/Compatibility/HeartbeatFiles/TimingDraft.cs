@@ -35,14 +35,13 @@ internal sealed class TimingDraft(ValueCheck check, FileFindings findings)
 
     public void SetDeadping(DirectiveValue value) => deadping = check.PositiveTime(value);
 
-    // Heartbeat reads the number in front, whatever follows it.
+    // Heartbeat reads the leading number and ignores the rest.
     public void SetRetransmitDelay(DirectiveValue value)
     {
         var number = value.Text.EndsWith("ms", StringComparison.OrdinalIgnoreCase) ? value.Text[..^2] : value.Text;
         MaxRetransmitDelay = check.Number(value with { Text = number }, 1, 60_000) ?? MaxRetransmitDelay;
     }
 
-    /// <summary>Checks how the times go together.</summary>
     public void Finish()
     {
         CheckDeadtime();
@@ -56,7 +55,7 @@ internal sealed class TimingDraft(ValueCheck check, FileFindings findings)
         }
     }
 
-    // Heartbeat's rule: a node that needs seconds to boot must not be taken for dead because deadtime is short.
+    // Heartbeat's rule: a short deadtime must not cause a booting node to be declared dead.
     public static TimeSpan DefaultInitdead(TimeSpan deadtime) =>
         deadtime > TimeSpan.FromSeconds(10) ? deadtime
         : deadtime < TimeSpan.FromSeconds(6) ? TimeSpan.FromSeconds(12)

@@ -18,9 +18,6 @@ public static class UnusedFiles
     private const string Advice = "to change the active configuration, run `ha-agent config show > cluster.json`, "
         + "edit the file and run `ha-agent config set cluster.json`";
 
-    /// <summary>Finds the differences between the files and the cluster configuration.</summary>
-    /// <param name="files">The node's files.</param>
-    /// <param name="document">The active cluster configuration.</param>
     public static IEnumerable<ConfigurationFinding> Find(BootstrapConfiguration files, ConfigurationDocument document)
     {
         var ignored = $"is ignored because cluster configuration version {document.Version} is active";
@@ -33,7 +30,7 @@ public static class UnusedFiles
                 $"{Advice} (set `\"failback\": {(failback ? "false" : "true")}` under `options`)");
         }
 
-        // An empty file says nothing.
+        // An empty file does not count as a difference.
         if (files.Groups.IsEmpty || Differences(files, document) is not { Count: > 0 } differences) yield break;
         var more = differences.Count > MaxListed ? $"; and {differences.Count - MaxListed} more" : "";
         yield return new(FindingSeverity.Warning, files.HaResourcesPath, 0, "",

@@ -14,10 +14,9 @@ internal sealed class ValueCheck(FileFindings findings)
     private readonly HashSet<string> warned = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> lastLine = new(StringComparer.Ordinal);
 
-    /// <summary>Whether the value that is being taken has no effect.</summary>
+    /// <summary>Whether the current value has no effect.</summary>
     public bool IsIgnored { get; private set; }
 
-    /// <summary>A value is being taken.</summary>
     public void Begin(DirectiveValue value)
     {
         lastLine[value.Name] = value.Line;
@@ -27,10 +26,9 @@ internal sealed class ValueCheck(FileFindings findings)
     /// <summary>The last line of a directive; 0: it is not given.</summary>
     public int LineOf(string directive) => lastLine.GetValueOrDefault(directive);
 
-    /// <summary>A line of this directive cannot be read: it is not missing.</summary>
+    /// <summary>Marks a directive as invalid, so that it is not also reported as missing.</summary>
     public void Fail(string directive) => failed.Add(directive);
 
-    /// <summary>Whether one of these directives has an error.</summary>
     public bool Failed(params ReadOnlySpan<string> directives)
     {
         foreach (var directive in directives)
@@ -38,7 +36,6 @@ internal sealed class ValueCheck(FileFindings findings)
         return false;
     }
 
-    /// <summary>Reports a value that cannot be used.</summary>
     public void Error(DirectiveValue value, string problem, string advice)
     {
         IsIgnored = true;
@@ -46,14 +43,13 @@ internal sealed class ValueCheck(FileFindings findings)
         findings.Error(value.Line, value.Name, problem, advice);
     }
 
-    /// <summary>Warns of a value without meaning, with which Heartbeat starts all the same.</summary>
+    /// <summary>Only warns about a meaningless value, because Heartbeat starts despite it.</summary>
     public void Ignore(DirectiveValue value, string problem, string advice)
     {
         IsIgnored = true;
         findings.Warning(value.Line, value.Name, problem, advice);
     }
 
-    /// <summary>A time above 0; null when it is none.</summary>
     public TimeSpan? PositiveTime(DirectiveValue value)
     {
         var time = HeartbeatTime.Parse(value.Text, out var problem, out var advice);
@@ -69,7 +65,6 @@ internal sealed class ValueCheck(FileFindings findings)
         return null;
     }
 
-    /// <summary>On or off; null when it is neither.</summary>
     public bool? Boolean(DirectiveValue value)
     {
         switch (value.Text.ToLowerInvariant())
@@ -85,7 +80,6 @@ internal sealed class ValueCheck(FileFindings findings)
         }
     }
 
-    /// <summary>A whole number within limits; null when it is none.</summary>
     public int? Number(DirectiveValue value, int least, int most, string what = "value")
     {
         if (int.TryParse(value.Text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
@@ -95,7 +89,6 @@ internal sealed class ValueCheck(FileFindings findings)
         return null;
     }
 
-    /// <summary>One of the words that are allowed; null when it is another.</summary>
     public string? OneOf(DirectiveValue value, params ReadOnlySpan<string> choices)
     {
         foreach (var choice in choices)
@@ -105,7 +98,6 @@ internal sealed class ValueCheck(FileFindings findings)
         return null;
     }
 
-    /// <summary>A path from the root; null when it is none.</summary>
     public string? AbsolutePath(DirectiveValue value)
     {
         if (value.Text.StartsWith('/')) return value.Text;

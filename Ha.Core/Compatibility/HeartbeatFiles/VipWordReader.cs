@@ -16,8 +16,6 @@ internal sealed class VipWordReader(HostFacts host, FileFindings findings)
     private const string FormV6 =
         "use `IPv6addr::ADDRESS/PREFIX/INTERFACE`, for example `IPv6addr::fd00::100/64/eth0`";
 
-    /// <summary>Reads an IPv4 specification.</summary>
-    /// <returns>The address; null when something is wrong, which is reported.</returns>
     public VirtualIp? ReadV4(int line, string word, string specification)
     {
         var parts = Parts(specification);
@@ -57,7 +55,6 @@ internal sealed class VipWordReader(HostFacts host, FileFindings findings)
     }
 
     /// <summary>Reads an IPv6 specification: address, prefix length, interface.</summary>
-    /// <returns>The address; null when something is wrong, which is reported.</returns>
     public VirtualIp? ReadV6(int line, string word, string specification)
     {
         var parts = Parts(specification);
@@ -76,7 +73,7 @@ internal sealed class VipWordReader(HostFacts host, FileFindings findings)
         return new VirtualIp(address, prefix, name, null, null);
     }
 
-    // Heartbeat's scripts pass over any number of slashes between two parts, and at the end.
+    // Heartbeat's scripts ignore repeated and trailing slashes.
     private static string[] Parts(string specification)
     {
         var parts = specification.Split('/');

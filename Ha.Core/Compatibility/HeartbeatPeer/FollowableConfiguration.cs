@@ -3,8 +3,8 @@ using Ha.Core.Configuration;
 namespace Ha.Core.Compatibility.HeartbeatPeer;
 
 /// <summary>
-/// What a Heartbeat can follow of a cluster configuration: what haresources can say, which is groups that each name
-/// their node. Anything else would have two opinions about where a group belongs.
+/// A Heartbeat peer supports only groups with a preferred node, as in haresources. With anything else the two nodes
+/// would disagree on placement.
 /// </summary>
 internal static class FollowableConfiguration
 {

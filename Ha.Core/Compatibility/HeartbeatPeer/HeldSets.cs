@@ -1,13 +1,12 @@
 namespace Ha.Core.Compatibility.HeartbeatPeer;
 
 /// <summary>
-/// The two sets that Heartbeat knows of resources (docs/wire-format.md), always as seen from one node: the groups
-/// that name it first in haresources, and all others.
+/// Heartbeat's two resource sets (docs/wire-format.md), relative to one node: the groups that prefer it in haresources,
+/// and all others.
 /// </summary>
 [Flags]
 internal enum HeldSets
 {
-    /// <summary>No groups.</summary>
     None = 0,
 
     /// <summary>The node's own groups.</summary>
@@ -16,14 +15,12 @@ internal enum HeldSets
     /// <summary>The other node's groups.</summary>
     Foreign = 2,
 
-    /// <summary>Every group.</summary>
     All = Local | Foreign,
 }
 
-/// <summary>How sets are written, and how the other node sees them.</summary>
 internal static class HeldSetsText
 {
-    /// <summary>The same groups as the other node calls them.</summary>
+    /// <summary>The same groups from the other node's perspective.</summary>
     public static HeldSets FromTheOtherSide(this HeldSets sets) => sets switch
     {
         HeldSets.Local => HeldSets.Foreign,

@@ -2,63 +2,60 @@ using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Compatibility.HeartbeatPeer;
 
-/// <summary>What a message about resources says.</summary>
 internal enum ResourceMessageKind
 {
-    /// <summary><c>starting</c>: tell me what you hold.</summary>
+    /// <summary><c>starting</c>: requests a report of the receiver's groups.</summary>
     Starting,
 
-    /// <summary><c>resource</c>: this is what I hold.</summary>
+    /// <summary><c>resource</c>: reports the sender's groups.</summary>
     Holds,
 
-    /// <summary><c>ask_resources</c>, <c>me</c>: I want to give these groups up.</summary>
+    /// <summary><c>ask_resources</c>, <c>me</c>: the sender offers to release the groups.</summary>
     Offers,
 
-    /// <summary><c>ask_resources</c>, <c>other</c>: then I shall take them.</summary>
+    /// <summary><c>ask_resources</c>, <c>other</c>: the sender accepts the offer.</summary>
     Accepts,
 
-    /// <summary><c>ask_resources</c>, <c>done</c>: the giver has stopped them, or the taker has started them.</summary>
+    /// <summary>
+    /// <c>ask_resources</c>, <c>done</c>: the old owner has stopped the groups, or the new one has started them.
+    /// </summary>
     Done,
 
-    /// <summary><c>hb_takeover</c>: give me these groups.</summary>
+    /// <summary><c>hb_takeover</c>: the sender requests the groups.</summary>
     Demands,
 
-    /// <summary>
-    /// <c>ip-request</c>: give me this group. Only with <c>auto_failback legacy</c>, as the next one.
-    /// </summary>
+    /// <summary><c>ip-request</c>: requests one group (<c>auto_failback legacy</c> only).</summary>
     Requests,
 
-    /// <summary><c>ip-request-resp</c>: it does not run here, or no longer.</summary>
+    /// <summary><c>ip-request-resp</c>: the sender does not run the group (<c>auto_failback legacy</c> only).</summary>
     Grants,
 }
 
 /// <summary>One of Heartbeat's messages about resources (docs/wire-format.md).</summary>
-/// <param name="Kind">What it says.</param>
-/// <param name="Sets">The groups it is about, as the sender sees them; as the giver does in an exchange.</param>
+/// <param name="Sets">Relative to the sender; in a handover, to the old owner.</param>
 internal readonly record struct ResourceMessage(ResourceMessageKind Kind, HeldSets Sets)
 {
-    /// <summary>Whether <see cref="Sets"/> is all that the sender holds; else it is added to what was known.</summary>
+    /// <summary>Whether <see cref="Sets"/> replaces the known state instead of adding to it.</summary>
     public bool IsFull { get; init; }
 
-    /// <summary>Whether the sender will take nothing more by itself; null when it does not say.</summary>
+    /// <summary>Whether the sender will acquire no further groups by itself; null if not stated.</summary>
     public bool? IsStable { get; init; }
 
-    /// <summary>The sender is being stopped: <c>shutdone</c> follows when it has given everything up.</summary>
+    /// <summary>The sender is shutting down; <c>shutdone</c> follows once it has released everything.</summary>
     public bool IsShutdown { get; init; }
 
-    /// <summary>The sender has started what the other node gave up.</summary>
+    /// <summary>The sender has started the groups that the other node released.</summary>
     public bool IsTakenOver { get; init; }
 
-    /// <summary>The sender gives up what it does not name, for the other node.</summary>
+    /// <summary>The sender releases the groups that it does not list to the other node.</summary>
     public bool IsStandby { get; init; }
 
-    /// <summary>The group that is asked for by name.</summary>
+    /// <summary>Set only when a group is requested or granted by name.</summary>
     public string Group { get; init; } = "";
 
     /// <summary>Whether it is for one node only.</summary>
     public bool IsAddressed => Kind == ResourceMessageKind.Grants;
 
-    /// <summary>Number of the message; for those that came in.</summary>
     public ulong Sequence { get; init; }
 
     /// <summary>Reads a message; false when it is not about resources, or not one that Heartbeat would send.</summary>
@@ -143,7 +140,7 @@ internal readonly record struct ResourceMessage(ResourceMessageKind Kind, HeldSe
         };
     }
 
-    // The answer to another node's question, and one's own to oneself, are for others.
+    // Only a response with ok=OK grants the group.
     private static ResourceMessage? ReadByName(in HeartbeatMessage message, ReadOnlySpan<byte> group)
     {
         var name = System.Text.Encoding.UTF8.GetString(group);

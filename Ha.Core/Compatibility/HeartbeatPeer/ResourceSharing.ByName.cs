@@ -1,8 +1,8 @@
 namespace Ha.Core.Compatibility.HeartbeatPeer;
 
 /// <summary>
-/// <c>auto_failback legacy</c>, the default of Heartbeat (docs/wire-format.md): nobody says what it holds. Whoever
-/// joins asks for each of its own groups by name, and takes them when the other has given them up.
+/// <c>auto_failback legacy</c>, Heartbeat's default (docs/wire-format.md): nodes do not report their groups. A joining
+/// node requests each of its own by name, and starts them once the peer has released them.
 /// </summary>
 internal sealed partial class ResourceSharing
 {
@@ -10,11 +10,11 @@ internal sealed partial class ResourceSharing
 
     private readonly NamedGroups named = new();
 
-    /// <summary>Whether both nodes ask by name.</summary>
     public bool IsByName { get; init; }
 
     /// <summary>
-    /// Another host has addresses of this node: the Heartbeat held it for dead, and keeps all until it is asked.
+    /// Another host has this node's VIPs: Heartbeat declared this node dead, and keeps all groups until they are
+    /// requested.
     /// </summary>
     public void Contest()
     {
@@ -29,7 +29,7 @@ internal sealed partial class ResourceSharing
     {
         named.Begin(seen.OwnGroups, seen.TheirGroups);
         named.NextGrant = seen.Now + MaxWait;
-        // Its machine may have kept what an earlier life ran: it gives that up when it is asked.
+        // The peer may still run groups from an earlier generation, and releases them on request.
         if (!seen.Complete.HasFlag(HeldSets.Local)) phase = Phase.Asking;
     }
 
@@ -57,11 +57,11 @@ internal sealed partial class ResourceSharing
         Hold(Ours, Theirs | HeldSets.Foreign);
     }
 
-    // A Heartbeat asks once, and not at all for what its machine runs already: its question may have been lost.
+    // The request may never arrive: Heartbeat sends it once, and not at all for groups it already runs.
     private bool MayGrantUnasked =>
         named.Ungranted.Count > 0 && seen is { PeerIsActive: true, MayTake: true } && seen.Now >= named.NextGrant;
 
-    // Again after a while: a Heartbeat that is not ready hears nothing, and one that has given up says so again.
+    // Repeated, because Heartbeat ignores requests until it is ready. If it has released a group, it confirms again.
     private void AskByName()
     {
         if (seen.Now < nextQuestion) return;
@@ -80,7 +80,7 @@ internal sealed partial class ResourceSharing
         }
         else if (message.Kind == ResourceMessageKind.Requests && named.Requested.Count < MaxRequested)
         {
-            // Its groups are asked for one by one, and given up together.
+            // The peer's groups are requested one by one, but released together.
             named.Requested.Add(message.Group);
             Hold(Ours & ~HeldSets.Foreign, Theirs);
         }

@@ -1,8 +1,8 @@
 namespace Ha.Core.Compatibility.HeartbeatPeer;
 
 /// <summary>
-/// How groups move while both nodes live (docs/wire-format.md): the giver offers, the taker accepts, the giver stops
-/// them and says so, the taker starts them and says so. Takeover is a demand for an offer.
+/// Handover between two running nodes (docs/wire-format.md): the owner offers, the peer accepts, the owner stops the
+/// groups and confirms, the peer starts them and confirms. A takeover requests an offer.
 /// </summary>
 internal sealed partial class ResourceSharing
 {
@@ -16,7 +16,7 @@ internal sealed partial class ResourceSharing
 
     private enum Step
     {
-        /// <summary>This node has asked the peer to give up.</summary>
+        /// <summary>This node has requested an offer.</summary>
         Demanded,
 
         /// <summary>This node has offered.</summary>
@@ -25,17 +25,17 @@ internal sealed partial class ResourceSharing
         /// <summary>The peer has accepted: groups are being stopped here.</summary>
         Stopping,
 
-        /// <summary>They are stopped here; the peer starts them.</summary>
+        /// <summary>The groups are stopped here, and the peer is starting them.</summary>
         Given,
 
-        /// <summary>This node has accepted: the peer stops them.</summary>
+        /// <summary>This node has accepted, and the peer is stopping the groups.</summary>
         Accepted,
 
-        /// <summary>The peer has stopped them: they are being started here.</summary>
+        /// <summary>The peer has stopped the groups, and this node is starting them.</summary>
         Starting,
     }
 
-    /// <summary>Whether an operator's wish is being carried out.</summary>
+    /// <summary>Whether an operator's command is in progress.</summary>
     public bool IsUnderWay(string operation) => exchange?.Operation == operation || ended?.Operation == operation;
 
     private bool IsToFailBack => isToFailBack && seen is { FailsBack: true, MayTake: true } && IsAtRest
@@ -43,7 +43,7 @@ internal sealed partial class ResourceSharing
 
     /// <summary>Gives groups to the peer. Only when <see cref="IsAtRest"/>.</summary>
     /// <param name="sets">As seen from this node.</param>
-    /// <param name="operation">Of the operator; null when it is nobody's wish.</param>
+    /// <param name="operation">The id of the operator's command; null for an automatic handover.</param>
     public void Give(HeldSets sets, string? operation)
     {
         Begin(Step.Offered, sets, operation, ResponseTimeout);
@@ -52,14 +52,14 @@ internal sealed partial class ResourceSharing
 
     /// <summary>Takes groups from the peer. Only when <see cref="IsAtRest"/>.</summary>
     /// <param name="sets">As seen from this node.</param>
-    /// <param name="operation">Of the operator; null when it is nobody's wish.</param>
+    /// <param name="operation">The id of the operator's command; null for an automatic handover.</param>
     public void Take(HeldSets sets, string? operation)
     {
         Begin(Step.Demanded, sets, operation, ResponseTimeout);
         Say(new(ResourceMessageKind.Demands, sets));
     }
 
-    /// <summary>An operator's wish that has come to its end.</summary>
+    /// <summary>Dequeues the result of an operator's command.</summary>
     public bool TryTakeEnd([System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out ExchangeEnd? end)
     {
         (end, ended) = (ended, null);
@@ -75,7 +75,7 @@ internal sealed partial class ResourceSharing
 
     private void HearExchange(in ResourceMessage message)
     {
-        // As the giver names them; the giver is the peer but for what this node has offered.
+        // The sets are relative to the old owner, which is the peer unless this node made the offer.
         var sets = message.Sets.FromTheOtherSide();
         switch (message.Kind)
         {
@@ -84,7 +84,7 @@ internal sealed partial class ResourceSharing
                 break;
             case ResourceMessageKind.Offers when phase == Phase.Settled && seen.MayTake
                 && exchange is null or { Step: Step.Demanded or Step.Offered or Step.Accepted }:
-                // Where both offer, neither would accept: this node lets its own wish go.
+                // If both nodes offer, neither would accept, so this node withdraws its offer.
                 var asked = exchange is { Step: not Step.Offered } demand ? demand.Operation : null;
                 if (exchange is { Step: Step.Offered }) EndExchange(HandoverMessages.HandoverCollided(peer));
                 reported.IsStable = false;
@@ -107,7 +107,7 @@ internal sealed partial class ResourceSharing
         }
     }
 
-    // Whoever has taken what it was given says so twice, in either order.
+    // The new owner confirms with two messages, in either order.
     private void HearRest()
     {
         if (exchange is not { Step: Step.Given } open || (Theirs & open.Sets) != open.Sets) return;
@@ -142,7 +142,7 @@ internal sealed partial class ResourceSharing
                 Say(Statement);
                 break;
             case Step.Stopping:
-                // It does not stop here: nobody else may start it.
+                // The groups did not stop here, so the peer must not start them.
                 Hold(Ours | open.Sets, Theirs & ~open.Sets);
                 EndExchange(HandoverMessages.HandoverStopFailed(Describe(open.Sets)));
                 Say(Statement);
@@ -171,7 +171,7 @@ internal sealed partial class ResourceSharing
         Version++;
     }
 
-    // Only what was taken over without the peer returns by itself, as with Heartbeat.
+    // As in Heartbeat, only groups taken over in the peer's absence fail back automatically.
     private void FailBack()
     {
         if (!IsToFailBack || seen.Now < nextFailBack) return;

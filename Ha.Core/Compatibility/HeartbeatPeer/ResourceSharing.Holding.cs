@@ -1,17 +1,17 @@
 namespace Ha.Core.Compatibility.HeartbeatPeer;
 
-// What the peer says it holds, and what nobody does.
+// Handles the peer's resource reports, and groups that neither node runs.
 internal sealed partial class ResourceSharing
 {
     private void HearHolding(in ResourceMessage message)
     {
-        // What was lost and sent again is older than what is known.
+        // A retransmitted report is older than the known state.
         if (message.Sequence < reported.NewestFull) return;
         if (message.IsFull) reported.NewestFull = message.Sequence;
         reported.HasSpoken = true;
         if (message.IsShutdown)
         {
-            // It holds them until it says that all is down.
+            // The peer owns its groups until it reports that all have stopped.
             reported.IsLeaving = true;
             reported.IsStable = false;
             EndExchange(HandoverMessages.HandoverPeerStopping(peer));
@@ -28,7 +28,7 @@ internal sealed partial class ResourceSharing
         reported.IsStable = stable;
         reported.IsLeaving = false;
         if (stable) HearRest();
-        // It has just started as well, and waits for the word that lets it take its own groups.
+        // The peer has just started too, and waits for this report before it acquires its own groups.
         if (turns || (!stable && phase == Phase.Asking)) Say(Statement);
     }
 
@@ -50,7 +50,7 @@ internal sealed partial class ResourceSharing
         Say(Statement);
     }
 
-    // A Heartbeat counts as its own what it only wanted to start. It does not look again, but starts what it is given.
+    // Heartbeat claims groups that it only intended to start. It never rechecks, but does start groups handed to it.
     private void GiveWhatNobodyServes()
     {
         var idle = seen.Unserved & Theirs;

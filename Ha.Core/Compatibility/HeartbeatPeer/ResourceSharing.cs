@@ -1,26 +1,21 @@
 namespace Ha.Core.Compatibility.HeartbeatPeer;
 
 /// <summary>
-/// Which of the two sets of groups this node may run beside a real Heartbeat, and what it says to it about that
-/// (docs/wire-format.md). It decides who holds; the engine starts and stops.
+/// Negotiates the two resource sets with a Heartbeat peer (docs/wire-format.md). It decides ownership only; the engine
+/// starts and stops the groups.
 /// </summary>
 /// <remarks>
-/// What its owner does in each step of a cluster of two, once this node is in a view:
-/// <list type="number">
-/// <item><see cref="Hear"/> for each message about resources, when the peer is a Heartbeat;</item>
-/// <item><see cref="PeerGone"/> while the peer is not alive, whoever it was, else <see cref="Advance"/> while it is a
-/// Heartbeat;</item>
-/// <item>it sends what <see cref="TryTakeMessage"/> gives until that is empty, in this order, and tells operators what
-/// <see cref="TryTakeNote"/> and <see cref="TryTakeEnd"/> give;</item>
-/// <item>when <see cref="MayDecide"/>, it runs the groups of <see cref="Ours"/> and stops all others; before that it
-/// touches nothing.</item>
-/// </list>
-/// An operator's wish comes by <see cref="Give"/> and <see cref="Take"/>, this node's stop by <see cref="Leave"/>. What
-/// both hold is given up here: a Heartbeat gives nothing up for a second holder.
+/// In each step of a two-node cluster, once this node is in a view, the caller: <list type="number"> <item>calls <see
+/// cref="Hear"/> for each resource message of a Heartbeat peer;</item> <item>calls <see cref="PeerGone"/> while a peer
+/// of any kind is down, or else <see cref="Advance"/> if it runs Heartbeat;</item> <item>sends all of <see
+/// cref="TryTakeMessage"/> in order, and reports <see cref="TryTakeNote"/> and <see cref="TryTakeEnd"/> to
+/// operators;</item> <item>only if <see cref="MayDecide"/>, runs the groups of <see cref="Ours"/> and stops all
+/// others.</item> </list> Commands use <see cref="Give"/> and <see cref="Take"/>, and shutdown uses <see
+/// cref="Leave"/>. This node releases groups that both own, because Heartbeat never yields to a second owner.
 /// </remarks>
 internal sealed partial class ResourceSharing
 {
-    /// <summary>So long a Heartbeat waits for one that waits as well.</summary>
+    /// <summary>How long Heartbeat waits for a peer that is also waiting.</summary>
     public static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan QuestionPause = TimeSpan.FromSeconds(1);
@@ -40,9 +35,8 @@ internal sealed partial class ResourceSharing
     private MonotonicTime? missedSince;
     private Unserved? unserved;
 
-    /// <summary>Creates it for one life of this node.</summary>
-    /// <param name="peer">Name of the other node.</param>
-    /// <param name="takeoverDelay">After so long, groups that a stable peer does not hold are taken here.</param>
+    /// <param name="takeoverDelay">The delay before this node takes over groups that a stable peer does not
+    /// own.</param>
     public ResourceSharing(string peer, TimeSpan takeoverDelay)
     {
         this.peer = peer;
@@ -51,45 +45,43 @@ internal sealed partial class ResourceSharing
 
     private enum Phase
     {
-        /// <summary>No peer has been heard in this view.</summary>
+        /// <summary>No peer has been seen in this view.</summary>
         Unmet,
 
-        /// <summary>It is not known yet what the peer holds.</summary>
+        /// <summary>The peer's groups are not known yet.</summary>
         Asking,
 
-        /// <summary>Each knows what it holds.</summary>
+        /// <summary>Each node knows which groups it owns.</summary>
         Settled,
 
-        /// <summary>This node is being stopped.</summary>
         Leaving,
     }
 
-    /// <summary>What this node holds: it runs these groups and no others.</summary>
+    /// <summary>This node runs these groups and no others.</summary>
     public HeldSets Ours { get; private set; }
 
-    /// <summary>What the peer holds, as seen from here.</summary>
+    /// <summary>The peer's groups, relative to this node.</summary>
     public HeldSets Theirs { get; private set; }
 
-    /// <summary>Whether it is known what belongs here. While a peer starts, what was known before holds.</summary>
+    /// <summary>Whether ownership is known. While a peer starts, the previous ownership applies.</summary>
     public bool MayDecide => phase == Phase.Settled || (phase == Phase.Asking && hasSettled);
 
-    /// <summary>Whether both sides are at rest: only then can groups move.</summary>
+    /// <summary>Groups can move only while both nodes are stable.</summary>
     public bool IsAtRest => phase == Phase.Settled && reported.IsStable && exchange is null;
 
-    /// <summary>Whether the peer is still starting what this node, being stopped, has given up.</summary>
+    /// <summary>Whether the peer is still starting the groups that this node released for its shutdown.</summary>
     public bool IsPeerTakingOver { get; private set; }
 
-    /// <summary>It is active, and does not say what it holds.</summary>
+    /// <summary>The peer is active, but does not report its groups.</summary>
     public bool IsUnanswered => !IsByName &&
         phase == Phase.Asking && seen.PeerIsActive && !reported.HasSpoken && seen.Now - waitsSince >= MaxWait;
 
-    /// <summary>Grows when operators would see something new.</summary>
+    /// <summary>Increases with each change that is visible to operators.</summary>
     public long Version { get; private set; }
 
     /// <summary>When <see cref="Advance"/> is due at the latest.</summary>
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
 
-    /// <summary>Time, the peer's life and what runs here.</summary>
     public void Advance(in SharingSituation situation)
     {
         seen = situation;
@@ -125,7 +117,6 @@ internal sealed partial class ResourceSharing
         NextDeadline = MonotonicTime.Never;
     }
 
-    /// <summary>The peer says something.</summary>
     public void Hear(in ResourceMessage message)
     {
         if (message.IsTakenOver) IsPeerTakingOver = false;
@@ -154,13 +145,13 @@ internal sealed partial class ResourceSharing
         }
     }
 
-    /// <summary>This node is being stopped: <c>shutdone</c> follows when nothing runs here any more.</summary>
+    /// <summary>Begins the shutdown; <c>shutdone</c> follows once all groups have stopped.</summary>
     public void Leave()
     {
         if (phase == Phase.Leaving) return;
         if (life is not null && !IsByName)
         {
-            // Also when it holds them already: it runs its scripts again.
+            // Even if the peer already owns the groups, because it reruns its scripts.
             IsPeerTakingOver = true;
             Say(new(ResourceMessageKind.Holds, HeldSets.None) { IsFull = true, IsStable = false, IsShutdown = true });
         }
@@ -170,21 +161,20 @@ internal sealed partial class ResourceSharing
         NextDeadline = MonotonicTime.Never;
     }
 
-    /// <summary>What is to be sent next.</summary>
     public bool TryTakeMessage(out ResourceMessage message) => messages.TryDequeue(out message);
 
     /// <summary>The next warning for operators.</summary>
     public bool TryTakeNote([System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out Message? note) =>
         notes.TryDequeue(out note);
 
-    // Stable means to Heartbeat that it may take its own groups now. It may at any time: this node takes only its own,
-    // or what the peer has given up.
+    // "Stable" lets Heartbeat acquire its own groups. That is always safe: this node takes only its own groups and
+    // those that the peer has released.
     private ResourceMessage Statement => new(ResourceMessageKind.Holds, Ours) { IsFull = true, IsStable = true };
 
     private void BeginLife()
     {
         life = seen.PeerLife;
-        // A new life holds nothing until it says so; one that was only cut off is asked again.
+        // A new generation owns nothing until it reports; a peer that was only partitioned is queried again.
         Theirs = HeldSets.None;
         reported = new ReportedState();
         waitsSince = nextQuestion = seen.Now;
@@ -192,7 +182,7 @@ internal sealed partial class ResourceSharing
         missedSince = null;
         EndExchange(HandoverMessages.HandoverPeerRestarted(peer));
         if (phase == Phase.Unmet) Hold(seen.Running, HeldSets.None);
-        // In standby it holds nothing that does not run: the peer would wait for it.
+        // In standby, claim only running groups, or the peer would wait for the others.
         if (!seen.MayTake) Hold(Ours & seen.Running, HeldSets.None);
         if (phase == Phase.Unmet || !Ours.HasFlag(HeldSets.Local)) phase = Phase.Asking;
         if (IsByName) BeginLifeByName();
@@ -201,7 +191,7 @@ internal sealed partial class ResourceSharing
     private void AskWhatItHolds()
     {
         if (!seen.PeerIsActive || reported.HasSpoken) return;
-        // Whoever has just become active speaks first.
+        // A peer that has just become active sends first.
         if (!wasActive) nextQuestion = seen.Now + QuestionPause;
         wasActive = true;
         if (seen.Now < nextQuestion) return;

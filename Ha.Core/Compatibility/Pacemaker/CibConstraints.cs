@@ -3,7 +3,7 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Compatibility.Pacemaker;
 
-/// <summary>Reads constraints; what sets mean is written out as single constraints.</summary>
+/// <summary>Reads constraints, and expands resource sets into single constraints.</summary>
 internal sealed class CibConstraints(CibDocument document)
 {
     private readonly List<LocationConstraint> locations = [];
@@ -103,7 +103,7 @@ internal sealed class CibConstraints(CibDocument document)
             var own = document.Score(set.Element, "score", score);
             for (var i = 1; i < set.Resources.Count; i++)
             {
-                // Members that repel each other repel every earlier one, not only their neighbour.
+                // Anti-colocation applies to every earlier member, not only to the adjacent one.
                 if (own >= 0) Together(element, set.Resources[i], set.Resources[i - 1], own);
                 else foreach (var earlier in set.Resources.Take(i)) Together(element, set.Resources[i], earlier, own);
             }
@@ -162,7 +162,7 @@ internal sealed class CibConstraints(CibDocument document)
             FirstAction = firstAction.Value, ThenAction = thenAction.Value,
             Symmetrical = document.Flag(element, "symmetrical", true) && kind != OrderKind.Serialize,
             CountsCopies = true,
-            // Of a single resource all is required, whatever is said; of a clone, one copy may be enough.
+            // require-all matters only for a clone, where one instance may be enough.
             RequireAll = document.Flag(element, "require-all", true)
                 || document.ById(before)?.Name.LocalName is not ("clone" or "master"),
         };
@@ -189,7 +189,7 @@ internal sealed class CibConstraints(CibDocument document)
             if (i == 0 || set.Resources.Count == 0) continue;
             var previous = sets[i - 1];
             var link = Between(kind, previous, set);
-            // Each with each, also of sequential sets: what between them does not run breaks no chain.
+            // Order all pairs, even of sequential sets, so that a stopped member does not break the chain.
             foreach (var then in set.Resources)
             {
                 if (!previous.RequireAll)
@@ -215,7 +215,7 @@ internal sealed class CibConstraints(CibDocument document)
             case "Mandatory":
                 return OrderKind.Mandatory;
             case null:
-                // Before kinds there were scores: zero meant optional.
+                // Older CIBs use a score instead of a kind; zero means optional.
                 if (element.Attribute("score") is not null)
                     return document.Score(element, "score", 0) == 0 ? OrderKind.Optional : OrderKind.Mandatory;
                 return preset ?? OrderKind.Mandatory;
@@ -240,7 +240,6 @@ internal sealed class CibConstraints(CibDocument document)
     private static string? Text(XElement element, string attribute) => (string?)element.Attribute(attribute);
 }
 
-/// <summary>A set inside a constraint.</summary>
 internal sealed record ResourceSet(XElement Element, List<string> Resources, bool Sequential, bool RequireAll)
 {
     public static List<ResourceSet> ReadAll(CibDocument document, XElement constraint)

@@ -3,7 +3,7 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Compatibility.Pacemaker;
 
-/// <summary>Collects findings; bounded, so that a hostile document cannot fill memory with complaints.</summary>
+/// <summary>Bounded, so that a hostile CIB cannot exhaust memory with findings.</summary>
 internal sealed class CibFindings
 {
     private const int Limit = 1000;
@@ -25,7 +25,7 @@ internal sealed class CibFindings
     }
 }
 
-/// <summary>A parsed CIB with what every part of it needs: references by id, attribute sets, numbers.</summary>
+/// <summary>A parsed CIB, with lookups for references, attribute sets and numbers.</summary>
 internal sealed class CibDocument
 {
     private readonly Dictionary<string, XElement> byId = new(StringComparer.Ordinal);
@@ -81,8 +81,7 @@ internal sealed class CibDocument
         return null;
     }
 
-    /// <summary>The resources that an id in a constraint means: itself, all of a tag, or all made from a
-    /// template.</summary>
+    /// <summary>Expands the id of a resource, tag or template to resource ids.</summary>
     public ImmutableArray<string> Meant(string id)
     {
         var configuration = Section(Root, "configuration");

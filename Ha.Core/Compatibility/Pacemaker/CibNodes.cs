@@ -3,7 +3,7 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Compatibility.Pacemaker;
 
-/// <summary>Reads the nodes: what is configured joined with what the status says.</summary>
+/// <summary>Joins the configured nodes with their status.</summary>
 internal static class CibNodes
 {
     public static ImmutableArray<NodeModel> Read(
@@ -62,7 +62,7 @@ internal static class CibNodes
         };
     }
 
-    // Older agents write a word, newer ones the time since when it is so (0: it is not).
+    // Older versions write a keyword, newer ones a timestamp (0 for false).
     private static bool Since(string? text, string word) =>
         text == word || (long.TryParse(text, out var since) && since > 0);
 }

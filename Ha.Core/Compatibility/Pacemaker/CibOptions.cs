@@ -4,7 +4,6 @@ using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Compatibility.Pacemaker;
 
-/// <summary>Reads the cluster-wide options.</summary>
 internal static class CibOptions
 {
     private static readonly string[] Used =
@@ -14,8 +13,7 @@ internal static class CibOptions
         "start-failure-is-fatal", "enable-startup-probes",
     ];
 
-    // Options that steer daemons, limits or display and never a decision of the policy engine, or that were
-    // dropped long ago.
+    // Options that are obsolete, or affect only daemons, limits or display and never the policy engine.
     private static readonly string[] WithoutEffect =
     [
         "dc-version", "cluster-infrastructure", "cluster-name", "last-lrm-refresh", "cluster-delay", "batch-limit",

@@ -5,30 +5,24 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Compatibility.Pacemaker;
 
-/// <summary>Something in a CIB that was not understood, or not taken over.</summary>
+/// <summary>A part of a CIB that was not understood or not imported.</summary>
 /// <param name="Where">The element, for example <c>primitive 'web'</c>.</param>
-/// <param name="Message">What it is and what became of it.</param>
 public sealed record CibFinding(string Where, string Message);
 
-/// <summary>What was read.</summary>
-/// <param name="Model">The model; null when the text is no CIB at all, which the findings then explain.</param>
-/// <param name="Findings">Everything that was left out or guessed.</param>
+/// <param name="Model">Null if the text is not a CIB; the findings explain why.</param>
+/// <param name="Findings">Everything that was skipped or guessed.</param>
 public sealed record CibReading(ClusterModel? Model, ImmutableArray<CibFinding> Findings);
 
 /// <summary>
-/// Reads a Pacemaker CIB: configuration, node states and operation history. Namespaces are ignored, DTDs rejected.
-/// What is not known is reported and left out.
+/// Reads a Pacemaker CIB: configuration, node states and operation history. Namespaces are ignored and DTDs rejected.
+/// Unknown content is reported and skipped.
 /// </summary>
 public static class CibReader
 {
-    /// <summary>Greatest size that is read, characters.</summary>
     public const int MaxCharacters = 64 * 1024 * 1024;
 
-    /// <summary>Deepest nesting that is read.</summary>
     public const int MaxDepth = 64;
 
-    /// <summary>Reads a CIB.</summary>
-    /// <param name="text">The XML.</param>
     /// <param name="now">The moment to plan for, unless the CIB itself names one (<c>execution-date</c>).</param>
     public static CibReading Read(string text, DateTimeOffset now)
     {
@@ -43,7 +37,7 @@ public static class CibReader
         return new CibReading(Assemble(document, now), findings.ToImmutable());
     }
 
-    /// <summary>Opens a CIB; null when the text is none, which the findings then explain.</summary>
+    /// <summary>Returns null and adds a finding if the text is not a CIB.</summary>
     internal static CibDocument? Open(string text, CibFindings findings)
     {
         if (Parse(text, findings) is not { } root) return null;

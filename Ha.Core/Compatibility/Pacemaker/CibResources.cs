@@ -4,7 +4,7 @@ using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Compatibility.Pacemaker;
 
-/// <summary>Reads resources; templates are merged into what uses them.</summary>
+/// <summary>Reads resources, and merges their templates into them.</summary>
 internal static class CibResources
 {
     public static ImmutableArray<ResourceModel> Read(CibDocument document, XElement section)
@@ -73,7 +73,7 @@ internal static class CibResources
         var own = operations.Count;
         foreach (var operation in sources.Skip(1).SelectMany(source => Operations(document, source)))
         {
-            // What the primitive says itself wins over its template.
+            // The primitive's own operations override those of its template.
             if (!operations.Take(own).Any(one => one.Name == operation.Name && one.IntervalMs == operation.IntervalMs))
                 operations.Add(operation);
         }

@@ -5,7 +5,6 @@ using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Compatibility.Pacemaker;
 
-/// <summary>Reads rules.</summary>
 internal static class CibRules
 {
     public static Rule Read(CibDocument document, XElement element)
@@ -93,7 +92,7 @@ internal static class CibRules
             .AddSeconds(Number(duration, "seconds"));
     }
 
-    // Bounded so that no sum of them leaves the calendar.
+    // Clamped so that date arithmetic cannot overflow.
     private static int Number(XElement element, string attribute) =>
         int.TryParse(Text(element, attribute), out var value) ? Math.Clamp(value, -1000, 1000) : 0;
 
@@ -143,7 +142,7 @@ internal static class CibRules
         return null;
     }
 
-    // ISO 8601 also knows the day of the year (2005-032) and of a week (2005-W05-2), and dates without dashes.
+    // ISO 8601 also allows ordinal dates (2005-032), week dates (2005-W05-2) and dates without dashes.
     private static string CalendarDate(string text)
     {
         var end = text.IndexOfAny(['T', ' ']);

@@ -33,7 +33,7 @@ internal static class CibStatus
                     Resource = id,
                     Agent = new AgentName((string?)element.Attribute("class") ?? "",
                         (string?)element.Attribute("provider") ?? "", (string?)element.Attribute("type") ?? ""),
-                    // A recurring operation keeps its number: what changed later happened later.
+                    // A recurring operation keeps its call id, so the time of the last change breaks ties.
                     Operations = [.. records.OrderBy(one => one.CallId < 0 ? int.MaxValue : one.CallId)
                         .ThenBy(one => one.LastChange ?? DateTimeOffset.UnixEpoch)],
                 });
@@ -52,7 +52,7 @@ internal static class CibStatus
                 .Where(one => one.Name.LocalName == "nvpair")
                 .Select(one => (
                     Name: (string?)one.Attribute("name") ?? "", Value: (string?)one.Attribute("value") ?? ""))
-                // What is written twice holds as it is written last.
+                // The last duplicate wins.
                 .Reverse().DistinctBy(one => one.Name).Reverse().ToList();
             foreach (var (name, value) in pairs)
             {
@@ -102,7 +102,7 @@ internal static class CibStatus
         };
     }
 
-    // What a monitor finds degraded does its work.
+    // A degraded resource counts as running.
     private static int Sound(string operation, int code) => (operation, code) switch
     {
         ("monitor", 190) => 0,

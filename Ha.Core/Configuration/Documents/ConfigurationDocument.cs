@@ -4,19 +4,16 @@ namespace Ha.Core.Configuration.Documents;
 
 /// <summary>
 /// The cluster configuration as operators write it: one JSON document, identical on all nodes
-/// (docs/cluster-configuration.md). What is left out has its default; only what is written is kept.
+/// (docs/cluster-configuration.md). Omitted fields have their defaults, which are not stored.
 /// </summary>
-/// <remarks>The deserializer sets every member, those that the text leaves out to <c>default</c>: lists and names turn
-/// that into empty ones.</remarks>
+/// <remarks>The deserializer sets omitted members to <c>default</c>, so lists and maps convert that to empty.</remarks>
 public sealed record ConfigurationDocument
 {
-    /// <summary>Its version.</summary>
     public ConfigurationVersion Version { get; init; }
 
-    /// <summary>Cluster-wide options.</summary>
     public ConfiguredOptions? Options { get; init; }
 
-    /// <summary>What is known of nodes. A node of ha.cf that is not named has no attributes.</summary>
+    /// <summary>A node of ha.cf that is not listed has no attributes.</summary>
     public ImmutableArray<ConfiguredNode> Nodes { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>Meta attributes of every resource that does not have its own.</summary>
@@ -25,40 +22,31 @@ public sealed record ConfigurationDocument
     /// <summary>Settings of every operation that does not have its own.</summary>
     public OperationDefaults? OperationDefaults { get; init; }
 
-    /// <summary>
-    /// Resources. Their order is the order of the cluster's groups: each stands where its first resource stands.
-    /// </summary>
+    /// <summary>Their order also orders the groups, each by its first resource.</summary>
     public ImmutableArray<ConfiguredResource> Resources { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Groups of resources that run together and in order.</summary>
     public ImmutableArray<ConfiguredGroup> Groups { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Resources and groups that run on several nodes at once.</summary>
     public ImmutableArray<ConfiguredClone> Clones { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Where resources belong.</summary>
     public ImmutableArray<ConfiguredLocation> Locations { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Which resources belong together, or apart.</summary>
     public ImmutableArray<ConfiguredColocation> Colocations { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Which resources come after which.</summary>
     public ImmutableArray<ConfiguredOrder> Orders { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Fencing, watchdog and arbiter; null when nothing protects against a split.</summary>
+    /// <summary>Fencing, watchdog and arbiter; null without split-brain protection.</summary>
     public ConfiguredFencing? Fencing { get; init; }
 
-    /// <summary>Health checks.</summary>
     public ImmutableArray<ConfiguredCheck> Checks { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>Load-balanced services, from which HAProxy files are generated.</summary>
     public ImmutableArray<ServiceDefinition> Services { get; init => field = value.IsDefault ? [] : value; } = [];
 }
 
-/// <summary>Cluster-wide options.</summary>
 public sealed record ConfiguredOptions
 {
-    /// <summary>What a partition without quorum does. Default stop.</summary>
+    /// <summary>Default stop.</summary>
     public NoQuorumPolicy? NoQuorumPolicy { get; init; }
 
     /// <summary>Whether resources may run on nodes that no location names. Default true.</summary>
@@ -79,23 +67,24 @@ public sealed record ConfiguredOptions
     /// <summary>Whether monitors that are no longer configured are cancelled. Default true.</summary>
     public bool? StopOrphanActions { get; init; }
 
-    /// <summary>Whether a node that joins is asked what runs on it. Default true.</summary>
+    /// <summary>Whether the resources of a joining node are probed. Default true.</summary>
     public bool? StartupProbes { get; init; }
 
     /// <summary>
-    /// Whether resources return to the node they prefer (<c>auto_failback</c>): true makes staying worth 1, false
-    /// <c>INFINITY</c>. Null: <see cref="ResourceMeta.Stickiness"/> decides.
+    /// Like <c>auto_failback</c>: true sets stickiness to 1, false to <c>INFINITY</c>. If null, <see
+    /// cref="ResourceMeta.Stickiness"/> applies.
     /// </summary>
     public bool? Failback { get; init; }
 
-    /// <summary>How often time-based rules and failure timeouts are looked at, at least. Default 15 min.</summary>
+    /// <summary>
+    /// The maximum time between evaluations of time-based rules and failure timeouts. Default 15 min.
+    /// </summary>
     public TimeSpan? RecheckInterval { get; init; }
 
-    /// <summary>How many actions are under way in the cluster at once, at most. Default 30.</summary>
+    /// <summary>The maximum number of concurrent actions in the cluster. Default 30.</summary>
     public int? BatchLimit { get; init; }
 }
 
-/// <summary>One node.</summary>
 public sealed record ConfiguredNode
 {
     /// <summary>Its name in ha.cf.</summary>
@@ -118,7 +107,6 @@ public sealed record ConfiguredNode
     public int? Votes { get; init; }
 }
 
-/// <summary>Names and values in the order of the names.</summary>
 internal static class SortedText
 {
     public static ImmutableSortedDictionary<string, string> Empty { get; } =

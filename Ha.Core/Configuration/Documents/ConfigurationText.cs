@@ -29,8 +29,8 @@ namespace Ha.Core.Configuration.Documents;
 internal sealed partial class ConfigurationJson : JsonSerializerContext;
 
 /// <summary>
-/// The one text of a document: camelCase, members in the order of the records, names in the order of their code
-/// points, nothing that has its default. Equal documents have equal texts, on every node.
+/// The canonical JSON of a configuration: camelCase, members in declaration order, keys in code point order, defaults
+/// omitted. Equal configurations have equal texts on every node.
 /// </summary>
 public static class ConfigurationText
 {
@@ -38,7 +38,7 @@ public static class ConfigurationText
     {
         WriteIndented = true,
         NewLine = "\n",
-        // Ids of haresources are full of slashes and plus signs; the text is no part of a web page.
+        // Ids from haresources contain slashes and plus signs, and the text is not embedded in HTML.
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         TypeInfoResolver = ConfigurationJson.Default.WithAddedModifier(LeaveOutEmptyLists),
     };
@@ -46,7 +46,6 @@ public static class ConfigurationText
     internal static JsonTypeInfo<ConfigurationDocument> TypeInfo { get; } =
         (JsonTypeInfo<ConfigurationDocument>)Options.GetTypeInfo(typeof(ConfigurationDocument));
 
-    /// <summary>Writes a document as UTF-8.</summary>
     public static byte[] Write(ConfigurationDocument document) =>
         JsonSerializer.SerializeToUtf8Bytes(document, TypeInfo);
 
@@ -58,9 +57,10 @@ public static class ConfigurationText
         return [.. head[..head.IndexOf((byte)'}')], .. text[text.IndexOf((byte)'}')..]];
     }
 
-    /// <summary>Reads a text that <see cref="Write"/> made. What operators write is read by the reader, which finds
-    /// mistakes.</summary>
-    /// <exception cref="JsonException">It is no such text.</exception>
+    /// <summary>
+    /// Reads the output of <see cref="Write"/>, or throws <c>JsonException</c>. Operator input goes through
+    /// <c>ConfigurationReader</c>, which validates it.
+    /// </summary>
     public static ConfigurationDocument Read(ReadOnlySpan<byte> text) =>
         JsonSerializer.Deserialize(text, TypeInfo) ?? throw new JsonException("the configuration is null");
 

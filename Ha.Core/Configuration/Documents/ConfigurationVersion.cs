@@ -1,32 +1,26 @@
 namespace Ha.Core.Configuration.Documents;
 
 /// <summary>Version of a configuration: compared epoch first.</summary>
-/// <param name="Epoch">Grows when an operator changes the configuration.</param>
-/// <param name="Update">Grows with what the cluster itself records in it; from 0 in each epoch.</param>
+/// <param name="Epoch">Increases when an operator changes the configuration.</param>
+/// <param name="Update">Increases when the cluster itself changes it; starts at 0 in each epoch.</param>
 public readonly record struct ConfigurationVersion(long Epoch, long Update) : IComparable<ConfigurationVersion>
 {
-    /// <summary>Older than any.</summary>
+    /// <summary>Older than any other version.</summary>
     public static ConfigurationVersion None => default;
 
-    /// <inheritdoc/>
     public int CompareTo(ConfigurationVersion other) =>
         Epoch != other.Epoch ? Epoch.CompareTo(other.Epoch) : Update.CompareTo(other.Update);
 
-    /// <summary>Whether the first is newer.</summary>
     public static bool operator >(ConfigurationVersion left, ConfigurationVersion right) => left.CompareTo(right) > 0;
 
-    /// <summary>Whether the first is older.</summary>
     public static bool operator <(ConfigurationVersion left, ConfigurationVersion right) => left.CompareTo(right) < 0;
 
-    /// <summary>Whether the first is newer or the same.</summary>
     public static bool operator >=(ConfigurationVersion left, ConfigurationVersion right) =>
         left.CompareTo(right) >= 0;
 
-    /// <summary>Whether the first is older or the same.</summary>
     public static bool operator <=(ConfigurationVersion left, ConfigurationVersion right) =>
         left.CompareTo(right) <= 0;
 
-    /// <summary>Reads <c>epoch.update</c>.</summary>
     public static bool TryParse(string text, out ConfigurationVersion version)
     {
         version = None;
@@ -41,6 +35,5 @@ public readonly record struct ConfigurationVersion(long Epoch, long Update) : IC
         long.TryParse(text, System.Globalization.NumberStyles.None, System.Globalization.CultureInfo.InvariantCulture,
             out number);
 
-    /// <summary><c>epoch.update</c>.</summary>
     public override string ToString() => $"{Epoch}.{Update}";
 }

@@ -2,13 +2,12 @@ using Ha.Core.Model;
 
 namespace Ha.Core.Configuration.Documents;
 
-/// <summary>A health check. What is left out has the default of <see cref="CheckDefinition"/>.</summary>
+/// <summary>Omitted fields have the defaults of <see cref="CheckDefinition"/>.</summary>
 public sealed record ConfiguredCheck
 {
     /// <summary>Id, unique among checks.</summary>
     public required string Id { get; init; }
 
-    /// <summary>The type of probe.</summary>
     public required CheckKind Type { get; init; }
 
     /// <summary>Parameters of the kind (<see cref="CheckParameters"/>).</summary>
@@ -36,23 +35,21 @@ public sealed record ConfiguredCheck
     /// <summary>The state before the first probe.</summary>
     public CheckStart? StartAs { get; init; }
 
-    /// <summary>How long it stays unhealthy at least when it flaps.</summary>
+    /// <summary>The minimum time for which a flapping check stays unhealthy.</summary>
     public TimeSpan? HoldDown { get; init; }
 
     /// <summary>Nodes that run the check; empty for all.</summary>
     public ImmutableArray<string> Nodes { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>On which of them.</summary>
     public CheckPlace? Where { get; init; }
 
-    /// <summary>What follows from it; null: events only.</summary>
+    /// <summary>If null, the check only raises events.</summary>
     public ConfiguredEffect? Effect { get; init; }
 }
 
-/// <summary>What follows from a check: a node attribute, or the health of a group.</summary>
+/// <summary>The effect of a check: a node attribute, or the health of a group.</summary>
 public sealed record ConfiguredEffect
 {
-    /// <summary>Node attribute that it sets.</summary>
     public string? Attribute { get; init; }
 
     /// <summary>Value of the attribute where it is healthy. Default 1.</summary>
@@ -61,6 +58,6 @@ public sealed record ConfiguredEffect
     /// <summary>Value of the attribute where it is unhealthy. Default 0.</summary>
     public string? Unhealthy { get; init; }
 
-    /// <summary>Group that does not belong where it is unhealthy.</summary>
+    /// <summary>The group to keep off nodes where the check is unhealthy.</summary>
     public string? Group { get; init; }
 }

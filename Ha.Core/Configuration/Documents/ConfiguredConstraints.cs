@@ -4,7 +4,7 @@ using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Configuration.Documents;
 
-/// <summary>How one resource likes one node, or the nodes that a rule holds on.</summary>
+/// <summary>A resource's preference for one node, or for the nodes that match a rule.</summary>
 public sealed record ConfiguredLocation
 {
     /// <summary>Id, unique among constraints.</summary>
@@ -16,7 +16,7 @@ public sealed record ConfiguredLocation
     /// <summary>The node; null with a rule.</summary>
     public string? Node { get; init; }
 
-    /// <summary>When and where it holds; null with a node.</summary>
+    /// <summary>Null if a node is given.</summary>
     public ConfiguredRule? Rule { get; init; }
 
     /// <summary>Positive: preferred; negative: avoided; INFINITY: must; -INFINITY: must not.</summary>
@@ -36,10 +36,8 @@ public sealed record ConfiguredLocation
 /// </summary>
 public sealed record ConfiguredRule
 {
-    /// <summary>Conditions that must all hold.</summary>
     public ImmutableArray<ConfiguredRule> All { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Conditions one of which is enough.</summary>
     public ImmutableArray<ConfiguredRule> Any { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>Name of a node attribute; <c>#uname</c> is the node's name.</summary>
@@ -48,10 +46,10 @@ public sealed record ConfiguredRule
     /// <summary>How the attribute is compared. Default equal.</summary>
     public Comparison? Comparison { get; init; }
 
-    /// <summary>What it is compared with; not for defined and notDefined.</summary>
+    /// <summary>Not used with defined and notDefined.</summary>
     public string? Value { get; init; }
 
-    /// <summary>As what it is compared. Default automatic.</summary>
+    /// <summary>Default automatic.</summary>
     public ValueKind? ValueKind { get; init; }
 
     /// <summary>Not before this moment.</summary>
@@ -60,7 +58,6 @@ public sealed record ConfiguredRule
     /// <summary>Not after this moment.</summary>
     public DateTimeOffset? To { get; init; }
 
-    /// <summary>Which parts of the date and time must lie where.</summary>
     public ConfiguredCalendar? Calendar { get; init; }
 }
 
@@ -92,7 +89,6 @@ public sealed record ConfiguredCalendar
     /// <summary>ISO week, 1-53.</summary>
     public string? Weeks { get; init; }
 
-    /// <summary>Year.</summary>
     public string? Years { get; init; }
 
     /// <summary>Year of the ISO week.</summary>
@@ -105,10 +101,10 @@ public sealed record ConfiguredColocation
     /// <summary>Id, unique among constraints.</summary>
     public required string Id { get; init; }
 
-    /// <summary>The resource that follows; null with sets.</summary>
+    /// <summary>The dependent resource; null with sets.</summary>
     public string? Resource { get; init; }
 
-    /// <summary>The resource that is followed; null with sets.</summary>
+    /// <summary>The primary resource; null with sets.</summary>
     public string? With { get; init; }
 
     /// <summary>Sets: each follows the next one.</summary>
@@ -121,11 +117,10 @@ public sealed record ConfiguredColocation
     /// <summary>Node attribute whose equal values count as the same place. Default: the node itself.</summary>
     public string? NodeAttribute { get; init; }
 
-    /// <summary>Whether what follows has a say in where the other goes. Default true.</summary>
+    /// <summary>Whether the dependent affects the placement of the primary. Default true.</summary>
     public bool? Influence { get; init; }
 }
 
-/// <summary>Resources of a colocation.</summary>
 public sealed record ColocationSet
 {
     /// <summary>Their ids. At least one.</summary>
@@ -145,22 +140,22 @@ public sealed record ConfiguredOrder
     /// <summary>Id, unique among constraints.</summary>
     public required string Id { get; init; }
 
-    /// <summary>What comes first; null with sets.</summary>
+    /// <summary>Null with sets.</summary>
     public string? First { get; init; }
 
-    /// <summary>What is done with it. Default start.</summary>
+    /// <summary>Default start.</summary>
     public OrderedAction? FirstAction { get; init; }
 
-    /// <summary>What comes after; null with sets.</summary>
+    /// <summary>Null with sets.</summary>
     public string? Then { get; init; }
 
-    /// <summary>What is done with it. Default: the same as with the first.</summary>
+    /// <summary>Default: the first action.</summary>
     public OrderedAction? ThenAction { get; init; }
 
     /// <summary>Sets, each after the one before it.</summary>
     public ImmutableArray<OrderSet> Sets { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>How strong. Default mandatory.</summary>
+    /// <summary>Default mandatory.</summary>
     public OrderKind? Kind { get; init; }
 
     /// <summary>Whether the opposite actions are ordered the other way round. Default true.</summary>
@@ -170,18 +165,17 @@ public sealed record ConfiguredOrder
     public bool? RequireAll { get; init; }
 }
 
-/// <summary>Resources of an order.</summary>
 public sealed record OrderSet
 {
     /// <summary>Their ids. At least one.</summary>
     public required ImmutableArray<string> Resources { get; init; }
 
-    /// <summary>What is done with them. Default start.</summary>
+    /// <summary>Default start.</summary>
     public OrderedAction? Action { get; init; }
 
     /// <summary>Whether each comes after the one before it. Default true.</summary>
     public bool? Sequential { get; init; }
 
-    /// <summary>Whether what comes after the set needs all of it, or one is enough. Default true.</summary>
+    /// <summary>Whether the next set needs all of these resources, or only one. Default true.</summary>
     public bool? RequireAll { get; init; }
 }

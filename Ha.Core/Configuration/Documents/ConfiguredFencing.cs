@@ -2,20 +2,19 @@ using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Configuration.Documents;
 
-/// <summary>What keeps two sides of a split from acting at once.</summary>
+/// <summary>Split-brain protection.</summary>
 public sealed record ConfiguredFencing
 {
     /// <summary>Whether nodes are fenced. Default: true with devices, else false.</summary>
     public bool? Enabled { get; init; }
 
-    /// <summary>What is done to a node. Default reboot.</summary>
+    /// <summary>Default reboot.</summary>
     public FencingGoal? Action { get; init; }
 
     /// <summary>Whether nodes that were never seen are fenced before their resources are started. Default
     /// true.</summary>
     public bool? StartupFencing { get; init; }
 
-    /// <summary>Devices.</summary>
     public ImmutableArray<ConfiguredDevice> Devices { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>Levels. A node without any is fenced by each device that has a plug for it.</summary>
@@ -24,14 +23,13 @@ public sealed record ConfiguredFencing
     /// <summary>The watchdog of each node; null when nodes do not fence themselves.</summary>
     public ConfiguredWatchdog? Watchdog { get; init; }
 
-    /// <summary>The arbiter; null when there is none.</summary>
     public ConfiguredArbiter? Arbiter { get; init; }
 
     /// <summary>How long a node may act on its last proof of authority. Default 1 s.</summary>
     public TimeSpan? AuthorityValidity { get; init; }
 
     /// <summary>
-    /// How long after its last packet a lost node counts as fenced by its own watchdog. Default and least: deadtime.
+    /// The time from a lost node's last packet until it counts as self-fenced. Default and minimum: deadtime.
     /// </summary>
     public TimeSpan? TakeoverDelay { get; init; }
 
@@ -39,21 +37,17 @@ public sealed record ConfiguredFencing
     /// of two nodes true, else false.</summary>
     public bool? WaitForAll { get; init; }
 
-    /// <summary>Without fencing and arbiter: what a lost peer means. Default classic.</summary>
+    /// <summary>The response to a lost peer without fencing or an arbiter. Default classic.</summary>
     public UnprotectedTakeover? UnprotectedTakeover { get; init; }
 }
 
-/// <summary>What fencing does to a node.</summary>
 public enum FencingGoal
 {
-    /// <summary>It boots anew.</summary>
     Reboot,
 
-    /// <summary>It stays off.</summary>
     Off,
 }
 
-/// <summary>A fence device.</summary>
 public sealed record ConfiguredDevice
 {
     /// <summary>Id, unique among devices.</summary>
@@ -62,7 +56,6 @@ public sealed record ConfiguredDevice
     /// <summary>Name of the fence agent, for example <c>fence_ipmilan</c>.</summary>
     public required string Agent { get; init; }
 
-    /// <summary>Parameters of the agent.</summary>
     public ImmutableSortedDictionary<string, string> Parameters
     {
         get;
@@ -72,17 +65,16 @@ public sealed record ConfiguredDevice
     /// <summary>Nodes it can fence, each with the name or number of its plug. At least one.</summary>
     public required ImmutableSortedDictionary<string, string> Plugs { get; init; }
 
-    /// <summary>How long one call may take. Default 60 s.</summary>
+    /// <summary>The time limit of one call. Default 60 s.</summary>
     public TimeSpan? Timeout { get; init; }
 
-    /// <summary>How long to wait before it fires. Default 0.</summary>
+    /// <summary>The wait before fencing. Default 0.</summary>
     public TimeSpan? Delay { get; init; }
 }
 
 /// <summary>One level of fencing a node.</summary>
 public sealed record ConfiguredLevel
 {
-    /// <summary>The node.</summary>
     public required string Node { get; init; }
 
     /// <summary>1 to 9, tried in ascending order.</summary>
@@ -92,17 +84,17 @@ public sealed record ConfiguredLevel
     public required ImmutableArray<string> Devices { get; init; }
 }
 
-/// <summary>A watchdog that resets its node when nobody pets it.</summary>
+/// <summary>A watchdog that resets its node unless it is fed.</summary>
 public sealed record ConfiguredWatchdog
 {
-    /// <summary>Time after the last petting.</summary>
+    /// <summary>Measured from the last feed.</summary>
     public required TimeSpan Timeout { get; init; }
 
     /// <summary>Longest time until the reset has taken effect. Default 1 s.</summary>
     public TimeSpan? ResetLatency { get; init; }
 }
 
-/// <summary>An arbiter that is asked who may act: an etcd lease.</summary>
+/// <summary>An etcd lease that decides which node may act.</summary>
 public sealed record ConfiguredArbiter
 {
     /// <summary>Addresses of etcd, for example <c>https://192.168.1.9:2379</c>. At least one.</summary>
@@ -111,19 +103,18 @@ public sealed record ConfiguredArbiter
     /// <summary>How long a grant lasts. Default 10 s.</summary>
     public TimeSpan? Lease { get; init; }
 
-    /// <summary>File on each node with the authorities that may have signed etcd's certificate. Default: those of the
-    /// system.</summary>
+    /// <summary>The CA file on each node that verifies etcd's certificate. Default: the system's CAs.</summary>
     public string? Ca { get; init; }
 
-    /// <summary>File on each node with the certificate that it shows to etcd. Default: none.</summary>
+    /// <summary>The client certificate file on each node. Default: none.</summary>
     public string? Certificate { get; init; }
 
     /// <summary>File on each node with the key of that certificate.</summary>
     public string? Key { get; init; }
 
-    /// <summary>How long one endpoint may take to answer before the next one is asked. Default: by the lease.</summary>
+    /// <summary>The wait for one endpoint before the next is tried. Default: derived from the lease.</summary>
     public TimeSpan? Timeout { get; init; }
 
-    /// <summary>What this cluster is called in etcd. Default: the names of its nodes.</summary>
+    /// <summary>The cluster's name in etcd. Default: the names of its nodes.</summary>
     public string? Name { get; init; }
 }

@@ -7,18 +7,14 @@ namespace Ha.Core.Configuration.Documents;
 /// <summary>Scores as the document writes them: whole numbers, <c>"INFINITY"</c> and <c>"-INFINITY"</c>.</summary>
 public static class ScoreText
 {
-    /// <summary>Always, or whatever comes.</summary>
     public const string Infinity = "INFINITY";
 
-    /// <summary>Never.</summary>
     public const string MinusInfinity = "-INFINITY";
 
-    /// <summary>A score as Pacemaker's words.</summary>
     public static string Show(int score) =>
         score >= Score.Infinity ? Infinity : score <= -Score.Infinity ? MinusInfinity : $"{score}";
 }
 
-/// <summary>Reads and writes durations.</summary>
 internal sealed class DurationConverter : JsonConverter<TimeSpan>
 {
     public override TimeSpan Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
@@ -28,7 +24,6 @@ internal sealed class DurationConverter : JsonConverter<TimeSpan>
         writer.WriteStringValue(DurationText.Show(value));
 }
 
-/// <summary>Reads and writes scores.</summary>
 internal sealed class ScoreConverter : JsonConverter<int>
 {
     public override int Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
@@ -46,7 +41,7 @@ internal sealed class ScoreConverter : JsonConverter<int>
     }
 }
 
-/// <summary>Reads and writes names with values, always in the order of their code points.</summary>
+/// <summary>Keeps the keys in code point order.</summary>
 internal sealed class SortedTextConverter : JsonConverter<ImmutableSortedDictionary<string, string>>
 {
     public override ImmutableSortedDictionary<string, string> Read(

@@ -3,7 +3,6 @@ namespace Ha.Core.Configuration.Documents;
 /// <summary>Compares services by content. A record compares its lists by reference.</summary>
 public static class ServiceEquality
 {
-    /// <summary>Whether both are null, or have equal fields.</summary>
     public static bool AreEqual(ServiceDefinition? left, ServiceDefinition? right) => ReferenceEquals(left, right)
         || (left is not null && right is not null && left == right with
         {
@@ -20,7 +19,6 @@ public static class ServiceEquality
             BackendLines = Share(left.BackendLines, right.BackendLines),
         });
 
-    /// <summary>Whether two lists have equal services in the same order.</summary>
     public static bool AreEqual(ImmutableArray<ServiceDefinition> left, ImmutableArray<ServiceDefinition> right) =>
         left.Length == right.Length && left.Zip(right).All(static pair => AreEqual(pair.First, pair.Second));
 

@@ -3,7 +3,6 @@ using static Ha.Core.Configuration.LoadBalancer.HaproxyWriter;
 
 namespace Ha.Core.Configuration.LoadBalancer;
 
-/// <summary>The backend of one service.</summary>
 internal sealed class BackendSection(ServiceDefinition service, RenderContext context, HaproxyWriter output)
 {
     public const string HttpTimeout = "1min";

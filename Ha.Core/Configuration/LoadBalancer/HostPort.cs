@@ -5,8 +5,6 @@ namespace Ha.Core.Configuration.LoadBalancer;
 
 /// <summary>An IP address or DNS name with a TCP port, in canonical form.</summary>
 /// <param name="Host">The address or name, without brackets.</param>
-/// <param name="Port">The port.</param>
-/// <param name="IsName">Whether the host is a DNS name.</param>
 public sealed record HostPort(string Host, int Port, bool IsName = false)
 {
     /// <summary>Whether the host is a loopback or link-local address, which clients cannot otherwise reach.</summary>

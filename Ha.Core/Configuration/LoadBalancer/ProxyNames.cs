@@ -9,7 +9,6 @@ namespace Ha.Core.Configuration.LoadBalancer;
 /// </summary>
 public static class ProxyNames
 {
-    /// <summary>The peers section.</summary>
     public const string Peers = "ha.shared.tables";
 
     internal const string Defaults = "ha.service.defaults";
@@ -17,10 +16,8 @@ public static class ProxyNames
     internal const string NotFound = "ha.not.found";
     internal const int MaxServerLength = 100;
 
-    /// <summary>The backend of a service.</summary>
     public static string Backend(ServiceDefinition service) => $"ha.{service.Id}";
 
-    /// <summary>The frontend of an address and port.</summary>
     public static string Frontend(HostPort listen) => $"ha.{listen.Host}:{listen.Port}";
 
     /// <summary>The frontends that lead or redirect to a service.</summary>

@@ -1,6 +1,6 @@
 namespace Ha.Core.Configuration.LoadBalancer;
 
-/// <summary>What the generated files depend on besides the services.</summary>
+/// <summary>The inputs of the generated files other than the services.</summary>
 /// <param name="Directory">The absolute directory of the generated files.</param>
 /// <param name="CertificatePath">The file of a managed certificate, by its name.</param>
 /// <param name="ServerStateFile">The file that carries the servers' health and addresses across a reload.</param>
@@ -15,7 +15,6 @@ public sealed record RenderContext(string Directory, Func<string, string> Certif
     /// <summary>The HAProxies that share their stick tables.</summary>
     public ImmutableArray<TablePeer> Peers { get; init; } = [];
 
-    /// <summary>The response to ACME's HTTP-01 challenge; null if there is none.</summary>
     public AcmeResponse? Acme { get; init; }
 
     /// <summary>The certificate and key with which the peers authenticate each other.</summary>
@@ -23,7 +22,6 @@ public sealed record RenderContext(string Directory, Func<string, string> Certif
 }
 
 /// <summary>The HAProxy of one node in the peers section.</summary>
-/// <param name="Node">The node's name in the cluster.</param>
 /// <param name="Name">The name by which that HAProxy recognizes itself.</param>
 /// <param name="Address">Its IP address and port.</param>
 public sealed record TablePeer(string Node, string Name, string Address);

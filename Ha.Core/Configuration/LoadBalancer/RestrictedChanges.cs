@@ -48,7 +48,6 @@ public static class RestrictedChanges
         }
     }
 
-    /// <summary>The error for one field.</summary>
     public static ProblemError Denied(string field, string action) =>
         new(field, $"{action} needs the permission configure");
 

@@ -1,8 +1,6 @@
 namespace Ha.Core.Configuration.LoadBalancer;
 
 /// <summary>A service's use of one address and port.</summary>
-/// <param name="Service">The service.</param>
-/// <param name="Address">The address and port.</param>
 /// <param name="Field">The JSON pointer, within the service, of the field that asks for it.</param>
 /// <param name="RedirectPort">The HTTPS port to which it redirects; null if it leads to the servers.</param>
 public sealed record ServiceListener(ServiceDefinition Service, HostPort Address, string Field, int? RedirectPort)
@@ -44,7 +42,6 @@ public sealed record ServiceListener(ServiceDefinition Service, HostPort Address
 /// <summary>The requests that go to a backend.</summary>
 /// <param name="Host">A host name, a wildcard name, or empty for any.</param>
 /// <param name="Path">A path prefix that ends with a slash.</param>
-/// <param name="Backend">The backend's name.</param>
 internal sealed record ServiceRoute(string Host, string Path, string Backend)
 {
     public HostMatch Match =>

@@ -5,7 +5,6 @@ namespace Ha.Core.Configuration.LoadBalancer;
 /// <summary>Masks header values and raw lines, which may contain credentials.</summary>
 public static class ServiceMasks
 {
-    /// <summary>The values that are masked.</summary>
     public static IEnumerable<string> Secrets(ServiceDefinition service) => service.RequestHeaders
         .Concat(service.ResponseHeaders).Select(static header => header.Value).OfType<string>()
         .Concat(service.FrontendLines).Concat(service.BackendLines);

@@ -25,7 +25,6 @@ public sealed class ServiceTopology(ConfigurationDocument document)
     public string? HaproxyOf(ServiceDefinition service) => service.Haproxy is { } named
         ? Haproxies.FirstOrDefault(id => id == named) : Haproxies is [var only] ? only : null;
 
-    /// <summary>The services of an HAProxy.</summary>
     public ImmutableArray<ServiceDefinition> ServicesOf(string haproxy) =>
         [.. document.Services.Where(service => HaproxyOf(service) == haproxy)];
 

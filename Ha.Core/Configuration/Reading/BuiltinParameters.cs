@@ -4,13 +4,9 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Configuration.Reading;
 
-/// <summary>What is checked in the same way for every built-in resource: names and numbers of its parameters.</summary>
-/// <param name="type">The resource's type, for messages.</param>
-/// <param name="known">Its parameters.</param>
-/// <param name="numbers">Those that are whole numbers.</param>
+/// <summary>Validates the parameter names and numeric ranges of a built-in resource.</summary>
 internal sealed class BuiltinParameters(string type, ImmutableArray<string> known, ImmutableArray<WholeNumber> numbers)
 {
-    /// <summary>Reports parameters that it does not have, and numbers out of their bounds.</summary>
     public void Check(DocumentFindings findings, string pointer, ImmutableSortedDictionary<string, string> values)
     {
         foreach (var name in values.Keys.Where(name => !known.Contains(name)))

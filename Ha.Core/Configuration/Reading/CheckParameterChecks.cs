@@ -6,12 +6,9 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Configuration.Reading;
 
-/// <summary>Parameters of a check outside of a document.</summary>
+/// <summary>Validates the parameters of a health check outside a configuration.</summary>
 public static class CheckedParameters
 {
-    /// <summary>What is wrong with them; empty: nothing.</summary>
-    /// <param name="kind">Kind of the check.</param>
-    /// <param name="parameters">Names and values.</param>
     public static ImmutableArray<DocumentFinding> Problems(
         CheckKind kind, ImmutableSortedDictionary<string, string> parameters)
     {
@@ -22,14 +19,13 @@ public static class CheckedParameters
     }
 }
 
-/// <summary>Checks the parameters of health checks: what the kind has, what it needs, and each value.</summary>
+/// <summary>Reports unknown, missing and invalid parameters of health checks.</summary>
 internal sealed class CheckParameterChecks(DocumentFindings findings)
 {
     private const int MaxUrlLength = 1024;
     private const int MaxHostNameLength = 253;
     private const int MaxLabelLength = 63;
 
-    /// <summary>Checks one check.</summary>
     public void Run(string at, ConfiguredCheck check)
     {
         var known = CheckParameters.Of(check.Type);

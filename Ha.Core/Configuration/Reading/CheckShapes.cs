@@ -2,7 +2,6 @@ using Ha.Core.Model;
 
 namespace Ha.Core.Configuration.Reading;
 
-/// <summary>The fields of health checks.</summary>
 internal static class CheckShapes
 {
     /// <summary>Maximum number of checks in a cluster. Every node's report carries all of them.</summary>
@@ -17,7 +16,6 @@ internal static class CheckShapes
         new("group", Texts.Id, "Group to move off nodes where the check is unhealthy"),
     ]);
 
-    /// <summary>One check.</summary>
     public static ObjectShape Check { get; } = new("check", "A health check",
     [
         new("id", Texts.Id, "Unique health check ID", Required: true),

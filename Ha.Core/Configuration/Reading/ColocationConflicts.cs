@@ -34,7 +34,7 @@ internal sealed class ColocationConflicts
         });
     }
 
-    // Clone instances are on several nodes, and attributes make several nodes one place: nothing follows from those.
+    // Clones and node attributes both span several nodes, so they imply no conflict.
     private void ForEachMust(ConfigurationDocument document, Action<string, string, string, bool> action)
     {
         for (var i = 0; i < document.Colocations.Length; i++)

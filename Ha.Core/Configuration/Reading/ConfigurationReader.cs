@@ -6,10 +6,8 @@ using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Configuration.Reading;
 
-/// <summary>What a document must fit: this cluster's ha.cf.</summary>
+/// <summary>The ha.cf settings that a configuration is validated against.</summary>
 /// <param name="Nodes">Nodes of ha.cf, in its order.</param>
-/// <param name="Deadtime">Silence after which a node is lost.</param>
-/// <param name="Keepalive">Time between two heartbeats.</param>
 /// <param name="HasWatchdog">Whether ha.cf enables a watchdog. Without one, watchdog settings are rejected.</param>
 public sealed record ClusterFacts(
     ImmutableArray<string> Nodes, TimeSpan Deadtime, TimeSpan Keepalive, bool HasWatchdog = true)
@@ -21,9 +19,8 @@ public sealed record ClusterFacts(
     public bool HeldBefore { get; init; }
 }
 
-/// <summary>What reading a document gave.</summary>
-/// <param name="Document">The document; null when it has an error.</param>
-/// <param name="Active">What the engine runs; null when it has an error.</param>
+/// <param name="Document">Null if there is an error.</param>
+/// <param name="Active">The compiled form; null if there is an error.</param>
 /// <param name="Findings">Every error and warning, in the order of the checks.</param>
 public sealed record ConfigurationReading(
     ConfigurationDocument? Document, ActiveConfiguration? Active, ImmutableArray<DocumentFinding> Findings);
@@ -31,15 +28,11 @@ public sealed record ConfigurationReading(
 /// <summary>Reads a cluster configuration: completely or not at all, reporting every error. Never throws.</summary>
 public static class ConfigurationReader
 {
-    /// <summary>Greatest size of a document, bytes.</summary>
     public const int MaxBytes = 4 * 1024 * 1024;
 
-    /// <summary>Deepest nesting.</summary>
     public const int MaxDepth = 32;
 
-    /// <summary>Reads and checks a document.</summary>
     /// <param name="text">JSON, UTF-8.</param>
-    /// <param name="facts">The cluster it is for.</param>
     public static ConfigurationReading Read(ReadOnlyMemory<byte> text, ClusterFacts facts)
     {
         var findings = new DocumentFindings();
@@ -51,7 +44,7 @@ public static class ConfigurationReader
         var active = DocumentCompiler.Compile(document, facts.Nodes);
         foreach (var finding in SelfFencing.Check(active.Safety, facts.Deadtime, facts.Keepalive))
             findings.Error(finding.Path, finding.Problem, finding.Advice);
-        // The others would take over counting on a reset that never comes.
+        // Peers would take over, relying on a reset that never happens.
         if (active.Safety.Watchdog is not null && !facts.HasWatchdog)
             findings.Error("/fencing/watchdog", "this node has no watchdog enabled, so it cannot self-fence",
                 "add `watchdog /dev/watchdog` to ha.cf on every node and restart the agents, or remove this field");
@@ -69,7 +62,7 @@ public static class ConfigurationReader
         return [.. findings.ToImmutable().Select(static finding => finding.Within(at) ?? finding)];
     }
 
-    /// <summary>Checks what the members of a document mean together.</summary>
+    /// <summary>Checks the rules that span fields.</summary>
     internal static void Check(ConfigurationDocument document, ClusterFacts facts, DocumentFindings findings)
     {
         var names = new DocumentNames(document, facts, findings);

@@ -7,8 +7,8 @@ using Ha.Core.Policy.Model;
 namespace Ha.Core.Configuration.Reading;
 
 /// <summary>
-/// The JSON Schema (draft 2020-12) of the cluster configuration, made from what the reader itself checks. It knows
-/// members, types, words and bounds; what members mean together only the reader knows, and how long a duration may be.
+/// The JSON Schema (draft 2020-12) of the cluster configuration, generated from the reader's shapes. Only the reader
+/// checks the bounds of durations and the rules that span fields.
 /// </summary>
 public static class ConfigurationSchema
 {
@@ -44,7 +44,7 @@ public static class ConfigurationSchema
         return [.. buffer.WrittenSpan, (byte)'\n'];
     }
 
-    /// <summary>Every object below one, each once, in the order of their names.</summary>
+    /// <summary>The distinct nested objects, sorted by name.</summary>
     private static ImmutableArray<ObjectShape> Objects(ObjectShape root)
     {
         var found = new SortedDictionary<string, ObjectShape>(StringComparer.Ordinal);

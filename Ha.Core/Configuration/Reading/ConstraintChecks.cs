@@ -4,7 +4,7 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Configuration.Reading;
 
-/// <summary>Checks locations, colocations and orders: what they name, and that they can all hold.</summary>
+/// <summary>Checks that constraints have valid references and can all be satisfied.</summary>
 internal sealed class ConstraintChecks
 {
     /// <summary>Maximum number of constraints of one kind after sets are expanded.</summary>

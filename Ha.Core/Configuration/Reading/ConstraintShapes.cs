@@ -4,7 +4,6 @@ using static Ha.Core.Configuration.Reading.CommonShapes;
 
 namespace Ha.Core.Configuration.Reading;
 
-/// <summary>The fields of location, colocation and order constraints.</summary>
 internal static class ConstraintShapes
 {
     private static readonly ListShape Ids = new(Texts.Id, 1, DocumentShapes.MaxResources);

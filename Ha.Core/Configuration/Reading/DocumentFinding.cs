@@ -1,10 +1,10 @@
 namespace Ha.Core.Configuration.Reading;
 
-/// <summary>Something wrong, or worth knowing, in a configuration document.</summary>
+/// <summary>An error or warning about a cluster configuration.</summary>
 /// <param name="Severity">An error rejects the whole configuration.</param>
 /// <param name="Pointer">JSON pointer (RFC 6901) of the place; empty for the document as a whole.</param>
-/// <param name="Problem">What is wrong, without a final stop.</param>
-/// <param name="Advice">What to write or do instead, without a final stop.</param>
+/// <param name="Problem">Has no final period.</param>
+/// <param name="Advice">Has no final period.</param>
 public sealed record DocumentFinding(FindingSeverity Severity, string Pointer, string Problem, string Advice)
 {
     /// <summary>The finding with a pointer relative to a value; null if it is outside that value.</summary>
@@ -19,7 +19,6 @@ public sealed record DocumentFinding(FindingSeverity Severity, string Pointer, s
 /// <summary>Findings of one document: bounded in number, each short and printable.</summary>
 internal sealed class DocumentFindings
 {
-    /// <summary>Most errors and warnings that are listed.</summary>
     public const int Limit = 1000;
 
     private const int MaxPointerLength = 300;
@@ -35,7 +34,6 @@ internal sealed class DocumentFindings
     /// <summary>The known name that was most likely meant; null when none is near.</summary>
     public string? Nearest(string name, IEnumerable<string> known) => more ? null : nearest.Find(name, known);
 
-    /// <summary>Whether something is wrong at a place.</summary>
     public bool Has(string pointer) => all.Exists(one => one.Pointer == pointer);
 
     public void Error(string pointer, string problem, string advice)
@@ -82,10 +80,8 @@ internal sealed class DocumentFindings
 /// <summary>JSON pointers.</summary>
 internal static class Pointer
 {
-    /// <summary>The pointer of a member.</summary>
     public static string To(string parent, string member) => $"{parent}/{Escape(member)}";
 
-    /// <summary>The pointer of an item.</summary>
     public static string To(string parent, int index) => $"{parent}/{index}";
 
     private static string Escape(string member) => member

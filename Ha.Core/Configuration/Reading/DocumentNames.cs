@@ -4,8 +4,7 @@ using static Ha.Core.Primitives.FileFindings;
 namespace Ha.Core.Configuration.Reading;
 
 /// <summary>
-/// Everything in a document that can be named, and what names it: for all checks that follow references. Empty names
-/// stand for what was reported already.
+/// Resolves the ids of a configuration for the checks that follow references. An empty id has already been reported.
 /// </summary>
 internal sealed class DocumentNames
 {
@@ -56,7 +55,7 @@ internal sealed class DocumentNames
     public bool Exists(string id) =>
         resources.ContainsKey(id) || groups.ContainsKey(id) || clones.ContainsKey(id);
 
-    /// <summary>The clone that the id is, or that repeats it or its group; null when there is none.</summary>
+    /// <summary>The clone that has this id, or contains the resource or its group.</summary>
     public ConfiguredClone? CloneAround(string id) =>
         clones.GetValueOrDefault(id) ?? cloneOf.GetValueOrDefault(id)
         ?? (groups.ContainsKey(id) ? null : groupOfMember.GetValueOrDefault(id) is { } group
@@ -80,7 +79,6 @@ internal sealed class DocumentNames
         else Findings.Error(pointer, problem, advice);
     }
 
-    /// <summary>Reports an id that does not exist.</summary>
     public void MustExist(string pointer, string id)
     {
         if (id.Length == 0 || Exists(id)) return;
@@ -89,7 +87,6 @@ internal sealed class DocumentNames
                 ? $"use `\"{Printable(near)}\"`, or define it" : "define it, or correct the ID");
     }
 
-    /// <summary>Reports a node that does not exist.</summary>
     public void MustBeNode(string pointer, string node)
     {
         if (node.Length == 0 || Nodes.Contains(node)) return;

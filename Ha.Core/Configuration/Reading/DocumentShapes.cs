@@ -136,7 +136,6 @@ internal static class DocumentShapes
         new("meta", Meta, "Meta attributes of the clone"),
     ]);
 
-    /// <summary>The whole configuration.</summary>
     public static ObjectShape Document { get; } = new("document",
         "The cluster configuration. Every section is optional",
     [

@@ -2,17 +2,13 @@ using System.Text.Json;
 
 namespace Ha.Core.Configuration.Reading;
 
-/// <summary>
-/// How much a document holds, counted before anything is made of it: what is too much costs one pass over its bytes and
-/// no memory.
-/// </summary>
+/// <summary>Counts values before parsing, so that an oversized configuration costs one pass and no memory.</summary>
 internal static class DocumentSize
 {
-    /// <summary>Most values in a document: members and items, however deep.</summary>
+    /// <summary>Counts members and items at any depth.</summary>
     public const int MaxValues = 100_000;
 
-    /// <summary>Reports a document that holds too much.</summary>
-    /// <returns>Whether it may be read.</returns>
+    /// <returns>False if the configuration is too large, which is reported.</returns>
     /// <exception cref="JsonException">It is not JSON.</exception>
     public static bool Check(ReadOnlySpan<byte> text, DocumentFindings findings)
     {

@@ -10,8 +10,6 @@ namespace Ha.Core.Configuration.Reading;
 public static class FenceSuitability
 {
     /// <summary>Finds devices that cannot be used as configured, and those that leave a node running.</summary>
-    /// <param name="fencing">The fencing part of a document.</param>
-    /// <param name="abilitiesOf">Returns the abilities of a device.</param>
     public static ImmutableArray<DocumentFinding> Check(
         ConfiguredFencing? fencing, Func<ConfiguredDevice, FenceAbilities> abilitiesOf)
     {

@@ -5,7 +5,6 @@ using static Ha.Core.Configuration.Reading.CommonShapes;
 
 namespace Ha.Core.Configuration.Reading;
 
-/// <summary>The fields of fencing: devices, levels, watchdog and arbiter.</summary>
 internal static class FencingShapes
 {
     private static readonly ObjectShape Device = new("device", "A fence device",

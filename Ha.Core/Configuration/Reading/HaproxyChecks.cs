@@ -63,7 +63,7 @@ internal sealed class HaproxyChecks(DocumentFindings findings)
             $"use a path such as `\"{example}\"`");
     }
 
-    // Two of one configuration would listen on the same ports, each with half of the clients.
+    // Two instances with one configuration would listen on the same ports and split the clients.
     private void CheckOnce(
         string pointer, ImmutableSortedDictionary<string, string> values, string name, string? preset)
     {

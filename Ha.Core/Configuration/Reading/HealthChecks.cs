@@ -4,7 +4,6 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Configuration.Reading;
 
-/// <summary>Checks health checks: what they name, their times and effects.</summary>
 internal sealed class HealthChecks
 {
     /// <summary>Maximum number of probes that an agent runs concurrently.</summary>
@@ -123,7 +122,7 @@ internal sealed class HealthChecks
                 "give each health check its own attribute, and combine them in a rule");
     }
 
-    // What moves as a whole: a group, or a resource or clone that is in none. A service check may name a member.
+    // The target must move as a unit: a group, or an ungrouped resource or clone. A service check may name a member.
     private void Group(string at, string id, CheckKind type)
     {
         names.MustExist(at, id);

@@ -4,7 +4,6 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Configuration.Reading;
 
-/// <summary>Checks options, defaults and nodes.</summary>
 internal static class OptionChecks
 {
     private static readonly string[] Reserved = ["standby", "maintenance", "terminate"];
@@ -82,7 +81,6 @@ internal static class OptionChecks
     }
 }
 
-/// <summary>Checks meta attributes.</summary>
 internal static class MetaChecks
 {
     public static void Run(string pointer, ResourceMeta? meta, DocumentNames names)

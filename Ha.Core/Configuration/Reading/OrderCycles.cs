@@ -9,7 +9,7 @@ internal sealed class OrderCycles
 {
     private const int MaxShown = 12;
 
-    // What comes next, with the order (or group) that says so.
+    // Each edge has the pointer of the order constraint or group that creates it.
     private readonly Dictionary<string, List<(string Next, string At)>> edges = new(StringComparer.Ordinal);
     private readonly HashSet<string> finished = new(StringComparer.Ordinal);
     private readonly HashSet<string> reported = new(StringComparer.Ordinal);

@@ -28,26 +28,22 @@ public sealed class ProposedConfiguration
         Hash = ConfigurationText.Hash(Text.Span);
     }
 
-    /// <summary>What reading it gave.</summary>
     public ConfigurationReading Reading { get; }
 
-    /// <summary>The document in the cluster's own form; empty when it has an error.</summary>
+    /// <summary>The canonical text; empty if there is an error.</summary>
     public ReadOnlyMemory<byte> Text { get; }
 
     /// <summary>SHA-256 of <see cref="Text"/>.</summary>
     public string Hash { get; } = "";
 
-    /// <summary>Why it cannot hold; null when it can.</summary>
     public CommandRejection? Refusal => Reading.Document is null ? RefusalOf(Reading) : null;
 
-    /// <summary>Reads a document.</summary>
     /// <param name="text">JSON, UTF-8.</param>
-    /// <param name="facts">The cluster it is for.</param>
-    /// <param name="present">The document that holds; null when there is none.</param>
+    /// <param name="present">The active configuration, if any.</param>
     public static ProposedConfiguration Read(
         ReadOnlyMemory<byte> text, ClusterFacts facts, ConfigurationDocument? present)
     {
-        // Where the present document names a node that is gone, the next one is mostly made from it.
+        // The next version is usually an edit of the active one, which may still name a removed node.
         var reading = ConfigurationReader.Read(text, facts with
         {
             HeldBefore = facts.HeldBefore || present?.Nodes.Any(node => !facts.Nodes.Contains(node.Name)) == true,

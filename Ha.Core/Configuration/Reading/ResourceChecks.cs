@@ -117,7 +117,7 @@ internal static class ResourceChecks
         {
             var operation = resource.Operations[i];
             var at = Pointer.To(pointer, i);
-            // The policy engine knows a monitor by its interval.
+            // The policy engine identifies a monitor by its interval.
             var key = (operation.Name, operation.Name == OperationName.Monitor
                 ? operation.Interval ?? ResourceCompiler.DefaultInterval : TimeSpan.Zero);
             if (!first.TryAdd(key, i))

@@ -7,14 +7,12 @@ using static Ha.Core.Primitives.FileFindings;
 namespace Ha.Core.Configuration.Reading;
 
 /// <summary>
-/// Compares JSON with its shape and reports every difference. What it returns always has the shape, so that the rest
-/// can be checked as well: what is wrong is left out, or neutral (an empty text, the least number) where it is required
-/// or an item of a list, whose indices must not change.
+/// Validates JSON against its shape. The result always conforms, so that later checks can run: an invalid value is
+/// dropped, or replaced by a placeholder if it is required or a list item, whose index must not change.
 /// </summary>
 internal sealed class StructureCheck(DocumentFindings findings)
 {
-    /// <summary>Checks one value.</summary>
-    /// <returns>The value; null when it is wrong.</returns>
+    /// <returns>Null if the value is invalid.</returns>
     public JsonNode? Check(string pointer, JsonElement value, Shape shape) => shape switch
     {
         ObjectShape known => Object(pointer, value, known),
@@ -31,7 +29,7 @@ internal sealed class StructureCheck(DocumentFindings findings)
         _ => throw new InvalidOperationException($"No check for {shape.GetType().Name}."),
     };
 
-    /// <summary>A value of a shape that means nothing.</summary>
+    /// <summary>A placeholder of the shape, such as an empty string or the minimum number.</summary>
     private static JsonNode Neutral(Shape shape) => shape switch
     {
         ObjectShape known => new JsonObject(known.Members.Where(member => member.Required)
@@ -230,7 +228,7 @@ internal sealed class StructureCheck(DocumentFindings findings)
 
     private JsonValue? Moment(string pointer, JsonElement value)
     {
-        // Without its offset from UTC every node would read it in its own time.
+        // Without a UTC offset, each node would use its own time zone.
         if (value.ValueKind == JsonValueKind.String && JsonTexts.Text(value) is { } text && text.Length > 6
             && (text[^1] == 'Z' || text[^6] is '+' or '-') && text.Contains('T', StringComparison.Ordinal)
             && value.TryGetDateTimeOffset(out _))
@@ -262,10 +260,9 @@ internal sealed class StructureCheck(DocumentFindings findings)
     private static string Listed(ObjectShape shape) => string.Join(", ", shape.Members.Select(member => member.Name));
 }
 
-/// <summary>Texts of JSON, which may hold escapes of half characters.</summary>
+/// <summary>Reads JSON strings that may contain unpaired surrogate escapes, and returns null for those.</summary>
 internal static class JsonTexts
 {
-    /// <summary>The text; null when it is no valid Unicode.</summary>
     public static string? Text(JsonElement value)
     {
         try
@@ -279,7 +276,6 @@ internal static class JsonTexts
         }
     }
 
-    /// <summary>The name of a member; null when it is no valid Unicode.</summary>
     public static string? Name(JsonProperty member)
     {
         try

@@ -3,38 +3,34 @@ using Ha.Core.Configuration.Documents;
 namespace Ha.Core.Configuration.Versions;
 
 /// <summary>
-/// Two configurations of which neither comes from the other (S5). While it lasts all members run one of them and keep
-/// their own; an operator picks one, which becomes a version newer than both.
+/// Two configurations of which neither derives from the other (S5). All members run one of them and retain their own,
+/// until an operator picks one as a version newer than both.
 /// </summary>
 public sealed record ConfigurationConflict
 {
-    /// <summary>This node.</summary>
     public required string Node { get; init; }
 
-    /// <summary>Its version.</summary>
     public required ConfigurationAncestor Own { get; init; }
 
-    /// <summary>The other node.</summary>
     public required string Peer { get; init; }
 
-    /// <summary>Its version.</summary>
     public required ConfigurationAncestor Other { get; init; }
 
-    /// <summary>Further nodes whose configuration does not come from this node's either, each once.</summary>
+    /// <summary>Other nodes whose configuration does not derive from this node's either, without duplicates.</summary>
     public ImmutableArray<ConflictingNode> Further { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>The newest version that both may come from; null when this node keeps none.</summary>
+    /// <summary>The newest possible common ancestor; null if this node retains none.</summary>
     public ConfigurationVersion? Predecessor { get; init; }
 
-    /// <summary>What this node's differs in from the predecessor; without one, nothing.</summary>
+    /// <summary>This node's changes from the predecessor; empty without one.</summary>
     public ImmutableArray<ConfigurationChange> OwnChanges { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>
-    /// What the other's differs in from the predecessor; without one, from this node's. Empty until it was fetched.
+    /// The peer's changes from the predecessor, or else from this node's version. Empty until fetched.
     /// </summary>
     public ImmutableArray<ConfigurationChange> OtherChanges { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>What happened and what to do. It has no hash, which would confirm a guess of a masked value.</summary>
+    /// <summary>Contains no hash, which would confirm a guess of a masked value.</summary>
     public Message Message => Own.Version == Other.Version
         ? VersionConflictMessages.VersionConflictInContent(Node, Peer, Own.Version.ToString(), FurtherClauses)
         : VersionConflictMessages.VersionConflictInHistory(
@@ -48,12 +44,8 @@ public sealed record ConfigurationConflict
         && (Node, Own, Peer, Other) == (other.Node, other.Own, other.Peer, other.Other)
         && Further.SequenceEqual(other.Further);
 
-    /// <summary>Describes a conflict.</summary>
     /// <param name="history">This node's configurations; not empty.</param>
-    /// <param name="node">Name of this node.</param>
-    /// <param name="peer">Name of the other.</param>
-    /// <param name="offer">The other node's offer.</param>
-    /// <param name="document">The other's document; null until it was fetched.</param>
+    /// <param name="document">The peer's configuration; null until it is fetched.</param>
     public static ConfigurationConflict Between(ConfigurationHistory history, string node, string peer,
         ConfigurationOffer offer, ConfigurationDocument? document)
     {
@@ -76,7 +68,4 @@ public sealed record ConfigurationConflict
     }
 }
 
-/// <summary>Whose configuration is in conflict, and which it is.</summary>
-/// <param name="Node">The node.</param>
-/// <param name="Has">Its version and content.</param>
 public sealed record ConflictingNode(string Node, ConfigurationAncestor Has);

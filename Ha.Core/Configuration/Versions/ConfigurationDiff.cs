@@ -7,28 +7,26 @@ using Ha.Core.Model;
 namespace Ha.Core.Configuration.Versions;
 
 /// <summary>One difference between two documents.</summary>
-/// <param name="Pointer">JSON pointer: into the newer document, for what is gone into the older one.</param>
+/// <param name="Pointer">A JSON pointer into the newer version, or into the older one for a removal.</param>
 /// <param name="Old">JSON before, shortened; null when it was not there.</param>
 /// <param name="New">JSON after, shortened; null when it is gone.</param>
 public sealed record ConfigurationChange(string Pointer, string? Old, string? New)
 {
-    /// <summary><c>POINTER: old -> new</c>.</summary>
     public override string ToString() => $"{Pointer}: {Old ?? "nothing"} -> {New ?? "nothing"}";
 }
 
 /// <summary>
-/// Finds what changed from one document to another. Items with an id or a name are compared with their namesakes
-/// wherever those stand. Passwords and keys are not shown.
+/// Compares two configurations. List items are matched by id or name, regardless of position. Secrets are masked.
 /// </summary>
 public static class ConfigurationDiff
 {
-    /// <summary>Most changes that are listed.</summary>
     public const int Limit = 1000;
 
     private const int MaxValueLength = 500;
 
-    /// <summary>Lists the changes, in the order of the newer document; the version is not one. At most
-    /// <see cref="Limit"/>.</summary>
+    /// <summary>
+    /// At most <see cref="Limit"/> changes, in the order of the newer configuration. Ignores the version.
+    /// </summary>
     public static ImmutableArray<ConfigurationChange> Between(ConfigurationDocument old, ConfigurationDocument @new)
     {
         var changes = ImmutableArray.CreateBuilder<ConfigurationChange>();
@@ -92,7 +90,7 @@ public static class ConfigurationDiff
         }
     }
 
-    // Null when the items have no names of their own, or one name twice: the list changes as a whole then.
+    // Null if keys are missing or duplicated; the list is then compared as a whole.
     private static List<string>? Keys(JsonArray items)
     {
         var keys = new List<string>(items.Count);
@@ -100,7 +98,7 @@ public static class ConfigurationDiff
         {
             if (item is not JsonObject known
                 || (known["id"] ?? known["name"] ?? known["address"]) is not JsonValue name) return null;
-            // Of monitors there may be several, of different intervals.
+            // A resource may have several monitors with different intervals.
             var interval = known["id"] is null ? known["interval"] : null;
             keys.Add($"{name}{(interval is null ? "" : $" {interval}")}");
         }

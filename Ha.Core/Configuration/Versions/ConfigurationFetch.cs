@@ -3,12 +3,12 @@ using Ha.Core.Configuration.Documents;
 namespace Ha.Core.Configuration.Versions;
 
 /// <summary>
-/// One document on its way here from one peer: a few pieces are asked for at a time, and again when they do not come,
-/// so that it never takes the place of heartbeats.
+/// Downloads a configuration from one peer, with retries. It requests a few chunks at a time, so that they never crowd
+/// out heartbeats.
 /// </summary>
 internal sealed class ConfigurationFetch
 {
-    /// <summary>Pieces on the way at once.</summary>
+    /// <summary>The number of chunks in flight.</summary>
     public const int Window = 8;
 
     private readonly ConfigurationTransfer transfer = new(maxPeers: 1);
@@ -19,31 +19,29 @@ internal sealed class ConfigurationFetch
         (Peer, Version, Hash, Progress) = (peer, version, hash, now);
     }
 
-    /// <summary>Who has it.</summary>
     public string Peer { get; }
 
-    /// <summary>Its version.</summary>
     public ConfigurationVersion Version { get; }
 
     /// <summary>SHA-256 of its text.</summary>
     public string Hash { get; }
 
-    /// <summary>When a piece came in last, or when it began.</summary>
+    /// <summary>When the last chunk arrived, or the download began.</summary>
     public MonotonicTime Progress { get; private set; }
 
-    /// <summary>When to ask again for what has not come.</summary>
+    /// <summary>When to request the missing chunks again.</summary>
     public MonotonicTime AskAgain { get; private set; }
 
-    /// <summary>The <see cref="Driver.ReadDocument"/> that judges it; 0 while it is on its way.</summary>
+    /// <summary>The number of the <see cref="Driver.ReadDocument"/> that validates it; 0 during the download.</summary>
     public long Reading { get; private set; }
 
-    /// <summary>All of it is here, and is read: nobody has to be asked any more.</summary>
+    /// <summary>Stops the retries, because the download is complete.</summary>
     public void BeginReading(long number) => (Reading, AskAgain) = (number, MonotonicTime.Never);
 
-    /// <summary>True when all that was asked for has come: the next pieces can be asked for.</summary>
+    /// <summary>Whether all requested chunks have arrived.</summary>
     public bool IsAnswered => awaited == 0;
 
-    /// <summary>What to ask for next.</summary>
+    /// <summary>Creates the next request.</summary>
     public ConfigurationRequest Ask(MonotonicTime now, TimeSpan pause)
     {
         var all = transfer.Fetch(Peer, Version, Hash);
@@ -53,11 +51,9 @@ internal sealed class ConfigurationFetch
         return request;
     }
 
-    /// <summary>Whether a piece is one of this document.</summary>
     public bool Awaits(string peer, ConfigurationChunk chunk) =>
         Peer == peer && Version == chunk.Version && Hash == chunk.Hash;
 
-    /// <summary>Takes a piece.</summary>
     public ChunkResult Take(ConfigurationChunk chunk, MonotonicTime now)
     {
         var result = transfer.Receive(Peer, chunk);

@@ -3,80 +3,60 @@ using Ha.Core.Configuration.Reading;
 
 namespace Ha.Core.Configuration.Versions;
 
-/// <summary>A piece of a document's text on its way from one node to another.</summary>
-/// <param name="Version">Version of the document.</param>
+/// <summary>A part of a configuration's text in transit between nodes.</summary>
 /// <param name="Hash">SHA-256 of the whole text, in lower-case hexadecimal digits.</param>
-/// <param name="Index">Number of the piece, from 0.</param>
-/// <param name="Count">How many pieces there are.</param>
-/// <param name="Data">The bytes: <see cref="ConfigurationTransfer.ChunkBytes"/>, in the last piece perhaps
-/// fewer.</param>
+/// <param name="Index">Zero-based.</param>
+/// <param name="Data"><see cref="ConfigurationTransfer.ChunkBytes"/> bytes; the last chunk may be shorter.</param>
 public sealed record ConfigurationChunk(
     ConfigurationVersion Version, string Hash, int Index, int Count, ReadOnlyMemory<byte> Data);
 
-/// <summary>Asks for pieces that are missing.</summary>
-/// <param name="Version">Version of the document.</param>
 /// <param name="Hash">SHA-256 of its text.</param>
-/// <param name="Missing">Numbers of pieces, ascending, at most
-/// <see cref="ConfigurationTransfer.MaxRequested"/>.</param>
+/// <param name="Missing">Ascending chunk indices, at most <see cref="ConfigurationTransfer.MaxRequested"/>.</param>
 public sealed record ConfigurationRequest(ConfigurationVersion Version, string Hash, ImmutableArray<int> Missing);
 
-/// <summary>What became of a piece.</summary>
 public enum ChunkOutcome
 {
     /// <summary>It was kept; others are missing.</summary>
     Kept,
 
-    /// <summary>It was there already.</summary>
     Repeated,
 
-    /// <summary>It was the last one: the text is whole and has the hash that was announced.</summary>
+    /// <summary>All chunks have arrived, and the text has the announced hash.</summary>
     Complete,
 
-    /// <summary>The text does not have its hash, or a piece came twice with different content: all of it was thrown
-    /// away.</summary>
+    /// <summary>The hash is wrong, or duplicates of a chunk differ. All chunks were discarded.</summary>
     Corrupt,
 
-    /// <summary>It makes no sense, or belongs to a document that is not being fetched. Nothing changed.</summary>
+    /// <summary>The chunk is invalid or unsolicited, and was ignored.</summary>
     Refused,
 }
 
-/// <summary>What became of a piece, and the text when it is complete.</summary>
-/// <param name="Outcome">What became of it.</param>
 /// <param name="Text">The whole text; empty unless complete.</param>
 /// <param name="Detail">Why it was rejected or found corrupt, for diagnosis; empty otherwise.</param>
 public readonly record struct ChunkResult(ChunkOutcome Outcome, ReadOnlyMemory<byte> Text, string Detail);
 
 /// <summary>
-/// Carries documents between nodes in pieces that fit a packet. Pieces may be lost, doubled and reordered: the receiver
-/// asks for what is missing. Holds one transfer for each peer, each at most 4 MiB; knows no time: the engine repeats
-/// requests, and gives a transfer up.
+/// Transfers configurations in packet-sized chunks, which may be lost, duplicated or reordered. Keeps one transfer of
+/// at most 4 MiB per peer. It has no timers: the engine repeats requests and abandons transfers.
 /// </summary>
 public sealed class ConfigurationTransfer
 {
-    /// <summary>Bytes in each piece but the last.</summary>
+    /// <summary>The last chunk may be shorter.</summary>
     public const int ChunkBytes = 1000;
 
-    /// <summary>Most pieces of a document.</summary>
     public const int MaxChunks = (ConfigurationReader.MaxBytes + ChunkBytes - 1) / ChunkBytes;
 
-    /// <summary>Most pieces in one request, so that it fits a packet.</summary>
+    /// <summary>Keeps a request within one packet.</summary>
     public const int MaxRequested = 64;
 
     private readonly SortedDictionary<string, Assembly> assemblies = new(StringComparer.Ordinal);
     private readonly int maxPeers;
 
-    /// <summary>Creates a transfer with nothing under way.</summary>
-    /// <param name="maxPeers">Most peers that send at once.</param>
     public ConfigurationTransfer(int maxPeers) => this.maxPeers = maxPeers;
 
-    /// <summary>How many pieces a text has.</summary>
     public static int CountOf(int bytes) => Math.Max(1, (bytes + ChunkBytes - 1) / ChunkBytes);
 
-    /// <summary>Cuts one piece out of a text.</summary>
-    /// <param name="version">Version of the document.</param>
-    /// <param name="hash">SHA-256 of the text.</param>
     /// <param name="text">The text; not empty, at most 4 MiB.</param>
-    /// <param name="index">Number of the piece.</param>
     public static ConfigurationChunk Cut(
         ConfigurationVersion version, string hash, ReadOnlyMemory<byte> text, int index)
     {
@@ -90,7 +70,7 @@ public sealed class ConfigurationTransfer
             version, hash, index, count, text.Slice(start, Math.Min(ChunkBytes, text.Length - start)));
     }
 
-    /// <summary>The pieces that a request asks for; none when this is not the text it means.</summary>
+    /// <summary>The requested chunks; empty if the request is for another text.</summary>
     public static ImmutableArray<ConfigurationChunk> Answer(
         ConfigurationRequest request, ConfigurationVersion version, string hash, ReadOnlyMemory<byte> text)
     {
@@ -100,11 +80,8 @@ public sealed class ConfigurationTransfer
             .Select(index => Cut(version, hash, text, index))];
     }
 
-    /// <summary>Begins to fetch a document from a peer, or goes on with it.</summary>
-    /// <param name="peer">The peer.</param>
-    /// <param name="version">Version that it offered.</param>
-    /// <param name="hash">Hash that it offered.</param>
-    /// <returns>What to ask for next.</returns>
+    /// <summary>Starts or continues a download from a peer.</summary>
+    /// <returns>The next request to send.</returns>
     public ConfigurationRequest Fetch(string peer, ConfigurationVersion version, string hash)
     {
         if (!assemblies.TryGetValue(peer, out var assembly) || assembly.Version != version || assembly.Hash != hash)
@@ -117,13 +94,11 @@ public sealed class ConfigurationTransfer
         return new ConfigurationRequest(version, hash, assembly.Missing());
     }
 
-    /// <summary>Forgets what was fetched from a peer.</summary>
     public void Abandon(string peer) => assemblies.Remove(peer);
 
-    /// <summary>Whether something is being fetched from a peer.</summary>
     public bool IsFetching(string peer) => assemblies.ContainsKey(peer);
 
-    /// <summary>Takes a piece from a peer. Only what <see cref="Fetch"/> began is accepted.</summary>
+    /// <summary>Accepts only chunks of a download that <see cref="Fetch"/> started.</summary>
     public ChunkResult Receive(string peer, ConfigurationChunk chunk)
     {
         if (!assemblies.TryGetValue(peer, out var assembly) || assembly.Version != chunk.Version
@@ -138,7 +113,6 @@ public sealed class ConfigurationTransfer
         return result;
     }
 
-    /// <summary>The pieces of one document as they come in.</summary>
     private sealed class Assembly(ConfigurationVersion version, string hash)
     {
         private byte[]?[] pieces = [];
@@ -148,7 +122,7 @@ public sealed class ConfigurationTransfer
 
         public string Hash => hash;
 
-        // How many there are is known with the first one.
+        // The count is unknown until the first chunk arrives.
         public ImmutableArray<int> Missing()
         {
             if (pieces.Length == 0) return [0];

@@ -2,22 +2,17 @@ using Ha.Core.Monitoring.Health;
 
 namespace Ha.Core.Monitoring.Drills;
 
-/// <summary>Who takes which part in a drill.</summary>
-/// <param name="Group">The group whose clients are watched.</param>
-/// <param name="Address">Its virtual address.</param>
-/// <param name="On">The node that serves, and to which it is done.</param>
-/// <param name="From">The node that would take over: it connects as clients do, and leads.</param>
-/// <param name="Groups">All that runs on <paramref name="On"/> now, and shall run there again afterwards.</param>
+/// <summary>The roles in a drill.</summary>
+/// <param name="Group">The group whose availability is measured.</param>
+/// <param name="On">The active node, which the drill disrupts.</param>
+/// <param name="From">The failover candidate, which leads the drill and connects as a client.</param>
+/// <param name="Groups">The groups on <paramref name="On"/>, which must return there afterwards.</param>
 public sealed record DrillParts(string Group, string Address, string On, string From, ImmutableArray<string> Groups);
 
 /// <summary>Whether a drill may begin, and when it is over. Pure.</summary>
 public static class DrillRules
 {
-    /// <summary>Finds who takes part.</summary>
-    /// <param name="cluster">The cluster as one of its nodes sees it.</param>
-    /// <param name="request">What is wanted.</param>
-    /// <param name="refusal">Why it may not begin; null when it may.</param>
-    /// <returns>Null when it may not.</returns>
+    /// <returns>Null, with a rejection, if the drill may not begin.</returns>
     public static DrillParts? Find(ClusterSnapshot cluster, DrillRequest request, out CommandRejection? refusal)
     {
         refusal = Unready(cluster, request);
@@ -39,7 +34,7 @@ public static class DrillRules
         }
 
         var there = cluster.Groups.Where(one => one.ActiveOn.SequenceEqual([on])).ToList();
-        // What is done to the whole node concerns all that it serves.
+        // A drill that disrupts the whole node affects all its services.
         var concerned = request.Kind is DrillKind.KillAgent or DrillKind.Cut ? there.Where(IsForClients) : [group];
         foreach (var one in concerned)
         {
@@ -64,7 +59,7 @@ public static class DrillRules
     }
 
     /// <summary>
-    /// Whether everything is as before it: the group serves on one node, and every node of the drill has it or could
+    /// Whether the cluster has recovered: the group is active on one node, and each node of the drill runs it or could
     /// take it over.
     /// </summary>
     public static bool IsOver(ClusterSnapshot cluster, DrillParts parts) =>

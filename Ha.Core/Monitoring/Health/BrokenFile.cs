@@ -7,7 +7,7 @@ internal static class BrokenFile
 
     /// <summary>
     /// <c>… parsing [/etc/haproxy/haproxy.cfg:24] : unknown keyword 'bnd'.</c> becomes <c>line 24 of
-    /// /etc/haproxy/haproxy.cfg: unknown keyword 'bnd'</c>; what has no such place stays as it is.
+    /// /etc/haproxy/haproxy.cfg: unknown keyword 'bnd'</c>. Other text is unchanged.
     /// </summary>
     public static string Of(string problem)
     {

@@ -4,11 +4,9 @@ using static Ha.Core.Catalog.RemedyMessages;
 namespace Ha.Core.Monitoring.Health;
 
 /// <summary>A failover candidate: a node that does not run a group, and whether it could.</summary>
-/// <param name="Node">The node name.</param>
 /// <param name="Obstacle">Why the node could not take over; null if it is ready.</param>
 public sealed record FailoverCandidate(string Node, Message? Obstacle)
 {
-    /// <summary>The text of the obstacle; null if the node is ready.</summary>
     public string? Against => Obstacle?.Text;
 
     /// <summary>How an operator removes the obstacle; null if there is no way, or if it is temporary.</summary>
@@ -164,6 +162,5 @@ public static class FailoverCandidates
     public static bool IsUnhealthy(CheckState state) =>
         state is CheckState.Unhealthy or CheckState.Recovering or CheckState.Flapping;
 
-    /// <summary>The output of a process as one line.</summary>
     internal static string OneLine(string text) => text.ReplaceLineEndings(" / ");
 }

@@ -1,6 +1,6 @@
 namespace Ha.Core.Monitoring.Health;
 
-/// <summary>Turns what the nodes have found about their own services into warnings of the verdict.</summary>
+/// <summary>Turns the nodes' service findings into cluster health warnings.</summary>
 internal static class FindingProblems
 {
     /// <summary>One warning for each finding. A second instance comes first, because it takes clients now.</summary>

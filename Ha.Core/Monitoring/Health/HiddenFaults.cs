@@ -21,7 +21,6 @@ internal sealed class HiddenFaults
     /// <summary>The backends of a node that were reported empty, and of which no server has returned.</summary>
     public List<EmptyBackend> BackendsOf(string node) => [.. backends.Keys.Where(backend => backend.Node == node)];
 
-    /// <summary>Records the results of the active node.</summary>
     public void RecordActive(string node, List<ServiceProbe> results, MonotonicTime now)
     {
         foreach (var (key, (result, at)) in ports.ToList())

@@ -3,7 +3,6 @@ using static Ha.Core.Catalog.ServiceCheckMessages;
 namespace Ha.Core.Monitoring.Health;
 
 /// <summary>How one node serves the clients of a group, or would serve them after a failover.</summary>
-/// <param name="Node">The node name.</param>
 /// <param name="Ports">The result of each port that is probed on this node.</param>
 /// <param name="Down">Its backend servers that are down.</param>
 /// <param name="Empty">Its backends that are known to have no server left.</param>
@@ -12,7 +11,6 @@ internal sealed record NodeService(
     string Node, List<ServiceProbe> Ports, List<DownServer> Down, List<EmptyBackend> Empty, List<string> Running)
 {
     /// <summary>The first port that fails here and works on another node; null if none.</summary>
-    /// <param name="other">The other node.</param>
     /// <param name="trustsUnprobed">Whether a port without a result is assumed to work there.</param>
     public Message? FindPortThatWorksOn(NodeService other, bool trustsUnprobed) =>
         Ports.Find(port => ProbeResults.IsFailure(port) && other.Passes(port, trustsUnprobed)) is { } failed
@@ -27,7 +25,6 @@ internal sealed record NodeService(
             ? ServiceCheckBackendEmpty(empty.Backend) : null;
 
     /// <summary>Whether every port and server that works here also works on another node.</summary>
-    /// <param name="other">The other node.</param>
     /// <param name="trustsUnprobed">Whether a port without a result is assumed to work there.</param>
     public bool IsCoveredBy(NodeService other, bool trustsUnprobed) =>
         Ports.TrueForAll(port => port.Problem is not null || other.Serves(port, trustsUnprobed))
@@ -37,7 +34,6 @@ internal sealed record NodeService(
     public static bool IsOf(DownServer server, EmptyBackend backend) =>
         (server.Node, server.Resource, server.Backend) == (backend.Node, backend.Resource, backend.Backend);
 
-    /// <summary>Whether two results concern the same port of the same virtual IP.</summary>
     public static bool IsSamePort(ServiceProbe first, ServiceProbe second) =>
         (first.Address, first.Port) == (second.Address, second.Port);
 

@@ -16,7 +16,6 @@ internal static class Problems
     public static VerdictProblem About(this VerdictProblem problem, string detail) =>
         problem with { Id = $"{problem.Id}/{detail}" };
 
-    /// <summary>Attributes the problem to a node.</summary>
     public static VerdictProblem On(this VerdictProblem problem, string node) =>
         (problem.Subject == node ? problem : problem.About(node)) with { Node = node };
 

@@ -2,7 +2,7 @@ using static Ha.Core.Catalog.ClusterHealthMessages;
 
 namespace Ha.Core.Monitoring.Health;
 
-/// <summary>The warnings of the verdict about nodes that could not take over.</summary>
+/// <summary>The cluster health warnings about nodes that could not take over.</summary>
 internal static class Redundancy
 {
     /// <summary>The groups that run on one node, so that another node would have to take them over.</summary>

@@ -25,7 +25,6 @@ public sealed class ServiceComparison
     /// <summary>Why the group should not run on the snapshot's node; null if there is no reason.</summary>
     /// <param name="cluster">The current snapshot, with the results of the service probes.</param>
     /// <param name="groupId">The group that contains the virtual IPs.</param>
-    /// <param name="now">The current time.</param>
     public Message? FindFault(ClusterSnapshot cluster, string groupId, MonotonicTime now)
     {
         var group = cluster.Groups.FirstOrDefault(candidate => candidate.Id == groupId);

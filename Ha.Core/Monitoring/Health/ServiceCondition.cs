@@ -1,6 +1,6 @@
 namespace Ha.Core.Monitoring.Health;
 
-/// <summary>What one snapshot shows about whether the clients of a group are served.</summary>
+/// <summary>Whether the clients of a group are served, according to one snapshot.</summary>
 /// <param name="Node">The node that runs all of the group and the clones that it needs; null if none.</param>
 /// <param name="Fault">Why clients are not served although the group may be running; null if unknown.</param>
 /// <param name="Probes">The result of each port.</param>
@@ -14,7 +14,6 @@ internal sealed record ServiceCondition(string? Node, VerdictProblem? Fault, Lis
     public DateTimeOffset? FirstSuccess =>
         Probes.Where(static probe => probe.Problem is null).Max(static probe => (DateTimeOffset?)probe.Since);
 
-    /// <summary>Evaluates a group.</summary>
     public static ServiceCondition Of(ClusterSnapshot cluster, GroupSnapshot group)
     {
         var parts = Redundancy.WithClones(cluster, group).SelectMany(static part => part.Resources).ToList();

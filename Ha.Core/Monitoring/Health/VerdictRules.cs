@@ -9,13 +9,10 @@ namespace Ha.Core.Monitoring.Health;
 /// </summary>
 public static class VerdictRules
 {
-    /// <summary>The age at which a snapshot is stale.</summary>
     public static readonly TimeSpan Stale = TimeSpan.FromSeconds(3);
 
     private static readonly TimeSpan LongMove = TimeSpan.FromSeconds(3);
 
-    /// <summary>Evaluates a snapshot.</summary>
-    /// <param name="cluster">The snapshot.</param>
     /// <param name="now">The current time, by the clock of the snapshot's node.</param>
     public static ClusterVerdict Of(ClusterSnapshot cluster, DateTimeOffset now)
     {
@@ -88,7 +85,7 @@ public static class VerdictRules
     private static VerdictProblem? Service(ClusterSnapshot cluster, GroupSnapshot group, DateTimeOffset now)
     {
         if (cluster.View is null) return null;
-        // An instance of a clone that fails where no client comes is a matter of redundancy.
+        // A failed clone instance on a node without clients affects only redundancy.
         if (group.State is GroupState.Failed or GroupState.Partial or GroupState.Moving
             && Redundancy.ServesFollowers(cluster, group)) return null;
         var name = ServiceName.Of(group);

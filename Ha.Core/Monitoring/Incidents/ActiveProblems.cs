@@ -3,8 +3,6 @@ using Ha.Core.Monitoring.Health;
 namespace Ha.Core.Monitoring.Incidents;
 
 /// <summary>A problem of cluster health with its age.</summary>
-/// <param name="Problem">The problem.</param>
-/// <param name="Since">When it appeared.</param>
 /// <param name="HasLasted">Whether it has lasted long enough to open an incident.</param>
 internal sealed record ActiveProblem(VerdictProblem Problem, DateTimeOffset Since, bool HasLasted);
 
@@ -19,9 +17,7 @@ internal sealed class ActiveProblems
     private ClusterVerdict? health;
 
     /// <summary>The problems of a snapshot that can be a part of an incident.</summary>
-    /// <param name="cluster">The snapshot.</param>
     /// <param name="gaps">The local node's gaps.</param>
-    /// <param name="now">The current time.</param>
     public List<ActiveProblem> Update(ClusterSnapshot cluster, ImmutableArray<ServiceOutage> gaps, DateTimeOffset now)
     {
         var open = gaps.Where(static gap => gap.To is null).ToDictionary(static gap => gap.Group);

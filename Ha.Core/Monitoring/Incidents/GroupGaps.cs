@@ -3,7 +3,6 @@ using Ha.Core.Monitoring.Health;
 namespace Ha.Core.Monitoring.Incidents;
 
 /// <summary>Follows whether one group is served, as the local node sees it, and records the gaps.</summary>
-/// <param name="causes">Finds the cause of a gap.</param>
 internal sealed class GroupGaps(OutageCauses causes)
 {
     /// <summary>How long a service may take to respond after a planned start.</summary>
@@ -33,11 +32,7 @@ internal sealed class GroupGaps(OutageCauses causes)
 
     private ServiceOutage? Current => gaps is [.., { To: null } open] ? open : null;
 
-    /// <summary>Evaluates the group in a snapshot.</summary>
-    /// <param name="cluster">The snapshot.</param>
-    /// <param name="group">The group.</param>
     /// <param name="hasTimeline">Whether a node records a timeline. Older releases and Heartbeat do not.</param>
-    /// <param name="now">The current time.</param>
     public void Observe(ClusterSnapshot cluster, GroupSnapshot group, Predicate<string> hasTimeline, DateTimeOffset now)
     {
         var condition = ServiceCondition.Of(cluster, group);

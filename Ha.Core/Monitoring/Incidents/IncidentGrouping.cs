@@ -13,7 +13,6 @@ internal static class IncidentGrouping
     private static readonly TimeSpan Skew = TimeSpan.FromSeconds(5);
 
     /// <summary>Whether a problem or an outage belongs to an incident of the same kind.</summary>
-    /// <param name="incident">The incident.</param>
     /// <param name="topic">The topic of the problem; null for a failure.</param>
     /// <param name="at">When the problem or outage began.</param>
     /// <param name="isCritical">Whether clients are affected.</param>
@@ -37,7 +36,6 @@ internal static class IncidentGrouping
         && (Accepts(earlier, TopicOf(later), later.StartedAt, Critical(later).Any())
             || ActiveIds(earlier).Intersect(ActiveIds(later)).Any());
 
-    /// <summary>The periods of all problems and outages.</summary>
     public static IEnumerable<Period> Periods(Incident incident) =>
         incident.Problems.Select(PeriodOf).Concat(incident.Outages.Select(PeriodOf));
 

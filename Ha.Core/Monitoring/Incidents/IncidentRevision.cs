@@ -4,9 +4,6 @@ namespace Ha.Core.Monitoring.Incidents;
 
 /// <summary>One pass of the leader over the incidents: applies the current problems and outages to them.</summary>
 /// <param name="before">The incidents, oldest first.</param>
-/// <param name="cluster">The current snapshot.</param>
-/// <param name="drills">The periods of drills.</param>
-/// <param name="now">The current time.</param>
 internal sealed class IncidentRevision(
     ImmutableArray<Incident> before, ClusterSnapshot cluster, List<Period> drills, DateTimeOffset now)
 {

@@ -1,22 +1,18 @@
 namespace Ha.Core.Monitoring.Incidents;
 
-/// <summary>What nodes exchange and store. A message may contain only a part; the receiver merges it.</summary>
+/// <summary>The state that nodes exchange and store. A message may be partial; the receiver merges it.</summary>
 /// <param name="Timelines">The observations of each node.</param>
-/// <param name="Incidents">The incidents.</param>
 /// <param name="ObservedFrom">When a node first saw a group being served; null if none has.</param>
 /// <param name="EvictedUntil">The latest end of an incident that is no longer retained.</param>
 public sealed record IncidentState(ImmutableArray<NodeTimeline> Timelines, ImmutableArray<Incident> Incidents,
     DateTimeOffset? ObservedFrom, DateTimeOffset EvictedUntil);
 
-/// <summary>What one node has observed of the service. Only that node changes it.</summary>
-/// <param name="Node">The node name.</param>
-/// <param name="Generation">The generation of its agent.</param>
+/// <summary>One node's observations of the service. Only that node changes them.</summary>
 /// <param name="ObservedUntil">The time of the last observation.</param>
 /// <param name="Gaps">The periods in which the node saw a group not being served.</param>
 /// <param name="Led">
 /// The periods in which the node led the tracking. Within them, it vouches that groups were served outside its gaps.
 /// </param>
-/// <param name="Drills">The periods of drills.</param>
 /// <param name="CompleteFrom">Earlier entries may have been dropped.</param>
 public sealed record NodeTimeline(string Node, long Generation, DateTimeOffset ObservedUntil,
     ImmutableArray<ServiceOutage> Gaps, ImmutableArray<Period> Led, ImmutableArray<Period> Drills,
@@ -26,9 +22,8 @@ public sealed record NodeTimeline(string Node, long Generation, DateTimeOffset O
     internal Period? Term => Led is [.., var last] && last.To == ObservedUntil ? last : null;
 }
 
-/// <summary>What a node needs to continue after a restart.</summary>
+/// <summary>The state that a node needs to continue after a restart.</summary>
 /// <param name="Node">The node that stored the state. After a restore it can be another node.</param>
-/// <param name="State">The timelines and incidents.</param>
 /// <param name="Served">The groups that were being served.</param>
 /// <param name="HasLeft">Whether the node was shutting down gracefully.</param>
 public sealed record StoredIncidents(string Node, IncidentState State, ImmutableArray<string> Served, bool HasLeft);

@@ -60,7 +60,6 @@ internal sealed class IncidentStore
             && AreEqual(left.Outages, right.Outages) && left.Nodes.SequenceEqual(right.Nodes)
             && left.Addresses.SequenceEqual(right.Addresses) && left.MergedIds.SequenceEqual(right.MergedIds));
 
-    /// <summary>Whether two lists have the same outages.</summary>
     public static bool AreEqual(ImmutableArray<ServiceOutage> left, ImmutableArray<ServiceOutage> right) =>
         left.Select(static outage => outage with { Addresses = [] })
             .SequenceEqual(right.Select(static outage => outage with { Addresses = [] }));

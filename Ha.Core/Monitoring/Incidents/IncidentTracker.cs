@@ -7,7 +7,6 @@ namespace Ha.Core.Monitoring.Incidents;
 /// Turns one node's snapshots into outages and incidents. Every node records what it observes; the leader combines the
 /// records and writes the incidents, and the others keep copies. The tracker affects no decision of the engine.
 /// </summary>
-/// <param name="localNode">The name of this node.</param>
 /// <param name="deadping">The silence after which a ping node is down.</param>
 public sealed class IncidentTracker(string localNode, TimeSpan deadping)
 {
@@ -57,7 +56,6 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     public IncidentState State =>
         new([recorder.Timeline, .. others.Values], book.Incidents, observedFrom, book.EvictedUntil);
 
-    /// <summary>The state to store.</summary>
     public StoredIncidents Stored => new(localNode, State, [.. recorder.Served],
         HasLeft: latest?.Nodes.Any(static node => node is { IsLocal: true, State: NodeState.Leaving }) == true);
 
@@ -78,7 +76,6 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     }
 
     /// <summary>Continues from the state of the agent's previous run. Call it before anything else.</summary>
-    /// <param name="stored">That state.</param>
     /// <param name="lastAlive">When that run is last known to have observed the cluster.</param>
     /// <param name="hasRebooted">Whether the machine has restarted too.</param>
     public void Restore(StoredIncidents stored, DateTimeOffset lastAlive, bool hasRebooted)
@@ -111,7 +108,6 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         or EventKind.LoopStalled or EventKind.TransitionStarted;
 
     /// <summary>Takes an event of any node.</summary>
-    /// <param name="happened">The event.</param>
     /// <param name="now">When it arrived.</param>
     public void Observe(ClusterEvent happened, DateTimeOffset now)
     {

@@ -39,7 +39,6 @@ internal sealed class Leadership(string localNode)
     /// <summary>This node has stalled, and knows nothing about that time.</summary>
     public void Stall() => (reliableFrom, term, members) = (null, null, []);
 
-    /// <summary>Follows the membership.</summary>
     public void Observe(ClusterSnapshot cluster, ViewSnapshot view, DateTimeOffset now)
     {
         List<(string Name, long Generation)> current = [.. cluster.Nodes.Where(node => view.Members.Contains(node.Name))

@@ -6,15 +6,13 @@ using static Ha.Core.Catalog.IncidentMessages;
 namespace Ha.Core.Monitoring.Incidents;
 
 /// <summary>Why a group is not served, and from when.</summary>
-/// <param name="Text">The cause.</param>
 /// <param name="From">The last time at which the group is known to have been served.</param>
-/// <param name="Evidence">What the cause rests on.</param>
 internal sealed record OutageCause(string Text, DateTimeOffset From, OutageEvidence Evidence)
 {
     public bool IsPlanned { get; init; }
 }
 
-/// <summary>What the cause of an outage rests on. A failure replaces the others when it becomes known.</summary>
+/// <summary>The evidence for an outage's cause. A failure replaces the others when it becomes known.</summary>
 internal enum OutageEvidence
 {
     /// <summary>The group has stopped.</summary>
@@ -56,12 +54,7 @@ internal sealed class OutageCauses(TimeSpan deadping)
             || MoveClassifier.KindOf(new(kind, "", Message.None)) is MoveKind.Switchover or MoveKind.Failback;
     }
 
-    /// <summary>Finds the cause.</summary>
-    /// <param name="cluster">The snapshot.</param>
-    /// <param name="group">The group.</param>
-    /// <param name="condition">The group's condition in the snapshot.</param>
     /// <param name="holder">The node that served last; null if it is unknown.</param>
-    /// <param name="now">The current time.</param>
     public OutageCause Of(
         ClusterSnapshot cluster, GroupSnapshot group, ServiceCondition condition, string? holder, DateTimeOffset now)
     {

@@ -2,7 +2,7 @@ namespace Ha.Core.Monitoring.Incidents;
 
 /// <summary>
 /// Derives the cluster's outages from the nodes' timelines. An outage is a gap that some node has seen and for which no
-/// leader vouches. A node that was cut off or frozen therefore causes no outage if another node served meanwhile.
+/// leader vouches, so an isolated or frozen node causes none if another node served meanwhile.
 /// </summary>
 internal static class Outages
 {

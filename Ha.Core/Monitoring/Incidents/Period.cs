@@ -1,7 +1,6 @@
 namespace Ha.Core.Monitoring.Incidents;
 
 /// <summary>A span of wall-clock time.</summary>
-/// <param name="From">The start.</param>
 /// <param name="To">The end; <see cref="Open"/> while the period lasts.</param>
 public readonly record struct Period(DateTimeOffset From, DateTimeOffset To)
 {

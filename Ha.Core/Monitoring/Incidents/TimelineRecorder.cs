@@ -22,7 +22,6 @@ internal sealed class TimelineRecorder(string localNode, OutageCauses causes)
     public NodeTimeline Timeline => new(localNode, generation, observedUntil,
         [.. groups.Values.SelectMany(static group => group.Gaps)], [.. led], [.. drills], completeFrom);
 
-    /// <summary>The groups that are being served.</summary>
     public IEnumerable<string> Served =>
         groups.Where(static group => group.Value.IsServed).Select(static group => group.Key);
 
@@ -50,7 +49,6 @@ internal sealed class TimelineRecorder(string localNode, OutageCauses causes)
     }
 
     /// <summary>The last snapshot still applies.</summary>
-    /// <param name="now">The current time.</param>
     /// <param name="vouchesFrom">The start of the period for which this node vouches; null if it does not.</param>
     public void Continue(DateTimeOffset now, DateTimeOffset? vouchesFrom)
     {
@@ -60,7 +58,6 @@ internal sealed class TimelineRecorder(string localNode, OutageCauses causes)
         else led.Add(new(from, now));
     }
 
-    /// <summary>Whether a drill is in progress.</summary>
     public bool IsDrill(DateTimeOffset now) => drills is [.., var last] && last.Contains(now);
 
     /// <summary>The local node has observed nothing in a period that has just ended.</summary>

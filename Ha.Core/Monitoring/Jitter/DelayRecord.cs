@@ -2,23 +2,19 @@ using System.Threading;
 
 namespace Ha.Core.Monitoring.Jitter;
 
-/// <summary>
-/// How long something took, each time: how often it took about so long, and the longest times. Its arrays are fixed, so
-/// recording allocates nothing.
-/// </summary>
-/// <remarks>
-/// One thread records. Any other may read at any time without a lock: it may miss what is recorded at that moment,
-/// never more.
-/// </remarks>
-/// <param name="outage">What takes longer is no delay but an outage: counted apart.</param>
+/// <summary>A histogram of delays, with the longest samples. Recording allocates nothing.</summary>
+/// <remarks>One thread records. Others may read without a lock, and miss at most the sample being recorded.</remarks>
+/// <param name="outage">Longer delays are counted separately, as outages.</param>
 public sealed class DelayRecord(TimeSpan outage)
 {
-    /// <summary>How many of the longest times are kept, at most one of each second: trouble comes in swarms.</summary>
+    /// <summary>
+    /// The number of longest samples retained: at most one per second, because delays come in bursts.
+    /// </summary>
     public const int Kept = 64;
 
     private const int None = -1;
 
-    // From 0.1 ms to 800 s, ten in a decade.
+    // From 0.1 ms to 800 s, ten buckets per decade.
     private static readonly long[] Borders =
     [
         .. from decade in (long[])[1, 10, 100, 1_000, 10_000, 100_000, 1_000_000]
@@ -36,13 +32,10 @@ public sealed class DelayRecord(TimeSpan outage)
     private long total;
     private long outages;
 
-    /// <summary>All recorded times together.</summary>
     public TimeSpan Total => TimeSpan.FromMicroseconds(Volatile.Read(ref total));
 
-    /// <summary>The longest one.</summary>
     public TimeSpan Longest => TimeSpan.FromMicroseconds(Volatile.Read(ref most));
 
-    /// <summary>It took so long, and has ended now.</summary>
     public void Record(ClusterTime now, TimeSpan delay)
     {
         if (delay > outage)
@@ -62,14 +55,13 @@ public sealed class DelayRecord(TimeSpan outage)
         Volatile.Write(ref most, length);
     }
 
-    /// <summary>The longest times, the very longest first; at most <see cref="Kept"/>.</summary>
+    /// <summary>In descending order; at most <see cref="Kept"/>.</summary>
     public ImmutableArray<TimeSpan> LongestTimes() =>
     [
         .. longest.Where(static length => length > 0).OrderDescending().Select(static length =>
             TimeSpan.FromMicroseconds(length)),
     ];
 
-    /// <summary>What was recorded so far.</summary>
     public DelayHistogram Read() => new()
     {
         Buckets =

@@ -1,9 +1,8 @@
 namespace Ha.Core.Monitoring.Jitter;
 
 /// <summary>
-/// How often there will be longer times than those that were measured. The frequency of the longest ones is taken to
-/// fall by a power of their length (Hill's estimator). Where it really falls faster, that is too careful, and less so
-/// the longer it was measured.
+/// Extrapolates the frequency of delays longer than those measured, assuming a power-law tail (Hill estimator). For a
+/// lighter tail the estimate is conservative, and improves with longer measurement.
 /// </summary>
 internal sealed class DelayTail
 {
@@ -19,23 +18,21 @@ internal sealed class DelayTail
     private readonly double least;
     private readonly double power;
 
-    /// <summary>Learns from what was recorded.</summary>
-    /// <param name="record">What was recorded.</param>
-    /// <param name="usual">How long it takes when nothing disturbs.</param>
-    /// <param name="measured">For how long it was recorded.</param>
+    /// <param name="usual">The undisturbed duration.</param>
+    /// <param name="measured">The length of the measurement.</param>
     public DelayTail(DelayRecord record, TimeSpan usual, TimeSpan measured)
     {
         longest = [.. record.LongestTimes().Where(length => length > usual)];
         this.usual = usual;
         years = measured / Year;
-        // One of each second is kept: only the longest tenth of those says something of still longer ones.
+        // One sample is retained per second, and only the longest tenth of those describes the tail.
         counted = Math.Min(longest.Length, (int)(measured.TotalSeconds / SecondsForOne));
         if (counted < Fewest) return;
         least = Beyond(longest[counted - 1]);
         power = Math.Min(Steepest, (counted - 1) / longest.Take(counted - 1).Sum(one => Math.Log(Beyond(one) / least)));
     }
 
-    /// <summary>How often a year it will take longer than this; null while too little was measured to say.</summary>
+    /// <summary>How often per year this length will be exceeded; null with too few samples.</summary>
     public double? PerYear(TimeSpan length)
     {
         var seen = longest.Count(one => one > length);
@@ -44,7 +41,7 @@ internal sealed class DelayTail
             : (counted - 1) / years * Math.Pow(Math.Max(1, Beyond(length)) / least, -power);
     }
 
-    /// <summary>What will be exceeded once a year; null while too little was measured to say.</summary>
+    /// <summary>The delay that will be exceeded once a year; null with too few samples.</summary>
     public TimeSpan? Yearly() => counted < Fewest ? null
         : usual + TimeSpan.FromMicroseconds(least * Math.Pow((counted - 1) / years, 1 / power));
 

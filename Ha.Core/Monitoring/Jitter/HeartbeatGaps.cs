@@ -1,12 +1,10 @@
 namespace Ha.Core.Monitoring.Jitter;
 
 /// <summary>
-/// The time between two heartbeats of a peer, as they come in: over each medium, and whichever was first. The engine
-/// tells it of each; anybody may read.
+/// The intervals between each peer's heartbeats, per medium and by first arrival. The engine records, and any thread
+/// may read.
 /// </summary>
-/// <param name="nodes">How many nodes ha.cf has.</param>
-/// <param name="media">How many media.</param>
-/// <param name="outage">A longer silence is what a failover is for.</param>
+/// <param name="outage">A longer silence is an outage, not a delay.</param>
 /// <param name="keepalive">The expected time between two heartbeats.</param>
 public sealed class HeartbeatGaps(int nodes, int media, TimeSpan outage, TimeSpan keepalive)
 {
@@ -16,12 +14,10 @@ public sealed class HeartbeatGaps(int nodes, int media, TimeSpan outage, TimeSpa
     public ImmutableArray<HeartbeatTally> Tallies { get; } =
         [.. Enumerable.Range(0, nodes).Select(_ => new HeartbeatTally(keepalive, outage))];
 
-    /// <summary>A heartbeat came in that is no older than those before it.</summary>
-    /// <param name="peer">Whose, by its place in ha.cf.</param>
-    /// <param name="medium">Over which medium.</param>
-    /// <param name="generation">The peer's life: between two of them it was not expected to speak.</param>
-    /// <param name="now">The time.</param>
-    /// <param name="isFirst">No other medium has brought it before.</param>
+    /// <summary>Records a heartbeat that is not older than the previous ones.</summary>
+    /// <param name="peer">The peer's index in ha.cf.</param>
+    /// <param name="generation">No heartbeats are expected between two generations.</param>
+    /// <param name="isFirst">Whether no other medium has delivered this heartbeat yet.</param>
     public void Hear(int peer, int medium, uint generation, ClusterTime now, bool isFirst)
     {
         Hear(ref sources[(peer * (media + 1)) + medium], generation, now);
@@ -30,17 +26,16 @@ public sealed class HeartbeatGaps(int nodes, int media, TimeSpan outage, TimeSpa
         Tallies[peer].Record(now.Monotonic);
     }
 
-    /// <summary>The time until the next heartbeat of a peer says nothing about the deadtime: a longer one holds.
-    /// </summary>
+    /// <summary>Ignores the peer's next interval, because a grace period extends its deadtime.</summary>
     public void Excuse(int peer)
     {
         foreach (var source in sources.AsSpan(peer * (media + 1), media + 1)) source?.Generation = 0;
     }
 
-    /// <summary>What was recorded of a peer over one medium; null while nothing came there.</summary>
+    /// <summary>The intervals on one medium; null before its first heartbeat.</summary>
     public DelayRecord? Over(int peer, int medium) => sources[(peer * (media + 1)) + medium]?.Gaps;
 
-    /// <summary>What was recorded of a peer whichever way its heartbeats came; null while none came.</summary>
+    /// <summary>The intervals across all media; null before the first heartbeat.</summary>
     public DelayRecord? Of(int peer) => Over(peer, media);
 
     private void Hear(ref Source? source, uint generation, ClusterTime now)

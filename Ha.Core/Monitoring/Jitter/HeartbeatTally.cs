@@ -13,7 +13,6 @@ public sealed class HeartbeatTally(TimeSpan keepalive, TimeSpan outage)
     private long missed;
     private long delay;
 
-    /// <summary>Records a heartbeat.</summary>
     public void Record(MonotonicTime now)
     {
         var gap = received == 0 ? 0 : now.Microseconds - last;

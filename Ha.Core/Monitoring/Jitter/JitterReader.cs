@@ -2,31 +2,27 @@ using Ha.Core.Driver;
 
 namespace Ha.Core.Monitoring.Jitter;
 
-/// <summary>Says what was measured, and what it means for the deadtime. May be asked on any thread.</summary>
-/// <param name="options">Names and times of ha.cf.</param>
-/// <param name="gaps">Times between heartbeats of the other nodes.</param>
-/// <param name="pauses">Pauses of this node's own loop.</param>
-/// <param name="begin">Since when is measured.</param>
+/// <summary>Reports the measured jitter and its consequences for deadtime. Callable from any thread.</summary>
+/// <param name="pauses">The stalls of this node's own loop.</param>
 public sealed class JitterReader(EngineOptions options, HeartbeatGaps gaps, DelayRecord pauses, MonotonicTime begin)
 {
-    /// <summary>More false failovers than one a month are worth a warning.</summary>
+    /// <summary>More than one false failover a month causes a warning.</summary>
     private const double MaxPerYear = 12;
 
-    /// <summary>What was not seen but computed is worth one only after this.</summary>
+    /// <summary>The measurement time needed before an extrapolation causes a warning.</summary>
     private static readonly TimeSpan Enough = TimeSpan.FromHours(1);
 
-    /// <summary>What is no delay any more: a second at least, and twice the deadtime.</summary>
+    /// <summary>The threshold between a delay and an outage.</summary>
     public static TimeSpan OutageFrom(TimeSpan deadtime) =>
         TimeSpan.FromTicks(Math.Max(TimeSpan.TicksPerSecond, 2 * deadtime.Ticks));
 
-    /// <summary>All of it.</summary>
     public JitterReport Read(ClusterTime now)
     {
         var measured = now.Monotonic - begin;
         List<DelayRecord> peers = [.. Enumerable.Range(0, options.Nodes.Length).Select(gaps.Of).OfType<DelayRecord>()];
         List<DelayTail> heard = [.. peers.Select(one => new DelayTail(one, options.Keepalive, one.Total))];
         var own = new DelayTail(pauses, TimeSpan.Zero, measured);
-        // What this node does not send in time is missed by the others.
+        // A local stall delays the heartbeats that peers receive.
         var longest = peers.Select(static one => one.Longest).Append(pauses.Longest + options.Keepalive).Max();
         var advised = heard.Select(static one => one.Yearly()).Append(own.Yearly() + options.Keepalive).Max();
         var report = new JitterReport
@@ -50,7 +46,7 @@ public sealed class JitterReader(EngineOptions options, HeartbeatGaps gaps, Dela
     public ImmutableArray<HeartbeatCounters> ReadCounters(MonotonicTime now) =>
         [.. gaps.Tallies.Zip(options.Nodes, (tally, node) => tally.Read(node, now)).OfType<HeartbeatCounters>()];
 
-    /// <summary>How often that is, in words: two digits are known at most.</summary>
+    /// <summary>The estimate has at most two significant digits.</summary>
     public static string Often(double perYear) => perYear < 0.1 ? "less than once in ten years"
         : perYear < 1 ? $"once in {1 / perYear:0} years"
         : perYear < 1.5 ? "once a year" : $"{Round((long)perYear):N0} times a year";
@@ -62,7 +58,7 @@ public sealed class JitterReader(EngineOptions options, HeartbeatGaps gaps, Dela
             + $"'deadtime {report.AdvisedDeadtimeMs}ms' in ha.cf on all nodes, or run 'ha-agent jitter' to find the "
             + "source of the delays";
 
-    // A pause of this node delays what it hears as much as what it sends: such a failover is counted once.
+    // A local stall delays received and sent heartbeats alike, so such a failover is counted once.
     private double? PerYear(List<DelayTail> heard, DelayTail own)
     {
         List<double> known = [.. heard.Select(one => one.PerYear(options.Deadtime)).OfType<double>()];
@@ -81,7 +77,7 @@ public sealed class JitterReader(EngineOptions options, HeartbeatGaps gaps, Dela
         }
     }
 
-    // ha.cf takes none that is not more than twice keepalive.
+    // ha.cf requires more than twice keepalive.
     private long Deadtime(TimeSpan silence) => (long)Math.Ceiling(Math.Max(
         silence.TotalMilliseconds, (2 * options.Keepalive).TotalMilliseconds + 1));
 

@@ -4,7 +4,7 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Compatibility.Pacemaker.Import;
 
-/// <summary>Imports constraints. Tags and templates in them are written out.</summary>
+/// <summary>Imports constraints, and expands their tags and templates.</summary>
 internal sealed class CibConstraintImport(
     CibDocument cib, HashSet<string> resources, ImmutableArray<string> nodes, CibImportReport report,
     LostProtection lost)
@@ -190,7 +190,7 @@ internal sealed class CibConstraintImport(
         return null;
     }
 
-    // Before kinds there were scores: zero meant optional.
+    // Older CIBs use a score instead of a kind; zero means optional.
     private static OrderKind? Kind(XElement element) => Text(element, "kind") switch
     {
         "Mandatory" => OrderKind.Mandatory,
@@ -216,7 +216,7 @@ internal sealed class CibConstraintImport(
     private static int? ScoreOf(XElement element, int preset) =>
         Text(element, "score") is { } text ? Score.TryParse(text) : preset;
 
-    // What one constraint of the CIB says of several resources gets several ids here.
+    // A constraint on several resources expands to several, each with its own id.
     private string Id(XElement element)
     {
         var id = Text(element, "id") ?? element.Name.LocalName;

@@ -26,7 +26,6 @@ internal sealed class CibFencingImport(
         Fencing = Fencing with { Devices = [.. devices], Levels = [.. levels] };
     }
 
-    /// <summary>Reads one of the options about fencing.</summary>
     public void Read(CibPair pair)
     {
         switch (pair.Name)
@@ -55,7 +54,7 @@ internal sealed class CibFencingImport(
         }
     }
 
-    /// <summary>Switches fencing on or off, when everything about it is read.</summary>
+    /// <summary>Enables or disables fencing. Call it after all fencing settings are read.</summary>
     public void Decide(CibPair? wanted)
     {
         var enabled = wanted is null || Values.Boolean(wanted.Value) != false;
@@ -84,7 +83,7 @@ internal sealed class CibFencingImport(
             lost.UnusableDevice($"{finding.Problem}; {finding.Advice}");
     }
 
-    // The name comes from a foreign file and selects a program: a path is not looked up.
+    // The name comes from an untrusted file and selects an executable, so a path is not looked up.
     private FenceAbilities AbilitiesOf(string agent, ImmutableSortedDictionary<string, string> parameters) =>
         FenceAbilities.OfAgent(agent, agent.Contains('/') ? null : metaDataOf(agent), parameters);
 
@@ -132,7 +131,7 @@ internal sealed class CibFencingImport(
             case "port" or "plug" when device.Plugs.Count == 1 && device.Plugs.ContainsValue(pair.Value):
                 report.Translated(pair.Element, "fence device plugs");
                 return device;
-            // The cluster waits for the one, the fence agent itself for the other: one after the other.
+            // The delays add up: the cluster waits for pcmk_delay_base, then the fence agent for delay.
             case "pcmk_delay_base" or "delay" when CibPairs.Time(pair.Value) is { } delay
                 && delay + (device.Delay ?? TimeSpan.Zero) is var whole && whole <= TimeSpan.FromMinutes(10):
                 report.Translated(pair.Element, "fence device delay");
@@ -157,7 +156,7 @@ internal sealed class CibFencingImport(
         }
     }
 
-    // Which node hangs on which plug: as said, else every node by its own name. What is no node is left out.
+    // By default each node's plug is its own name. Hosts that are not nodes are skipped.
     private ImmutableSortedDictionary<string, string> Plugs(XElement primitive, List<CibPair> pairs)
     {
         var plugs = SortedText.Empty.ToBuilder();

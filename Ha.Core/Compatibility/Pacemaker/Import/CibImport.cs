@@ -6,16 +6,13 @@ using Ha.Core.Policy.Model;
 namespace Ha.Core.Compatibility.Pacemaker.Import;
 
 /// <summary>
-/// Turns the configuration of a Pacemaker CIB into a cluster configuration, as far as it has a counterpart. What it
-/// makes still has to be read and checked like any document.
+/// Converts the supported parts of a Pacemaker CIB to a cluster configuration. The result still needs validation.
 /// </summary>
 public static class CibImport
 {
     private const string NoEffect = "has no effect in HaAppliance";
 
     /// <summary>Imports a CIB. Never throws; the status section is not part of a configuration.</summary>
-    /// <param name="text">The XML.</param>
-    /// <param name="metaDataOf">Returns the metadata of a fence agent, or null when it is not available.</param>
     public static CibImporting Import(string text, Func<string, AgentMetaData?>? metaDataOf = null)
     {
         var findings = new CibFindings();
@@ -107,14 +104,13 @@ public static class CibImport
         return nodes.ToImmutable();
     }
 
-    /// <summary>Imports the cluster-wide options.</summary>
     private sealed class OptionsImport(CibDocument cib, CibImportReport report)
     {
         private int? stickiness;
 
         public ConfiguredOptions Options { get; private set; } = new();
 
-        /// <summary>Defaults of resources, with what older CIBs say of them among the options.</summary>
+        /// <summary>Adds the resource defaults that older CIBs keep among the cluster options.</summary>
         public ResourceMeta Complete(ResourceMeta? defaults) => (defaults ?? new ResourceMeta()) with
         {
             Stickiness = defaults?.Stickiness ?? stickiness, WhenNoNodeIsLeft = LastResort.Wait,
@@ -244,13 +240,11 @@ public static class CibImport
     }
 }
 
-/// <summary>A name with its value, as it appears in an attribute set.</summary>
 internal sealed record CibPair(XElement Element, string Name, string Value);
 
-/// <summary>Reads attribute sets.</summary>
 internal static class CibPairs
 {
-    /// <summary>The pairs that count, sets with greater scores first. Sets with rules are left out.</summary>
+    /// <summary>The effective pairs, from higher-scored sets first. Sets with rules are skipped.</summary>
     public static List<CibPair> Read(
         CibDocument cib, XElement parent, string kind, CibImportReport report, string? first = null)
     {
@@ -282,7 +276,6 @@ internal static class CibPairs
         return pairs;
     }
 
-    /// <summary>A length of time; null when it is none.</summary>
     public static TimeSpan? Time(string text) =>
         Values.Duration(text) is { } milliseconds && milliseconds <= DurationText.Max.TotalMilliseconds
             ? TimeSpan.FromMilliseconds(milliseconds) : null;

@@ -3,7 +3,6 @@ using System.Xml.Linq;
 
 namespace Ha.Core.Compatibility.Pacemaker.Import;
 
-/// <summary>What became of a line of a CIB.</summary>
 public enum CibImportOutcome
 {
     /// <summary>It is part of the imported configuration.</summary>
@@ -16,17 +15,15 @@ public enum CibImportOutcome
     NotSupported,
 }
 
-/// <summary>What became of one element of a CIB.</summary>
 /// <param name="Line">Line of the file, from 1; 0 when it concerns the file as a whole.</param>
-/// <param name="Outcome">What became of it.</param>
 /// <param name="Element">The element, for example <c>nvpair 'priority'</c>.</param>
-/// <param name="Message">Where it is now, or why it is not.</param>
+/// <param name="Message">Where the element was imported to, or why it was skipped.</param>
 public sealed record CibImportLine(int Line, CibImportOutcome Outcome, string Element, string Message);
 
 /// <summary>Collects the outcome of each element. The first outcome reported for an element wins.</summary>
 internal sealed class CibImportReport
 {
-    /// <summary>Elements that only hold others, and say nothing themselves.</summary>
+    /// <summary>Elements that have no settings of their own.</summary>
     private static readonly string[] Containers =
     [
         "cib", "configuration", "crm_config", "cluster_property_set", "nodes", "resources", "constraints",
@@ -43,7 +40,7 @@ internal sealed class CibImportReport
 
     public void NotSupported(XElement element, string message) => Add(element, CibImportOutcome.NotSupported, message);
 
-    /// <summary>Leaves out an element with all that is in it.</summary>
+    /// <summary>Skips an element and its descendants.</summary>
     public void NotSupportedAll(XElement element, string message)
     {
         foreach (var inner in element.DescendantsAndSelf()) NotSupported(inner, message);

@@ -3,13 +3,9 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Compatibility.Pacemaker.Import;
 
-/// <summary>Imports meta attributes.</summary>
 internal sealed class CibMetaImport(CibImportReport report)
 {
-    /// <summary>Reads one attribute into what was read so far.</summary>
-    /// <param name="pair">The attribute.</param>
-    /// <param name="meta">What was read so far.</param>
-    /// <param name="clone">Receives what it says of copies; null for what is no clone.</param>
+    /// <param name="clone">Receives the clone settings; null unless the resource is a clone.</param>
     public ResourceMeta Read(CibPair pair, ResourceMeta meta, CloneSettings? clone)
     {
         var read = Value(pair, meta) ?? (clone is not null && IsOfClone(pair, clone) ? meta : null);
@@ -33,7 +29,7 @@ internal sealed class CibMetaImport(CibImportReport report)
         return pair.Name switch
         {
             "priority" when score is not null => meta with { Priority = score },
-            // Less than nothing is counted as nothing.
+            // Negative stickiness counts as zero.
             "resource-stickiness" when score is not null => meta with { Stickiness = Math.Max(0, score.Value) },
             "migration-threshold" when score is >= 0 => meta with { MigrationThreshold = score },
             "failure-timeout" when CibPairs.Time(pair.Value) is { } time => meta with { FailureTimeout = time },

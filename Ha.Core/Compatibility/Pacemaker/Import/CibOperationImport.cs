@@ -4,7 +4,6 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Compatibility.Pacemaker.Import;
 
-/// <summary>Imports the operations of one resource.</summary>
 internal sealed class CibOperationImport(CibDocument cib, CibImportReport report)
 {
     private static readonly TimeSpan MinDuration = TimeSpan.FromMilliseconds(100);
@@ -19,7 +18,7 @@ internal sealed class CibOperationImport(CibDocument cib, CibImportReport report
         }
     }
 
-    /// <summary>The operations. Without a monitor the CIB means: not watched.</summary>
+    /// <summary>In a CIB, a resource without a monitor operation is not monitored.</summary>
     public ImmutableArray<ConfiguredOperation> Finish(XElement primitive)
     {
         if (!operations.Exists(one => one.Name == OperationName.Monitor))
@@ -32,11 +31,10 @@ internal sealed class CibOperationImport(CibDocument cib, CibImportReport report
         return [.. operations];
     }
 
-    /// <summary>A timeout; null when it is none that is allowed.</summary>
+    /// <summary>Null if the timeout is invalid or out of range.</summary>
     public static TimeSpan? Timeout(string text) =>
         CibPairs.Time(text) is { } time && time >= MinDuration && time <= TimeSpan.FromDays(1) ? time : null;
 
-    /// <summary>What a failure means; null when there is no counterpart.</summary>
     public static FailurePolicy? OnFail(string text) => text switch
     {
         "ignore" or "nothing" => FailurePolicy.Ignore,

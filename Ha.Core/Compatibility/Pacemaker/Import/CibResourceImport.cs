@@ -28,7 +28,6 @@ internal sealed class CibResourceImport(CibDocument cib, CibImportReport report)
             report.Translated(template, "expanded into each resource that uses the template");
     }
 
-    /// <summary>Meta attributes of an element; null when there are none.</summary>
     public ResourceMeta? Meta(XElement element, CloneSettings? clone)
     {
         var values = new ResourceMeta();
@@ -38,7 +37,6 @@ internal sealed class CibResourceImport(CibDocument cib, CibImportReport report)
         return values == new ResourceMeta() ? null : values;
     }
 
-    /// <summary>Defaults of operations; null when there are none.</summary>
     public OperationDefaults? Defaults(XElement section)
     {
         var defaults = new OperationDefaults();
@@ -63,7 +61,7 @@ internal sealed class CibResourceImport(CibDocument cib, CibImportReport report)
         return defaults == new OperationDefaults() ? null : defaults;
     }
 
-    // The id of what was read; null when it was left out.
+    // Returns the resource's id; null if it was skipped.
     private string? Read(XElement element, int depth)
     {
         if ((string?)element.Attribute("id") is not { Length: > 0 } id) return null;
@@ -192,7 +190,6 @@ internal sealed class CibResourceImport(CibDocument cib, CibImportReport report)
             ? [element, template] : [element];
 }
 
-/// <summary>What a clone's meta attributes say of its copies.</summary>
 internal sealed class CloneSettings
 {
     public int? Max { get; set; }

@@ -4,7 +4,6 @@ using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Compatibility.Pacemaker.Import;
 
-/// <summary>Writes conditions of rules as the document does.</summary>
 internal static class CibRuleImport
 {
     /// <summary>Converts a condition; null when a part of it has no counterpart.</summary>
@@ -24,12 +23,12 @@ internal static class CibRuleImport
                     Attribute = node.Attribute,
                     Comparison = node.Comparison == Comparison.Equal ? null : node.Comparison,
                     Value = isPresence ? null : node.Value,
-                    // What is no number is compared as text in any case.
+                    // A non-numeric value is always compared as text.
                     ValueKind = node.Type == ValueKind.Automatic ? null
                         : node.Type is ValueKind.Integer or ValueKind.Number && !isPresence && !IsNumber(node.Value)
                             ? ValueKind.Text : node.Type,
                 };
-            // Here both ends belong to the time; where they do not, a second makes the difference.
+            // The imported range is inclusive, so an exclusive bound moves by one second.
             case TimeRange range:
                 return new ConfiguredRule
                 {

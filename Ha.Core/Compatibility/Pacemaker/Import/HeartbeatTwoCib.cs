@@ -2,15 +2,12 @@ using System.Xml.Linq;
 
 namespace Ha.Core.Compatibility.Pacemaker.Import;
 
-/// <summary>
-/// CIBs of Heartbeat 2, from before Pacemaker 1.0, put into the form of today:
-/// other names and places for the same things.
-/// </summary>
+/// <summary>Converts CIBs of Heartbeat 2 (before Pacemaker 1.0) to the current names and structure.</summary>
 internal static class HeartbeatTwoCib
 {
     private static readonly string[] Resources = ["primitive", "group", "clone", "master"];
 
-    /// <summary>Attributes of a resource that say what it is; all others are meta attributes today.</summary>
+    /// <summary>The attributes that identify a resource; all others become meta attributes.</summary>
     private static readonly string[] OfResources = ["id", "class", "provider", "type", "description", "template"];
 
     private static readonly string[] MetaAmongParameters =
@@ -22,8 +19,7 @@ internal static class HeartbeatTwoCib
     private static readonly string[] Renamed =
         ["boolean_op", "on_fail", "score_attribute", "start_delay", "node_attribute"];
 
-    /// <summary>Rewrites a CIB in place when it is of that kind.</summary>
-    /// <returns>Whether it was.</returns>
+    /// <summary>Rewrites a Heartbeat 2 CIB in place; returns false for any other CIB.</summary>
     public static bool Modernize(XElement root)
     {
         var configuration = CibDocument.Section(root, "configuration");
@@ -86,7 +82,7 @@ internal static class HeartbeatTwoCib
         disabled.Remove();
     }
 
-    // "from" comes after "to", unless it is said otherwise.
+    // By default, "from" comes after "to".
     private static void Constraint(XElement element)
     {
         if (element.Attribute("from") is null) return;

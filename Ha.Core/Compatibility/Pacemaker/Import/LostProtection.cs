@@ -12,9 +12,7 @@ internal sealed class LostProtection
 {
     private readonly List<string> all = [];
 
-    /// <summary>A constraint was left out.</summary>
-    /// <param name="constraint">The constraint.</param>
-    /// <param name="kept">Resources that it speaks of and that are imported.</param>
+    /// <param name="kept">The imported resources that the skipped constraint refers to.</param>
     public void LeftOut(XElement constraint, IEnumerable<string> kept)
     {
         var name = constraint.Name.LocalName;
@@ -27,7 +25,6 @@ internal sealed class LostProtection
             + $"({name} '{(string?)constraint.Attribute("id")}'{line}) that allows it {Condition(constraint)}");
     }
 
-    /// <summary>Nodes were to be fenced, and no device is left to do it.</summary>
     public void NoFencing() => all.Add("fencing would be disabled because none of the CIB's fence devices could be "
         + "imported, so both nodes could write to shared data at the same time");
 
