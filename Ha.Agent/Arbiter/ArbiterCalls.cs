@@ -6,12 +6,12 @@ using Microsoft.Win32.SafeHandles;
 namespace Ha.Agent.Arbiter;
 
 /// <summary>
-/// Carries the engine's questions to the client that speaks to the arbiter, on a thread of its own. The client may die,
-/// hang or grow: it is ended and started again, later each time, and each question is answered once, in time.
+/// Passes the engine's requests to the arbiter client on a dedicated thread. A client that dies, hangs or grows is
+/// restarted with backoff, and each request gets exactly one reply in time.
 /// </summary>
 internal sealed class ArbiterCalls : IDisposable
 {
-    /// <summary>A client that leaves so many questions unanswered hangs.</summary>
+    /// <summary>After this many unanswered requests, the client is considered hung.</summary>
     private const int MaxMissed = 3;
 
     /// <summary>The reply precedes the engine's timeout, so that it can name what it waited for.</summary>
@@ -34,7 +34,7 @@ internal sealed class ArbiterCalls : IDisposable
     private AskArbiter? next;
     private volatile bool closing;
 
-    // The thread's own.
+    // Used only by the worker thread.
     private SafetySettings? configured;
     private ArbiterSettings? settings;
     private ArbiterProcess? client;
@@ -46,10 +46,8 @@ internal sealed class ArbiterCalls : IDisposable
     private (long Epoch, long Revision) seen;
     private int missed;
 
-    /// <summary>Nothing is asked before <see cref="Configure"/>.</summary>
-    /// <param name="place">Who asks.</param>
-    /// <param name="program">The client.</param>
-    /// <param name="post">Takes the answers, from any thread.</param>
+    /// <summary>Sends no request before <see cref="Configure"/>.</summary>
+    /// <param name="post">Receives the replies, on any thread.</param>
     public ArbiterCalls(ArbiterPlace place, ArbiterProgram program, Func<ClusterInput, bool> post)
     {
         this.place = place;
@@ -59,22 +57,22 @@ internal sealed class ArbiterCalls : IDisposable
         thread.Start();
     }
 
-    /// <summary>A configuration holds. Returns at once.</summary>
+    /// <summary>Applies a configuration without blocking.</summary>
     public void Configure(SafetySettings safety)
     {
         wanted = safety;
         LoopCalls.Signal(wake);
     }
 
-    /// <summary>Takes a question and returns at once: this is the heartbeat loop's thread.</summary>
+    /// <summary>Does not block, because the heartbeat loop calls it.</summary>
     public void Ask(AskArbiter question)
     {
-        // The engine asks one after the other; one that nobody has taken yet is not waited for any more.
+        // The engine has one request at a time, so it no longer waits for one that is still queued.
         Interlocked.Exchange(ref next, question);
         LoopCalls.Signal(wake);
     }
 
-    /// <summary>A grant that is just being given back is given back; then the client ends.</summary>
+    /// <summary>Completes a pending release of the grant, then stops the client.</summary>
     public void Dispose()
     {
         closing = true;
@@ -112,7 +110,7 @@ internal sealed class ArbiterCalls : IDisposable
         return left > TimeSpan.Zero ? left : TimeSpan.Zero;
     }
 
-    // Most new configurations have the same arbiter: its client goes on.
+    // Most configuration changes keep the arbiter, so its client keeps running.
     private void Obey()
     {
         if (ReferenceEquals(wanted, configured)) return;
@@ -151,7 +149,7 @@ internal sealed class ArbiterCalls : IDisposable
         var limit = question.Timeout < MaxQuestion ? question.Timeout : MaxQuestion;
         deadline = LoopClocks.Monotonic + limit;
         var verb = question.Want ? ArbiterVerb.Take : ArbiterVerb.GiveBack;
-        // A client that has not read the last ones is about to be missed.
+        // A failed send is handled as a missed reply.
         client.Dialog.Send(new(question.Number, verb, (long)(limit.TotalMilliseconds * PartForClient)),
             ArbiterJson.Default.ArbiterQuestion);
     }
@@ -183,7 +181,7 @@ internal sealed class ArbiterCalls : IDisposable
         if (missed >= MaxMissed) Restart("it stopped responding and was killed");
     }
 
-    // What is wrong with it may stay wrong: it must not take the machine's time.
+    // Backs off, so that a permanent fault does not waste CPU time.
     private void Restart(string why)
     {
         var said = client?.End() ?? "";

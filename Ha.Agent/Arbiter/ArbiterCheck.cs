@@ -6,24 +6,19 @@ using Ha.Core.Model.Safety;
 namespace Ha.Agent.Arbiter;
 
 /// <summary>
-/// Tries the arbiter of a configuration before that holds: a client that cannot run on this node refuses it, an arbiter
-/// that does not answer now is a warning. Nothing changes in the arbiter.
+/// Probes the arbiter, read-only, before a configuration is activated. A client that cannot run on this node is an
+/// error; an unreachable arbiter is a warning.
 /// </summary>
-/// <param name="place">Who asks.</param>
-/// <param name="program">The client.</param>
 internal sealed class ArbiterCheck(ArbiterPlace place, ArbiterProgram program)
 {
     private const string At = "/fencing/arbiter";
 
-    // For the client itself: to start, and to say what it waited for.
+    // Time for the client to start and to report what it waited for.
     private static readonly TimeSpan Grace = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>How long the arbiter may take.</summary>
     public TimeSpan Limit { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Tries it, unless the same holds already.</summary>
-    /// <param name="safety">What is to hold.</param>
-    /// <param name="before">What holds; null: nothing.</param>
+    /// <summary>Skips the probe if the arbiter settings are unchanged.</summary>
     public ImmutableArray<DocumentFinding> Check(SafetySettings safety, SafetySettings? before)
     {
         if (place.Settings(safety) is not { } settings || (before is not null && IsSame(safety, before))) return [];

@@ -4,21 +4,20 @@ using Ha.Agent.Loop;
 namespace Ha.Agent.Arbiter;
 
 /// <summary>
-/// The process that speaks to etcd: TLS, JSON of others and their memory stay out of the agent. The agent starts it
-/// with its settings on standard input, and asks and hears over the socket that is its standard output.
+/// The etcd client, a separate process so that TLS, foreign JSON and their memory stay out of the agent. It reads its
+/// settings from standard input and exchanges messages over the socket on its standard output.
 /// </summary>
 internal static class ArbiterClient
 {
-    /// <summary>The verb of <c>ha-agent</c>.</summary>
     public const string Verb = "arbiter-client";
 
     private const int MaxSettingsLength = 64 * 1024;
     private const int MaxRounds = 8;
 
-    // What an answer needs on its way after a wait for the end of somebody's lease.
+    // Time left for the reply after waiting for another node's lease to expire.
     private static readonly TimeSpan Reserve = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Answers until the agent is gone; the result is the exit code.</summary>
+    /// <summary>Serves requests until the agent exits, and returns the exit code.</summary>
     public static int Run(TextWriter errors)
     {
         ArbiterSystem.GiveUpPrivileges();
@@ -42,13 +41,12 @@ internal static class ArbiterClient
         return Hosting.ExitCode.Done;
     }
 
-    /// <summary>Answers one question.</summary>
     internal static ArbiterReply Answer(
         ArbiterQuestion question, EtcdGrant grant, GrantRegister register, MonotonicTime until)
     {
         try
         {
-            // Whoever has the grant renews it without looking first: somebody else's write would keep its own out.
+            // The holder renews without reading first: its conditional write fails if another node has written.
             var found = question.Verb == ArbiterVerb.Take && register.IsMine(grant.Known)
                 ? grant.Known : grant.Read(until);
             for (var round = 0; round < MaxRounds; round++)
@@ -95,7 +93,7 @@ internal static class ArbiterClient
         }
         catch (EtcdException)
         {
-            // A user of etcd who may not compact it has an administrator who does; it is tried again in an hour.
+            // If this etcd user may not compact, an administrator does. Retried in an hour.
         }
     }
 

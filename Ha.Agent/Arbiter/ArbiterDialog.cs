@@ -5,8 +5,8 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Arbiter;
 
-/// <summary>One end of the socket between agent and client: whole messages, none longer than a few lines.</summary>
-/// <param name="descriptor">The socket; closed with this.</param>
+/// <summary>One end of the socket between agent and client. It carries short, whole messages.</summary>
+/// <param name="descriptor">The socket, which this object owns.</param>
 internal sealed unsafe class ArbiterDialog(int descriptor) : IDisposable
 {
     /// <summary>The client's end: its standard output.</summary>
@@ -16,10 +16,10 @@ internal sealed unsafe class ArbiterDialog(int descriptor) : IDisposable
 
     private int socket = descriptor;
 
-    /// <summary>Readable when a message is there, or nobody at the other end any more.</summary>
+    /// <summary>Readable when a message arrives or the peer closes the socket.</summary>
     public int Descriptor => socket;
 
-    /// <summary>Sends a message; false when nobody takes it, now or ever.</summary>
+    /// <summary>Never blocks; false if the message is too long, or the socket is full or closed.</summary>
     public bool Send<T>(T message, JsonTypeInfo<T> shape)
     {
         var text = JsonSerializer.SerializeToUtf8Bytes(message, shape);
@@ -31,7 +31,7 @@ internal sealed unsafe class ArbiterDialog(int descriptor) : IDisposable
         }
     }
 
-    /// <summary>Waits for the next message; null when there is none any more, or it cannot be understood.</summary>
+    /// <summary>Blocks for the next message; null if the socket is closed or the message is invalid.</summary>
     public T? Receive<T>(JsonTypeInfo<T> shape)
         where T : class
     {
@@ -56,7 +56,6 @@ internal sealed unsafe class ArbiterDialog(int descriptor) : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         if (socket >= 0) _ = Libc.Close(socket);

@@ -2,13 +2,10 @@ using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Arbiter;
 
-/// <summary>Who asks the arbiter, and for which cluster.</summary>
-/// <param name="Node">Name of this node.</param>
-/// <param name="Machine">What tells this machine from another one of the same name.</param>
-/// <param name="Nodes">Names of all nodes.</param>
+/// <param name="Machine">Distinguishes machines with the same node name.</param>
 internal sealed record ArbiterPlace(string Node, string Machine, IReadOnlyList<string> Nodes)
 {
-    /// <summary>What the client must know; null when no arbiter is asked.</summary>
+    /// <summary>Null if no arbiter is configured.</summary>
     public ArbiterSettings? Settings(SafetySettings safety) => !safety.HasArbiter ? null : new ArbiterSettings
     {
         Node = Node, Machine = Machine, Endpoints = safety.ArbiterEndpoints,

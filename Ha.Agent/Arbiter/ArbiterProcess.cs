@@ -5,19 +5,16 @@ using Ha.Agent.Programs;
 
 namespace Ha.Agent.Arbiter;
 
-/// <summary>The program that speaks to the arbiter.</summary>
-/// <param name="Path">Path of it.</param>
-/// <param name="Arguments">Arguments after its name.</param>
 internal sealed record ArbiterProgram(string Path, params string[] Arguments)
 {
-    /// <summary>This very program, in its other role.</summary>
+    /// <summary>This executable, run as the arbiter client.</summary>
     public static ArbiterProgram Own { get; } = new(Environment.ProcessPath!, ArbiterClient.Verb);
 }
 
-/// <summary>The running client. Belongs to one thread, with whose end the client ends as well.</summary>
+/// <summary>The running client. It belongs to one thread, and dies when that thread exits.</summary>
 internal sealed unsafe class ArbiterProcess : IDisposable
 {
-    /// <summary>An etcd client needs a tenth of it; one that grows is ended by its own want of memory.</summary>
+    /// <summary>Ten times what the client needs. A leaking client dies at this limit.</summary>
     private const long MostMemory = 512L * 1024 * 1024;
 
     private const int MaxComplaintLength = 500;
@@ -34,10 +31,9 @@ internal sealed unsafe class ArbiterProcess : IDisposable
         Dialog = new ArbiterDialog(dialog);
     }
 
-    /// <summary>Questions and replies.</summary>
     public ArbiterDialog Dialog { get; }
 
-    /// <summary>Starts it; null when that is not possible, and then why.</summary>
+    /// <summary>Returns null and sets <c>problem</c> if the client cannot start.</summary>
     public static ArbiterProcess? Start(ArbiterProgram program, ArbiterSettings settings, out string problem)
     {
         var words = stackalloc int[2];
@@ -68,7 +64,7 @@ internal sealed unsafe class ArbiterProcess : IDisposable
         return new ArbiterProcess(started, own, words[0]);
     }
 
-    /// <summary>Ends it, whatever it does; the result is what it complained of.</summary>
+    /// <summary>Kills the client and returns its error output.</summary>
     public string End()
     {
         if (errors < 0) return "";
@@ -86,7 +82,6 @@ internal sealed unsafe class ArbiterProcess : IDisposable
         return length <= 0 ? "" : OutputText.OneLine(Encoding.UTF8.GetString(buffer, (int)length));
     }
 
-    /// <inheritdoc/>
     public void Dispose() => End();
 
     private static int Spawn(

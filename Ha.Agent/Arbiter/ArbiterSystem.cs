@@ -3,7 +3,6 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Arbiter;
 
-/// <summary>System calls around the arbiter's client.</summary>
 internal static unsafe partial class ArbiterSystem
 {
     private const string Library = "libc.so.6";
@@ -16,7 +15,7 @@ internal static unsafe partial class ArbiterSystem
     private const nint SetCapabilitiesArm = 91;
     private const int DataLimit = 2;
 
-    /// <summary>Two sockets that hand whole messages to each other.</summary>
+    /// <summary>Opens a socket pair that preserves message boundaries.</summary>
     /// <returns>0, or the error number.</returns>
     public static int OpenPair(out int own, out int other)
     {
@@ -27,7 +26,7 @@ internal static unsafe partial class ArbiterSystem
         return errno;
     }
 
-    /// <summary>The kernel refuses a process more memory of its own than this.</summary>
+    /// <summary>Limits the private memory of a process.</summary>
     public static void LimitMemory(int process, long bytes)
     {
         var limit = stackalloc long[] { bytes, bytes };
@@ -35,8 +34,8 @@ internal static unsafe partial class ArbiterSystem
     }
 
     /// <summary>
-    /// This process ends with whoever started it, and may do nothing that root may: what comes from the network is read
-    /// by threads that this one makes. It reads files of its own user only.
+    /// Ties this process to its parent's lifetime and drops root's capabilities, which also covers the threads that it
+    /// creates to read from the network. Afterwards it can read only its own user's files.
     /// </summary>
     public static void GiveUpPrivileges()
     {

@@ -10,29 +10,24 @@ using Ha.Agent.Loop;
 namespace Ha.Agent.Arbiter;
 
 /// <summary>
-/// Asks etcd's JSON gateway: the endpoint that answered last first, then the others in turn. In a process of its own
-/// only (<see cref="ArbiterClient"/>).
+/// Calls etcd's JSON gateway, starting with the endpoint that responded last. For use only in the <see
+/// cref="ArbiterClient"/> process.
 /// </summary>
-/// <param name="settings">Endpoints and certificates.</param>
 internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
 {
     private const int MaxResponseBytes = 64 * 1024;
     private const int MaxProblemLength = 400;
 
-    // An endpoint that must be left time for the next ones gets this part of what is left.
+    // Divides the remaining time, so that some is left for the other endpoints.
     private const int Part = 2;
 
     private HttpClient? client;
     private (DateTime, DateTime, DateTime) filesOf;
     private int first;
 
-    /// <summary>Asks until one endpoint answers.</summary>
-    /// <param name="path">Path of the call, for example <c>/v3/kv/txn</c>.</param>
-    /// <param name="question">The question.</param>
-    /// <param name="shape">JSON of the question.</param>
-    /// <param name="answer">JSON of the answer.</param>
-    /// <param name="until">Nobody waits longer.</param>
-    /// <exception cref="EtcdException">None has answered.</exception>
+    /// <summary>Tries the endpoints in turn until one responds.</summary>
+    /// <param name="until">The deadline for all attempts.</param>
+    /// <exception cref="EtcdException">No endpoint responded.</exception>
     public TAnswer Ask<TQuestion, TAnswer>(string path, TQuestion question, JsonTypeInfo<TQuestion> shape,
         JsonTypeInfo<TAnswer> answer, MonotonicTime until)
     {
@@ -58,14 +53,13 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
             }
         }
 
-        // The next question begins with another one.
+        // The next request starts with another endpoint.
         first = (first + 1) % settings.Endpoints.Length;
         var all = string.Join("; ", problems);
         throw new EtcdException(all.Length > MaxProblemLength ? all[..MaxProblemLength] + "…"
             : all.Length > 0 ? all : "timed out before the request was sent");
     }
 
-    /// <inheritdoc/>
     public void Dispose() => client?.Dispose();
 
     private byte[] Post(string url, byte[] body, TimeSpan limit)
@@ -73,7 +67,7 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
         using var timeout = new CancellationTokenSource(limit);
         using var request = new HttpRequestMessage(HttpMethod.Post, url) { Content = new ByteArrayContent(body) };
         request.Content.Headers.ContentType = new("application/json");
-        // A member that has lost the others says so at once, and the next one is asked.
+        // Makes a member without a leader fail at once, so that the next one is tried.
         request.Headers.Add("Grpc-Metadata-hasleader", "true");
         using var response = Client().SendAsync(request, timeout.Token).GetAwaiter().GetResult();
         var text = response.Content.ReadAsByteArrayAsync(timeout.Token).GetAwaiter().GetResult();
@@ -120,7 +114,7 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
     {
         var tls = new SslClientAuthenticationOptions
         {
-            // Asking authorities for revoked certificates may hang.
+            // A revocation check may hang.
             CertificateRevocationCheckMode = X509RevocationMode.NoCheck,
         };
         if (settings.Authority is { } authority)
@@ -134,7 +128,7 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
 
         if (settings is { Certificate: { } certificate, Key: { } key })
         {
-            // Read one after the other, so that each can be named.
+            // Read separately, so that an error can name the file.
             var chain = new X509Certificate2Collection();
             Use(certificate, () => chain.ImportFromPemFile(certificate));
             var keyText = "";
@@ -161,7 +155,7 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
         {
             if (refused is CryptographicException or ArgumentException)
                 throw new EtcdException($"{file} cannot be used: {refused.Message}", cannotRun: true);
-            // To others than the agent's user it may well be closed.
+            // The file may be readable only by the agent's user.
             throw new EtcdException(Environment.IsPrivilegedProcess
                 ? $"{refused.Message} (the file must be owned by root)"
                 : $"{refused.Message} (run this as root)", cannotRun: Environment.IsPrivilegedProcess);

@@ -4,14 +4,13 @@ using Ha.Agent.Loop;
 namespace Ha.Agent.Arbiter;
 
 /// <summary>
-/// The record of the grant in etcd. It is replaced only by whoever knows what stands there: two that write at the same
-/// time, and a write that was under way for long, cannot undo each other.
+/// The grant record in etcd. Every write is a compare-and-swap, so concurrent or delayed writes cannot overwrite each
+/// other.
 /// </summary>
-/// <param name="gateway">etcd.</param>
 /// <param name="place">Key of the record.</param>
 internal sealed class EtcdGrant(EtcdGateway gateway, string place)
 {
-    /// <summary>Below this all clusters have their records.</summary>
+    /// <summary>The key prefix for all clusters.</summary>
     public const string Folder = "/ha-appliance/";
 
     private static readonly TimeSpan BetweenCompactions = TimeSpan.FromHours(1);
@@ -20,11 +19,9 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
     private MonotonicTime nextCompaction = LoopClocks.Monotonic + BetweenCompactions;
     private byte[]? text;
 
-    /// <summary>What stood there when it was read or written last; null: nothing.</summary>
+    /// <summary>The record as last read or written.</summary>
     public GrantRecord? Known { get; private set; }
 
-    /// <summary>Reads it.</summary>
-    /// <exception cref="EtcdException">etcd does not answer.</exception>
     public GrantRecord? Read(MonotonicTime until)
     {
         var answer = gateway.Ask("/v3/kv/range", new EtcdRange(key), EtcdJson.Default.EtcdRange,
@@ -32,13 +29,13 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
         return Take(answer.Kvs is [{ Value: { } value }, ..] ? value : null);
     }
 
-    /// <summary>What is known may no longer be so.</summary>
+    /// <summary>Discards the cached record, which may be stale.</summary>
     public void Forget() => Known = null;
 
     /// <summary>
-    /// Puts a record in the place of <see cref="Known"/>; false when something else stands there, which is known then.
+    /// Swaps <see cref="Known"/> for a new record. On a conflict, caches the stored one and returns false.
     /// </summary>
-    /// <exception cref="EtcdException">etcd does not answer; whether it was written is not known.</exception>
+    /// <exception cref="EtcdException">etcd did not respond; the write may have succeeded.</exception>
     public bool Replace(GrantRecord next, MonotonicTime until)
     {
         var value = JsonSerializer.SerializeToUtf8Bytes(next, ArbiterJson.Default.GrantRecord);
@@ -54,15 +51,15 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
 
         var stands = answer.Responses is [{ ResponseRange.Kvs: [{ Value: { } found }, ..] }, ..] ? found : null;
         Take(stands);
-        // An endpoint that did not answer in time had written it already.
+        // An endpoint that timed out may have committed this write.
         return stands is not null && value.AsSpan().SequenceEqual(stands);
     }
 
     /// <summary>
-    /// etcd keeps each renewal until somebody compacts it, and stops when it is full. Where it holds nothing but
-    /// records of this product, that is done here, once an hour; another user's history is left alone.
+    /// etcd keeps every renewal until it is compacted, and stops when it is full. Compacts it hourly, but only if it
+    /// contains nothing but HaAppliance records, so that other users keep their history.
     /// </summary>
-    /// <exception cref="EtcdException">etcd does not answer, or refuses.</exception>
+    /// <exception cref="EtcdException">etcd did not respond, or rejected the request.</exception>
     public void CompactWhenDue(MonotonicTime until)
     {
         if (LoopClocks.Monotonic < nextCompaction) return;
@@ -70,7 +67,7 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
         Compact(until);
     }
 
-    /// <summary>The same now; whether it was done.</summary>
+    /// <summary>Compacts immediately; returns whether it did.</summary>
     public bool Compact(MonotonicTime until)
     {
         var all = Count([0], [0], until);

@@ -14,7 +14,7 @@ internal sealed record EtcdPut(byte[] Key, byte[] Value);
 
 internal sealed record EtcdCompaction(long Revision);
 
-/// <summary>A condition: the value of a key, or that it has no version because it is not there.</summary>
+/// <summary>A condition on a key's value, or on its absence (no version).</summary>
 internal sealed record EtcdCompare(byte[] Key, string Target)
 {
     public byte[]? Value { get; init; }
@@ -75,7 +75,7 @@ internal sealed record EtcdError
 }
 
 /// <summary>
-/// JSON of etcd's gateway: names as in its protocol, long numbers as text, bytes in base 64, defaults left out.
+/// The gateway's JSON: protocol field names, 64-bit numbers as strings, Base64 bytes, defaults omitted.
 /// </summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,

@@ -12,9 +12,7 @@ internal static class EtcdRefusal
     private static readonly string[] AuthenticationErrors =
         ["CommonName of client", "user name is empty", "etcdserver: permission denied", "invalid auth token"];
 
-    /// <summary>Describes a response.</summary>
-    /// <param name="status">Its HTTP status.</param>
-    /// <param name="body">Its body: JSON from etcd itself, plain text from its HTTP server or a proxy.</param>
+    /// <param name="body">JSON from etcd itself, or plain text from its HTTP server or a proxy.</param>
     public static string Describe(int status, byte[] body)
     {
         var error = ErrorIn(body);

@@ -1,9 +1,9 @@
 namespace Ha.Agent.Arbiter;
 
-/// <summary>What stands in etcd about one cluster. Each write has a mark of its own, so no two are equal.</summary>
+/// <summary>A cluster's record in etcd. Each write has a unique mark, so no two records are equal.</summary>
 internal sealed record GrantRecord
 {
-    /// <summary>Grows when etcd had lost what stood there.</summary>
+    /// <summary>Increases when etcd has lost the record.</summary>
     public required long Epoch { get; init; }
 
     /// <summary>Grows with each change of holder.</summary>
@@ -12,30 +12,27 @@ internal sealed record GrantRecord
     /// <summary>The node that may act; null: none.</summary>
     public string? Holder { get; init; }
 
-    /// <summary>Which machine of that name.</summary>
+    /// <summary>Distinguishes machines with the holder's name.</summary>
     public string? Machine { get; init; }
 
-    /// <summary>Nobody else is granted before so many milliseconds have passed without another write.</summary>
+    /// <summary>No other node gets the grant until this time has passed without a write.</summary>
     public required long LeaseMs { get; init; }
 
-    /// <summary>Differs from that of every other write.</summary>
     public required string Mark { get; init; }
 }
 
-/// <summary>What follows from a record.</summary>
-/// <param name="Grant">The answer; with <paramref name="Write"/> only if that takes the record's place.</param>
-/// <param name="Write">What must take its place; null: it stays.</param>
-/// <param name="FreeAt">When this node may take it, if nobody writes meanwhile.</param>
+/// <summary>The decision derived from a record.</summary>
+/// <param name="Grant">The reply; valid only if <paramref name="Write"/>, when present, succeeds.</param>
+/// <param name="Write">The replacement record; null to keep the current one.</param>
+/// <param name="FreeAt">When this node may take the grant, unless the record changes.</param>
 internal readonly record struct GrantStep(ArbiterGrant Grant, GrantRecord? Write, MonotonicTime FreeAt);
 
 /// <summary>
-/// The rules of the grant. etcd only keeps the record and lets one write after the other take its place; time is
-/// measured here: a holder counts from before it sent its last renewal, another node from when it has seen it, so the
-/// lease is over for the holder first. An etcd that stands still, changes its leader or has a wrong clock shortens
-/// none.
+/// The rules of the grant. etcd only stores the record and serializes writes. Time is measured locally: the holder
+/// counts from before it sent its last renewal, other nodes from when they saw it, so the lease expires for the holder
+/// first. A stall, leader change or wrong clock in etcd cannot shorten a lease.
 /// </summary>
-/// <param name="settings">Who asks, and for how long.</param>
-/// <param name="life">Tells this process from all others, for marks.</param>
+/// <param name="life">A unique id of this process, used in marks.</param>
 internal sealed class GrantRegister(ArbiterSettings settings, string life)
 {
     private (long Epoch, long Revision) seen = (settings.SeenEpoch, settings.SeenRevision);
@@ -43,16 +40,13 @@ internal sealed class GrantRegister(ArbiterSettings settings, string life)
     private MonotonicTime unchangedSince;
     private long writes;
 
-    /// <summary>Decides from the record that was just read.</summary>
-    /// <param name="found">The record; null: there is none.</param>
-    /// <param name="verb">What this node wants.</param>
-    /// <param name="now">Time after the reading.</param>
-    /// <param name="unixSeconds">Calendar time: a new epoch is likely to be greater than an older one by it.</param>
+    /// <param name="now">Taken after the record was read.</param>
+    /// <param name="unixSeconds">Wall-clock time, which makes a new epoch likely to exceed earlier ones.</param>
     public GrantStep Decide(GrantRecord? found, ArbiterVerb verb, MonotonicTime now, long unixSeconds)
     {
         if (found is null || (found.Epoch, found.Revision).CompareTo(seen) < 0)
         {
-            // Somebody may hold a grant that stood here before. Nobody gets one until that has run out.
+            // A node may still hold the lost grant, so none is issued until that lease has expired.
             return new(ArbiterGrant.Unknown, verb == ArbiterVerb.Look ? null
                 : Next(Math.Max(seen.Epoch + 1, unixSeconds), 0, null, settings.LeaseMs, now), MonotonicTime.Never);
         }
@@ -77,7 +71,7 @@ internal sealed class GrantRegister(ArbiterSettings settings, string life)
     public bool IsMine(GrantRecord? record) =>
         record is not null && record.Holder == settings.Node && record.Machine == settings.Machine;
 
-    // If it takes its place, nobody has written since the record before it was read; else another mark is found.
+    // If this write succeeds, no other came after the last read. Otherwise the next read finds another mark.
     private GrantRecord Next(long epoch, long revision, string? holder, long leaseMs, MonotonicTime now)
     {
         (mark, unchangedSince) = ($"{life}.{++writes}", now);

@@ -17,9 +17,6 @@ internal static class Archive
     private const int MaxManifestBytes = 1 << 20;
 
     /// <summary>Writes an archive with mode 0600. After a failure, an earlier file of that name is unchanged.</summary>
-    /// <param name="path">The file.</param>
-    /// <param name="manifest">Its manifest.</param>
-    /// <param name="content">Its files.</param>
     /// <param name="passphrase">Encrypts it; null for no encryption.</param>
     public static void Save(string path, Manifest manifest, Staging content, string? passphrase)
     {
@@ -44,8 +41,6 @@ internal static class Archive
     }
 
     /// <summary>Decrypts, unpacks and verifies an archive file.</summary>
-    /// <param name="path">The file.</param>
-    /// <param name="into">Takes its files.</param>
     /// <param name="passphrase">Called only if the archive is encrypted.</param>
     public static Manifest Load(string path, Staging into, Func<string> passphrase)
     {
@@ -81,11 +76,9 @@ internal static class Archive
         }
     }
 
-    /// <summary>The error for an archive that was cut off or changed.</summary>
     public static BackupException Damaged() =>
         new("the archive is truncated or damaged; copy it again, or use another backup");
 
-    /// <summary>The error for an archive of a later version.</summary>
     public static BackupException Newer(int format, int supported) => new($"the archive has format {format}, and this "
         + $"ha-agent reads formats up to {supported}; install the version that wrote the archive, or a newer one");
 

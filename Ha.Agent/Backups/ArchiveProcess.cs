@@ -9,7 +9,6 @@ namespace Ha.Agent.Backups;
 /// Writes archives for the running agent. A child process does the work, so that neither its garbage nor a failure
 /// reaches the heartbeat.
 /// </summary>
-/// <param name="paths">The agent's directories and node name.</param>
 internal sealed class ArchiveProcess(AgentPaths paths)
 {
     /// <summary>The directory, in the state directory, of archives that wait to be fetched.</summary>

@@ -5,6 +5,5 @@ namespace Ha.Agent.Backups;
 /// <summary>A backup, restore or support bundle failed. The message states the cause and the remedy.</summary>
 internal sealed class BackupException(string message, int code = ExitCode.Failed) : Exception(message)
 {
-    /// <summary>The exit code of the command.</summary>
     public int Code => code;
 }

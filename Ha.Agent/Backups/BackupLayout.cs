@@ -47,11 +47,9 @@ internal sealed record BackupLayout(AgentPaths Paths, string Root = "/")
     /// </summary>
     public IReadOnlyList<string> Generated { get; init; } = [];
 
-    /// <summary>Whether a name is a directory's own, or lies below it.</summary>
     public static bool IsIn(string name, string directory) =>
         name == directory || name.StartsWith(directory + "/", StringComparison.Ordinal);
 
-    /// <summary>The name for an absolute path.</summary>
     public static string NameOf(string path) => Files + Path.GetFullPath(path).TrimEnd('/');
 
     /// <summary>The path on this host for a name below <see cref="Files"/>.</summary>

@@ -77,7 +77,6 @@ internal sealed partial class BundleMask
         return Json(tree);
     }
 
-    /// <summary>Masks ha.cf.</summary>
     public static string HaCf(string text) => Lines(text, static line => Words(line) switch
     {
         [] => "",
@@ -87,11 +86,9 @@ internal sealed partial class BundleMask
         _ => SafeValues.Mask,
     });
 
-    /// <summary>Masks haresources.</summary>
     public static string HaResources(string text) =>
         Lines(text, static line => ScriptIds.MaskUnknown(string.Join(' ', Words(line))));
 
-    /// <summary>Masks a configuration file of HAProxy.</summary>
     public static string Haproxy(string text) => Lines(text, HaproxyLines.Mask);
 
     /// <summary>The keys in authkeys, also inactive and commented ones.</summary>

@@ -17,8 +17,6 @@ internal static class DatabaseCopy
     private const int MaxAttempts = 50;
     private static readonly TimeSpan Backoff = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>Repeats a copy until it is consistent.</summary>
-    /// <param name="path">The database.</param>
     /// <param name="copy">Copies the file with a suffix: first none, then <see cref="LogSuffix"/>.</param>
     public static void Run(string path, Action<string> copy)
     {

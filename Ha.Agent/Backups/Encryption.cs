@@ -12,10 +12,8 @@ internal static class Encryption
     /// <summary>The bytes of plain text in each chunk but the last, which is shorter.</summary>
     public const int ChunkBytes = 64 * 1024;
 
-    /// <summary>The bytes before the first chunk.</summary>
     public const int HeaderBytes = VerifierAt + 16;
 
-    /// <summary>The bytes that follow each chunk.</summary>
     public const int TagBytes = 16;
 
     private const byte Format = 1;
@@ -35,7 +33,6 @@ internal static class Encryption
         return start[..length].SequenceEqual(Magic);
     }
 
-    /// <summary>Encrypts a stream to its end.</summary>
     public static void Encrypt(Stream plain, Stream encrypted, string passphrase, int iterations = Iterations)
     {
         var header = new byte[HeaderBytes];
@@ -58,7 +55,6 @@ internal static class Encryption
         }
     }
 
-    /// <summary>Decrypts a stream to its end.</summary>
     /// <exception cref="BackupException">The passphrase is wrong, or the stream is damaged or newer.</exception>
     public static void Decrypt(Stream encrypted, Stream plain, Func<string> passphrase)
     {

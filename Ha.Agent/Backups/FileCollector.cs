@@ -38,7 +38,6 @@ internal sealed class FileCollector(BackupLayout layout, Staging staging)
         }
     }
 
-    /// <summary>Adds the files that differ between nodes.</summary>
     public void AddNodeFiles()
     {
         foreach (var name in BackupLayout.NodeFiles) Add(name);

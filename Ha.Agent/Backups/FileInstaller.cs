@@ -5,7 +5,6 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Backups;
 
 /// <summary>Puts the files of a backup in place, and keeps every file that it replaces.</summary>
-/// <param name="layout">The paths of this host.</param>
 /// <param name="staging">The files, adapted to this node.</param>
 /// <param name="previous">The directory for replaced files; created when it is needed.</param>
 internal sealed class FileInstaller(BackupLayout layout, Staging staging, string previous)

@@ -23,16 +23,12 @@ internal sealed record Manifest
     /// <summary>Increases when an older version could no longer restore the archive correctly.</summary>
     public required int Format { get; init; }
 
-    /// <summary>What the archive is for.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>The version of ha-agent that wrote it.</summary>
     public required string Version { get; init; }
 
-    /// <summary>When it was written.</summary>
     public required DateTimeOffset CreatedAt { get; init; }
 
-    /// <summary>The node that wrote it.</summary>
     public required string Node { get; init; }
 
     /// <summary>The host name of that node, which <c>nodeinfo</c> may override.</summary>
@@ -44,7 +40,6 @@ internal sealed record Manifest
     /// <summary>The nodes whose files are missing, each with the reason.</summary>
     public required IReadOnlyDictionary<string, string> MissingNodes { get; init; }
 
-    /// <summary>The manifest of an archive that this node writes now.</summary>
     public static Manifest Create(string kind, string node) => new()
     {
         Format = FirstFormat, Kind = kind, Version = typeof(Manifest).Assembly.GetName().Version!.ToString(3),
@@ -52,7 +47,6 @@ internal sealed record Manifest
         SourceAddresses = new Dictionary<string, string>(), MissingNodes = new Dictionary<string, string>(),
     };
 
-    /// <summary>The name of this host, in lower case.</summary>
     public static string ThisHostName => System.Net.Dns.GetHostName().ToLowerInvariant();
 }
 

@@ -45,7 +45,6 @@ internal sealed class NodeDiagnostics
             reading.Configuration?.HaCf.Nodes ?? [reading.LocalNode]);
     }
 
-    /// <summary>Adds the files, with a prefix before each name.</summary>
     public void AddTo(Staging staging, string prefix)
     {
         foreach (var (name, read) in Sources())

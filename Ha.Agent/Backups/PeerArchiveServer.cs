@@ -16,16 +16,13 @@ internal sealed record ChunkReply(string Id, long Offset, long Length, byte[]? D
 /// <param name="send">Sends a message to another node.</param>
 internal sealed class PeerArchiveServer(Func<string, Stream> write, Func<PeerMessage, string?> send)
 {
-    /// <summary>The topic of a <see cref="ChunkRequest"/>.</summary>
     public const string Topic = "archiveRequest";
 
-    /// <summary>The topic of a <see cref="ChunkReply"/>.</summary>
     public const string ReplyTopic = "archiveChunk";
 
     /// <summary>The hidden command that writes such an archive.</summary>
     public const string Verb = "node-archive";
 
-    /// <summary>The size of the largest archive that is transferred.</summary>
     public const int MaxBytes = 16 << 20;
 
     private const int ChunkBytes = 16 * 1024;
@@ -43,7 +40,6 @@ internal sealed class PeerArchiveServer(Func<string, Stream> write, Func<PeerMes
         else _ = Task.Run(() => Respond(message));
     }
 
-    /// <summary>The reply to a request.</summary>
     public ChunkReply Reply(ChunkRequest request)
     {
         var pending = new ChunkReply(request.Id, request.Offset, 0, null, null);

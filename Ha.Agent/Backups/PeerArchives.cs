@@ -40,8 +40,6 @@ internal static class PeerArchives
         return missing;
     }
 
-    /// <summary>Pulls an archive chunk by chunk.</summary>
-    /// <param name="kind">The kind of archive.</param>
     /// <param name="exchange">Sends a request; returns its reply, or null if none came in time.</param>
     public static MemoryStream Pull(string kind, Func<ChunkRequest, ChunkReply?> exchange)
     {

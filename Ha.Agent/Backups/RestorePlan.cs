@@ -6,7 +6,6 @@ namespace Ha.Agent.Backups;
 
 /// <summary>Turns the files of the node that wrote a backup into the files of the node that is restored.</summary>
 /// <param name="staging">The unpacked backup. Its directory <c>files</c> is changed in place.</param>
-/// <param name="manifest">Its manifest.</param>
 /// <param name="isOwn">Whether an address or name is this host's.</param>
 /// <param name="interfaceTo">The interface by which this host reaches an address or name.</param>
 internal sealed class RestorePlan(
@@ -45,8 +44,6 @@ internal sealed class RestorePlan(
         node == manifest.Node || staging.Entries.ContainsKey($"{BackupLayout.Nodes}/{node}/{BackupLayout.HaCf}");
 
     /// <summary>Adapts the files to a node.</summary>
-    /// <param name="node">Its name in the cluster.</param>
-    /// <param name="hostName">The name of this host.</param>
     public void Adapt(string node, string hostName)
     {
         staging.Remove(NodeInfo);

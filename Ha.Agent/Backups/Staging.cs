@@ -6,7 +6,6 @@ namespace Ha.Agent.Backups;
 /// <summary>The permissions and owners of a file or directory in an archive.</summary>
 internal sealed record StagedEntry(bool IsDirectory, UnixFileMode Mode, string Owner, string Group)
 {
-    /// <summary>A file that only root may read.</summary>
     public static readonly StagedEntry Private = new(false, Staging.OwnerOnly, "root", "root");
 
     /// <summary>Gives a path this mode and these owners. Root replaces an account that this host lacks.</summary>
@@ -76,11 +75,9 @@ internal sealed class Staging : IDisposable
         entries[name] = entry with { Mode = entry.Mode & Permissions };
     }
 
-    /// <summary>Adds a text file that only root may read.</summary>
     public void AddText(string name, string text) =>
         Add(name, StagedEntry.Private, new MemoryStream(Encoding.UTF8.GetBytes(text)));
 
-    /// <summary>Copies an entry of this or another staging directory.</summary>
     public void Copy(Staging source, string from, string to)
     {
         var entry = source.entries[from];
@@ -88,7 +85,6 @@ internal sealed class Staging : IDisposable
         Add(to, entry, content);
     }
 
-    /// <summary>Removes a file, if it is there.</summary>
     public void Remove(string name)
     {
         if (entries.Remove(name)) File.Delete(PathOf(name));

@@ -9,7 +9,6 @@ internal sealed class AcmeAccount(string keyPem)
     /// <summary>The private key, in the form that lego reads.</summary>
     public string KeyPem => keyPem;
 
-    /// <summary>Creates a key.</summary>
     public static AcmeAccount Create()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);

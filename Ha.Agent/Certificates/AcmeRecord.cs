@@ -8,7 +8,6 @@ namespace Ha.Agent.Certificates;
 /// node shows the same state, and the next leader continues the schedule.
 /// </summary>
 /// <param name="Revision">Changes with the settings and with each outcome. An order belongs to one revision.</param>
-/// <param name="Names">The names to order.</param>
 /// <param name="Settings">The settings, with the credentials.</param>
 internal sealed record AcmeRecord(Guid Revision, ImmutableArray<string> Names, AcmeSettings Settings)
 {
@@ -21,10 +20,8 @@ internal sealed record AcmeRecord(Guid Revision, ImmutableArray<string> Names, A
     /// <summary>The number of failed orders since the last success.</summary>
     public int Failures { get; init; }
 
-    /// <summary>Why the last order failed.</summary>
     public string? Problem { get; init; }
 
-    /// <summary>Whether the cause was a rate limit of the authority.</summary>
     public bool IsRateLimited { get; init; }
 
     public static AcmeRecord Parse(byte[] file) =>
@@ -32,7 +29,6 @@ internal sealed record AcmeRecord(Guid Revision, ImmutableArray<string> Names, A
 
     public string ToJson() => JsonSerializer.Serialize(this, AcmeJson.Default.AcmeRecord) + "\n";
 
-    /// <summary>The record after an order has ended.</summary>
     public AcmeRecord After(OrderResult result, DateTimeOffset now) => new(Guid.NewGuid(), Names, Settings)
     {
         LastOrder = now, Failures = result.Pem is null ? Failures + 1 : 0, Problem = result.Problem?.Text,

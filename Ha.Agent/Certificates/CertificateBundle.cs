@@ -9,7 +9,6 @@ namespace Ha.Agent.Certificates;
 /// </summary>
 internal static class CertificateBundle
 {
-    /// <summary>The size limit of an upload.</summary>
     public const int MaxBytes = 256 << 10;
 
     private const int MinRsaBits = 2048;
@@ -34,7 +33,6 @@ internal static class CertificateBundle
             return PrivateKeys.Read(OnlyKey("/pem", keys), password);
         });
 
-    /// <summary>From a PKCS#12 file.</summary>
     public static string FromPkcs12(byte[] file, string? password, DateTimeOffset now) =>
         Assemble("/pkcs12", file.Length, now, certificates =>
         {

@@ -7,6 +7,5 @@ internal sealed class CertificateException(ChangeRejectionKind kind, string mess
     public CertificateException(string pointer, string message) : this(ChangeRejectionKind.Invalid, message) =>
         Rejection = Rejection with { Errors = [new(pointer, message)] };
 
-    /// <summary>The response to the request.</summary>
     public ChangeRejection Rejection { get; } = new() { Kind = kind, Detail = message };
 }

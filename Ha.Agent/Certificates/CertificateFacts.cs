@@ -19,7 +19,6 @@ internal sealed record CertificateFacts(
 
     public TimeSpan Lifetime => NotAfter - NotBefore;
 
-    /// <summary>Of a stored file.</summary>
     public static CertificateFacts Parse(byte[] file)
     {
         var text = Encoding.ASCII.GetString(file);
@@ -31,7 +30,6 @@ internal sealed record CertificateFacts(
         };
     }
 
-    /// <summary>Of a certificate.</summary>
     public static CertificateFacts Of(X509Certificate2 leaf)
     {
         var names = leaf.Extensions.OfType<X509SubjectAlternativeNameExtension>()

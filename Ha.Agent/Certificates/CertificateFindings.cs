@@ -52,7 +52,6 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
             CertificateEnds.Validity(new(stored.File.Path, stored.Name, stored.Facts.NotAfter), now);
     }
 
-    /// <summary>The finding for a file that could not be read or written.</summary>
     public ServiceFinding OfStorage(string cause) => Finding(sources.Committed()?.Name ?? "", Storage,
         CertificateMessages.CertificateStorageFailed(sources.Node, cause.TrimEnd('.')),
         CertificateMessages.CertificateStorageRemedy(sources.Node));

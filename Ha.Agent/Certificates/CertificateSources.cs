@@ -7,13 +7,10 @@ namespace Ha.Agent.Certificates;
 /// <summary>What managed certificates need from the rest of the agent. Every function is thread-safe.</summary>
 internal sealed record CertificateSources
 {
-    /// <summary>The name of this node.</summary>
     public required string Node { get; init; }
 
-    /// <summary>The agent's runtime directory.</summary>
     public required string RuntimeDirectory { get; init; }
 
-    /// <summary>The contents of managed files.</summary>
     public required BlobStore Blobs { get; init; }
 
     /// <summary>The committed set of the first HAProxy, the same instance until it changes; null without one.</summary>
@@ -22,10 +19,8 @@ internal sealed record CertificateSources
     /// <summary>Where the generated files of an HAProxy are; null while that is unknown.</summary>
     public required Func<string, GeneratedLayout?> LayoutOf { get; init; }
 
-    /// <summary>Starts a rollout.</summary>
     public required Func<FileChange, ChangeResult> Submit { get; init; }
 
-    /// <summary>The rollout with an id.</summary>
     public required Func<string, Rollout?> Find { get; init; }
 
     /// <summary>Whether this node leads the rollouts, and therefore orders the certificates.</summary>
@@ -34,21 +29,17 @@ internal sealed record CertificateSources
     /// <summary>Whether this node is the coordinator, even if it may not change files at the moment.</summary>
     public required Func<bool> IsCoordinator { get; init; }
 
-    /// <summary>The services of the cluster configuration.</summary>
     public required Func<IEnumerable<ServiceDefinition>> Services { get; init; }
 
-    /// <summary>Writes to the log.</summary>
     public required Action<string> Warn { get; init; }
 
     /// <summary>Lets the next agent end a lego that a crash left running.</summary>
     public RunningScripts? Scripts { get; init; }
 
-    /// <summary>The wall clock.</summary>
     public TimeProvider Clock { get; init; } = TimeProvider.System;
 
     /// <summary>Where lego may be. An administrator's own build takes precedence over the package.</summary>
     public IReadOnlyList<string> LegoPaths { get; init; } = ["/usr/local/bin/lego", "/usr/bin/lego"];
 
-    /// <summary>The installed lego; null if there is none.</summary>
     public string? FindLego() => LegoPaths.FirstOrDefault(File.Exists);
 }

@@ -31,17 +31,14 @@ internal sealed class Lego : IAcmeClient, IDisposable
         });
     }
 
-    /// <inheritdoc/>
     public OrderResult? Result => result;
 
-    /// <inheritdoc/>
     public void Start(AcmeOrder order)
     {
         lock (gate) (current, result, isCancelled) = (order, null, false);
         thread.Offer();
     }
 
-    /// <inheritdoc/>
     public void Cancel()
     {
         lock (gate)
@@ -51,7 +48,6 @@ internal sealed class Lego : IAcmeClient, IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         Cancel();

@@ -61,7 +61,6 @@ internal sealed class LegoCall(AcmeOrder order, string directory)
         return variables;
     }
 
-    /// <summary>The value of one of the provider's variables.</summary>
     public string? Credential(string name) => Settings.DnsCredentials
         .FirstOrDefault(entry => entry.StartsWith(name + "=", StringComparison.Ordinal))?[(name.Length + 1)..];
 

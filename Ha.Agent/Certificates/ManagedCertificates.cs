@@ -33,7 +33,6 @@ internal sealed class ManagedCertificates : IDisposable
         thread.Start();
     }
 
-    /// <summary>The problems that this node reports.</summary>
     public ImmutableArray<ServiceFinding> Findings { get; private set; } = [];
 
     /// <summary>Responds to <see cref="ControlMethod.Certificates"/> without waiting for a rollout or order.</summary>
@@ -49,7 +48,6 @@ internal sealed class ManagedCertificates : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         lock (gate) isClosed = true;

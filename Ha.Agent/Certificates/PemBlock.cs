@@ -2,7 +2,6 @@ namespace Ha.Agent.Certificates;
 
 /// <summary>One block of a PEM text. The framework's parser would skip damaged blocks and those with headers.</summary>
 /// <param name="Label">For example <c>CERTIFICATE</c>.</param>
-/// <param name="Data">The decoded content.</param>
 /// <param name="Encryption">The <c>DEK-Info</c> header of a key in OpenSSL's traditional encrypted format.</param>
 internal sealed record PemBlock(string Label, byte[] Data, string? Encryption)
 {

@@ -12,7 +12,6 @@ internal static class PrivateKeys
 
     private const string EncryptedPkcs8 = "ENCRYPTED PRIVATE KEY";
 
-    /// <summary>The key of a block.</summary>
     /// <exception cref="CertificateException">The key is unusable, or the password is missing or wrong.</exception>
     public static AsymmetricAlgorithm Read(PemBlock block, string? password)
     {

@@ -4,7 +4,6 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Ha.Agent.Certificates;
 
-/// <summary>Creates self-signed server certificates.</summary>
 internal static class SelfSignedCertificate
 {
     // Apple's clients reject a longer lifetime, even if the user trusts the certificate.
@@ -12,7 +11,6 @@ internal static class SelfSignedCertificate
     private const int MaxCommonName = 64;
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
 
-    /// <summary>The content of a managed certificate's file.</summary>
     public static string CreateFile(IReadOnlyList<string> names, DateTimeOffset now, bool isPlaceholder)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);

@@ -13,7 +13,6 @@ internal static class SettingsValidation
 {
     private const int MaxNames = 100, MaxCredentials = 32, MaxResolvers = 8, MaxValueLength = 16 << 10;
 
-    /// <summary>The name of a certificate.</summary>
     public static string Name(string? name)
     {
         Require(name is { Length: <= 64 } && IsWord(name, "._-") && char.IsAsciiLetterOrDigit(name[0]), "/name",

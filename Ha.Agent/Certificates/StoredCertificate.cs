@@ -1,10 +1,6 @@
 namespace Ha.Agent.Certificates;
 
 /// <summary>A certificate of the committed set.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="File">Its PEM file.</param>
-/// <param name="Facts">The facts of that file.</param>
-/// <param name="Acme">Its ACME record, if it has one.</param>
 /// <param name="AcmeHash">The hash of that record's file.</param>
 internal sealed record StoredCertificate(
     string Name, ManagedFile File, CertificateFacts Facts, AcmeRecord? Acme, string? AcmeHash)

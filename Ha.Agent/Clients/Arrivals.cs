@@ -4,13 +4,13 @@ using Ha.Agent.Netlink;
 namespace Ha.Agent.Clients;
 
 /// <summary>
-/// Whether a client may have connected to this host, by the kernel's counters of TCP. To list connections the kernel
-/// walks its whole table, however empty: milliseconds, and most of what a node without clients would cost.
+/// Detects possible new clients from the kernel's TCP counters. Listing connections walks the kernel's whole table even
+/// if it is empty, which takes milliseconds and would dominate an idle node's cost.
 /// </summary>
-/// <remarks>Belongs to one thread, and tells of that thread's network.</remarks>
+/// <remarks>Belongs to one thread, and observes that thread's network namespace.</remarks>
 internal sealed class Arrivals : IDisposable
 {
-    // Places in the line of TCP, which has the order of RFC 1213.
+    // Columns of the TCP line, in the order of RFC 1213.
     private const int PassiveOpens = 5;
     private const int CurrentlyEstablished = 8;
 
@@ -19,7 +19,7 @@ internal sealed class Arrivals : IDisposable
     private long? accepted;
     private long tracked;
 
-    /// <summary>False when nobody who has come since the last question can be connected still.</summary>
+    /// <summary>False if no connection accepted after the previous call can still be open.</summary>
     public bool AnyNew()
     {
         var line = ReadLine();
@@ -46,7 +46,7 @@ internal sealed class Arrivals : IDisposable
         return null;
     }
 
-    // Empty when the file is hidden: then anybody may have come.
+    // Empty if the file is hidden; new clients must then be assumed.
     private ReadOnlySpan<byte> ReadLine()
     {
         var all = counters.Read();

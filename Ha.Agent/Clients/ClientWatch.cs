@@ -8,12 +8,11 @@ using Ha.Agent.Vips;
 namespace Ha.Agent.Clients;
 
 /// <summary>
-/// Sees to it that a client which waits for an answer of a node that died hears of it. While this node holds virtual
-/// IPs, the others learn which connections to them are open; when it gets one from another node, it tells
-/// the clients that this one has left behind. On a thread of its own: neither the heartbeat nor a takeover waits.
+/// Resets clients that wait on a failed node. Publishes the open connections to this node's virtual IPs, and after a
+/// takeover tickles the previous owner's clients. Runs on its own thread, so it delays neither heartbeats nor
+/// takeovers.
 /// </summary>
-/// <param name="publication">Says who is a member.</param>
-/// <param name="post">Hands an input to the engine; false when it has to wait.</param>
+/// <param name="post">Posts an input to the engine; false if it must be retried.</param>
 internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bool> post) : IDisposable
 {
     private const int MaxWaiting = 1024;
@@ -25,17 +24,17 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     // A new connection is reported at its second listing: within 250 ms, including the pause between messages.
     private static readonly TimeSpan QuickLookInterval = TimeSpan.FromMilliseconds(70);
 
-    // The quick looks go on for so long after a SYN, for its handshake.
+    // Quick scans continue this long after a SYN, to catch the handshake.
     private static readonly TimeSpan HandshakeTime = TimeSpan.FromMilliseconds(300);
 
     // A handshake behind DNAT changes no counter when it completes, so listings continue for so long after its SYN.
     private static readonly TimeSpan SlowHandshakeTime = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan MaxSleep = TimeSpan.FromMinutes(1);
 
-    // Messages leave one by one, so that no heartbeat waits for a row of them.
+    // Paces the messages, so that no heartbeat queues behind a burst.
     private static readonly TimeSpan SayPause = TimeSpan.FromMilliseconds(5);
 
-    // The death that brought an address here is in the next snapshot.
+    // The node failure that moved an address here appears in the next snapshot.
     private static readonly TimeSpan NewsPause = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan UpdateTimeout = TimeSpan.FromSeconds(2);
 
@@ -50,14 +49,14 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private readonly HashSet<ClientConnection> open = [];
     private Dictionary<UInt128, HeldAddress> held = [];
 
-    // Those of which clients are connected here: also when another node has taken the address.
+    // Addresses with clients connected here, even if another node has taken the address.
     private HashSet<UInt128> served = [];
 
     // Addresses that have left, and whose connections are still in the kernel's tables.
     private readonly HashSet<UInt128> departed = [];
     private Func<IReadOnlyList<ManagedAddress>> addresses = static () => [];
 
-    // Addresses to which nobody was connected at the last look; none when somebody was.
+    // Addresses without connections at the last scan; empty if it found any connection.
     private HashSet<UInt128> unused = [];
     private ConnectionTable? table;
     private TickleSender? tickling;
@@ -75,8 +74,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private MonotonicTime newsUntil;
     private volatile bool closed;
 
-    /// <summary>Begins to work, on the calling thread's network.</summary>
-    /// <param name="managed">The virtual IPs of this node.</param>
+    /// <summary>Starts in the calling thread's network namespace.</summary>
     public void Start(Func<IReadOnlyList<ManagedAddress>> managed)
     {
         addresses = managed;
@@ -84,7 +82,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         thread.Start();
     }
 
-    /// <summary>Loop: another node tells of its clients.</summary>
+    /// <summary>Called by the loop with a peer's connection update.</summary>
     public void Hear(SideMessageReceived told)
     {
         if (heard.Count >= MaxWaiting) return;
@@ -111,7 +109,6 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     /// <summary>Any thread: a virtual IP was claimed or given back.</summary>
     public void Changed() => LoopCalls.Signal(wake);
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         if (closed) return;
@@ -199,7 +196,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         else
         {
             Tickle(now);
-            // There will be somebody to tell.
+            // There is no view yet, but peers will need updates once there is one.
             if (now >= lookAt) lookAt = now + LookInterval;
         }
 
@@ -266,7 +263,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private void Look(ClusterSnapshot cluster, ViewSnapshot view, MonotonicTime now, bool isQuick)
     {
         if (!isQuick) lookAt = now + SayPause;
-        // What was found last is not all said yet.
+        // The updates from the last scan are still being sent.
         if (sayings.Count > 0) return;
         var others = addresses().Select(static vip => RawSocketAddress.AddressOf(vip.Settings.Address))
             .Where(one => !served.Contains(one));
@@ -344,7 +341,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         }
     }
 
-    // A serial line has no room for it.
+    // A serial link lacks the bandwidth.
     private static bool AnyListens(ClusterSnapshot cluster) => cluster.Nodes.Any(static node =>
         node is { IsLocal: false, Product: NodeProduct.HaAppliance }
         && node.Links.Any(static link => link.State is LinkState.Up or LinkState.Late
@@ -357,7 +354,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         sayAt = now + SayPause;
     }
 
-    // Whoever has said good-bye has told before what it could not close.
+    // A node that shut down gracefully has already reported the connections that it could not close.
     private static bool IsGone(ClusterSnapshot cluster, ViewSnapshot view, string peer) => !view.Members.Contains(peer)
         && !cluster.Nodes.Any(node => node.Name == peer && node.State is NodeState.Left or NodeState.Leaving);
 

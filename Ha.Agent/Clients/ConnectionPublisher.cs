@@ -3,48 +3,45 @@ using Ha.Agent.Netlink;
 namespace Ha.Agent.Clients;
 
 /// <summary>
-/// What this node has told the others of the connections to its virtual IPs. Each look at the kernel's table yields
-/// what is to be told now: changes only, and no more than <see cref="MaxMessages"/> messages; the rest comes after the
-/// next look. Of many new connections only those are told that last until the next look: a stream of short ones, on
-/// which nobody waits for long, costs the heartbeat nothing.
+/// Tracks which connections to this node's virtual IPs its peers know. Each scan yields only changes, in at most <see
+/// cref="MaxMessages"/> messages; the rest follows the next scan. When many connections are new, only those that
+/// survive a scan are published, so short-lived ones do not load the heartbeat links.
 /// </summary>
 /// <remarks>
-/// Before each look ask <see cref="Wanted"/> for the addresses to look for. <see cref="BeginAnew"/> when somebody may
-/// listen who has not heard what was told before.
+/// Call <see cref="Wanted"/> before each scan, and <see cref="BeginAnew"/> when a peer may have missed earlier updates.
 /// </remarks>
 internal sealed class ConnectionPublisher
 {
-    /// <summary>So many connections of a node are known to the others.</summary>
+    /// <summary>The limit of published connections per node.</summary>
     public const int MaxConnections = 8192;
 
-    /// <summary>Messages after one look.</summary>
     public const int MaxMessages = 16;
 
-    /// <summary>So many new connections are told at once.</summary>
+    /// <summary>Up to this many new connections are published immediately.</summary>
     public const int FewConnections = 40;
 
-    // Whether they were told.
+    // The value is whether the connection has been published.
     private readonly Dictionary<ClientConnection, bool> known = [];
     private readonly HashSet<UInt128> held = [];
     private readonly HashSet<UInt128> leaving = [];
     private readonly HashSet<UInt128> justLeft = [];
     private ulong series;
 
-    /// <summary>An address has left, and what is cut off is not all told yet.</summary>
+    /// <summary>An address has left, and some of its dropped connections are still unpublished.</summary>
     public bool IsLeaving => leaving.Count > 0;
 
-    /// <summary>The last look found connections that are not told yet.</summary>
+    /// <summary>The last scan found connections that are still unpublished.</summary>
     public bool HasUntold { get; private set; }
 
-    /// <summary>Everything is told again.</summary>
-    /// <param name="next">Greater than all before, also than those of earlier lives.</param>
+    /// <summary>Starts a new series, in which all connections are republished.</summary>
+    /// <param name="next">Must exceed every earlier series, also those of earlier generations.</param>
     public void BeginAnew(ulong next)
     {
         series = next;
         foreach (var one in known.Keys.ToArray()) known[one] = false;
     }
 
-    /// <summary>Nobody listens.</summary>
+    /// <summary>Clears the state while no peer is listening.</summary>
     public void Forget()
     {
         known.Clear();
@@ -53,9 +50,7 @@ internal sealed class ConnectionPublisher
         justLeft.Clear();
     }
 
-    /// <summary>The addresses whose connections are to be looked for.</summary>
-    /// <param name="here">Those that this node holds.</param>
-    /// <param name="gone">Those that it does not hold any more; of no interest when they were not watched.</param>
+    /// <param name="gone">Addresses that this node has released; ignored unless they were tracked.</param>
     public IReadOnlySet<UInt128> Wanted(IEnumerable<UInt128> here, IEnumerable<UInt128> gone)
     {
         justLeft.UnionWith(gone.Where(held.Contains));
@@ -67,13 +62,9 @@ internal sealed class ConnectionPublisher
         return leaving.Count == 0 ? held : held.Union(leaving).ToHashSet();
     }
 
-    /// <summary>Compares what is open with what was told.</summary>
-    /// <param name="open">The connections to the wanted addresses.</param>
-    /// <param name="isQuick">
-    /// True between the regular looks: only connections that have lasted from one look to the next are told. The end of
-    /// a connection can wait, because a needless tickle does no harm.
-    /// </param>
-    /// <returns>What is to be told.</returns>
+    /// <summary>Returns the difference between the open and the published connections.</summary>
+    /// <param name="isQuick">True between regular scans: publishes only connections seen in two consecutive scans.
+    /// Closes can wait, because a needless tickle is harmless.</param>
     public List<ConnectionUpdate> Look(IReadOnlySet<ClientConnection> open, bool isQuick = false)
     {
         var news = new List<ConnectionUpdate>();
@@ -82,7 +73,7 @@ internal sealed class ConnectionPublisher
         if (!isQuick) Say(news, ClientChange.Closed, ended.Where(known.ContainsKey), one => known.Remove(one));
 
         var lasting = known.Where(static one => !one.Value).Select(static one => one.Key).ToList();
-        // Of an address that has gone those that were told as cut are still open to the kernel here.
+        // The kernel still lists the connections of a departed address that were published as dropped.
         var fresh = open.Where(one => !known.ContainsKey(one) && (held.Contains(one.Own) || justLeft.Contains(one.Own)))
             .Take(MaxConnections - known.Count).ToList();
         foreach (var one in fresh) known.Add(one, false);

@@ -5,40 +5,35 @@ using Ha.Agent.Netlink;
 
 namespace Ha.Agent.Clients;
 
-/// <summary>What became of connections.</summary>
 internal enum ClientChange
 {
-    /// <summary>They are open.</summary>
     Opened = 0,
 
     /// <summary>They have ended, and their clients know it.</summary>
     Closed = 1,
 
-    /// <summary>Their address has left the node, and their clients have not heard of an end.</summary>
+    /// <summary>Their address has left the node, and their clients still consider them open.</summary>
     Cut = 2,
 }
 
 /// <summary>
-/// What a node tells the others of the connections to its virtual IPs: <c>opened 1f 4 …</c>. The words are the change,
-/// the series in hex, the IP version, and the connections in base64url; whatever follows is of a later version.
+/// A message about connections to the sender's virtual IPs: <c>opened 1f 4 …</c>. The fields are the change, the series
+/// in hex, the IP version and the connections in base64url. Further fields are for later versions.
 /// </summary>
-/// <param name="Change">What became of them.</param>
-/// <param name="Series">A greater one than before: what the node told earlier holds no more.</param>
+/// <param name="Series">A greater series invalidates the sender's earlier updates.</param>
 /// <param name="Connections">The connections, all of one IP version.</param>
 internal sealed record ConnectionUpdate(ClientChange Change, ulong Series, IReadOnlyList<ClientConnection> Connections)
 {
-    /// <summary>What these messages are about.</summary>
     public const string Topic = "clients";
 
-    // With what surrounds it a message fits into one packet: also a node that reads no pieces is not burdened.
+    // Keeps a message and its envelope in one packet, for nodes that cannot reassemble fragments.
     private const int MaxBytes = 480;
     private const int FourBytes = 12;
     private const int SixBytes = 36;
 
-    /// <summary>How many connections one message takes.</summary>
+    /// <summary>The maximum number of connections in one message.</summary>
     public static int Most(bool isFour) => MaxBytes / (isFour ? FourBytes : SixBytes);
 
-    /// <summary>The message.</summary>
     public string ToText()
     {
         var isFour = Connections.Count == 0 || ClientConnection.IsFour(Connections[0].Own);
@@ -55,7 +50,6 @@ internal sealed record ConnectionUpdate(ClientChange Change, ulong Series, IRead
         return $"{change} {Series:x} {(isFour ? 4 : 6)} {Base64Url.EncodeToString(bytes)}";
     }
 
-    /// <summary>Reads a message; null when it is none.</summary>
     public static ConnectionUpdate? Read(string text)
     {
         var words = text.Length > 2 * MaxBytes ? [] : text.Split(' ');

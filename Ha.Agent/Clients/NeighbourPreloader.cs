@@ -4,16 +4,14 @@ using Ha.Agent.Netlink;
 namespace Ha.Agent.Clients;
 
 /// <summary>
-/// Before an address comes to this node, its kernel learns the hardware addresses of those who use it, or of their
-/// routers: no first answer waits for ARP or neighbour discovery.
+/// Resolves the MAC addresses of clients or their routers before a virtual IP arrives, so that the first response does
+/// not wait for ARP or neighbour discovery.
 /// </summary>
 internal static class NeighbourPreloader
 {
     private const int MaxClients = 256;
 
-    /// <summary>Has the kernel ask for them, on the calling thread's network.</summary>
-    /// <param name="clients">Who is connected to the address where it is.</param>
-    /// <param name="interfaceIndex">The interface that it comes to.</param>
+    /// <summary>Triggers the resolution in the calling thread's network namespace.</summary>
     public static void Prepare(IEnumerable<IPAddress> clients, int interfaceIndex)
     {
         try
@@ -25,7 +23,7 @@ internal static class NeighbourPreloader
         }
         catch (NetlinkException)
         {
-            // The kernel asks by itself then, when it has the first answer to send.
+            // The kernel then resolves the neighbour when it sends the first response.
         }
     }
 }

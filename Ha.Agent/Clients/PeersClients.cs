@@ -3,23 +3,19 @@ using Ha.Agent.Netlink;
 namespace Ha.Agent.Clients;
 
 /// <summary>
-/// What other nodes have told of the connections to their virtual IPs, until this node has one of these addresses
-/// itself and tells the clients.
+/// Stores the connections that peers publish, until this node takes over the address and resets them.
 /// </summary>
 internal sealed class PeersClients
 {
-    /// <summary>So many connections are remembered in all; more are left alone.</summary>
+    /// <summary>The total for all peers; further connections are ignored.</summary>
     public const int MaxConnections = 2 * ConnectionPublisher.MaxConnections;
 
-    /// <summary>
-    /// So long it is remembered what a node had that is gone, and what it has cut off: nobody took the address over.
-    /// </summary>
+    /// <summary>How long a lost node's connections and dropped ones are kept if no node takes their address.</summary>
     public static readonly TimeSpan Memory = TimeSpan.FromMinutes(10);
 
     private readonly Dictionary<string, Known> peers = new(StringComparer.Ordinal);
     private int count;
 
-    /// <summary>Takes a message of another node.</summary>
     public void Hear(string peer, ConnectionUpdate news, MonotonicTime now)
     {
         if (!peers.TryGetValue(peer, out var known)) peers.Add(peer, known = new Known());
@@ -44,7 +40,9 @@ internal sealed class PeersClients
         }
     }
 
-    /// <summary>Treats a node's clients of an address as cut off: their packets do not reach it any more.</summary>
+    /// <summary>
+    /// Treats a node's connections to an address as dropped, because their packets no longer reach it.
+    /// </summary>
     public void Abandon(string peer, UInt128 address, MonotonicTime now)
     {
         if (!peers.TryGetValue(peer, out var known)) return;
@@ -53,19 +51,15 @@ internal sealed class PeersClients
             known.Connections[connection] = true;
     }
 
-    /// <summary>Who is connected to an address on another node.</summary>
     public IEnumerable<UInt128> ClientsOf(UInt128 address) => peers.Values
         .SelectMany(static known => known.Connections.Keys).Where(one => one.Own == address)
         .Select(static one => one.Client);
 
     /// <summary>
-    /// Takes out whom this node has to tell: clients of an address that it holds, when the other node is gone or has
-    /// cut them off itself. A node that lives closes what it can before it gives an address up: those are left alone.
+    /// Removes and returns the connections to reset: those to a local virtual IP whose node is lost or has dropped
+    /// them. A live node closes the others itself before it releases the address.
     /// </summary>
-    /// <param name="isHeld">Whether this node holds an address.</param>
-    /// <param name="isGone">Whether a node is gone without a good-bye.</param>
-    /// <param name="now">The time.</param>
-    /// <returns>The connections of each node that has any.</returns>
+    /// <param name="isGone">Whether a node left without a graceful shutdown.</param>
     public List<(string Peer, List<ClientConnection> Connections)> Take(
         Func<UInt128, bool> isHeld, Func<string, bool> isGone, MonotonicTime now)
     {

@@ -3,19 +3,16 @@ using Ha.Agent.Netlink;
 
 namespace Ha.Agent.Clients;
 
-/// <summary>Where a virtual IP is on this node.</summary>
-/// <param name="Resource">Its resource.</param>
-/// <param name="InterfaceIndex">The interface.</param>
 /// <param name="TickleCount">Tickle ACKs that each client gets.</param>
 internal readonly record struct HeldAddress(string Resource, int InterfaceIndex, int TickleCount);
 
 /// <summary>
-/// Tells clients that their connections have ended, each a few times, at a bounded rate: from the first client until
-/// the last one has had its time to answer. Call <see cref="Advance"/> when <see cref="Next"/> has come.
+/// Sends each client a few tickle ACKs at a bounded rate, then allows time for the responses. Call <see
+/// cref="Advance"/> at <see cref="Next"/>.
 /// </summary>
 internal sealed class TickleSender : IDisposable
 {
-    /// <summary>So many segments leave at once, and then none for <see cref="Pause"/>.</summary>
+    /// <summary>The number of segments in a burst, after which <see cref="Pause"/> follows.</summary>
     public const int MaxAtOnce = 64;
 
     private const int MaxNamedAddresses = 3;
@@ -33,16 +30,12 @@ internal sealed class TickleSender : IDisposable
     private MonotonicTime end;
     private int refused;
 
-    /// <summary>When something is to be done.</summary>
     public MonotonicTime Next => due.TryPeek(out _, out var next) ? MonotonicTime.Max(next, free) : end;
 
-    /// <summary>Whether everybody was told and has had the time to answer.</summary>
+    /// <summary>Whether all clients have been tickled and have had time to respond.</summary>
     public bool IsOver(MonotonicTime now) => due.Count == 0 && now >= end;
 
-    /// <summary>Adds clients.</summary>
-    /// <param name="peer">The node that they spoke with.</param>
-    /// <param name="connections">Their connections, at least one.</param>
-    /// <param name="now">The time.</param>
+    /// <param name="connections">Must not be empty.</param>
     public void Add(string peer, IReadOnlyList<ClientConnection> connections, MonotonicTime now)
     {
         witness ??= new ResetWitness(connections);
@@ -64,9 +57,7 @@ internal sealed class TickleSender : IDisposable
         foreach (var connection in connections) due.Enqueue((connection, 0), now);
     }
 
-    /// <summary>Sends what is due.</summary>
-    /// <param name="held">The virtual IPs that this node holds now: nothing leaves from another one.</param>
-    /// <param name="now">The time.</param>
+    /// <param name="held">This node's virtual IPs; no segment is sent from another address.</param>
     /// <returns>Connections whose address has moved on before their last tickle. Its next owner must go on.</returns>
     public List<ClientConnection> Advance(IReadOnlyDictionary<UInt128, HeldAddress> held, MonotonicTime now)
     {
@@ -81,7 +72,7 @@ internal sealed class TickleSender : IDisposable
                 continue;
             }
 
-            // Only what a firewall does is of interest: a client that cannot be reached has gone.
+            // Only a firewall's rejection matters: an unreachable client is gone.
             if (socket.Send(to, here.InterfaceIndex) == Errno.OperationNotPermitted) refused++;
             if (sent + 1 < here.TickleCount) due.Enqueue((to, sent + 1), now + Interval);
             end = now + Interval;

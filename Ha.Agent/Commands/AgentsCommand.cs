@@ -18,8 +18,8 @@ namespace Ha.Agent.Commands;
 internal sealed partial class AgentsJson : JsonSerializerContext;
 
 /// <summary>
-/// The verb <c>agents</c>: which OCF agents this node has, what one of them can be told, and whether given parameters
-/// fit it. Needs no running agent and changes nothing.
+/// <c>ha-agent agents</c>: lists the OCF agents, describes one, or validates parameters for it. Read-only, and needs no
+/// running agent.
 /// </summary>
 internal static class AgentsCommand
 {
@@ -27,14 +27,8 @@ internal static class AgentsCommand
 
     private static readonly TimeSpan ValidationLimit = TimeSpan.FromSeconds(60);
 
-    /// <summary>Runs the verb.</summary>
-    /// <param name="paths">Where this agent lives.</param>
     /// <param name="type"><c>ocf:PROVIDER:TYPE</c>; null: list all.</param>
     /// <param name="settings">Parameters to check, each NAME=VALUE; empty: describe the agent.</param>
-    /// <param name="json">Whether to print JSON for programs.</param>
-    /// <param name="output">Gets the answer.</param>
-    /// <param name="errors">Gets refusals.</param>
-    /// <returns>Exit code.</returns>
     public static int Run(
         AgentPaths paths, string? type, IReadOnlyList<string> settings, bool json, TextWriter output, TextWriter errors)
     {

@@ -2,12 +2,10 @@ using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The health checks as text for the terminal.</summary>
 internal static class ChecksText
 {
     private const string None = "No health checks are configured; see docs/health.md";
 
-    /// <summary>All checks, each with its state on each node.</summary>
     public static string Of(ImmutableArray<CheckSnapshot> checks, DateTimeOffset now)
     {
         var text = new StringBuilder();

@@ -3,9 +3,7 @@ using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>
-/// This program as Heartbeat's <c>cl_status</c>: its sub-commands, options, words and exit codes (cl_status(1)).
-/// </summary>
+/// <summary>Emulates Heartbeat's cl_status(1): its subcommands, options, output and exit codes.</summary>
 internal sealed class ClStatus(AgentPaths paths)
 {
     private const int Bad = 1;
@@ -45,7 +43,6 @@ internal sealed class ClStatus(AgentPaths paths)
         }
     }
 
-    /// <summary>Runs one sub-command; the result is the exit code.</summary>
     public int Run(string[] arguments)
     {
         if (arguments.Length == 0) return Print(Usage);
@@ -61,7 +58,7 @@ internal sealed class ClStatus(AgentPaths paths)
         }
     }
 
-    // Letters may stand together; `parameter -p NAME` is the only one where -p has a value.
+    // Options may be combined; -p takes a value only in `parameter -p NAME`.
     private string[] Options(string[] arguments)
     {
         var named = arguments[0] is "parameter" or "hbparameter";
@@ -108,7 +105,7 @@ internal sealed class ClStatus(AgentPaths paths)
                 return OfNode(name, node => Status(node, link) is not { } status ? []
                     : [human ? $"The node {node.Name}'s heartbeat link {link} is {status}" : status]);
             case ("clientstatus", [var name, var client, ..]):
-                // What ipfail did is a part of the agent here; no other client can sign on.
+                // ipfail is built into the agent, and no other client can sign on.
                 return OfNode(name, node =>
                     [node.State == NodeState.Online && client == "ipfail" ? "online" : "offline"]);
             case ("rscstatus", []):
@@ -189,8 +186,7 @@ internal sealed class ClStatus(AgentPaths paths)
             .Select(name => verbose ? $"\t{name}\t{Status(node, name)}" : $"\t{name}"),
     ];
 
-    // Heartbeat names a link after its interface or device. One interface may carry several media: the whole line of
-    // ha.cf tells them apart.
+    // Heartbeat names a link after its interface or device. The full ha.cf line distinguishes media that share one.
     private static string Name(string medium) =>
         medium.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [_, var name, ..] ? name : medium;
 
@@ -202,8 +198,8 @@ internal sealed class ClStatus(AgentPaths paths)
     }
 
     /// <summary>
-    /// What this node holds: its own share (local), that of another node (foreign), or both (all). A share without a
-    /// group is held by its node while that is up, as in Heartbeat.
+    /// The groups that this node runs: its own share (local), another node's (foreign), or both (all). As in Heartbeat,
+    /// an empty share belongs to its node while that is up.
     /// </summary>
     private static string ResourceWord(ClusterSnapshot cluster)
     {
@@ -232,11 +228,11 @@ internal sealed class ClStatus(AgentPaths paths)
 /// <summary>Directives of ha.cf as they are written there.</summary>
 internal static class HaCfValues
 {
-    /// <summary>The version of Heartbeat whose protocol and tools this is, with this product's own.</summary>
+    /// <summary>The emulated Heartbeat version, followed by HaAppliance's.</summary>
     public static string Version { get; } =
         $"3.0.6 (HaAppliance {typeof(HaCfValues).Assembly.GetName().Version?.ToString(3)})";
 
-    /// <summary>What stands behind each occurrence of a directive; none when there is no file.</summary>
+    /// <summary>The arguments of each occurrence of a directive; empty if the file is missing.</summary>
     public static IReadOnlyList<string> Of(string directory, string directive)
     {
         try

@@ -5,7 +5,6 @@ namespace Ha.Agent.Commands;
 /// <summary>Reads what is too long or too secret for an argument.</summary>
 internal static class CommandInput
 {
-    /// <summary>The file name that means standard input.</summary>
     public const string StandardInput = "-";
 
     /// <summary>Reads a file, a pipe or standard input, up to the size limit of a managed file.</summary>

@@ -2,7 +2,6 @@ using System.CommandLine;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands for the cluster configuration and maintenance mode.</summary>
 internal static partial class CommandLine
 {
     private static IEnumerable<Command> Configuring()

@@ -3,7 +3,6 @@ using System.Text.Json;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The command that tests a failover on the live cluster.</summary>
 internal static partial class CommandLine
 {
     private static Command Drill()

@@ -3,7 +3,6 @@ using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands for fencing, by a device or by an operator's confirmation.</summary>
 internal static partial class CommandLine
 {
     private static IEnumerable<Command> Fencing()

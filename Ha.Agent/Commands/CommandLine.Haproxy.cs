@@ -3,7 +3,6 @@ using System.CommandLine.Parsing;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands for HAProxy and its backend servers.</summary>
 internal static partial class CommandLine
 {
     private const string Configured = "configured";

@@ -2,7 +2,6 @@ using System.CommandLine;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The read-only commands.</summary>
 internal static partial class CommandLine
 {
     private static IEnumerable<Command> Looking()

@@ -2,7 +2,6 @@ using System.CommandLine;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands for load-balanced services.</summary>
 internal static partial class CommandLine
 {
     private static Command ServiceCommands()

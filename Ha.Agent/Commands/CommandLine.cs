@@ -45,7 +45,7 @@ internal static partial class CommandLine
 
     private static readonly Option<int> Timeout = TimeoutOption(120);
 
-    // It ends when the last client is gone.
+    // Draining ends only when the last client has disconnected.
     private static readonly Option<int> EmptyTimeout = TimeoutOption(120 + VirtualIpNumbers.Drain.Preset);
 
     private static readonly Option<bool> Force = new("--force")
@@ -59,7 +59,6 @@ internal static partial class CommandLine
         DefaultValueFactory = _ => preset,
     };
 
-    /// <summary>Runs one command line; the result is the exit code.</summary>
     public static int Run(string[] arguments)
     {
         var parsed = Tree().Parse(arguments);
@@ -67,7 +66,7 @@ internal static partial class CommandLine
 
         var code = parsed.Invoke(new InvocationConfiguration
         {
-            // The agent decides itself what its signals mean; a crash must look like one.
+            // The agent handles its own signals, and a crash must look like one.
             ProcessTerminationTimeout = null,
             EnableDefaultExceptionHandler = false,
         });
@@ -124,7 +123,7 @@ internal static partial class CommandLine
     {
         AtLeast(Timeout, 1);
         AtLeast(EmptyTimeout, 1);
-        // Words of the shell's completion; the names of the enumeration are spelt otherwise.
+        // Shell completion needs the CLI spelling, not the enum's names.
         Kind.CompletionSources.Clear();
         Kind.CompletionSources.Add("all", "local", "foreign", "failback");
         var node = new Argument<string?>("NODE")

@@ -14,10 +14,9 @@ using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The verbs <c>config show</c>, <c>history</c>, <c>diff</c>, <c>check</c> and <c>set</c>.</summary>
+/// <summary>The commands <c>config show</c>, <c>history</c>, <c>diff</c>, <c>check</c> and <c>set</c>.</summary>
 internal static class ConfigurationCommands
 {
-    /// <summary>Prints one version: its text, or with JSON all that is known of it.</summary>
     public static int Show(AgentPaths paths, string? version, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
@@ -34,14 +33,12 @@ internal static class ConfigurationCommands
         return ExitCode.Done;
     }
 
-    /// <summary>The text of the configuration that holds.</summary>
     public static byte[] Present(AgentPaths paths)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         return Ask(agent, version: null).Document!.Value.ToArray();
     }
 
-    /// <summary>The versions, newest first.</summary>
     public static int History(AgentPaths paths, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
@@ -60,7 +57,6 @@ internal static class ConfigurationCommands
         return ExitCode.Done;
     }
 
-    /// <summary>What differs between two versions.</summary>
     public static int Diff(AgentPaths paths, string from, string? to, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
@@ -83,9 +79,7 @@ internal static class ConfigurationCommands
         return ExitCode.Done;
     }
 
-    /// <summary>
-    /// Every mistake in a file, checked against this node's ha.cf, and what the nodes of the cluster lack for it.
-    /// </summary>
+    /// <summary>Validates a file against this node's ha.cf, and reports what each node lacks to run it.</summary>
     public static int Check(AgentPaths paths, string file, bool json, TextWriter output, TextWriter errors)
     {
         var bootstrap = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
@@ -122,7 +116,7 @@ internal static class ConfigurationCommands
     private static ClusterFacts FactsOf(BootstrapConfiguration known) =>
         new(known.HaCf.Nodes, known.HaCf.Deadtime, known.HaCf.Keepalive, known.HaCf.Watchdog is not null);
 
-    // What is found on this node alone stands without its name.
+    // Findings that concern only this node omit its name.
     private static IEnumerable<DocumentFinding> Lacks(
         AgentPaths paths, BootstrapReading bootstrap, ConfigurationDocument document, TextWriter errors)
     {
@@ -142,7 +136,7 @@ internal static class ConfigurationCommands
             });
     }
 
-    // What the agents that are installed here say about their resources.
+    // Validation by the resource agents installed on this node.
     private static ImmutableArray<DocumentFinding> AgentFindings(
         AgentPaths paths, BootstrapReading bootstrap, ConfigurationDocument document)
     {
@@ -158,13 +152,13 @@ internal static class ConfigurationCommands
         }.Find(document);
     }
 
-    /// <summary>Lets a file take the place of the present configuration.</summary>
+    /// <summary>Replaces the active configuration with a file.</summary>
     public static int Set(AgentPaths paths, string file, string? expected, string reason, bool force, TimeSpan? wait)
     {
         if (ReadFile(file, Console.Error) is not { } text) return ExitCode.Failed;
         if ((expected ?? VersionIn(text)) is { } version)
         {
-            // Who waits hears it from the nodes themselves.
+            // When waiting, the nodes report these warnings themselves.
             if (wait is null) WarnOfLacks(paths, file, text);
             return Submit(paths, text, version, reason, force, wait);
         }
@@ -184,7 +178,6 @@ internal static class ConfigurationCommands
             .Select(finding => ConfigurationFiles.Located(file, finding))], Console.Error);
     }
 
-    /// <summary>Lets a text take the place of the present configuration.</summary>
     public static int Submit(
         AgentPaths paths, byte[] text, string expected, string reason, bool force, TimeSpan? wait) =>
         OperatorCommands.Run(paths, OperatorCommands.New(CommandKind.Configure) with
@@ -201,7 +194,7 @@ internal static class ConfigurationCommands
     {
         try
         {
-            // One byte more than allowed: the reader says what is wrong with that.
+            // Reads one byte over the limit, so that the parser reports the size.
             if (DurableFile.Read(file, ConfigurationReader.MaxBytes) is { } text) return text;
             errors.WriteLine($"ha-agent: {file} does not exist");
         }
@@ -213,10 +206,7 @@ internal static class ConfigurationCommands
         return null;
     }
 
-    /// <summary>
-    /// The version that a text was made from; null when it says none. What is no JSON is told by whoever reads it as a
-    /// whole.
-    /// </summary>
+    /// <summary>The version that a text is based on, or null. Invalid JSON is left for the parser to report.</summary>
     public static string? VersionIn(byte[] text)
     {
         try

@@ -5,17 +5,14 @@ using Ha.Core.Configuration.Versions;
 namespace Ha.Agent.Commands;
 
 /// <summary>
-/// The verb <c>config edit</c>: opens the cluster configuration in the user's editor, checks what comes out, shows what
-/// it changes and what the cluster would do, and applies it when the user says so. What was typed is never lost.
+/// <c>ha-agent config edit</c>: opens the cluster configuration in an editor, validates and previews the result, and
+/// applies it on confirmation. Edits are never lost.
 /// </summary>
 internal sealed class ConfigurationEdit(TextReader answers, TextWriter output, TextWriter errors)
 {
     private const string FileName = "cluster.json";
 
-    /// <summary>Runs the verb; the result is the exit code.</summary>
-    /// <param name="paths">Where the agent is.</param>
-    /// <param name="reason">Why it is changed, for history and events.</param>
-    /// <param name="force">Although agents of this node do not accept a parameter.</param>
+    /// <param name="force">Applies it even if a local resource agent rejects a parameter.</param>
     /// <param name="wait">How long to wait until the cluster runs it; null: not at all.</param>
     public int Run(AgentPaths paths, string reason, bool force, TimeSpan? wait)
     {

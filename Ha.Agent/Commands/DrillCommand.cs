@@ -13,10 +13,6 @@ internal static class DrillCommand
     // Covers the longest drill and the time until its last event reaches this node.
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(10);
 
-    /// <summary>Runs it.</summary>
-    /// <param name="paths">Whose agent.</param>
-    /// <param name="request">What is wanted.</param>
-    /// <param name="json">For programs.</param>
     /// <returns>0 if the drill succeeded and the original placement is restored.</returns>
     public static int Run(AgentPaths paths, DrillRequest request, bool json)
     {
@@ -68,7 +64,6 @@ internal static class DrillCommand
         }
         catch (Exception away) when (away is NotRunningException or RequestFailedException)
         {
-            // Until it is back.
         }
 
         return null;

@@ -4,11 +4,11 @@ using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>What an operator looks at before he fences a node, or says that it is off.</summary>
+/// <summary>The checks that an operator runs before fencing a node or confirming that it is off.</summary>
 internal static class FenceCommand
 {
-    /// <summary>Asks the fence devices of a node how it is.</summary>
-    /// <returns>0 when all of them answer.</returns>
+    /// <summary>Queries a node's power state from its fence devices.</summary>
+    /// <returns>0 if all devices respond.</returns>
     public static int Status(AgentPaths paths, string node, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
@@ -34,8 +34,8 @@ internal static class FenceCommand
         return !devices.IsEmpty && devices.All(static one => one.Answers) ? ExitCode.Done : ExitCode.Failed;
     }
 
-    /// <summary>Shows what is known of a lost node, and has the operator say that it is off.</summary>
-    /// <returns>The life that he means; null when he does not say so.</returns>
+    /// <summary>Shows the state of a lost node, and prompts the operator to confirm that it is off.</summary>
+    /// <returns>The confirmed generation; null without confirmation.</returns>
     public static uint? AskWhetherOff(AgentPaths paths, string node)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);

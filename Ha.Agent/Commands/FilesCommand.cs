@@ -4,7 +4,6 @@ using Ha.Agent.Hosting;
 namespace Ha.Agent.Commands;
 
 /// <summary>The commands below <c>files</c> (docs/files.md). Each returns its exit code.</summary>
-/// <param name="client">The agent.</param>
 /// <param name="set">The set; null lets the agent select it.</param>
 internal sealed class FilesCommand(RolloutClient client, string? set)
 {

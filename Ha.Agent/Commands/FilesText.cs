@@ -2,7 +2,6 @@ using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>File sets, their history, differences and errors as text.</summary>
 internal static class FilesText
 {
     /// <summary>An error as <c>error: NODE: FILE:LINE: MESSAGE</c>, without the parts that are unknown.</summary>

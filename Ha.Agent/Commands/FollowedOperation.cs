@@ -9,19 +9,14 @@ namespace Ha.Agent.Commands;
 /// Follows an operation: prints its steps as they end, the configuration warnings of the nodes, and finally the state
 /// of the groups.
 /// </summary>
-/// <param name="id">Id of the operation.</param>
 /// <param name="newest">Position of the newest event before it.</param>
-/// <param name="asked">When it was asked for.</param>
 internal sealed class FollowedOperation(string id, long newest, DateTimeOffset asked)
 {
-    /// <summary>Other nodes look at a configuration when they have it.</summary>
+    /// <summary>Time for the other nodes to receive and check a configuration.</summary>
     private static readonly TimeSpan OtherNodes = TimeSpan.FromSeconds(1);
 
     private readonly StepPrinter steps = new(Console.Out);
 
-    /// <summary>Follows it to its end; the result is the exit code.</summary>
-    /// <param name="agent">The agent that was asked.</param>
-    /// <param name="limit">How long to wait at most.</param>
     public int Run(ControlClient agent, TimeSpan limit)
     {
         agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe, After = newest });
@@ -54,7 +49,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset a
         return ExitCode.Failed;
     }
 
-    // The configuration holds, as was asked; whether the service can run with it is another question.
+    // An active configuration does not prove that the service can run with it.
     private void PrintOutcome(ControlClient agent, CommandSnapshot ended, ClusterSnapshot snapshot)
     {
         var clock = Stopwatch.StartNew();
@@ -93,7 +88,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset a
 /// <summary>Prints each step of an operation when it ends.</summary>
 internal sealed class StepPrinter(TextWriter output)
 {
-    // The oldest are left out of an operation that has many, so their place says nothing.
+    // Not by index, because a long operation drops its oldest steps.
     private readonly HashSet<(string Title, DateTimeOffset Begin)> shown = [];
 
     /// <summary>Prints the steps that have ended since the last call.</summary>

@@ -4,15 +4,11 @@ using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>What HAProxy is doing here, and what the cluster knows of it.</summary>
+/// <summary>Shows the state of HAProxy on this node and in the cluster, and reloads it.</summary>
 internal static class HaproxyCommand
 {
     private const string Type = "builtin:haproxy";
 
-    /// <summary>Prints it.</summary>
-    /// <param name="paths">Whose agent.</param>
-    /// <param name="resource">Only this one; null: all.</param>
-    /// <param name="json">For programs.</param>
     public static int Show(AgentPaths paths, string? resource, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
@@ -37,9 +33,6 @@ internal static class HaproxyCommand
         return ExitCode.Done;
     }
 
-    /// <summary>Reloads an HAProxy of this node.</summary>
-    /// <param name="paths">Whose agent.</param>
-    /// <param name="resource">Which one; null: the only one.</param>
     public static int Reload(AgentPaths paths, string? resource)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);

@@ -3,12 +3,11 @@ using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>HAProxy as a table: where it runs and reads what, then its frontends, backends and servers here.</summary>
+/// <summary>Formats where each HAProxy runs and its files, then its local frontends, backends and servers.</summary>
 internal static class HaproxyText
 {
     private const int ShortHash = 8;
 
-    /// <summary>All of them.</summary>
     public static string Of(HaproxyOverview overview, string node)
     {
         if (overview.Resources.IsEmpty) return "No resource of type builtin:haproxy is configured\n";

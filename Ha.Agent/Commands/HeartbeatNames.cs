@@ -5,8 +5,8 @@ using Ha.Agent.Hosting;
 namespace Ha.Agent.Commands;
 
 /// <summary>
-/// This program under Heartbeat's own names (<c>hb_standby</c>, <c>hb_takeover</c>, <c>cl_status</c>): the words and
-/// exit codes that operators and their scripts know (docs/commands.md).
+/// Emulates <c>hb_standby</c>, <c>hb_takeover</c> and <c>cl_status</c>, with the output and exit codes that existing
+/// scripts expect (docs/commands.md).
 /// </summary>
 internal static class HeartbeatNames
 {
@@ -27,7 +27,7 @@ internal static class HeartbeatNames
         };
     }
 
-    // Both are installed before a change-over and after the way back: scripts then mean the Heartbeat that runs.
+    // Before a migration and after a rollback both are installed, and scripts mean the running Heartbeat.
     private static string? FindReal(string name)
     {
         var path = name switch
@@ -36,7 +36,7 @@ internal static class HeartbeatNames
             "cl_status" => "/usr/bin/cl_status",
             _ => null,
         };
-        // Where /usr/sbin and /usr/bin are one folder, it may be this very program.
+        // Where /usr/sbin and /usr/bin are merged, the path may be this executable.
         return File.Exists(path)
             && File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName != Environment.ProcessPath
             ? path : null;

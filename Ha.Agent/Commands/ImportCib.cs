@@ -13,18 +13,14 @@ namespace Ha.Agent.Commands;
 /// </summary>
 internal static class ImportCib
 {
-    // What times are checked against where there is no ha.cf yet: Heartbeat's defaults.
+    // Without a ha.cf, timings are validated against Heartbeat's defaults.
     private static readonly TimeSpan Deadtime = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Keepalive = TimeSpan.FromSeconds(1);
 
-    /// <summary>Imports a file.</summary>
-    /// <param name="paths">Where the fence agents of this node are.</param>
-    /// <param name="file">The CIB.</param>
     /// <param name="target">The file to write; null: the document is printed.</param>
-    /// <param name="force">Whether a document that protects data less than the CIB is good enough.</param>
+    /// <param name="force">Accepts a configuration that protects data less than the CIB does.</param>
     /// <param name="output">Receives the document, or with a target the report.</param>
     /// <param name="errors">Receives the report, or with a target what went wrong.</param>
-    /// <returns>Exit code.</returns>
     public static int Run(
         AgentPaths paths, string file, string? target, bool force, TextWriter output, TextWriter errors)
     {
@@ -84,7 +80,7 @@ internal static class ImportCib
         return null;
     }
 
-    // Fence devices have passwords: only the owner may read the file. What exists is never overwritten.
+    // Owner-only, because fence devices have passwords. Never overwrites a file.
     private static bool WriteFile(string target, byte[] text, TextWriter errors)
     {
         try

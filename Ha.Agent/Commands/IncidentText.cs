@@ -6,10 +6,7 @@ namespace Ha.Agent.Commands;
 /// <summary>The output of <c>ha-agent incidents</c>. Times are local.</summary>
 internal static class IncidentText
 {
-    /// <summary>One row for each incident.</summary>
-    /// <param name="incidents">The incidents.</param>
     /// <param name="omitted">The number of switchovers that are not shown.</param>
-    /// <param name="now">The current time.</param>
     public static string Table(IReadOnlyList<Incident> incidents, int omitted, DateTimeOffset now)
     {
         var text = incidents.Count == 0 ? new StringBuilder("No open or recent incidents\n")
@@ -19,7 +16,6 @@ internal static class IncidentText
         return text.ToString();
     }
 
-    /// <summary>One incident with its outages and problems.</summary>
     public static string Details(Incident incident, DateTimeOffset now)
     {
         (string Label, string? Value)[] fields =

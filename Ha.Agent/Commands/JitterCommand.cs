@@ -4,12 +4,9 @@ using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The verb <c>jitter</c>: how punctual heartbeats are, and what that means for the deadtime.</summary>
+/// <summary><c>ha-agent jitter</c>: heartbeat delays, and what they imply for the deadtime.</summary>
 internal static class JitterCommand
 {
-    /// <summary>Prints it.</summary>
-    /// <param name="paths">Whose agent.</param>
-    /// <param name="json">For programs.</param>
     public static int Run(AgentPaths paths, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);

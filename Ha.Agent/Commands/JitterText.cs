@@ -3,12 +3,11 @@ using Ha.Core.Monitoring.Jitter;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>What was measured, for people: what it means first, then the histograms.</summary>
+/// <summary>Formats a jitter report: the conclusion first, then the histograms.</summary>
 internal static class JitterText
 {
     private const int BarWidth = 30;
 
-    /// <summary>All of it.</summary>
     public static string Of(JitterReport report)
     {
         var text = new StringBuilder();
@@ -52,7 +51,7 @@ internal static class JitterText
             return;
         }
 
-        // Whatever came no later than it should is one line.
+        // All on-time buckets share one line.
         var inTime = histogram.Buckets.Where(one => one.UpToMs <= usual * 1.2).ToList();
         var late = histogram.Buckets.Skip(inTime.Count);
         var rows = inTime.Count == 0 ? late
@@ -60,7 +59,7 @@ internal static class JitterText
         var most = Math.Log(1 + histogram.Buckets.Max(static one => (double)one.Count));
         foreach (var (upTo, count) in rows)
         {
-            // By the logarithm: one in a million matters as much.
+            // A logarithmic scale keeps rare outliers visible.
             var bar = new string('#', Math.Max(1, (int)(BarWidth * Math.Log(1 + count) / most)));
             text.AppendLine(CultureInfo.InvariantCulture, $"  up to {upTo,6:0.##} ms {count,12:N0}  {bar}");
         }

@@ -1,18 +1,12 @@
 namespace Ha.Agent.Commands;
 
-/// <summary>
-/// What this process says on a terminal or into a file that may be full or gone: it never ends by that.
-/// </summary>
-/// <param name="inner">Where it goes.</param>
+/// <summary>Ignores write errors, so that a closed terminal or a full disk cannot end the process.</summary>
 internal sealed class LenientWriter(TextWriter inner) : TextWriter
 {
-    /// <inheritdoc/>
     public override Encoding Encoding => inner.Encoding;
 
-    /// <inheritdoc/>
     public override void Write(char value) => Write(value.ToString());
 
-    /// <inheritdoc/>
     public override void Write(string? value)
     {
         try
@@ -21,10 +15,9 @@ internal sealed class LenientWriter(TextWriter inner) : TextWriter
         }
         catch (IOException)
         {
-            // The log has it, or nobody can be told.
+            // There is nowhere to report this; the log may have the text.
         }
     }
 
-    /// <inheritdoc/>
     public override void WriteLine(string? value) => Write(value + "\n");
 }

@@ -6,13 +6,11 @@ using Ha.Core.Configuration.Reading;
 namespace Ha.Agent.Commands;
 
 /// <summary>
-/// The verb <c>look</c>: one look at a URL in a process of its own, which may take as much memory as TLS needs, and
-/// which ends with whatever a hostile server has done to it.
+/// <c>ha-agent look</c>: probes a URL once. A separate process keeps the memory for TLS, and any damage by a hostile
+/// server, out of the agent.
 /// </summary>
 internal static class LookCommand
 {
-    /// <summary>Looks; prints what it found.</summary>
-    /// <returns>Exit code: done when it is well.</returns>
     public static int Run(IReadOnlyList<string> settings, TimeSpan within, TextWriter output, TextWriter errors)
     {
         var parameters = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);

@@ -4,15 +4,12 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Commands;
 
 /// <summary>
-/// The verb <c>ocf TYPE ACTION</c>: this program as an OCF resource agent of the API 1.1 (provider <c>haappliance</c>),
-/// called by the scripts of packaging/ocf. Parameters come in <c>OCF_RESKEY_*</c>, the answer is the exit code.
+/// <c>ha-agent ocf TYPE ACTION</c>: acts as an OCF 1.1 resource agent (provider <c>haappliance</c>) for the scripts in
+/// packaging/ocf. Parameters come in <c>OCF_RESKEY_*</c>.
 /// </summary>
 internal static class OcfCommand
 {
-    /// <summary>Carries out one action.</summary>
-    /// <param name="words">Type and action; more are ignored, as the API has it.</param>
-    /// <param name="output">Gets the meta-data.</param>
-    /// <param name="errors">Gets the reason of a failure.</param>
+    /// <param name="words">Type and action. Further arguments are ignored, as the OCF API specifies.</param>
     /// <returns>An OCF exit code.</returns>
     public static int Run(IReadOnlyList<string> words, TextWriter output, TextWriter errors)
     {

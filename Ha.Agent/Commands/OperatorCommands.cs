@@ -3,12 +3,11 @@ using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The verbs that ask the cluster to do something, and the waiting for its end.</summary>
+/// <summary>Submits operator commands to the cluster, and waits for them.</summary>
 internal static class OperatorCommands
 {
     /// <summary>Sends a command; with a limit, follows the operation to its end and prints its steps.</summary>
-    /// <param name="paths">Whose agent.</param>
-    /// <param name="command">What to do; id and actor are filled in here and by the agent.</param>
+    /// <param name="command">Its id and actor are filled in here and by the agent.</param>
     /// <param name="wait">How long to wait for the end; null: not at all.</param>
     public static int Run(AgentPaths paths, OperatorCommand command, TimeSpan? wait)
     {
@@ -39,7 +38,6 @@ internal static class OperatorCommands
         }
     }
 
-    /// <summary>A command with a new id.</summary>
     public static OperatorCommand New(CommandKind kind) =>
         new() { Id = Guid.NewGuid().ToString("N"), Kind = kind, Actor = "cli" };
 }

@@ -7,14 +7,13 @@ using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>Asks the other nodes, through this node's agent, what they lack for a configuration.</summary>
-/// <param name="tell">Gets a sentence for each node that has not said it.</param>
+/// <summary>Queries the other nodes, through the local agent, for what they lack to run a configuration.</summary>
+/// <param name="tell">Receives a message for each node that does not respond.</param>
 internal sealed class OtherNodes(Action<string> tell)
 {
     /// <summary>A node gives its agents three seconds to answer.</summary>
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>What each of them found.</summary>
     public ImmutableArray<(string Node, DocumentFinding Finding)> Ask(AgentPaths paths, ConfigurationDocument document)
     {
         try

@@ -4,13 +4,11 @@ using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The read-only commands: status, nodes, resources, checks.</summary>
 internal static class ReportCommands
 {
     private const int RecentEvents = 200;
     private const int WarningsShown = 5;
 
-    /// <summary>The cluster on one screen.</summary>
     public static int Status(AgentPaths paths, bool json, bool verbose)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
@@ -23,7 +21,6 @@ internal static class ReportCommands
         return ExitCode.Done;
     }
 
-    /// <summary>The nodes and their links.</summary>
     public static int Nodes(AgentPaths paths, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
@@ -33,7 +30,6 @@ internal static class ReportCommands
         return ExitCode.Done;
     }
 
-    /// <summary>The groups and their resources.</summary>
     public static int Resources(AgentPaths paths, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
@@ -43,7 +39,6 @@ internal static class ReportCommands
         return ExitCode.Done;
     }
 
-    /// <summary>The health checks.</summary>
     public static int Checks(AgentPaths paths, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);

@@ -8,12 +8,12 @@ using Ha.Agent.Validation;
 namespace Ha.Agent.Commands;
 
 /// <summary>
-/// The verb <c>restart</c>: the agent's service goes on with the installed program and the present ha.cf, while what
-/// this node serves runs on. Peers do not notice, because it is back within the deadtime.
+/// <c>ha-agent restart</c>: restarts the agent with the installed executable and the current ha.cf while services keep
+/// running. Peers do not notice, because it is back within the deadtime.
 /// </summary>
 internal static class RestartCommand
 {
-    // Beside the initdead, for which a node may have to wait for others that it has never heard.
+    // In addition to the initdead, for which a node may wait for peers that it has never seen.
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan Unexplained = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
@@ -22,8 +22,7 @@ internal static class RestartCommand
     /// <summary>Whether systemd runs the agent of this host, so that it comes back.</summary>
     public static bool IsPossible => HostServices.IsActive(Unit);
 
-    /// <summary>Restarts it, and waits until it is with the others again: only then the next node may follow.</summary>
-    /// <returns>Exit code.</returns>
+    /// <summary>Waits until the agent has rejoined, because only then may the next node restart.</summary>
     public static int Run(AgentPaths paths)
     {
         var reading = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
@@ -34,7 +33,7 @@ internal static class RestartCommand
             return ExitCode.Configuration;
         }
 
-        // After an upgrade, too: what the agent that runs still controls would be left to itself.
+        // Also after an upgrade: resources of the running agent would be left unmanaged.
         if (CheckConfig.Foreign(reading.LocalNode, paths.ConfigDirectory, paths.StateDirectory, configuration)
             is { IsEmpty: false } foreign)
         {
@@ -57,7 +56,7 @@ internal static class RestartCommand
             }
 
             var unnoticed = configuration.HaCf.Deadtime >= Reload.MinDeadtime;
-            // Killed, it cannot hand anything over, and systemd starts it again at once.
+            // A killed agent hands nothing over, and systemd restarts it at once.
             if (unnoticed) Kill(paths);
             else HostServices.Control("restart", Unit);
             Await(now => now is not null && now.Generation != before?.Generation,
@@ -111,7 +110,7 @@ internal static class RestartCommand
         HostServices.Control("kill", "--kill-who=main", "--signal=KILL", Unit);
     }
 
-    // Those that were there before and belong to the cluster still.
+    // Only peers that were online before and are still configured count.
     private static bool IsWithTheOthers(ClusterSnapshot now, ClusterSnapshot? before) => now.Nodes.All(node =>
         node.State == NodeState.Online
         || (!node.IsLocal && before?.Nodes.Any(one => one.Name == node.Name && one.State == NodeState.Online) != true));

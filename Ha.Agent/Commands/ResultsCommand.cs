@@ -9,10 +9,7 @@ internal static class ResultsCommand
 {
     private const string Indent = "    ";
 
-    /// <summary>Prints it.</summary>
-    /// <param name="paths">Whose agent.</param>
-    /// <param name="resource">Only this one, with what was printed; null: the last result of each.</param>
-    /// <param name="json">For programs.</param>
+    /// <param name="resource">Shows only this resource, with its output; null for the last result of each.</param>
     public static int Run(AgentPaths paths, string? resource, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);

@@ -7,9 +7,6 @@ using Ha.Agent.Hosting;
 namespace Ha.Agent.Commands;
 
 /// <summary>Sends requests about files, services and certificates, and follows the rollouts that they start.</summary>
-/// <param name="RuntimeDirectory">Where the agent's socket is.</param>
-/// <param name="Output">Standard output.</param>
-/// <param name="Errors">Standard error.</param>
 internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output, TextWriter Errors)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
@@ -20,10 +17,8 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
     /// <summary>Whether to follow a rollout to its end, and not only through its validation.</summary>
     public bool Wait { get; init; }
 
-    /// <summary>The longest time to follow it.</summary>
     public TimeSpan Timeout { get; init; }
 
-    /// <summary>Whether standard output gets JSON.</summary>
     public bool Json { get; init; }
 
     public ControlReply Send(FileRequest request) => Send(new ControlRequest
@@ -41,7 +36,6 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
         Id = 0, Method = ControlMethod.Certificates, Certificates = request with { Reason = Reason },
     });
 
-    /// <summary>Prints a result as JSON or as text.</summary>
     public int Print<T>(T value, JsonTypeInfo<T> type, Func<T, string> text)
     {
         Output.Write(Json ? JsonSerializer.Serialize(value, type) + "\n" : text(value));
@@ -59,7 +53,6 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
     public int Follow(ControlReply reply) =>
         Follow(reply.Rollout ?? throw new RequestFailedException("the agent's response has no rollout"));
 
-    /// <summary>Follows a rollout; the result is the exit code.</summary>
     public int Follow(Rollout rollout)
     {
         var clock = Stopwatch.StartNew();

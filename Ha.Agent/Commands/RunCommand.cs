@@ -9,7 +9,9 @@ using Ha.Agent.Validation;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The verb <c>run</c>: everything that can refuse a start, before the first packet leaves.</summary>
+/// <summary>
+/// <c>ha-agent run</c>: performs every check that can reject a start before the first packet is sent.
+/// </summary>
 internal static class RunCommand
 {
     /// <summary>Runs the agent until it has left the cluster; the result is the exit code.</summary>
@@ -26,7 +28,7 @@ internal static class RunCommand
 
         try
         {
-            // Read before anything is created: what is wrong here leaves everything as it is.
+            // Read before anything is created, so that an error changes nothing.
             var start = ConfigurationFiles.Read(paths.StateDirectory, configuration, TimeProvider.System);
             CheckConfig.WriteFindings(start.Findings, errors);
             if (start.Active is null)
@@ -36,7 +38,7 @@ internal static class RunCommand
                 return ExitCode.Configuration;
             }
 
-            // Neither directory is a condition for serving: what is wrong with them is told, and passes or is mended.
+            // Serving needs neither directory, so their errors are only reported.
             var access = ControlAccess.OfThisMachine();
             var problems = new List<string>();
             if (Problem(paths.StateDirectory, access) is { } noState) problems.Add(noState);

@@ -4,8 +4,6 @@ using Ha.Agent.Hosting;
 namespace Ha.Agent.Commands;
 
 /// <summary>The commands below <c>service</c> (docs/services.md). Each returns its exit code.</summary>
-/// <param name="client">The agent.</param>
-/// <param name="dryRun">Whether changes are only previewed.</param>
 internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
 {
     public int List() => client.Print(All(), HaJson.Default.ImmutableArrayServiceStatus, Table);

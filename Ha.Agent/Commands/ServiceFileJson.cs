@@ -6,7 +6,7 @@ using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>A service as the JSON that people edit. A mistyped field is an error, so no setting is dropped.</summary>
+/// <summary>A service as the JSON that users edit. A mistyped field is an error, so no setting is dropped.</summary>
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow, RespectNullableAnnotations = true,
     GenerationMode = JsonSourceGenerationMode.Metadata)]

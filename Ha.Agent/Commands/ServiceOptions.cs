@@ -19,16 +19,13 @@ internal sealed class ServiceOptions
         Unset.AcceptOnlyFromAmong([.. settings.Select(static setting => setting.Name)]);
     }
 
-    /// <summary>One option for each field.</summary>
     public IEnumerable<Option> All => settings.Select(static setting => setting.Option);
 
-    /// <summary>The option that clears fields.</summary>
     public Option<string[]> Unset { get; } = new("--unset")
     {
         Description = "Return an option, such as rate-limit, to its default; repeatable", HelpName = "OPTION",
     };
 
-    /// <summary>Whether a command line sets and clears no field.</summary>
     public bool AreAbsent(ParseResult line) => All.Append(Unset).All(option => Values(line, option).IsEmpty);
 
     /// <summary>The service with the fields that a command line sets or clears.</summary>
@@ -43,7 +40,6 @@ internal sealed class ServiceOptions
         return service;
     }
 
-    /// <summary>Reads a server in the <see cref="ServerSyntax"/>.</summary>
     public static ServiceServer ParseServer(string text)
     {
         var parts = text.Split(',');

@@ -7,7 +7,6 @@ using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>What <c>ha-agent simulate</c> was asked, besides <c>--cib</c>.</summary>
 internal sealed record SimulateOptions
 {
     public required ImmutableArray<string> FailedNodes { get; init; }
@@ -21,10 +20,9 @@ internal sealed record SimulateOptions
     /// <summary>File with another configuration; null: the one that is active.</summary>
     public string? Configuration { get; init; }
 
-    /// <summary>File with a saved state; null: the agent is asked.</summary>
+    /// <summary>A file with a saved state; null to query the agent.</summary>
     public string? State { get; init; }
 
-    /// <summary>File to save the state to; null: nowhere.</summary>
     public string? SaveState { get; init; }
 
     public bool Json { get; init; }
@@ -32,15 +30,11 @@ internal sealed record SimulateOptions
     public bool Scores { get; init; }
 }
 
-/// <summary>
-/// The verb <c>simulate</c>: what the cluster would do if something happened, by the very code that decides. Changes
-/// nothing.
-/// </summary>
+/// <summary><c>ha-agent simulate</c>: predicts the cluster's reaction with the real decision code. Read-only.</summary>
 internal sealed class SimulateCommand(SimulateOptions options, TextWriter output, TextWriter errors)
 {
     private const int MaxStateBytes = 16 * 1024 * 1024;
 
-    /// <summary>Runs the verb; the result is the exit code.</summary>
     public int Run(AgentPaths paths)
     {
         if (Begin(paths) is not { } situation) return ExitCode.Failed;
@@ -144,7 +138,7 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
         var reading = ConfigurationReader.Read(text, facts);
         foreach (var finding in reading.Findings)
         {
-            // What the cluster runs already was read with its warnings before.
+            // The warnings of the active configuration have been reported before.
             if (finding.Severity == FindingSeverity.Warning && options.Configuration != name) continue;
             var word = finding.Severity == FindingSeverity.Error ? "error" : "warning";
             errors.WriteLine($"{word}: {name}: {finding}");

@@ -2,7 +2,6 @@ using System.CommandLine;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The options of <c>ha-agent simulate</c>.</summary>
 internal static class SimulateVerb
 {
     private static readonly Option<string[]> FailNode = Many("--fail-node", "NODE", "Simulate a node failure");
@@ -35,7 +34,6 @@ internal static class SimulateVerb
     private static readonly Option<string?> Cib = File("--cib",
         "Plan for a Pacemaker CIB with status (from cibadmin --query); excludes other options");
 
-    /// <summary>Makes the verb.</summary>
     public static Command Make()
     {
         Option[] suppositions =

@@ -7,7 +7,7 @@ using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>A simulated walk as JSON for programs (docs/commands.md).</summary>
+/// <summary>A simulation result as JSON (docs/commands.md).</summary>
 internal static class SimulationJson
 {
     private static readonly JsonWriterOptions Layout = new()

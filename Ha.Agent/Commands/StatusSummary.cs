@@ -8,10 +8,7 @@ internal static class StatusSummary
 {
     private const int MaxEvents = 5;
 
-    /// <summary>The whole output.</summary>
-    /// <param name="cluster">The state of the cluster.</param>
     /// <param name="open">The warnings and errors that still apply, oldest first.</param>
-    /// <param name="now">The current time.</param>
     public static string Of(ClusterSnapshot cluster, IReadOnlyList<JournalEntry> open, DateTimeOffset now)
     {
         var verdict = VerdictRules.Of(cluster, now);

@@ -9,7 +9,6 @@ namespace Ha.Agent.Commands;
 /// </summary>
 internal static class StatusText
 {
-    /// <summary>The whole screen.</summary>
     public static string Of(ClusterSnapshot cluster, IReadOnlyList<JournalEntry> warnings, DateTimeOffset now)
     {
         var text = new StringBuilder();
@@ -35,7 +34,6 @@ internal static class StatusText
         return text.ToString();
     }
 
-    /// <summary>Groups with their resources.</summary>
     public static string Groups(ClusterSnapshot cluster, DateTimeOffset now)
     {
         var text = new StringBuilder();
@@ -59,7 +57,6 @@ internal static class StatusText
         return text.ToString();
     }
 
-    /// <summary>Nodes with their links.</summary>
     public static string Nodes(ClusterSnapshot cluster, DateTimeOffset now)
     {
         var text = new StringBuilder();
@@ -80,12 +77,10 @@ internal static class StatusText
         return text.ToString();
     }
 
-    /// <summary>The state of a group, in capitals.</summary>
     public static string State(GroupSnapshot group) =>
         group is { State: GroupState.Moving, PlacedOn: { } place } && group.ActiveOn.Contains(place)
             ? "STARTING OR STOPPING" : ValueText.Of(group.State).ToUpperInvariant();
 
-    /// <summary>The state of a node, in capitals, with the cause of a loss.</summary>
     public static string State(NodeSnapshot node) =>
         NodeStates.Name(node).ToUpperInvariant() + node.Loss switch
         {
@@ -95,19 +90,15 @@ internal static class StatusText
             NodeLoss.None or NodeLoss.Dead => "",
         };
 
-    /// <summary>The standby of a node with its end; null if the node is not in standby.</summary>
     public static string? Standby(NodeSnapshot node) => node.Mode != NodeMode.Standby ? null
         : node.StandbyUntil is { } end ? $"standby until {end.UtcDateTime:yyyy-MM-dd HH:mm} UTC" : "standby";
 
-    /// <summary>The age of the last heartbeat.</summary>
     public static string LastSeen(DateTimeOffset? last, DateTimeOffset now) =>
         last is { } at ? $"last seen {ValueText.Duration(now - at)} ago" : "never seen";
 
-    /// <summary>Whether an operation has yet to end.</summary>
     public static bool IsInProgress(CommandSnapshot operation) =>
         operation.State is CommandState.Queued or CommandState.Running;
 
-    /// <summary>An operation in one line.</summary>
     public static string Describe(CommandSnapshot operation, DateTimeOffset now) =>
         $"Command: {operation.Title}  {ValueText.Of(operation.State)}, requested by {operation.Actor} "
             + $"{ValueText.Duration(now - operation.RequestedAt)} ago{Because(operation.Reason)}";

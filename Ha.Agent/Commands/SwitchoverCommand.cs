@@ -7,9 +7,6 @@ namespace Ha.Agent.Commands;
 /// <summary><c>ha-agent switchover</c>: runs a <see cref="SwitchoverPlan"/> and reports the outcome.</summary>
 internal static class SwitchoverCommand
 {
-    /// <summary>Moves the groups; the result is the exit code.</summary>
-    /// <param name="paths">The agent's directories.</param>
-    /// <param name="request">The operator's choices.</param>
     /// <param name="timeout">How long to wait for each command of the plan.</param>
     public static int Run(AgentPaths paths, SwitchoverRequest request, TimeSpan timeout)
     {

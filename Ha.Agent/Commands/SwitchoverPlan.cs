@@ -12,22 +12,16 @@ internal sealed record SwitchoverPlan
     /// <summary>Why the switchover is rejected, with the remedy; null if it can proceed.</summary>
     public string? Rejection { get; private init; }
 
-    /// <summary>The node that runs the groups.</summary>
     public string From { get; private init; } = "";
 
-    /// <summary>The target node.</summary>
     public string To { get; private init; } = "";
 
-    /// <summary>IDs of the groups.</summary>
     public ImmutableArray<string> Groups { get; private init; } = [];
 
     /// <summary>The commands, in order; empty if the groups already run on the target.</summary>
     public ImmutableArray<OperatorCommand> Commands { get; private init; } = [];
 
-    /// <summary>Plans a switchover.</summary>
-    /// <param name="cluster">The state of the cluster.</param>
     /// <param name="clones">IDs of the clones, which never move. A snapshot does not identify them.</param>
-    /// <param name="request">The operator's choices.</param>
     public static SwitchoverPlan Of(
         ClusterSnapshot cluster, IReadOnlyCollection<string> clones, SwitchoverRequest request)
     {

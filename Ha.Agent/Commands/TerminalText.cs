@@ -2,10 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>
-/// Texts for people at a terminal: long lines go on below, further in, and states have colours. Programs get each line
-/// whole and plain.
-/// </summary>
+/// <summary>Wraps long lines and colours states on a terminal. Redirected output is unchanged.</summary>
 internal static partial class TerminalText
 {
     private const int Narrowest = 40;
@@ -18,7 +15,7 @@ internal static partial class TerminalText
         Console.Out.Write(HasColours() ? Coloured(fitted) : fitted);
     }
 
-    /// <summary>States green and red, so that the eye finds what is wrong. The words alone say it as well.</summary>
+    /// <summary>Colours states green or red. The text alone carries the same information.</summary>
     public static string Coloured(string text) => State().Replace(text,
         static state => $"\e[1;{(state.Groups["good"].Success ? 32 : 31)}m{state.Value}\e[0m");
 
@@ -28,7 +25,6 @@ internal static partial class TerminalText
         && Environment.GetEnvironmentVariable("TERM") is not (null or "" or "dumb");
 
     /// <summary>Breaks lines between words; a word that is longer stays whole.</summary>
-    /// <param name="text">Lines.</param>
     /// <param name="width">Columns; null: any number.</param>
     public static string Fit(string text, int? width)
     {

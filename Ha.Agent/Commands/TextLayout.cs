@@ -3,7 +3,6 @@ namespace Ha.Agent.Commands;
 /// <summary>Tables and sections of a command's output. Each is separated from earlier text by an empty line.</summary>
 internal static class TextLayout
 {
-    /// <summary>Appends a table with left-aligned columns.</summary>
     public static StringBuilder AppendTable(this StringBuilder text, string[] header, IEnumerable<string[]> body)
     {
         string[][] rows = [header, .. body];

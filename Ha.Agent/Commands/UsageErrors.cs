@@ -5,10 +5,10 @@ using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>What is wrong with a command line, for somebody who has never seen this program from inside.</summary>
+/// <summary>Explains command-line errors without internal names.</summary>
 internal static partial class UsageErrors
 {
-    /// <summary>Prints every mistake, and where to read on.</summary>
+    /// <summary>Prints each error and a pointer to the help.</summary>
     public static int Tell(ParseResult parsed, TextWriter errors)
     {
         foreach (var error in parsed.Errors) errors.WriteLine($"ha-agent: {Plain(error.Message)}");
@@ -17,7 +17,7 @@ internal static partial class UsageErrors
         return ExitCode.Usage;
     }
 
-    /// <summary>The parser names types of this program where it means what can be typed.</summary>
+    /// <summary>Replaces .NET type names in the parser's message with the accepted input.</summary>
     internal static string Plain(string message) => TypeName().Replace(message,
         static found => found.Groups["type"].Value switch
         {
@@ -26,7 +26,7 @@ internal static partial class UsageErrors
             _ => ": invalid format",
         });
 
-    // The first word that nobody knows, among what could stand there.
+    // Suggests a valid alternative for the first unknown token.
     private static string? Meant(ParseResult parsed)
     {
         if (parsed.UnmatchedTokens is not [var word, ..]) return null;
@@ -35,7 +35,7 @@ internal static partial class UsageErrors
             ? command.Options.Select(static one => one.Name) : command.Subcommands.Select(static one => one.Name));
     }
 
-    // With the verbs above it: 'ha-agent config diff', not 'ha-agent diff'.
+    // Includes parent commands: 'ha-agent config diff', not 'ha-agent diff'.
     private static string Verb(CommandResult command) => command.Command is RootCommand ? ""
         : $"{(command.Parent is CommandResult above ? Verb(above) : "")} {command.Command.Name}";
 

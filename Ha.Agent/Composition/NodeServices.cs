@@ -15,13 +15,11 @@ using Ha.Core.Configuration;
 
 namespace Ha.Agent.Composition;
 
-/// <summary>
-/// What this node serves with: addresses and their guard, HAProxy, scripts and agents, and the looks at all of them.
-/// </summary>
+/// <summary>Composes this node's virtual IPs, HAProxy instances, scripts and agents, and their monitoring.</summary>
 /// <remarks>
-/// The heartbeat loop gives the orders: <see cref="Operations"/>, <see cref="Checks"/>, <see cref="Addresses"/> and
-/// <see cref="Haproxies"/> take them without waiting. <see cref="Configure"/> follows each change of the document;
-/// <see cref="LeaveHeld"/> comes last, after an orderly end.
+/// The heartbeat loop calls <see cref="Operations"/>, <see cref="Checks"/>, <see cref="Addresses"/> and <see
+/// cref="Haproxies"/>, which do not block. Call <see cref="Configure"/> after each configuration change, and <see
+/// cref="LeaveHeld"/> last, after a graceful shutdown.
 /// </remarks>
 internal sealed class NodeServices : IDisposable
 {
@@ -35,9 +33,6 @@ internal sealed class NodeServices : IDisposable
     private volatile ActiveConfiguration configured;
     private Timer? configureAgain;
 
-    /// <param name="agent">The agent around it.</param>
-    /// <param name="configured">What holds at the start.</param>
-    /// <param name="completed">Takes the end of each operation.</param>
     /// <param name="execute">Submits a command to the cluster; returns whether it was accepted.</param>
     public NodeServices(AgentSurroundings agent, ActiveConfiguration configured, Action<OperationCompleted> completed,
         Func<OperatorCommand, bool> execute)
@@ -99,44 +94,38 @@ internal sealed class NodeServices : IDisposable
         Observations.Start();
     }
 
-    /// <summary>Starts, stops and looks at resources.</summary>
     public LocalResources Operations { get; }
 
-    /// <summary>Keeps and guards the virtual addresses.</summary>
     public VirtualIpKeeper Addresses { get; }
 
-    /// <summary>Clients of the virtual addresses, here and on other nodes.</summary>
     public ClientWatch Clients { get; }
 
-    /// <summary>The instances of HAProxy.</summary>
     public HaproxyInstances Haproxies { get; }
 
     /// <summary>The services that load managed files.</summary>
     public LocalServices Host { get; }
 
-    /// <summary>Health checks.</summary>
     public HealthChecks Checks { get; }
 
-    /// <summary>What clients get, here and elsewhere.</summary>
+    /// <summary>Monitors the services as clients see them, on this and other nodes.</summary>
     public ServiceWatch Watch { get; }
 
     /// <summary>Duplicate addresses and alert senders of all members.</summary>
     public SharedObservations Observations { get; }
 
-    /// <summary>What a person should know about the services of this node, a sentence each.</summary>
+    /// <summary>Warnings for the operator about this node's services.</summary>
     public IEnumerable<string> Warnings => [.. started.Unwatched, .. bootUnits.Warnings];
 
-    /// <summary>For a thread that asks services as clients do.</summary>
+    /// <summary>One instance for each thread that probes services as a client.</summary>
     public ClientRequests NewClientRequests() => new(() => configured, Haproxies.ConfigOf, agent.Environment.Variables);
 
-    /// <summary>Another document holds.</summary>
     public void Configure(ActiveConfiguration adopted)
     {
         configured = adopted;
         ConfigureHaproxies();
     }
 
-    /// <summary>Has one HAProxy read its files again; the result is what is in the way.</summary>
+    /// <summary>Returns why the reload is not possible, or null.</summary>
     public string? ReloadHaproxy(string resource, string actor)
     {
         if (Haproxies.Reload(resource) is { } problem) return problem;
@@ -144,10 +133,9 @@ internal sealed class NodeServices : IDisposable
         return null;
     }
 
-    /// <summary>What still runs here was left alone on purpose: it stays when the agent is gone.</summary>
+    /// <summary>Lets the addresses that were deliberately left up outlive the agent.</summary>
     public void LeaveHeld() => Addresses.LeaveHeld();
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         Observations.Dispose();
@@ -165,7 +153,7 @@ internal sealed class NodeServices : IDisposable
     private static IEnumerable<ResourceDefinition> Resources(ActiveConfiguration configuration) =>
         configuration.Groups.SelectMany(static group => group.Resources);
 
-    // Each has a thread of its own, which this machine may not have to give now.
+    // Each instance needs a thread, which the host may be unable to create.
     private void ConfigureHaproxies()
     {
         try

@@ -6,19 +6,13 @@ using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Composition;
 
-/// <summary>
-/// What keeps the cluster to one owner from outside: fence devices, the arbiter and this node's watchdog.
-/// </summary>
-/// <remarks>The engine asks <see cref="Fences"/> and <see cref="Arbiter"/>; <see cref="Configure"/> follows each change
-/// of the document; <see cref="StopWatchdog"/> is for an orderly end alone.</remarks>
+/// <summary>The external split-brain protection: fence devices, the arbiter and this node's watchdog.</summary>
+/// <remarks>Call <see cref="Configure"/> after each configuration change.</remarks>
 internal sealed class SafetyDevices : IDisposable
 {
     private readonly Watchdog? watchdog;
 
-    /// <param name="agent">The agent around it.</param>
-    /// <param name="place">This node, as the arbiter knows it.</param>
-    /// <param name="watchdog">The open watchdog; null: this node has none.</param>
-    /// <param name="safety">What the document says at the start, by which the watchdog was opened.</param>
+    /// <param name="safety">The initial settings, with which the watchdog was opened.</param>
     public SafetyDevices(AgentSurroundings agent, ArbiterPlace place, Watchdog? watchdog, SafetySettings safety)
     {
         this.watchdog = watchdog;
@@ -33,13 +27,10 @@ internal sealed class SafetyDevices : IDisposable
             problem => agent.Reports.OfWatchdog(WatchdogMessages.WatchdogAlarm(agent.Node, problem)));
     }
 
-    /// <summary>The devices that switch nodes off.</summary>
     public FenceDevices Fences { get; }
 
-    /// <summary>The third party that grants the right to serve.</summary>
     public ArbiterCalls Arbiter { get; }
 
-    /// <summary>Another document holds.</summary>
     public void Configure(SafetySettings safety)
     {
         Fences.Configure(safety);
@@ -47,10 +38,11 @@ internal sealed class SafetyDevices : IDisposable
         watchdog?.Configure(safety);
     }
 
-    /// <summary>Nothing is left here that a reset would have to end; the result is what went wrong.</summary>
+    /// <summary>
+    /// Only for a graceful shutdown, when nothing runs that needs a reset. Returns the error, or null.
+    /// </summary>
     public string? StopWatchdog() => watchdog?.Stop();
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         watchdog?.Dispose();

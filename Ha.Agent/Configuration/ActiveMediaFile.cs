@@ -3,8 +3,8 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 namespace Ha.Agent.Configuration;
 
 /// <summary>
-/// By which media and keys the other nodes hear the agent that runs, noted at its start. Files that share none of them
-/// would cut this node off, and both sides take the other one for dead.
+/// Records the running agent's media and keys. A restart with files that share none of them would isolate this node,
+/// and each side would declare the other dead.
 /// </summary>
 internal static class ActiveMediaFile
 {
@@ -12,7 +12,7 @@ internal static class ActiveMediaFile
     private const string UnknownPeer = "medium to a name that does not resolve";
     private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    /// <summary>Notes those of the agent that starts. Without the note one question less is asked.</summary>
+    /// <summary>Called at startup. Without the record, the check is skipped.</summary>
     public static void Note(string runtimeDirectory, BootstrapConfiguration files)
     {
         var path = Path.Combine(runtimeDirectory, FileName);
@@ -29,13 +29,11 @@ internal static class ActiveMediaFile
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // Whatever keeps it from being written is told by others who write there.
+            // Other writers to this directory report the error.
         }
     }
 
-    /// <summary>
-    /// Why other nodes would not hear an agent with these files, and what to do; null when they would.
-    /// </summary>
+    /// <summary>Why these files would isolate this node, with the remedy; null if they would not.</summary>
     public static string? Refusal(string runtimeDirectory, BootstrapConfiguration files)
     {
         if (Read(Path.Combine(runtimeDirectory, FileName)) is not { Length: > 0 } noted) return null;

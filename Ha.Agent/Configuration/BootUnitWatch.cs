@@ -17,7 +17,6 @@ internal sealed class BootUnitWatch : IDisposable
     private volatile ConfigurationFinding[] known = [];
 
     /// <summary>Runs the first check immediately.</summary>
-    /// <param name="configuration">What the cluster controls at that moment.</param>
     /// <param name="warn">Takes the unit and the warning, once for each that is new.</param>
     /// <param name="cleared">Takes the unit and a message when one is no longer started at boot.</param>
     public BootUnitWatch(
@@ -29,10 +28,8 @@ internal sealed class BootUnitWatch : IDisposable
         timer = new Timer(static watch => ((BootUnitWatch)watch!).Check(), this, TimeSpan.Zero, Pause);
     }
 
-    /// <summary>The current warnings.</summary>
     public IEnumerable<string> Warnings => known.Select(static one => one.ToString());
 
-    /// <inheritdoc/>
     public void Dispose() => timer.Dispose();
 
     private void Check()

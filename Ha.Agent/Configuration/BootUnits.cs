@@ -3,8 +3,8 @@ using Ha.Core.Configuration;
 namespace Ha.Agent.Configuration;
 
 /// <summary>
-/// Services of the cluster that this host also starts by itself at boot: they would run on a node that does not serve.
-/// Read from the links that systemd and init follow; no program is asked.
+/// Finds cluster services that this host also starts at boot, so that they would run on a standby. Reads the links of
+/// systemd and init; runs no program.
 /// </summary>
 internal static class BootUnits
 {
@@ -54,11 +54,11 @@ internal static class BootUnits
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return false; // a warning less; nothing depends on it
+            return false; // only a warning is lost
         }
     }
 
-    /// <summary>Whether this host has a unit; true where no systemd runs, because then nobody can say.</summary>
+    /// <summary>Whether this host has a unit; true without systemd, where it cannot be determined.</summary>
     /// <param name="unit">Its name with the suffix.</param>
     public static bool Exists(string unit)
     {

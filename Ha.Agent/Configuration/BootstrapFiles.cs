@@ -4,7 +4,6 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Configuration;
 
-/// <summary>What the configuration directory of a node says.</summary>
 /// <param name="LocalNode">Name of this node, lower case.</param>
 /// <param name="Configuration">The configuration; null when there is an error.</param>
 /// <param name="Findings">Every finding, by file and line.</param>
@@ -15,25 +14,21 @@ internal sealed record BootstrapReading(
     public int GroupCount { get; init; } = Configuration?.Groups.Length ?? 0;
 }
 
-/// <summary>Reads the bootstrap files of a node. What cannot be read is a finding; nothing is written.</summary>
+/// <summary>Reads a node's bootstrap files. Read errors become findings; nothing is written.</summary>
 internal static class BootstrapFiles
 {
-    /// <summary>Where Heartbeat keeps its configuration.</summary>
     public const string DefaultDirectory = "/etc/ha.d";
 
-    /// <summary>A larger file is not a configuration file.</summary>
     public const int MaxBytes = 1024 * 1024;
 
     // uname -n of this process, whole; Environment.MachineName would cut it at the first dot.
     private const string HostNameFile = "/proc/sys/kernel/hostname";
 
     /// <summary>Reads ha.cf, authkeys and haresources.</summary>
-    /// <param name="directory">Configuration directory.</param>
     /// <param name="node">Name of this node; null: from <c>nodeinfo</c>, else <c>uname -n</c>.</param>
     public static BootstrapReading Read(string directory, string? node) =>
         Read(directory, node, HostFactsReader.Read(directory));
 
-    /// <summary>The same with given facts of the host.</summary>
     public static BootstrapReading Read(string directory, string? node, HostFacts host)
     {
         var (localNode, nameFinding) = LocalNode(directory, node);
@@ -72,7 +67,7 @@ internal static class BootstrapFiles
         ConfigurationFile Failed(string failure) => new(path, null, 0, failure);
         try
         {
-            // Asked before opening: opening a named pipe would wait for a writer.
+            // Checked first, because opening a named pipe would wait for a writer.
             if (FileKind.Of(path) is { } kind and not FileKind.Regular)
                 return Failed(kind == FileKind.Missing ? "it does not exist" : "it is not a regular file");
             using var stream = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite, bufferSize: 1);

@@ -5,8 +5,8 @@ using Ha.Core.Configuration.Documents;
 namespace Ha.Agent.Configuration;
 
 /// <summary>
-/// What is to say of the cluster configuration beside this node's files: lines that it takes the place of, a rule that
-/// was written for fewer nodes. It holds until the configuration is changed, not until the agent starts again.
+/// Warns where the cluster configuration conflicts with this node's files: overridden lines, or a rule written for
+/// fewer nodes. A configuration change clears a warning without a restart.
 /// </summary>
 internal sealed class DocumentWarnings
 {
@@ -18,11 +18,7 @@ internal sealed class DocumentWarnings
     private volatile ConfigurationFinding[] known;
     private ConfigurationFinding[] reported;
 
-    /// <summary>Begins with what was found at the start, and reports it.</summary>
-    /// <param name="files">ha.cf and haresources of this node.</param>
-    /// <param name="start">What was read at the start.</param>
-    /// <param name="path">Where the document is.</param>
-    /// <param name="present">The active configuration.</param>
+    /// <summary>Reports the findings from startup.</summary>
     /// <param name="warn">Takes a subject and the warning.</param>
     /// <param name="cleared">Takes the subject and a message when a warning no longer applies.</param>
     public DocumentWarnings(BootstrapConfiguration files, ConfigurationStart start, string path,
@@ -33,7 +29,6 @@ internal sealed class DocumentWarnings
         foreach (var one in reported) warn(SubjectOf(one), HostNoticeMessages.HostFinding(one.ToString()));
     }
 
-    /// <summary>What is so now.</summary>
     public IReadOnlyList<ConfigurationFinding> Findings => known;
 
     /// <summary>Reevaluates after a configuration change. Not for the loop thread.</summary>

@@ -3,23 +3,18 @@ using System.Net;
 namespace Ha.Agent.Configuration;
 
 /// <summary>A peer's address in ha.cf, and the interface by which this host reaches it.</summary>
-/// <param name="Interface">Name of the interface.</param>
-/// <param name="Address">The address.</param>
 internal sealed record PeerLine(string Interface, string Address)
 {
-    /// <inheritdoc/>
     public override string ToString() =>
         $"{(Address.Contains(':', StringComparison.Ordinal) ? "ucast6" : "ucast")} {Interface} {Address}";
 }
 
-/// <summary>
-/// The text of ha.cf with a node more, less, or at another address. Everything else stays as it is, comments too.
-/// </summary>
+/// <summary>Adds, removes or readdresses a node in ha.cf, and preserves all other text, including comments.</summary>
 internal static class HaCfText
 {
     private static readonly char[] Blanks = [' ', '\t', '\r', ','];
 
-    /// <summary>With a further node at the end, and the ways to it where the file has such ways.</summary>
+    /// <summary>Appends a node, and its unicast lines if the file uses unicast.</summary>
     public static string Add(string text, string node, IEnumerable<PeerLine> ways)
     {
         var lines = Lines(text);
@@ -33,7 +28,7 @@ internal static class HaCfText
         return string.Join('\n', lines);
     }
 
-    /// <summary>Without a node and the ways to it. The last way stays: there is no ha.cf without one.</summary>
+    /// <summary>Removes a node and its unicast lines. The last medium stays, because ha.cf needs one.</summary>
     public static string Remove(string text, string node, IReadOnlyCollection<string> addresses)
     {
         var lines = new List<string>();
@@ -51,7 +46,7 @@ internal static class HaCfText
         return string.Join('\n', lines);
     }
 
-    /// <summary>With a node at other addresses than before.</summary>
+    /// <summary>Replaces a node's addresses.</summary>
     public static string Move(string text, IReadOnlyCollection<string> former, ImmutableArray<PeerLine> ways)
     {
         var lines = Lines(text);
@@ -65,7 +60,7 @@ internal static class HaCfText
     private static void Insert(List<string> lines, Func<string[], bool> isAlike, IEnumerable<string> added)
     {
         var last = lines.FindLastIndex(line => Words(line) is { Length: > 0 } words && isAlike(words));
-        // The last line may have no end.
+        // The last line may lack a newline.
         lines.InsertRange(last >= 0 ? last + 1 : lines[^1].Length == 0 ? lines.Count - 1 : lines.Count, added);
     }
 
@@ -76,7 +71,7 @@ internal static class HaCfText
 
     private static bool IsUnicast(string[] words) => words is ["ucast" or "ucast6", _, _, ..];
 
-    // One address of version 6 has many spellings.
+    // An IPv6 address has many spellings.
     private static string? AddressIn(string line) =>
         Words(line) is not [_, _, var written, ..] words || !IsUnicast(words) ? null
         : IPAddress.TryParse(written, out var address) ? address.ToString() : written;

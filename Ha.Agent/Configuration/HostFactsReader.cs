@@ -7,7 +7,7 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Configuration;
 
-/// <summary>Answers the configuration's questions from this host. Used at start only, before any heartbeat.</summary>
+/// <summary>Supplies host facts for validating the configuration. Used only at startup, before any heartbeat.</summary>
 internal static partial class HostFactsReader
 {
     private const string InitScripts = "/etc/init.d";
@@ -17,15 +17,13 @@ internal static partial class HostFactsReader
     /// <summary>How long all host names of the configuration together may take to resolve.</summary>
     public static readonly TimeSpan ResolveBudget = TimeSpan.FromSeconds(5);
 
-    /// <summary>Facts of this host.</summary>
-    /// <param name="configDirectory">Configuration directory, with <c>resource.d</c> in it.</param>
     public static HostFacts Read(string configDirectory)
     {
         var started = TimeProvider.System.GetTimestamp();
         TimeSpan Left() => ResolveBudget - TimeProvider.System.GetElapsedTime(started);
         return new HostFacts
         {
-            // Asked of the kernel: /sys/class/net shows the namespace that /sys was mounted in.
+            // Queries the kernel, because /sys/class/net shows the namespace that /sys was mounted in.
             InterfaceExists = HasInterface,
             IsCharacterDevice = path => FileKind.Of(path) == FileKind.CharacterDevice,
             IsExecutableFile = FileKind.IsExecutable,
@@ -42,7 +40,6 @@ internal static partial class HostFactsReader
         };
     }
 
-    /// <summary>Whether this host has an interface.</summary>
     public static bool HasInterface(string name) => InterfaceIndex(name) != 0;
 
     /// <summary>UDP port of a service in the lines of a services file; null when it is not there.</summary>
@@ -70,7 +67,7 @@ internal static partial class HostFactsReader
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return null; // an advice less
+            return null; // only a hint is lost
         }
     }
 
@@ -84,14 +81,14 @@ internal static partial class HostFactsReader
         }
         catch (NetlinkException)
         {
-            return false; // a warning less
+            return false; // only a warning is lost
         }
     }
 
     private static bool LocalUserExists(string name) =>
         Lines(PasswordFile).Any(l => l.StartsWith(name + ":", StringComparison.Ordinal));
 
-    // Without the file there are no users and no services: the configuration then says what it misses.
+    // A missing file means no users or services; validation then reports the unknown names.
     private static string[] Lines(string path)
     {
         try

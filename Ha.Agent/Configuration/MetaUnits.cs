@@ -7,7 +7,6 @@ namespace Ha.Agent.Configuration;
 internal static class MetaUnits
 {
     /// <summary>Warnings about resources that name a meta unit, or an instance that one starts at boot.</summary>
-    /// <param name="resources">The resources of the cluster.</param>
     /// <param name="root">Where the host's files are.</param>
     public static IEnumerable<ConfigurationFinding> Findings(
         IEnumerable<ResourceDefinition> resources, string root = "/") =>

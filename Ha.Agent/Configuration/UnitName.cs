@@ -1,9 +1,7 @@
 namespace Ha.Agent.Configuration;
 
-/// <summary>Names of systemd units.</summary>
 internal static class UnitName
 {
-    /// <summary>The suffix of a service.</summary>
     public const string Service = ".service";
 
     /// <summary>Appends <c>.service</c> unless the name ends in a unit type, as systemctl does.</summary>
@@ -11,6 +9,5 @@ internal static class UnitName
         is Service or ".socket" or ".target" or ".device" or ".mount" or ".automount" or ".swap" or ".timer"
         or ".path" or ".slice" or ".scope" ? name : name + Service;
 
-    /// <summary>Whether a complete name is that of a service.</summary>
     public static bool IsService(string unit) => unit.EndsWith(Service, StringComparison.Ordinal);
 }

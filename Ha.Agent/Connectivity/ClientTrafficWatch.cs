@@ -22,8 +22,6 @@ internal sealed class ClientTrafficWatch : IDisposable
 
     /// <summary>Starts its thread, in the network namespace of the calling thread.</summary>
     /// <param name="watched">The virtual IPs to observe; none while the cluster is whole.</param>
-    /// <param name="post">Hands an input to the engine.</param>
-    /// <param name="warn">Logs a warning.</param>
     public ClientTrafficWatch(Func<IEnumerable<(string Resource, IPAddress Address)>> watched,
         Func<ClusterInput, bool> post, Action<string> warn)
     {
@@ -32,7 +30,6 @@ internal sealed class ClientTrafficWatch : IDisposable
         thread.Start();
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         closed.Set();

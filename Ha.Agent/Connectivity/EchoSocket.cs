@@ -6,8 +6,8 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Connectivity;
 
 /// <summary>
-/// ICMP echo requests and their answers, of one version of IP (RFC 792, RFC 4443). Never waits, and allocates nothing
-/// once it is open. The kernel lets nothing through but answers.
+/// ICMP echo for one IP version (RFC 792, RFC 4443). Never blocks, and allocates nothing once open. A kernel filter
+/// passes only echo replies.
 /// </summary>
 internal sealed unsafe class EchoSocket : IDisposable
 {
@@ -33,50 +33,47 @@ internal sealed unsafe class EchoSocket : IDisposable
         Descriptor = descriptor;
         this.isV6 = isV6;
         request[0] = isV6 ? RequestV6 : RequestV4;
-        // Nobody else on this machine or the network knows it, so nobody else can answer.
+        // A random payload keeps other processes and hosts from forging a reply.
         RandomNumberGenerator.Fill(request.AsSpan(HeaderLength));
     }
 
-    /// <summary>Readable when an answer may have come.</summary>
+    /// <summary>Readable when a reply may have arrived.</summary>
     public int Descriptor { get; }
 
-    /// <summary>Opens one.</summary>
-    /// <param name="isV6">For IPv6.</param>
-    /// <param name="errno">Why there is none.</param>
     public static EchoSocket? Open(bool isV6, out int errno)
     {
         var descriptor = Libc.Socket(isV6 ? Libc.InterNetwork6 : Libc.InterNetwork,
             Libc.Raw | Libc.NonBlocking | Libc.SocketCloseOnExec, isV6 ? Icmp6 : Icmp);
         errno = descriptor < 0 ? Marshal.GetLastPInvokeError() : Errno.None;
         if (descriptor < 0) return null;
-        // A bit for each type that is kept away.
+        // A set bit blocks that ICMP type.
         Span<byte> filter = stackalloc byte[isV6 ? 32 : 4];
         filter.Fill(0xFF);
         var answer = isV6 ? AnswerV6 : AnswerV4;
         filter[answer / 8] &= (byte)~(1 << (answer % 8));
-        // Without it more is read and thrown away.
+        // Optional: without the filter, more packets are read and discarded.
         _ = Libc.SetOption(descriptor, isV6 ? Icmp6 : RawLevel, Filter, filter);
         return new EchoSocket(descriptor, isV6);
     }
 
-    /// <summary>Asks once; what the network refuses is a question without an answer.</summary>
+    /// <summary>Sends one request. A send error counts as a missing reply.</summary>
     /// <param name="address">A <c>sockaddr</c>.</param>
-    /// <param name="node">Comes back with the answer.</param>
-    /// <param name="round">The same.</param>
+    /// <param name="node">Echoed in the reply.</param>
+    /// <param name="round">Echoed in the reply.</param>
     public void Ask(ReadOnlySpan<byte> address, ushort node, ushort round)
     {
         BinaryPrimitives.WriteUInt16BigEndian(request.AsSpan(4), node);
         BinaryPrimitives.WriteUInt16BigEndian(request.AsSpan(6), round);
         request.AsSpan(2, 2).Clear();
-        // The kernel does it for version 6, where the addresses are part of it.
+        // The kernel computes the ICMPv6 checksum, which covers the addresses.
         if (!isV6) BinaryPrimitives.WriteUInt16BigEndian(request.AsSpan(2), Checksum(request));
         fixed (byte* data = request, to = address)
             _ = Libc.SendTo(Descriptor, data, RequestLength, Libc.MessageDontWait, to, (uint)address.Length);
     }
 
-    /// <summary>Reads one answer that has come; false when none is left.</summary>
-    /// <param name="node">As it was asked; -1: what came was no answer to this socket.</param>
-    /// <param name="round">The same.</param>
+    /// <summary>Reads one packet; false if none is queued.</summary>
+    /// <param name="node">From the request; -1 if the packet is not a reply to this socket.</param>
+    /// <param name="round">From the request.</param>
     public bool TryRead(out int node, out ushort round)
     {
         node = -1;
@@ -87,7 +84,7 @@ internal sealed unsafe class EchoSocket : IDisposable
         var answer = buffer.AsSpan(0, (int)length);
         if (!isV6)
         {
-            // Version 4 comes with its header, whose length is in its first byte.
+            // IPv4 packets include their header, whose length is in the first byte.
             var header = answer.Length > 0 ? (answer[0] & 0x0F) * 4 : 0;
             if (header < 20 || header > answer.Length) return true;
             answer = answer[header..];
@@ -100,7 +97,6 @@ internal sealed unsafe class EchoSocket : IDisposable
         return true;
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _ = Libc.Close(Descriptor);
 
     private static ushort Checksum(ReadOnlySpan<byte> message)

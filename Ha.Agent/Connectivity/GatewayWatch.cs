@@ -57,7 +57,6 @@ internal sealed class GatewayWatch : IDisposable
         return pings.LostSince is { } since ? new(gateway!.ToString(), since) : null;
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         Close();

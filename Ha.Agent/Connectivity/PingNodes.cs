@@ -9,17 +9,19 @@ using Microsoft.Win32.SafeHandles;
 namespace Ha.Agent.Connectivity;
 
 /// <summary>
-/// Asks the ping nodes of ha.cf in rounds, on a thread of its own, and tells the engine what became of each round. What
-/// it means is decided there. Without ping nodes there is no thread.
+/// Pings the ping nodes of ha.cf in rounds, and posts the results for the engine to evaluate. Runs its own thread, but
+/// only if there are ping nodes.
 /// </summary>
 internal sealed class PingNodes : IDisposable
 {
-    /// <summary>An answer to an older question than that says nothing about now.</summary>
+    /// <summary>Replies to requests more than this many rounds old are stale.</summary>
     private const int OldestRound = 32;
 
     private const int RoundsPerDeadping = 8;
 
-    /// <summary>Whoever does not answer is asked so much more often, until it is certain: a line may lose a third.
+    /// <summary>
+    /// A silent node is pinged this many times as often until its state is certain, because a link may lose a third of
+    /// its packets.
     /// </summary>
     private const int Haste = 4;
     private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(50);
@@ -42,10 +44,8 @@ internal sealed class PingNodes : IDisposable
     private ushort round;
 
     /// <param name="nodes">The ping nodes, in the order of ha.cf.</param>
-    /// <param name="keepalive">Time between two heartbeats; Heartbeat asks with each.</param>
-    /// <param name="deadping">Silence after which one is dead.</param>
-    /// <param name="post">Hands inputs to the engine.</param>
-    /// <param name="log">Receives warnings.</param>
+    /// <param name="keepalive">The heartbeat interval, at which Heartbeat also pings.</param>
+    /// <param name="deadping">The silence after which a ping node is dead.</param>
     public PingNodes(ImmutableArray<PingNode> nodes, TimeSpan keepalive, TimeSpan deadping,
         Func<ClusterInput, bool> post, Action<string> log)
     {
@@ -61,8 +61,8 @@ internal sealed class PingNodes : IDisposable
     }
 
     /// <summary>
-    /// Time between two rounds: as between heartbeats, but at least eight in a deadping, and not so often that a router
-    /// takes it for a flood.
+    /// The interval between rounds: the keepalive, but at least eight per deadping, and slow enough to avoid a router's
+    /// flood protection.
     /// </summary>
     internal static TimeSpan PauseOf(TimeSpan keepalive, TimeSpan deadping)
     {
@@ -83,7 +83,6 @@ internal sealed class PingNodes : IDisposable
         return false;
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         isEnding = true;
@@ -103,7 +102,7 @@ internal sealed class PingNodes : IDisposable
             ReadOwnAddresses();
             foreach (var target in targets) Ask(target);
             while (!isEnding && LoopClocks.Monotonic is var now && now < next) WaitForAnswers(next - now);
-            // What came while this thread had no time to look has come in time.
+            // Replies that arrived while this thread was delayed count as on time.
             ReadAnswers();
             foreach (var target in targets) Conclude(target);
         }
@@ -125,7 +124,7 @@ internal sealed class PingNodes : IDisposable
                 continue;
             }
 
-            // Without a socket nobody can be asked, which says nothing about the network.
+            // A missing socket says nothing about the network.
             if (SocketFor(place.Address) is not { } socket) continue;
             target.IsAsked = true;
             socket.Ask(place.Raw, (ushort)target.Index, round);
@@ -160,7 +159,7 @@ internal sealed class PingNodes : IDisposable
     private void WaitForAnswers(TimeSpan longest)
     {
         waits[0] = new PollEntry { Descriptor = (int)ended.DangerousGetHandle(), Events = Libc.PollIn };
-        // A negative descriptor is passed over.
+        // poll ignores a negative descriptor.
         for (var i = 0; i < sockets.Length; i++)
             waits[i + 1] = new PollEntry { Descriptor = sockets[i]?.Descriptor ?? -1, Events = Libc.PollIn };
         LoopCalls.Poll(waits, longest);
@@ -195,11 +194,11 @@ internal sealed class PingNodes : IDisposable
         }
         catch (NetlinkException)
         {
-            // Those of before are as good.
+            // The previous addresses stay in use.
         }
     }
 
-    /// <summary>A ping node, with what is told of it: made once, given again and again.</summary>
+    /// <summary>A ping node with its preallocated engine inputs.</summary>
     private sealed class Target(int index, PingNode node)
     {
         public int Index { get; } = index;

@@ -26,7 +26,6 @@ internal sealed unsafe class TrafficSocket : IDisposable
     private readonly int descriptor;
     private readonly bool isSix;
 
-    /// <param name="isSix">Whether the addresses are IPv6.</param>
     /// <param name="addresses">The addresses, as <see cref="RawSocketAddress"/> has them.</param>
     /// <exception cref="NetlinkException">The kernel refuses the socket.</exception>
     public TrafficSocket(bool isSix, IReadOnlyList<UInt128> addresses)

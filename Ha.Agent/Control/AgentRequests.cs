@@ -11,7 +11,6 @@ namespace Ha.Agent.Control;
 internal sealed class AgentRequests(
     AgentInventory resourceAgents, FenceAgents fenceAgents, DeviceTester tester, Func<ConfigurationDocument?> active)
 {
-    /// <summary>The maximum number of requests in progress.</summary>
     public const int MaxConcurrent = 4;
 
     private static readonly ImmutableArray<string> Operations = ["start", "stop", "monitor"];

@@ -3,10 +3,9 @@ using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Control;
 
-/// <summary>What the control socket tells of the cluster configuration: answered from what this node keeps.</summary>
+/// <summary>Responds to configuration requests from this node's stored history.</summary>
 internal static class ConfigurationReplies
 {
-    /// <summary>Answers one of the configuration methods.</summary>
     public static ControlReply Of(ControlRequest request, ConfigurationHistory history)
     {
         if (history.Current is null) return Failed(request, "this node has no cluster configuration yet");

@@ -4,21 +4,18 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Control;
 
-/// <summary>Who is at the other end of a control connection, as the kernel says it.</summary>
-/// <param name="Uid">User id.</param>
+/// <summary>The kernel's credentials for the peer of a control connection.</summary>
 /// <param name="Gid">Primary group id.</param>
 /// <param name="Name">User name, or the number when it has none.</param>
 internal sealed record ControlPeer(uint Uid, uint Gid, string Name);
 
 /// <summary>
-/// Who may use the control socket: root, the user that the agent runs as, and members of the group
-/// <see cref="GroupName"/>. The file mode says the same; the check holds also where the mode was changed.
+/// Restricts the control socket to root, the agent's user and the group <see cref="GroupName"/>. It repeats the file
+/// mode's rule, in case the mode has been changed.
 /// </summary>
-/// <param name="ownUid">User id of the agent.</param>
 /// <param name="groupId">Id of the group <see cref="GroupName"/>; null when there is none on this machine.</param>
 internal sealed partial class ControlAccess(uint ownUid, uint? groupId)
 {
-    /// <summary>The group whose members may use the control socket.</summary>
     public const string GroupName = "ha";
 
     private const string Library = "libc.so.6";
@@ -28,10 +25,8 @@ internal sealed partial class ControlAccess(uint ownUid, uint? groupId)
     private const UnixFileMode OwnerAndGroup = UnixFileMode.UserRead | UnixFileMode.UserWrite
         | UnixFileMode.UserExecute | UnixFileMode.GroupRead | UnixFileMode.GroupExecute;
 
-    /// <summary>The rule of this machine at this moment.</summary>
     public static ControlAccess OfThisMachine() => new(Accounts.OwnUserId, Accounts.GroupId(GroupName));
 
-    /// <summary>The user at the other end.</summary>
     public static ControlPeer PeerOf(Socket connection)
     {
         // struct ucred: pid, uid, gid.
@@ -41,7 +36,6 @@ internal sealed partial class ControlAccess(uint ownUid, uint? groupId)
         return new ControlPeer(uid, MemoryMarshal.Read<uint>(credentials[8..]), Accounts.DescribeUser(uid));
     }
 
-    /// <summary>Whether this peer may use the connection.</summary>
     public bool Allows(Socket connection, ControlPeer peer) =>
         peer.Uid == 0 || peer.Uid == ownUid ||
         (groupId is { } group && (peer.Gid == group || SupplementaryGroups(connection).Contains(group)));
@@ -49,7 +43,7 @@ internal sealed partial class ControlAccess(uint ownUid, uint? groupId)
     /// <summary>Gives a file or directory to the group, when there is one, with the mode that fits.</summary>
     public void Protect(string path, UnixFileMode withGroup, UnixFileMode withoutGroup)
     {
-        // A start as an ordinary user (a trial on a desk) cannot give files away: then only that user may ask.
+        // An unprivileged agent cannot change owners, so only its user has access.
         if (groupId is { } group && ownUid == 0)
         {
             if (chown(path, 0, group) != 0)

@@ -14,9 +14,8 @@ internal sealed class ControlClient : IDisposable
 
     private ControlClient(Socket socket) => this.socket = socket;
 
-    /// <summary>Connects to the agent of a runtime directory.</summary>
-    /// <exception cref="NotRunningException">No agent answers there.</exception>
-    /// <exception cref="RequestFailedException">This user may not ask it.</exception>
+    /// <exception cref="NotRunningException">No agent responds.</exception>
+    /// <exception cref="RequestFailedException">This user lacks permission.</exception>
     public static ControlClient Connect(string runtimeDirectory)
     {
         var path = Path.Combine(runtimeDirectory, ControlProtocol.SocketName);
@@ -39,7 +38,7 @@ internal sealed class ControlClient : IDisposable
         }
     }
 
-    // What connect(2) says about a unix socket, in words that lead somewhere.
+    // Translates the errors of connect(2) on a Unix socket into their likely cause.
     private static string Reason(SocketException error) => error.SocketErrorCode switch
     {
         SocketError.AddressNotAvailable => "the socket does not exist",
@@ -47,9 +46,8 @@ internal sealed class ControlClient : IDisposable
         _ => error.Message.TrimEnd('.'),
     };
 
-    /// <summary>Sends a request and waits for its reply.</summary>
-    /// <exception cref="RequestFailedException">The agent says that the request is wrong.</exception>
-    /// <exception cref="NotRunningException">The agent went away.</exception>
+    /// <exception cref="RequestFailedException">The agent rejects the request.</exception>
+    /// <exception cref="NotRunningException">The agent has disconnected.</exception>
     public ControlReply Ask(ControlRequest request)
     {
         var id = ++lastId;
@@ -71,7 +69,6 @@ internal sealed class ControlClient : IDisposable
         ? JsonSerializer.Deserialize(line.Span, HaJson.Default.ControlPush)
         : null;
 
-    /// <inheritdoc/>
     public void Dispose() => socket.Dispose();
 
     private void Send(byte[] line)
@@ -82,7 +79,7 @@ internal sealed class ControlClient : IDisposable
         }
         catch (SocketException)
         {
-            // A refused connection has its reason waiting to be read: that is the better answer.
+            // If the agent rejected the connection, the next read returns the reason.
         }
     }
 
@@ -109,8 +106,8 @@ internal sealed class ControlClient : IDisposable
     }
 }
 
-/// <summary>There is no agent to ask: exit code 3.</summary>
+/// <summary>No agent is running: exit code 3.</summary>
 internal sealed class NotRunningException(string message) : Exception(message);
 
-/// <summary>The agent could not do what was asked, or answered nonsense: exit code 1.</summary>
+/// <summary>The request failed, or the response is invalid: exit code 1.</summary>
 internal sealed class RequestFailedException(string message) : Exception(message);

@@ -4,9 +4,7 @@ using Ha.Agent.State;
 
 namespace Ha.Agent.Control;
 
-/// <summary>
-/// One client of the control socket: its requests are answered one after the other, its subscription runs beside.
-/// </summary>
+/// <summary>A client of the control socket. Requests are served in order; its subscription runs concurrently.</summary>
 internal sealed class ControlConnection(Socket socket, ControlPeer peer, ControlSources sources) : IDisposable
 {
     private const int DefaultPage = 100;
@@ -35,7 +33,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
         }
         catch (Exception e) when (IsConnectionEnd(e))
         {
-            // The client went away, was too slow, or the agent ends: nothing is left to be told to anybody.
+            // The client disconnected or timed out, or the agent is stopping, so no reply is possible.
             sources.ConnectionEnded(peer, e);
         }
         finally
@@ -45,7 +43,6 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         socket.Dispose();
@@ -194,7 +191,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
         }
 
         var reply = new ControlReply { Id = request.Id, Entries = entries };
-        // A page of long events is cut until its line is allowed; the client goes on after the last one that it got.
+        // Halves the page until it fits the line limit; the client resumes after the last entry.
         while (entries.Length > 1 && ControlLine.Of(reply).Length > ControlProtocol.MaxLineBytes)
         {
             entries = entries[..(entries.Length / 2)];
@@ -223,7 +220,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
     {
         if (request.Command is not { } command)
             return Failed(request.Id, "method command needs the field command");
-        // Here and not in the engine: heartbeats do not wait for what somebody sends.
+        // Parsed here and not in the engine, so that client input cannot delay heartbeats.
         var proposed = command is { Kind: CommandKind.Configure, Document: { } text }
             ? await sources.Documents.ReadAsync(text, cancellation) : null;
         if (proposed?.Refusal is { } mistaken) return Refused(request, mistaken);
@@ -234,7 +231,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
             return Refused(request, stop);
         try
         {
-            // Who asks is the kernel's word; what the client adds (the API's signed-in user) stands behind it.
+            // The kernel identifies the actor; the name that the client supplies (the API's user) is appended.
             var answer = await sources.Commands.AskAsync(
                 command with { Actor = Actor(command.Actor) }, proposed, cancellation);
             if (answer.Rejection is null) DocumentReplies.Warn(findings, sources.Node.WarnOfDocument);
@@ -294,7 +291,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
         return line;
     }
 
-    // Who connects has something to ask. Afterwards it may be silent as long as it likes.
+    // Only the first request has a timeout; afterwards a client may stay idle.
     private async Task<int> ReceiveAsync(CancellationToken cancellation)
     {
         if (hasAsked) return await socket.ReceiveAsync(lines.Free, cancellation);

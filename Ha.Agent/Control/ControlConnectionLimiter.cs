@@ -2,27 +2,22 @@ using Ha.Agent.Interop;
 
 namespace Ha.Agent.Control;
 
-/// <summary>
-/// The connections that the control socket serves at a time, by user: nobody but root can have so many that root finds
-/// no place. Used by many threads.
-/// </summary>
+/// <summary>Limits control connections per user, so that other users cannot lock root out. Thread-safe.</summary>
 internal sealed class ControlConnectionLimiter
 {
-    /// <summary>All places.</summary>
     public const int MaxConnections = 64;
 
-    /// <summary>Places that are kept for root and the user that the agent runs as.</summary>
+    /// <summary>Slots reserved for root and the agent's user.</summary>
     public const int KeptForRoot = 16;
 
-    /// <summary>Places that one other user may have.</summary>
     public const int MaxOfOneUser = 32;
 
     private readonly Lock gate = new();
     private readonly Dictionary<uint, int> taken = [];
     private int all;
 
-    /// <summary>Takes a place; the caller gives it back.</summary>
-    /// <returns>Why there is none; null when it was taken.</returns>
+    /// <summary>Takes a slot, which the caller must release.</summary>
+    /// <returns>The reason for a rejection; null on success.</returns>
     public string? Take(uint user)
     {
         lock (gate)
@@ -45,7 +40,6 @@ internal sealed class ControlConnectionLimiter
         }
     }
 
-    /// <summary>Gives a place back.</summary>
     public void Leave(uint user)
     {
         lock (gate)

@@ -7,7 +7,7 @@ namespace Ha.Agent.Control;
 /// <summary>The control socket (<see cref="ControlProtocol"/>): who may connect, and how many at a time.</summary>
 internal sealed class ControlServer : IAsyncDisposable
 {
-    /// <summary>Clients that are being told that there is no place for them; more are cut off without a word.</summary>
+    /// <summary>The limit of rejections being sent at once; further clients are disconnected silently.</summary>
     private const int MaxRefused = 64;
 
     private const int MaxPathLength = 107;
@@ -35,9 +35,7 @@ internal sealed class ControlServer : IAsyncDisposable
         accepting = AcceptAsync();
     }
 
-    /// <summary>
-    /// Listens in a runtime directory. The caller holds the lock of that directory: a socket there is a dead one's.
-    /// </summary>
+    /// <summary>The caller must hold the directory's lock, so an existing socket is stale.</summary>
     /// <exception cref="IOException">The path is too long for a socket.</exception>
     public static ControlServer Start(string runtimeDirectory, ControlAccess access, ControlSources sources)
     {
@@ -46,7 +44,7 @@ internal sealed class ControlServer : IAsyncDisposable
         return new ControlServer(place, access, sources);
     }
 
-    /// <summary>Listens, unless the runtime directory is out of order: the cluster does not depend on it.</summary>
+    /// <summary>Tolerates an unusable runtime directory, because the cluster does not depend on it.</summary>
     private Socket? TryListen(out string? problem)
     {
         Socket? socket = null;
@@ -55,7 +53,7 @@ internal sealed class ControlServer : IAsyncDisposable
             File.Delete(path);
             socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
             socket.Bind(new UnixDomainSocketEndPoint(path));
-            // Before it listens nobody can connect, so there is no moment with a wider mode.
+            // No client can connect before listen, so the wider mode is never exposed.
             access.Protect(path, OwnerAndGroup, OwnerOnly);
             socket.Listen(ControlConnectionLimiter.MaxConnections);
             problem = null;
@@ -69,7 +67,6 @@ internal sealed class ControlServer : IAsyncDisposable
         }
     }
 
-    /// <summary>What is wrong with a socket path; null when nothing.</summary>
     public static string? PathProblem(string path) => Encoding.UTF8.GetByteCount(path) > MaxPathLength
         ? $"the socket path {path} is longer than {MaxPathLength} bytes; choose a shorter --runtime-dir"
         : null;
@@ -121,7 +118,7 @@ internal sealed class ControlServer : IAsyncDisposable
             }
             catch (SocketException e)
             {
-                // Out of descriptors, or a client that gave up while it waited: the next one may do better.
+                // Out of descriptors, or the client aborted; the next accept may succeed.
                 if (Shortage.Of(e) == Shortage.OfDescriptors && DescriptorReserve.GiveUp()) continue;
                 sources.Node.Log($"control socket: cannot accept a connection: {e.Message}");
                 await Task.Delay(TimeSpan.FromSeconds(1), CancellationToken.None);
@@ -131,7 +128,7 @@ internal sealed class ControlServer : IAsyncDisposable
 
     private async Task ServeAsync(Socket client)
     {
-        // Off the accepting task at once: reading credentials may ask a slow user database.
+        // Leaves the accept loop, because the user lookup may be slow.
         await Task.Yield();
         try
         {
@@ -161,12 +158,12 @@ internal sealed class ControlServer : IAsyncDisposable
         }
         catch (SocketException)
         {
-            // The client went away before it was known who it is.
+            // The client disconnected before it was identified.
             client.Dispose();
         }
         catch (Exception e)
         {
-            // A bug in one connection must not take the agent with it; the log keeps it for its author.
+            // A bug in one connection must not crash the agent.
             sources.Node.Log($"control connection closed after an internal error: {e}");
             client.Dispose();
         }
@@ -181,7 +178,7 @@ internal sealed class ControlServer : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // It does not read: it is disconnected without a word.
+            // A client that does not read is disconnected silently.
         }
     }
 }

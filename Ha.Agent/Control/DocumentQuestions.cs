@@ -7,25 +7,22 @@ using Ha.Core.Configuration.Reading;
 namespace Ha.Agent.Control;
 
 /// <summary>
-/// Tells other nodes what this one lacks for a configuration that somebody there has written. It is read and held
-/// against the agents away from the heartbeats, and a few at a time.
+/// Responds to peers with what this node lacks to run a proposed configuration. Validates a few at a time, off the
+/// heartbeat thread.
 /// </summary>
-/// <param name="reader">Reads it.</param>
-/// <param name="check">Looks at this node.</param>
-/// <param name="tell">Hands a message to other nodes.</param>
 internal sealed class DocumentQuestions(DocumentReader reader, DocumentCheck check, Func<PeerMessage, string?> tell)
 {
-    /// <summary>A question: its text is the document.</summary>
+    /// <summary>The request, whose text is the configuration.</summary>
     public const string Topic = "documentCheck";
 
-    /// <summary>An answer: its text is a <see cref="DocumentAnswer"/>.</summary>
+    /// <summary>The response, whose text is a <see cref="DocumentAnswer"/>.</summary>
     public const string AnswerTopic = "documentFindings";
 
     private const int MaxWaiting = 8;
     private const int MaxFindings = 100;
     private int waiting;
 
-    /// <summary>Loop: another node asks. It gets no answer when too many wait already.</summary>
+    /// <summary>Called by the loop. Drops the request if too many are queued.</summary>
     public void Hear(SideMessageReceived told)
     {
         if (Interlocked.Increment(ref waiting) > MaxWaiting) Interlocked.Decrement(ref waiting);
@@ -54,9 +51,8 @@ internal sealed class DocumentQuestions(DocumentReader reader, DocumentCheck che
     }
 }
 
-/// <summary>What a node says about a document.</summary>
-/// <param name="Hash">SHA-256 of the text that it was asked about.</param>
-/// <param name="Findings">What it lacks, or why it would not take the document.</param>
+/// <param name="Hash">SHA-256 of the request's text.</param>
+/// <param name="Findings">What the node lacks, or why it would reject the configuration.</param>
 internal sealed record DocumentAnswer(string Hash, ImmutableArray<DocumentFinding> Findings);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -8,7 +8,7 @@ internal static class DocumentReplies
     /// <summary>Warnings that are reported individually.</summary>
     private const int MaxWarnings = 10;
 
-    /// <summary>Why it is not taken; null when nothing is wrong enough.</summary>
+    /// <summary>Null unless a finding is severe enough to reject the configuration.</summary>
     public static CommandRejection? Refusal(ImmutableArray<DocumentFinding> findings)
     {
         ImmutableArray<ProblemError> errors = [.. findings.Where(one => one.Severity == FindingSeverity.Error)
@@ -24,7 +24,6 @@ internal static class DocumentReplies
         };
     }
 
-    /// <summary>Reports the warnings of an accepted configuration.</summary>
     public static void Warn(ImmutableArray<DocumentFinding> findings, Action<Message> report)
     {
         foreach (var finding in findings.Take(MaxWarnings)) report(HostNoticeMessages.HostFinding(finding.ToString()));

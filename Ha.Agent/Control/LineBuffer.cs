@@ -1,8 +1,6 @@
 namespace Ha.Agent.Control;
 
-/// <summary>
-/// Cuts what a socket delivers into lines. It grows with what really came, up to the longest line of the protocol.
-/// </summary>
+/// <summary>Splits socket input into lines. Grows with the received data, up to the protocol's line limit.</summary>
 internal sealed class LineBuffer
 {
     private byte[] bytes = new byte[4096];
@@ -10,7 +8,6 @@ internal sealed class LineBuffer
     private int end;
     private int scanned;
 
-    /// <summary>True when the line under way is longer than the protocol allows.</summary>
     public bool IsTooLong => end - start > ControlProtocol.MaxLineBytes;
 
     /// <summary>Where the next bytes go; never empty.</summary>
@@ -29,7 +26,6 @@ internal sealed class LineBuffer
         }
     }
 
-    /// <summary>So many bytes were written to <see cref="Free"/>.</summary>
     public void Added(int count) => end += count;
 
     /// <summary>The next whole line without its line end; valid until <see cref="Free"/> is read.</summary>

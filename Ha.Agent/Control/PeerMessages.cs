@@ -1,9 +1,6 @@
 namespace Ha.Agent.Control;
 
-/// <summary>
-/// What clients of other nodes' control sockets have said, for the subscribers here: the newest few, each with a
-/// number.
-/// </summary>
+/// <summary>The latest messages from other nodes' control clients, numbered for local subscribers.</summary>
 internal sealed class PeerMessages
 {
     private const int Kept = 64;
@@ -11,7 +8,6 @@ internal sealed class PeerMessages
     private readonly Queue<PeerMessage> messages = new();
     private long last;
 
-    /// <summary>Number of the newest one.</summary>
     public long Last
     {
         get
@@ -20,7 +16,7 @@ internal sealed class PeerMessages
         }
     }
 
-    /// <summary>Loop: one has come in. The oldest is forgotten when there are too many.</summary>
+    /// <summary>Called by the loop. Drops the oldest message when full.</summary>
     public void Add(PeerMessage message)
     {
         lock (gate)

@@ -4,7 +4,7 @@ using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Control;
 
-/// <summary>Operator's commands on their way to the engine and their answers on the way back.</summary>
+/// <summary>Passes operator commands to the engine, and matches its responses to the callers.</summary>
 internal sealed class PendingCommands(InputQueue inputs)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
@@ -13,7 +13,6 @@ internal sealed class PendingCommands(InputQueue inputs)
     private readonly ConcurrentDictionary<long, TaskCompletionSource<CommandAnswer>> waiting = new();
     private long lastTicket;
 
-    /// <summary>Hands a command to the engine and waits for its answer.</summary>
     /// <exception cref="TimeoutException">The heartbeat loop did not answer in time.</exception>
     public async Task<CommandAnswer> AskAsync(
         OperatorCommand command, ProposedConfiguration? proposed, CancellationToken cancellation)
@@ -37,7 +36,7 @@ internal sealed class PendingCommands(InputQueue inputs)
     /// <summary>Loop only: the engine's answer.</summary>
     public void Answered(AnswerCommand effect)
     {
-        // Nobody waits any more when the client went away: the operation itself goes on.
+        // If the client has disconnected, the operation continues without it.
         if (waiting.TryRemove(effect.Ticket, out var answer)) answer.TrySetResult(effect.Answer);
     }
 }

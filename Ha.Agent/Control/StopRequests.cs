@@ -7,13 +7,7 @@ using Ha.Agent.Validation;
 
 namespace Ha.Agent.Control;
 
-/// <summary>
-/// What signals ask of a running agent: to leave the cluster, or to go on with new files. The first one counts.
-/// </summary>
-/// <param name="paths">Where the files are.</param>
-/// <param name="node">This node.</param>
-/// <param name="inputs">Takes the order to the engine.</param>
-/// <param name="reports">Logs the outcome.</param>
+/// <summary>Handles the signals to leave the cluster or to restart with new files. The first one wins.</summary>
 /// <param name="prepareRestart">Blocks until the agent may be killed.</param>
 internal sealed class StopRequests(
     AgentPaths paths, string node, InputQueue inputs, AgentReports reports, Action prepareRestart)
@@ -29,7 +23,7 @@ internal sealed class StopRequests(
     {
         if (signal == PosixSignal.SIGHUP)
         {
-            // Files are read: whoever brings the signal does not wait for that.
+            // Reading files must not block the signal thread.
             ThreadPool.UnsafeQueueUserWorkItem(static requests => requests.Restart(), this, preferLocal: false);
             return;
         }

@@ -6,19 +6,12 @@ using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Agent.Control;
 
-/// <summary>
-/// Holds a document that is to take the place of the configuration against what runs now. Not in the engine: it costs
-/// time that heartbeats do not have.
-/// </summary>
-/// <param name="publication">What runs now.</param>
-/// <param name="history">The documents that this node keeps.</param>
+/// <summary>Checks whether a new configuration would stop running resources. Too slow for the heartbeat loop.</summary>
 internal sealed class StoppingDocuments(Publication publication, Func<ConfigurationHistory> history)
 {
-    /// <summary>Why a command is not carried out unless it is forced; null when nothing that runs would be gone, or
-    /// when the engine refuses it anyway.</summary>
-    /// <param name="command">The command.</param>
-    /// <param name="asked">The document that it brings, when that is one.</param>
-    /// <param name="cancellation">Ends the wait for what runs now.</param>
+    /// <summary>
+    /// The rejection of an unforced command; null if nothing would stop, or the engine rejects it anyway.
+    /// </summary>
     public async Task<CommandRejection?> RefuseAsync(
         OperatorCommand command, ConfigurationDocument? asked, CancellationToken cancellation)
     {

@@ -4,10 +4,7 @@ using Ha.Agent.Loop;
 
 namespace Ha.Agent.Control;
 
-/// <summary>
-/// What one subscriber gets: the latest snapshot whenever there is a new one (a slow client misses those between),
-/// every event in order, and signs of life.
-/// </summary>
+/// <summary>Pushes the latest snapshot (a slow client skips some), every event in order, and keepalives.</summary>
 internal sealed class Subscription(ControlSources sources, Func<ReadOnlyMemory<byte>, CancellationToken, Task> send)
 {
     private const int Page = 100;

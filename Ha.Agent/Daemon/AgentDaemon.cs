@@ -199,7 +199,6 @@ internal sealed class AgentDaemon : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         respawned.Dispose();
@@ -254,7 +253,7 @@ internal sealed class AgentDaemon : IDisposable
         using var signals = new AgentSignals(stops.Take);
 
         var end = RunLoop();
-        // Nothing is left here that a reset would have to end; without a loop there is no authority to pet it by.
+        // After a clean stop no reset is needed, and without the loop there is no authority to feed it.
         if (end is { Clean: true }) reports.Warn(safety.StopWatchdog());
         if (end is not null) respawned.Stop();
         reports.Warn(SystemdNotice.Send("STOPPING=1"));
@@ -269,13 +268,13 @@ internal sealed class AgentDaemon : IDisposable
         var farewell = $"Node {options.LocalNode} has left the cluster";
         if (end.Clean) reports.Log(LogLevel.Info, farewell);
         else reports.Log(LogLevel.Critical, $"{farewell} without stopping all resources ({end.Detail})");
-        // To systemd a failure is what it starts again after.
+        // systemd restarts the agent only after a failure.
         return end.Clean && !stops.Returns ? ExitCode.Done : ExitCode.Failed;
     }
 
     private static string Version => typeof(AgentDaemon).Assembly.GetName().Version!.ToString(3);
 
-    /// <summary>The halt that the engine asked for; null when it broke, so that this node must not go on.</summary>
+    /// <summary>The engine's halt; null if the loop crashed, in which case the agent must exit.</summary>
     private Halt? RunLoop()
     {
         Halt? end = null;

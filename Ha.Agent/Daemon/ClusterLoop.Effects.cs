@@ -2,7 +2,6 @@ using System.Diagnostics;
 
 namespace Ha.Agent.Daemon;
 
-/// <summary>Carries out what a step asks for.</summary>
 internal sealed partial class ClusterLoop
 {
     private void StepOnce(ClusterTime now, ClusterInput input)
@@ -25,7 +24,7 @@ internal sealed partial class ClusterLoop
         RunOperations();
     }
 
-    // Those that follow each other go out together: several addresses are one call of the kernel.
+    // Batches consecutive operations, so that several addresses take one system call.
     private void RunOperations()
     {
         if (operations.Count == 0) return;

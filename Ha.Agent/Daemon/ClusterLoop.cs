@@ -24,9 +24,7 @@ internal sealed partial class ClusterLoop
     private const int StallsInARow = 8;
     private const int MaxPostponed = 4;
 
-    /// <summary>
-    /// Shortest time between two deadlines: an engine that asks for the past must not take the whole machine.
-    /// </summary>
+    /// <summary>Keeps a deadline in the past from causing a busy loop.</summary>
     private static readonly TimeSpan MinSleep = TimeSpan.FromMilliseconds(1);
 
     private readonly LoopEngine engine;
@@ -50,7 +48,7 @@ internal sealed partial class ClusterLoop
     private Halt? halt;
     private int thread = Environment.CurrentManagedThreadId;
 
-    /// <summary>Takes everything over; belongs to the thread that calls <see cref="Run"/> from then on.</summary>
+    /// <summary>From here on, all arguments belong to the thread that calls <see cref="Run"/>.</summary>
     public ClusterLoop(
         LoopEngine engine, LoopClocks clocks, LoopMedia media, InputQueue inputs, ILoopOutlets outlets,
         Publication publication, Lateness lateness, TimeSpan keepalive, TimeSpan deadtime)
@@ -64,7 +62,7 @@ internal sealed partial class ClusterLoop
         this.lateness = lateness;
         stall = new StallWatch(keepalive, deadtime, engine.IsExcused);
         announcesPauses = deadtime < PauseExpected.MaxDuration;
-        // Waking four times per heartbeat dates a pause of this process well (docs/architecture.md).
+        // Waking four times per heartbeat times a stall precisely enough (docs/architecture.md).
         maxSleep = TimeSpan.FromTicks(Math.Max(keepalive.Ticks / 4, TimeSpan.FromMilliseconds(10).Ticks));
         waits = new PollEntry[media.Count + 1];
     }
@@ -72,7 +70,6 @@ internal sealed partial class ClusterLoop
     /// <summary>Pauses of this loop. May be read on any thread.</summary>
     public DelayRecord Pauses => stall.Pauses;
 
-    /// <summary>Runs until the engine halts.</summary>
     public Halt Run()
     {
         thread = Environment.CurrentManagedThreadId;
@@ -87,8 +84,8 @@ internal sealed partial class ClusterLoop
     }
 
     /// <summary>
-    /// An operation has ended. On the loop's own thread, so while its effect is being carried out, the engine learns it
-    /// in this very wake, after the effects under way; from any other thread it is posted.
+    /// On the loop thread, the engine gets the result in the same iteration, after the pending effects. From other
+    /// threads it is posted.
     /// </summary>
     public void Completed(OperationCompleted result)
     {
@@ -119,7 +116,7 @@ internal sealed partial class ClusterLoop
         garbage.Take();
     }
 
-    // Not for long: whoever asks for a snapshot waits, and so does everybody for a collection that is overdue.
+    // The postponement is bounded: snapshot readers wait, and an overdue collection stops all threads.
     private bool HasTime()
     {
         if (clocks.Now().Monotonic < engine.NextDeadline() || ++postponed > MaxPostponed) postponed = 0;
@@ -140,9 +137,7 @@ internal sealed partial class ClusterLoop
         LoopCalls.Poll(waits, planned - now);
     }
 
-    /// <summary>
-    /// Hands waiting packets to the engine. Ends early when it finds that the process was paused meanwhile: the pause.
-    /// </summary>
+    /// <summary>Passes queued packets to the engine. Returns early, with its length, if it detects a stall.</summary>
     private TimeSpan Drain(int packetsPerMedium, bool onlyReady)
     {
         for (var medium = 0; medium < media.Count; medium++)
@@ -162,8 +157,8 @@ internal sealed partial class ClusterLoop
     }
 
     /// <summary>
-    /// This process did not run for a while. The engine learns that first, then sees every packet that waited, and may
-    /// judge the silence of others only after that (invariant S12).
+    /// After a stall, the engine must learn of it and see every queued packet before it evaluates the silence of peers
+    /// (invariant S12).
     /// </summary>
     private void Recover(TimeSpan gap)
     {
@@ -176,7 +171,7 @@ internal sealed partial class ClusterLoop
         Step(clocks.Now(), StallDrained.Instance);
     }
 
-    /// <summary>The time for the next step, after a pause just before it was dealt with.</summary>
+    /// <summary>Handles any preceding stall, and returns the time for the next step.</summary>
     private ClusterTime Ready()
     {
         var now = clocks.Now();
@@ -215,7 +210,7 @@ internal sealed partial class ClusterLoop
         }
 
         TakeResults();
-        // What is left comes right after packets and time had their turn.
+        // The remaining inputs follow after packets and timers.
         inputs.Wake();
     }
 
@@ -248,7 +243,7 @@ internal sealed partial class ClusterLoop
     private void Step(ClusterTime now, ClusterInput input)
     {
         StepOnce(now, input);
-        // What could be done at once is answered at once: a virtual IP is up in the same wake that decided it.
+        // Synchronous results are fed back at once, so a virtual IP is up in the iteration that decided it.
         for (var i = 0; i < FollowUpsPerStep && followUps.TryDequeue(out var next); i++)
         {
             if (followUps.Count == 0)

@@ -17,7 +17,7 @@ using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Daemon;
 
-/// <summary>Takes what the engine asks for to the part that does it.</summary>
+/// <summary>Dispatches the engine's effects to the components that execute them.</summary>
 internal sealed class LoopOutlets(
     NodeServices services, SafetyDevices safety, LoopAuthority authority, InputQueue inputs,
     ConfigurationStore store, DocumentWarnings warnings, DocumentCheck documents, DocumentQuestions questions,
@@ -25,13 +25,11 @@ internal sealed class LoopOutlets(
     AgentReports reports, Publication publication, NodeDrills drills, PeerArchiveServer archives, RoleLog roles,
     IncidentWatch incidents, ManagedServices managed) : ILoopOutlets
 {
-    /// <inheritdoc/>
     public void Run(IReadOnlyList<RunOperation> operations) => services.Operations.Run(operations);
 
-    /// <inheritdoc/>
     public void Append(ClusterEvent happened)
     {
-        // What was fetched a moment before is in the journal already; log and hooks take it when it comes by itself.
+        // A just-fetched event is already in the journal, but the log and hooks get it only here.
         if (missed.IsNew(happened)) journal.Append(happened);
         reports.Log(happened);
         roles.Observe(happened);
@@ -41,13 +39,10 @@ internal sealed class LoopOutlets(
         publication.Announce();
     }
 
-    /// <inheritdoc/>
     public void Answer(AnswerCommand answer) => commands.Answered(answer);
 
-    /// <inheritdoc/>
     public void Extend(MonotonicTime until) => authority.Extend(until);
 
-    /// <inheritdoc/>
     public void Store(StoreConfiguration adopted)
     {
         var before = store.Current.Current?.Document;
@@ -57,13 +52,10 @@ internal sealed class LoopOutlets(
         services.Configure(adopted.Active);
     }
 
-    /// <inheritdoc/>
     public void Store(ClusterIntents intents) => store.Store(intents);
 
-    /// <inheritdoc/>
     public void Read(ReadDocument asked) => DocumentReader.Read(asked, inputs.TryPost);
 
-    /// <inheritdoc/>
     public void Hear(SideMessageReceived told)
     {
         switch (told.Topic)
@@ -100,22 +92,16 @@ internal sealed class LoopOutlets(
         }
     }
 
-    /// <inheritdoc/>
     public void Guard(ImmutableArray<string> resources) => services.Addresses.Guard(resources);
 
-    /// <inheritdoc/>
     public void RememberFullView() => store.RememberFullView();
 
-    /// <inheritdoc/>
     public void Look(RunCheck check) => services.Checks.Run(check);
 
-    /// <inheritdoc/>
     public void Fence(FenceNode fence) => safety.Fences.Run(fence);
 
-    /// <inheritdoc/>
     public void Ask(AskArbiter question) => safety.Arbiter.Ask(question);
 
-    /// <inheritdoc/>
     public void Apply(ApplyServerIntents wanted) => services.Haproxies.Want(wanted);
 
     // Away from the loop: this runs resource agents.

@@ -65,26 +65,20 @@ internal sealed class ManagedServices : IDisposable
         Files.Changed += Certificates.Wake;
     }
 
-    /// <summary>The file sets.</summary>
     public FileSets Files { get; }
 
-    /// <summary>The certificates.</summary>
     public ManagedCertificates Certificates { get; }
 
-    /// <summary>The requests about services.</summary>
     public ServiceRequests Requests { get; }
 
-    /// <summary>Checks services, and generates their files.</summary>
     public ServiceGenerator Generator { get; }
 
-    /// <summary>The nodes' entries in the peers section.</summary>
     public PeerDirectory Peers { get; }
 
     /// <summary>The problems that this node reports. Only one thread may call this.</summary>
     public IEnumerable<ServiceFinding> FindProblems() => Files.Findings.Concat(Certificates.Findings)
         .Concat(local.Cluster()?.View is { } view ? peerWatch.Poll(editor.Current, view, local.NodesRunning) : []);
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         Files.Dispose();

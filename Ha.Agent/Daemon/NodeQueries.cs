@@ -15,7 +15,7 @@ using Ha.Core.Monitoring.Jitter;
 
 namespace Ha.Agent.Daemon;
 
-/// <summary>Answers clients of the control socket from the parts of this node.</summary>
+/// <summary>Serves control requests from this node's components.</summary>
 internal sealed class NodeQueries(EngineOptions options, NodeServices services, SafetyDevices safety,
     ConfigurationStore store, DocumentCheck documents, EventJournal journal, InputQueue inputs, AgentReports reports,
     Publication publication, JitterReader jitter, NodeDrills drills) : INodeQueries
@@ -24,16 +24,12 @@ internal sealed class NodeQueries(EngineOptions options, NodeServices services, 
 
     private readonly StoppingDocuments stopping = new(publication, () => store.Current);
 
-    /// <inheritdoc/>
     public long NewestEvent => journal.LastPosition;
 
-    /// <inheritdoc/>
     public ConfigurationHistory Configurations => store.Current;
 
-    /// <inheritdoc/>
     public ImmutableArray<JournalEntry> ReadEvents(long after, int most) => journal.Read(after, most);
 
-    /// <inheritdoc/>
     public ClusterSituation Describe(PublishedState published) => new()
     {
         Node = options.LocalNode,
@@ -44,51 +40,39 @@ internal sealed class NodeQueries(EngineOptions options, NodeServices services, 
         Configuration = Parse(ConfigurationText.Write(store.Current.Current!.Document)),
     };
 
-    /// <inheritdoc/>
     public ImmutableArray<HaproxyStatus> ReadHaproxy() => services.Haproxies.Status();
 
-    /// <inheritdoc/>
     public string? ReloadHaproxy(string resource, string actor) => services.ReloadHaproxy(resource, actor);
 
-    /// <inheritdoc/>
     public ImmutableArray<ResourceResults> ResultsOf(string? resource) =>
         services.Operations.Results.Tell(resource, options.LocalNode);
 
-    /// <inheritdoc/>
     public ImmutableArray<FenceDeviceState> AskFenceDevices(string node) => safety.Fences.Ask(node);
 
-    /// <inheritdoc/>
     public JitterReport ReadJitter() => jitter.Read(LoopClocks.System.Now()) with
     {
         GarbageCollections = GC.CollectionCount(0), GarbagePausesMs = GC.GetTotalPauseDuration().TotalMilliseconds,
     };
 
-    /// <inheritdoc/>
     public async Task<NodeCounters> ReadCountersAsync(CancellationToken cancellation) => new(
         await services.Haproxies.Counters.ReadAsync(StatusTimeout, cancellation),
         jitter.ReadCounters(LoopClocks.System.Now().Monotonic));
 
-    /// <inheritdoc/>
     public DrillReport? BeginDrill(DrillRequest request, string actor, out CommandRejection? refusal) =>
         drills.Begin(request, actor, out refusal);
 
-    /// <inheritdoc/>
     public Task<ImmutableArray<DocumentFinding>> CheckAsync(ConfigurationDocument document) =>
         documents.FindAsync(document);
 
-    /// <inheritdoc/>
     public Task<CommandRejection?> RefuseStopAsync(
         OperatorCommand command, ConfigurationDocument? document, CancellationToken cancellation) =>
         stopping.RefuseAsync(command, document, cancellation);
 
-    /// <inheritdoc/>
     public string? Tell(PeerMessage message) =>
         message.Topic == FileSets.Topic ? $"the topic {message.Topic} is reserved for agents" : inputs.Tell(message);
 
-    /// <inheritdoc/>
     public void WarnOfDocument(Message message) => reports.OfDocument(message);
 
-    /// <inheritdoc/>
     public void Log(string line) => reports.Warn(line);
 
     private static JsonElement Parse(byte[] text)

@@ -5,9 +5,7 @@ using Ha.Agent.Programs;
 
 namespace Ha.Agent.Drills;
 
-/// <summary>What a drill does to this node.</summary>
-/// <param name="agent">The agent.</param>
-/// <param name="services">What runs here.</param>
+/// <summary>Injects a drill's fault into this node.</summary>
 /// <param name="hasWatchdog">Whether a watchdog resets this node when it has no authority.</param>
 internal sealed class DrillActions(AgentSurroundings agent, NodeServices services, bool hasWatchdog)
 {
@@ -15,7 +13,7 @@ internal sealed class DrillActions(AgentSurroundings agent, NodeServices service
 
     private readonly string marker = Path.Combine(agent.Paths.RuntimeDirectory, "network-cut");
 
-    /// <summary>For how long a node is cut off: the others must have done everything by then.</summary>
+    /// <summary>The length of the isolation, within which the peers must finish the failover.</summary>
     public static TimeSpan CutTime(TimeSpan deadtime) =>
         TimeSpan.FromTicks(Math.Max(MinCut.Ticks, 3 * deadtime.Ticks));
 
@@ -30,7 +28,6 @@ internal sealed class DrillActions(AgentSurroundings agent, NodeServices service
         DrillKind.Move or DrillKind.KillAgent or DrillKind.KillHaproxy => null,
     };
 
-    /// <summary>Does it.</summary>
     public void Do(DrillKind kind)
     {
         switch (kind)
@@ -47,14 +44,14 @@ internal sealed class DrillActions(AgentSurroundings agent, NodeServices service
                 services.Haproxies.KillProcesses();
                 break;
             case DrillKind.Move:
-                break; // the node that takes over asks the cluster for it
+                break; // the node that takes over submits the command
         }
     }
 
-    /// <summary>Removes what a cut has left on this host.</summary>
+    /// <summary>Removes the leftovers of a network isolation.</summary>
     public void CleanUp() => NetworkCut.End(marker);
 
-    // The agent's next start does it when this one does not live to see it.
+    // If this agent dies first, its next start cleans up.
     private async Task CleanUpAsync(TimeSpan cut)
     {
         await Task.Delay(cut + TimeSpan.FromSeconds(1));

@@ -4,21 +4,16 @@ using Ha.Core.Monitoring.Drills;
 
 namespace Ha.Agent.Drills;
 
-/// <summary>What a drill needs of the agent that leads it.</summary>
-/// <param name="Cluster">The cluster as it is now.</param>
-/// <param name="Ask">Has the cluster do something.</param>
-/// <param name="Tell">Says a step to the node that serves.</param>
+/// <summary>A drill's callbacks into the agent that leads it.</summary>
+/// <param name="Ask">Submits a command.</param>
+/// <param name="Tell">Sends a step to the active node.</param>
 internal sealed record DrillOutlets(
     Func<ClusterSnapshot> Cluster, Func<OperatorCommand, Task<CommandAnswer>> Ask, Action<DrillStep> Tell);
 
 /// <summary>
-/// One drill from its beginning to its end, on the node that would take over: it watches the clients, has the thing
-/// done, waits until all is well again, and gives back what has moved.
+/// Runs one drill on the node that would take over: measures client connections, triggers the fault, waits for recovery
+/// and restores the placement.
 /// </summary>
-/// <param name="request">What was asked for.</param>
-/// <param name="parts">Who takes part.</param>
-/// <param name="begun">The report as it begins.</param>
-/// <param name="outlets">The agent.</param>
 internal sealed class DrillRun(DrillRequest request, DrillParts parts, DrillReport begun, DrillOutlets outlets)
 {
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(100);
@@ -28,19 +23,17 @@ internal sealed class DrillRun(DrillRequest request, DrillParts parts, DrillRepo
 
     private readonly TaskCompletionSource<string?> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Its id.</summary>
     public string Id => begun.Id;
 
-    /// <summary>Whether anything was done to the cluster, well or not.</summary>
+    /// <summary>Whether the drill has acted on the cluster, successfully or not.</summary>
     public bool HasActed { get; private set; }
 
-    /// <summary>The node that serves has said whether it takes part.</summary>
+    /// <summary>Records whether the active node accepts the drill.</summary>
     public void Answered(string? refusal) => answer.TrySetResult(refusal);
 
-    /// <summary>Does it all.</summary>
-    /// <param name="least">How long the deed lasts at least.</param>
-    /// <param name="end">The agent ends.</param>
-    /// <returns>The whole report, whatever has happened.</returns>
+    /// <param name="least">The minimum duration of the fault.</param>
+    /// <param name="end">Cancelled when the agent stops.</param>
+    /// <returns>The complete report, also after a failure.</returns>
     public async Task<DrillReport> GoAsync(TimeSpan least, CancellationToken end)
     {
         using var clients = new NewClients(IPEndPoint.Parse(begun.Address));

@@ -4,8 +4,7 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Drills;
 
 /// <summary>
-/// This host hears and reaches nobody for a while, as if its cables were pulled. The kernel counts the time, so the cut
-/// ends also when the agent does not live to see it.
+/// Isolates this host from the network. The kernel times the isolation, so it ends even if the agent dies.
 /// </summary>
 internal static class NetworkCut
 {
@@ -14,11 +13,9 @@ internal static class NetworkCut
 
     private static readonly TimeSpan NftTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>Begins it.</summary>
-    /// <param name="time">For how long.</param>
-    /// <param name="marker">A file that says that there may be a table to remove.</param>
+    /// <param name="marker">A file that marks that a table may need removal.</param>
     /// <param name="apply">Runs an nftables script and returns its error; null: <c>nft</c> does.</param>
-    /// <returns>What went wrong; null: nothing.</returns>
+    /// <returns>The error, or null.</returns>
     public static string? Begin(TimeSpan time, string marker, Func<string, string?>? apply = null)
     {
         try
@@ -31,7 +28,7 @@ internal static class NetworkCut
         }
     }
 
-    /// <summary>Removes what is left of one.</summary>
+    /// <summary>Removes leftover rules.</summary>
     public static void End(string marker)
     {
         if (File.Exists(marker) && PacketFilter.Run(Remove, NftTimeout) is null) File.Delete(marker);
@@ -50,7 +47,7 @@ internal static class NetworkCut
         string Table(string family, string chains) => $"table {family} ha_drill {{\n"
             + $"set cut {{ type ifname; flags timeout; elements = {{ {elements} }}; }}\n{chains}}}\n";
 
-        // Before all else that filters, so that no address is answered for.
+        // Ahead of all other filters, so that the host responds for no address.
         string Chains(string hook, string match) => string.Concat(links.Select((link, at) =>
             $"chain {hook}_{at} {{ type filter hook {hook} device \"{link}\" priority -600; {match} @cut drop; }}\n"));
 

@@ -4,19 +4,16 @@ using System.Net.Sockets;
 
 namespace Ha.Agent.Drills;
 
-/// <summary>How new clients fared.</summary>
-/// <param name="Tried">So many came.</param>
-/// <param name="Failed">So many were refused, or waited for longer than a second.</param>
-/// <param name="Longest">The longest time in which none was let in.</param>
+/// <param name="Failed">Connections that were refused or took more than a second.</param>
+/// <param name="Longest">The longest time without a successful connection.</param>
 internal readonly record struct ClientCount(int Tried, int Failed, TimeSpan Longest)
 {
-    /// <summary>So many were let in; those that neither were nor failed still wait.</summary>
+    /// <summary>Successful connections. Those that have neither succeeded nor failed are pending.</summary>
     public int LetIn { get; init; }
 }
 
 /// <summary>
-/// Comes to a service as new clients do: a TCP connection every few milliseconds, whatever became of the others, ended
-/// at once.
+/// Simulates clients: opens and closes a TCP connection every few milliseconds, without waiting for earlier ones.
 /// </summary>
 internal sealed class NewClients : IDisposable
 {
@@ -31,14 +28,13 @@ internal sealed class NewClients : IDisposable
     private long lastIn = Stopwatch.GetTimestamp();
     private TimeSpan longest;
 
-    /// <summary>Begins.</summary>
     public NewClients(IPEndPoint service)
     {
         this.service = service;
         _ = ComeAsync();
     }
 
-    /// <summary>How they fared since this was asked last.</summary>
+    /// <summary>Returns the counts and resets them.</summary>
     public ClientCount Take()
     {
         lock (gate)
@@ -50,8 +46,7 @@ internal sealed class NewClients : IDisposable
         }
     }
 
-    /// <inheritdoc/>
-    public void Dispose() => end.Cancel(); // whoever is on the way ends by that
+    public void Dispose() => end.Cancel(); // also aborts pending connections
 
     private async Task ComeAsync()
     {
@@ -62,7 +57,7 @@ internal sealed class NewClients : IDisposable
         }
         catch (OperationCanceledException)
         {
-            // Enough have come.
+            // The measurement has ended.
         }
     }
 
@@ -75,7 +70,7 @@ internal sealed class NewClients : IDisposable
             limit.CancelAfter(ConnectTimeout);
             using var socket = new Socket(service.AddressFamily, SocketType.Stream, ProtocolType.Tcp)
             {
-                LingerState = new LingerOption(true, 0), // nothing of it stays in the kernel
+                LingerState = new LingerOption(true, 0), // leaves no TIME_WAIT state
             };
             await socket.ConnectAsync(service, limit.Token);
             lock (gate)

@@ -8,13 +8,12 @@ using Ha.Core.Monitoring.Drills;
 namespace Ha.Agent.Drills;
 
 /// <summary>
-/// Drills in which this node takes part. Any node can be asked for one (<see cref="Begin"/>); the node that would take
-/// over leads it (<see cref="DrillRun"/>), and the one that serves suffers it (<see cref="DrillActions"/>). They speak
-/// through the cluster (<see cref="Hear"/>). A node leads one at a time.
+/// This node's part in drills. Any node accepts a request. The node that would take over leads the drill (<see
+/// cref="DrillRun"/>), one at a time, and the active node injects the fault (<see cref="DrillActions"/>). They
+/// coordinate by cluster messages.
 /// </summary>
 internal sealed class NodeDrills : IDisposable
 {
-    /// <summary>What messages about drills are about.</summary>
     public const string Topic = "drill";
 
     private const int HttpPort = 80;
@@ -29,10 +28,6 @@ internal sealed class NodeDrills : IDisposable
     private DrillRun? leading;
     private string? accepted;
 
-    /// <param name="agent">The agent.</param>
-    /// <param name="services">What runs here.</param>
-    /// <param name="commands">The way to the cluster.</param>
-    /// <param name="hasWatchdog">Whether a watchdog guards this node.</param>
     public NodeDrills(AgentSurroundings agent, NodeServices services, PendingCommands commands, bool hasWatchdog)
     {
         (this.agent, this.commands) = (agent, commands);
@@ -41,19 +36,16 @@ internal sealed class NodeDrills : IDisposable
         deeds.CleanUp();
     }
 
-    /// <summary>Begins one, here or on the node that would take over.</summary>
-    /// <param name="request">What is wanted.</param>
-    /// <param name="actor">Who asks.</param>
-    /// <param name="refusal">Why it does not begin; null when it does.</param>
-    /// <returns>The report as it begins; null when it does not.</returns>
+    /// <summary>
+    /// Starts a drill on the node that would take over. Returns its initial report, or null if rejected.
+    /// </summary>
     public DrillReport? Begin(DrillRequest request, string actor, out CommandRejection? refusal) =>
         Begin(request, actor, $"{agent.Node}-{Guid.NewGuid():N}", out refusal);
 
-    /// <summary>Loop: another node says something about a drill.</summary>
+    /// <summary>Called by the loop, so the message is handled on the thread pool.</summary>
     public void Hear(SideMessageReceived told) => ThreadPool.UnsafeQueueUserWorkItem(
         static heard => heard.Drills.Take(heard.Told), (Drills: this, Told: told), preferLocal: false);
 
-    /// <inheritdoc/>
     public void Dispose() => end.Cancel();
 
     private DrillReport? Begin(DrillRequest request, string actor, string id, out CommandRejection? refusal)
@@ -117,7 +109,7 @@ internal sealed class NodeDrills : IDisposable
         }
         catch (JsonException)
         {
-            return; // of a newer version, which will get no answer and say so
+            return; // from a newer version, which reports the missing response
         }
 
         if (message?.Request is null) return;

@@ -5,13 +5,11 @@ namespace Ha.Agent.Fencing;
 /// <summary>An action of a fence device for one node.</summary>
 internal enum DeviceVerb
 {
-    /// <summary>Take its power away.</summary>
     Off,
 
-    /// <summary>Give it power.</summary>
     On,
 
-    /// <summary>Say whether it has power; touches no node.</summary>
+    /// <summary>Query the power state; touches no node.</summary>
     Status,
 
     /// <summary>Restart it with a single request.</summary>
@@ -21,27 +19,19 @@ internal enum DeviceVerb
     Monitor,
 }
 
-/// <summary>How a device says that a node is.</summary>
 internal enum DevicePower
 {
-    /// <summary>It has not said.</summary>
     Unknown,
 
-    /// <summary>It has power.</summary>
     On,
 
-    /// <summary>It has none.</summary>
     Off,
 }
 
-/// <summary>The answer of a device.</summary>
-/// <param name="Outcome">Whether the action succeeded.</param>
 /// <param name="Said">What its program printed, or why there is no answer: one line without secrets.</param>
-/// <param name="Power">For <see cref="DeviceVerb.Status"/>: how the node is.</param>
 internal readonly record struct DeviceAnswer(
     FenceOutcome Outcome, string Said, DevicePower Power = DevicePower.Unknown)
 {
-    /// <summary>Whether it did or answered.</summary>
     public bool IsGood => Outcome == FenceOutcome.Succeeded;
 
     /// <summary>For a fencing that succeeded: how the result differs from the request.</summary>
@@ -52,14 +42,11 @@ internal readonly record struct DeviceAnswer(
 internal interface IDeviceProgram
 {
     /// <summary>The actions that a device supports. May run its program, so not for the loop thread.</summary>
-    /// <param name="device">The device.</param>
     /// <param name="limit">How long the program may take to print its metadata.</param>
     FenceAbilities AbilitiesOf(FenceDevice device, TimeSpan limit);
 
     /// <summary>Calls a device and blocks until it responds, so not for the loop thread.</summary>
     /// <param name="device">The device, which has a plug for the node.</param>
-    /// <param name="verb">What.</param>
-    /// <param name="node">Name of the node.</param>
     /// <param name="limit">After this all that was started for it is killed.</param>
     DeviceAnswer Ask(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit);
 }

@@ -3,32 +3,24 @@ using Ha.Agent.Programs;
 
 namespace Ha.Agent.Fencing;
 
-/// <summary>How the program of a device ended.</summary>
 /// <param name="Failure">Why there is no exit code; null when there is one.</param>
-/// <param name="Code">Exit code.</param>
-/// <param name="Output">What it printed, both ends of it.</param>
+/// <param name="Output">The beginning and end of its output.</param>
 internal readonly record struct DeviceProcessEnd(DeviceAnswer? Failure, int Code, string Output);
 
 /// <summary>
-/// Runs the programs that speak to fence devices: secrets on standard input only, output bounded, killed whole after
-/// the limit with all that they have started.
+/// Runs fence programs with secrets on standard input only and bounded output. A timeout kills the whole process tree.
 /// </summary>
-/// <param name="groups">Control groups; null when there are none here.</param>
 internal sealed class DeviceProcess(ControlGroup? groups)
 {
     private static readonly string[] Variables =
     [
         "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LANG=C", "LC_ALL=C", "HOME=/root",
-        // What Python thinks of its agents is not what a device says.
+        // Python's warnings are not device output.
         "PYTHONWARNINGS=ignore",
     ];
 
-    /// <summary>Runs one program to its end.</summary>
-    /// <param name="path">Path of the program.</param>
     /// <param name="arguments">Arguments after its name; no secrets.</param>
-    /// <param name="input">What it reads.</param>
-    /// <param name="limit">How long it may take.</param>
-    /// <param name="excerpt">Takes its output; null: as much of it as an event holds.</param>
+    /// <param name="excerpt">Receives the output; null limits it to what fits in an event.</param>
     public DeviceProcessEnd Run(
         string path, IReadOnlyList<string> arguments, string input, TimeSpan limit, OutputExcerpt? excerpt = null)
     {

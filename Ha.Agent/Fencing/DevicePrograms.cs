@@ -4,19 +4,13 @@ using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 
-/// <summary>Which program speaks to which device.</summary>
-/// <param name="agents">Debian's fence agents.</param>
-/// <param name="stonith">cluster-glue's <c>stonith</c>.</param>
+/// <summary>Selects the program for a device: a fence agent, or cluster-glue's <c>stonith</c>.</summary>
 internal sealed class DevicePrograms(IDeviceProgram agents, IDeviceProgram stonith)
 {
-    /// <summary>The program of a device.</summary>
     public IDeviceProgram Of(FenceDevice device) => device.Agent == StonithDevices.Agent ? stonith : agents;
 
     /// <summary>Checks a device without touching a node: by <c>status</c>, or by <c>monitor</c> without it.</summary>
-    /// <param name="device">The device.</param>
-    /// <param name="abilities">Its abilities.</param>
     /// <param name="node">A node that it has a plug for.</param>
-    /// <param name="limit">How long it may take.</param>
     public DeviceAnswer Check(FenceDevice device, FenceAbilities abilities, string node, TimeSpan limit) =>
         abilities switch
         {
@@ -27,7 +21,6 @@ internal sealed class DevicePrograms(IDeviceProgram agents, IDeviceProgram stoni
         };
 
     /// <summary>Runs <see cref="Check"/> and describes the result for operators, without secrets.</summary>
-    /// <param name="device">The device.</param>
     /// <param name="node">A node that it has a plug for.</param>
     /// <param name="limit">The time limit of the metadata, and that of the query.</param>
     public (bool Responds, string Detail) Query(FenceDevice device, string node, TimeSpan limit)

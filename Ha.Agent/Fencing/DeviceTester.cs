@@ -6,9 +6,6 @@ using Ha.Core.Model.Safety;
 namespace Ha.Agent.Fencing;
 
 /// <summary>Tests a fence device that need not be configured. It sends only <c>status</c> or <c>monitor</c>.</summary>
-/// <param name="node">The name of this node.</param>
-/// <param name="agents">Its fence agents.</param>
-/// <param name="programs">Call the devices.</param>
 internal sealed class DeviceTester(string node, FenceAgents agents, DevicePrograms programs)
 {
     private static readonly TimeSpan QueryLimit = TimeSpan.FromSeconds(20);
@@ -18,7 +15,6 @@ internal sealed class DeviceTester(string node, FenceAgents agents, DeviceProgra
         [.. FenceDeviceCheck.OwnParameters, "option", "operation"];
 
     /// <summary>Queries each plug in turn, unless the request has errors. Blocks, so not for the loop thread.</summary>
-    /// <param name="test">The device.</param>
     /// <param name="configured">The devices of the active configuration, whose secrets replace masks.</param>
     public (ImmutableArray<FenceDeviceState> Results, ImmutableArray<ProblemError> Errors) Run(
         FenceDeviceTest test, ImmutableArray<ConfiguredDevice> configured)

@@ -5,20 +5,20 @@ using Ha.Core.Model.Safety;
 namespace Ha.Agent.Fencing;
 
 /// <summary>
-/// Asks the fence devices that this node would use how the other nodes are: at the start, after each change of them,
-/// and daily; while one does not answer, all are asked again, soon and then each five minutes. So a wrong password is
-/// known long before it matters.
+/// Polls this node's fence devices, so that a wrong password is found before it matters: at startup, after each change,
+/// and daily. While one fails, all are retried with a backoff of up to five minutes.
 /// </summary>
 internal sealed class DeviceWatch : IDisposable
 {
-    /// <summary>Time between two rounds when all is well.</summary>
+    /// <summary>The interval while all devices respond.</summary>
     public static readonly TimeSpan Daily = TimeSpan.FromDays(1);
 
-    /// <summary>The same while a device does not answer: it begins with <see cref="FirstPause"/> and doubles.</summary>
+    /// <summary>The limit of the backoff, which doubles from <see cref="FirstPause"/>.</summary>
     public static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(5);
 
-    /// <summary>A node that boots may have no network yet: before the first word about a device it is asked again after
-    /// so long.</summary>
+    /// <summary>
+    /// A booting node may have no network yet, so a device is retried after this time before it is reported.
+    /// </summary>
     private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(5);
 
     /// <summary>The timeout of a background status query.</summary>
@@ -27,8 +27,9 @@ internal sealed class DeviceWatch : IDisposable
     /// <summary>The timeout of a status query that an operator waits for.</summary>
     private static readonly TimeSpan LimitNow = TimeSpan.FromSeconds(10);
 
-    /// <summary>So many times as long as one answer it takes to switch a node off: the agent asks before and after,
-    /// and this node once more.</summary>
+    /// <summary>
+    /// Powering off takes this many response times: the fence agent queries before and after, and this node once more.
+    /// </summary>
     private const int AnswersOfAnOff = 5;
 
     private readonly string node;
@@ -43,10 +44,7 @@ internal sealed class DeviceWatch : IDisposable
     private TimeSpan pause = FirstPause;
     private bool hasReported;
 
-    /// <summary>Nothing is asked before <see cref="Configure"/>.</summary>
-    /// <param name="node">Name of this node.</param>
-    /// <param name="programs">Speak to the devices.</param>
-    /// <param name="post">Takes what was found.</param>
+    /// <summary>Queries nothing before <see cref="Configure"/>.</summary>
     public DeviceWatch(string node, DevicePrograms programs, Func<ClusterInput, bool> post)
     {
         this.node = node;
@@ -56,7 +54,7 @@ internal sealed class DeviceWatch : IDisposable
         timer = new Timer(_ => thread.Offer(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
-    /// <summary>A configuration holds. Returns at once; devices that have not changed are not asked again.</summary>
+    /// <summary>Does not block. Unchanged devices are not queried again.</summary>
     public void Configure(SafetySettings safety)
     {
         var key = string.Join('\n', safety.Devices.Select(static device =>
@@ -72,8 +70,7 @@ internal sealed class DeviceWatch : IDisposable
         thread.Offer();
     }
 
-    /// <summary>Asks every device of a node now, all at once, and waits for the answers, but not for long.</summary>
-    /// <param name="target">The node.</param>
+    /// <summary>Queries all devices of a node in parallel, and waits for a short time.</summary>
     public ImmutableArray<FenceDeviceState> Ask(string target)
     {
         SafetySettings? safety;
@@ -84,7 +81,6 @@ internal sealed class DeviceWatch : IDisposable
         return [.. Task.WhenAll(asking).GetAwaiter().GetResult()];
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         lock (gate)
@@ -122,7 +118,7 @@ internal sealed class DeviceWatch : IDisposable
             .Where(target => target != node).Select(target => CheckInBackground(safety, device, target))),
     ];
 
-    // A device that says "on" after 15 s has not switched anything off after 60.
+    // A device that needs 15 s for a status cannot power off within 60 s.
     private FenceDeviceState CheckInBackground(SafetySettings safety, FenceDevice device, string target)
     {
         var began = Stopwatch.GetTimestamp();
@@ -131,9 +127,8 @@ internal sealed class DeviceWatch : IDisposable
             ? state with { Answers = false, Detail = problem } : state;
     }
 
-    /// <summary>Why a device that answers can hardly switch a node off in its timeout; null when it can.</summary>
-    /// <param name="device">The device.</param>
-    /// <param name="took">How long it took to say how a node is.</param>
+    /// <summary>Why a responding device is unlikely to power a node off within its timeout; null if it can.</summary>
+    /// <param name="took">The duration of its status query.</param>
     internal static string? TooSlow(FenceDevice device, TimeSpan took)
     {
         var needed = took * AnswersOfAnOff;

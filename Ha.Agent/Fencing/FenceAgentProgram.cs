@@ -4,22 +4,19 @@ using Ha.Core.Model.Safety;
 namespace Ha.Agent.Fencing;
 
 /// <summary>
-/// Debian's fence agents as they are (FenceAgentAPI): <c>key=value</c> lines on standard input, the answer in the exit
-/// code.
+/// Runs Debian's fence agents (FenceAgentAPI): <c>key=value</c> lines on standard input, the result in the exit code.
 /// </summary>
 internal sealed class FenceAgentProgram(FenceAgents agents, DeviceProcess process) : IDeviceProgram
 {
     /// <summary>Exit code of <c>status</c> for a node without power.</summary>
     private const int IsOff = 2;
 
-    /// <summary>How an agent may call the node that is meant.</summary>
+    /// <summary>The parameter names that agents use for the target.</summary>
     private static readonly string[] PlugNames = ["plug", "port"];
 
-    /// <inheritdoc/>
     public FenceAbilities AbilitiesOf(FenceDevice device, TimeSpan limit) =>
         agents.AbilitiesOf(device.Agent, device.Parameters, limit);
 
-    /// <inheritdoc/>
     public DeviceAnswer Ask(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit)
     {
         if (agents.Locate(device.Agent, out var problem) is not { } path)
@@ -47,7 +44,7 @@ internal sealed class FenceAgentProgram(FenceAgents agents, DeviceProcess proces
         DeviceVerb.Monitor => "monitor",
     };
 
-    // A line more would be a parameter more: who writes a value must not be able to choose another action.
+    // A newline in a value would inject a parameter, such as another action.
     private string? Lines(FenceDevice device, DeviceVerb verb, string node)
     {
         var known = agents.Recall(device.Agent);

@@ -4,12 +4,8 @@ using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 
-/// <summary>
-/// The fence agents of this node and what they say about themselves. An agent is asked once, and again when its file
-/// has changed.
-/// </summary>
-/// <param name="directories">Where they are looked for, in order.</param>
-/// <param name="process">Runs them.</param>
+/// <summary>This node's fence agents and their metadata, which is cached until an agent's file changes.</summary>
+/// <param name="directories">The search path.</param>
 internal sealed class FenceAgents(ImmutableArray<string> directories, DeviceProcess process)
 {
     private const int MaxMetaDataBytes = 512 * 1024;
@@ -24,13 +20,10 @@ internal sealed class FenceAgents(ImmutableArray<string> directories, DeviceProc
 
     private readonly ConcurrentDictionary<string, Known> known = new(StringComparer.Ordinal);
 
-    /// <summary>Those of Debian's package, after an administrator's own.</summary>
-    /// <param name="configurationDirectory">The directory of ha.cf.</param>
-    /// <param name="process">Runs them.</param>
+    /// <summary>The administrator's own agents take precedence over Debian's.</summary>
     public static FenceAgents Of(string configurationDirectory, DeviceProcess process) =>
         new([Path.Combine(configurationDirectory, "fence.d"), Packaged], process);
 
-    /// <summary>The names of the installed agents, sorted.</summary>
     public ImmutableArray<string> List() =>
     [
         .. directories.Where(Directory.Exists)
@@ -40,7 +33,7 @@ internal sealed class FenceAgents(ImmutableArray<string> directories, DeviceProc
             .Except(Tools, StringComparer.Ordinal).Order(StringComparer.Ordinal),
     ];
 
-    /// <summary>Path of an agent; null when it is not installed here, and then why.</summary>
+    /// <summary>Returns null and sets <c>problem</c> if the agent is not installed.</summary>
     public string? Locate(string agent, out string problem)
     {
         problem = "";
@@ -58,12 +51,10 @@ internal sealed class FenceAgents(ImmutableArray<string> directories, DeviceProc
         return null;
     }
 
-    /// <summary>What an agent says about itself; runs it when it is not known yet.</summary>
+    /// <summary>Runs the agent unless its metadata is cached.</summary>
     public AgentMetaDataReading Read(string agent) => Read(agent, Limit, out _);
 
     /// <summary>The actions that an agent supports; runs it when its metadata is not known yet.</summary>
-    /// <param name="agent">Name of the agent.</param>
-    /// <param name="parameters">Parameters of the device.</param>
     /// <param name="limit">How long the agent may take to print its metadata.</param>
     public FenceAbilities AbilitiesOf(string agent, IReadOnlyDictionary<string, string> parameters, TimeSpan limit)
     {
@@ -73,7 +64,7 @@ internal sealed class FenceAgents(ImmutableArray<string> directories, DeviceProc
         return metaData is null && !hasNone ? abilities with { CanSwitchOn = false } : abilities;
     }
 
-    /// <summary>What is known of an agent without asking it: a node is not left alive for its sake.</summary>
+    /// <summary>Cached metadata only, because fencing must not wait for it.</summary>
     public AgentMetaData? Recall(string agent) => known.GetValueOrDefault(agent)?.MetaData;
 
     // Only an administrator's own agent may have no metadata.

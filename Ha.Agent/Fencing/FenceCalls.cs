@@ -6,9 +6,8 @@ using Ha.Core.Model.Safety;
 namespace Ha.Agent.Fencing;
 
 /// <summary>
-/// Carries out the engine's calls of fence devices on threads of their own, one after the other for each node that is
-/// fenced. Where a reboot is off, then on, the engine learns that the node is off as soon as that is certain, and what
-/// belonged to it is recovered while it gets its power back. Each call is answered exactly once.
+/// Runs fence calls on worker threads, in order for each target, and completes each exactly once. For an off-then-on
+/// reboot it reports as soon as the node is confirmed off, so that recovery overlaps the power-on.
 /// </summary>
 internal sealed class FenceCalls : IDisposable
 {
@@ -24,9 +23,7 @@ internal sealed class FenceCalls : IDisposable
     private readonly ManualResetEventSlim closing = new();
     private readonly WorkerThreads threads;
 
-    /// <summary>Nothing is called yet.</summary>
-    /// <param name="programs">Speak to the devices.</param>
-    /// <param name="post">Takes the answers, from any thread.</param>
+    /// <param name="post">Receives the results, on any thread.</param>
     public FenceCalls(DevicePrograms programs, Func<ClusterInput, bool> post)
     {
         this.programs = programs;
@@ -35,7 +32,7 @@ internal sealed class FenceCalls : IDisposable
         threads = new WorkerThreads("fence", MaxCalls, RunNext);
     }
 
-    /// <summary>Takes a call and returns at once: this is the heartbeat loop's thread.</summary>
+    /// <summary>Does not block, because the heartbeat loop calls it.</summary>
     public void Run(FenceNode call)
     {
         lock (gate) waiting.AddLast(call);
@@ -113,7 +110,7 @@ internal sealed class FenceCalls : IDisposable
         });
     }
 
-    // What this machine lacks must not leave a call without an answer.
+    // Resource exhaustion must not leave a call without a result.
     private static DeviceAnswer Guarded(Func<DeviceAnswer> ask)
     {
         try

@@ -6,10 +6,9 @@ using Ha.Core.Model.Safety;
 namespace Ha.Agent.Fencing;
 
 /// <summary>
-/// Holds the fence devices of a document against what their agents say about themselves, before the document holds: an
-/// unknown parameter or a missing one is found when it is written, not when a node has to be fenced.
+/// Validates fence devices against their agents' metadata, so that an unknown or missing parameter is found at
+/// configuration time and not when a node must be fenced.
 /// </summary>
-/// <param name="agents">The agents of this node.</param>
 /// <param name="watchdogDefect">Why other nodes cannot count on this node's watchdog; null when they can.</param>
 internal sealed class FenceDeviceCheck(FenceAgents agents, string? watchdogDefect = null)
 {
@@ -17,8 +16,6 @@ internal sealed class FenceDeviceCheck(FenceAgents agents, string? watchdogDefec
     public static readonly ImmutableArray<string> OwnParameters = ["action", "plug", "port", "nodename"];
 
     /// <summary>Checks the devices that are new or changed.</summary>
-    /// <param name="document">The document.</param>
-    /// <param name="before">What held before; null: nothing.</param>
     public ImmutableArray<DocumentFinding> Check(ConfigurationDocument document, ConfigurationDocument? before)
     {
         if (document.Fencing is not { } fencing) return [];
@@ -49,8 +46,6 @@ internal sealed class FenceDeviceCheck(FenceAgents agents, string? watchdogDefec
     /// Checks that the devices and the watchdog can be used safely, by the metadata that is cached: it runs no agent.
     /// An error that the active configuration has too is a warning, so that it does not block unrelated changes.
     /// </summary>
-    /// <param name="document">The document.</param>
-    /// <param name="before">The active configuration; null: none.</param>
     public ImmutableArray<DocumentFinding> CheckSafety(ConfigurationDocument document, ConfigurationDocument? before)
     {
         var existing = Unsuitable(before?.Fencing).Select(static finding => finding.Problem)

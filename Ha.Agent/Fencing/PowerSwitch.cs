@@ -3,26 +3,21 @@ using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Fencing;
 
-/// <summary>
-/// Takes a node's power away and makes sure of it: a device that says "done" without effect is asked how the node is,
-/// and believed only when it says "off".
-/// </summary>
-/// <param name="programs">Speak to the devices.</param>
-/// <param name="pause">Waits before the device is asked again; true when this agent ends meanwhile.</param>
+/// <summary>Powers a node off and confirms it with a status query, because a device may report false success.</summary>
+/// <param name="pause">Waits between queries; returns true if the agent is stopping.</param>
 internal sealed class PowerSwitch(DevicePrograms programs, Func<TimeSpan, bool> pause)
 {
-    /// <summary>Some devices answer before the power has gone: so long they are asked again.</summary>
+    /// <summary>How long to poll, because some devices respond before the power is off.</summary>
     private static readonly TimeSpan PowerOffTimeout = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>So long the question may take, however late it is.</summary>
+    /// <summary>A query gets at least this time, even at the deadline.</summary>
     private static readonly TimeSpan MinQueryTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Fences a node. After a reboot request to a device that does not reset, the node is off.</summary>
     /// <param name="call">A request for a reboot or for off.</param>
-    /// <param name="abilities">The abilities of its device.</param>
-    /// <param name="limit">How long all of it may take.</param>
+    /// <param name="limit">The total timeout.</param>
     public DeviceAnswer Fence(FenceNode call, FenceAbilities abilities, TimeSpan limit)
     {
         if (abilities.Refusal is { } refusal) return new(FenceOutcome.Failed, refusal);
@@ -48,8 +43,6 @@ internal sealed class PowerSwitch(DevicePrograms programs, Func<TimeSpan, bool> 
     }
 
     /// <summary>Switches a node on. This is the only sender of <c>on</c>, and it never lifts a fence.</summary>
-    /// <param name="call">Names the device, the node and the timeout.</param>
-    /// <param name="abilities">The abilities of the device.</param>
     public DeviceAnswer On(FenceNode call, FenceAbilities abilities) => abilities.CanSwitchOn
         ? programs.Of(call.Device).Ask(call.Device, DeviceVerb.On, call.Target, call.Timeout)
         : new(FenceOutcome.Failed, $"`on` was not sent: this device is not known to restart {call.Target} with it");

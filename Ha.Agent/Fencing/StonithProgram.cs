@@ -6,27 +6,21 @@ using Ha.Core.Model.Safety;
 namespace Ha.Agent.Fencing;
 
 /// <summary>
-/// Heartbeat's own devices through Debian's program <c>stonith</c> (package cluster-glue), for the <c>stonith</c> and
-/// <c>stonith_host</c> lines of ha.cf. The device's parameters are read from standard input or from the file that the
-/// line names. What it says of itself is whether the device answers, not whether a node has power.
+/// Runs cluster-glue's <c>stonith</c> for the <c>stonith</c> and <c>stonith_host</c> lines of ha.cf. Parameters come
+/// from standard input or the file that the line names. Its status shows whether the device responds, not whether a
+/// node has power.
 /// </summary>
-/// <param name="process">Runs it.</param>
-/// <param name="path">The program.</param>
 internal sealed class StonithProgram(DeviceProcess process, string path = StonithProgram.DefaultPath) : IDeviceProgram
 {
-    /// <summary>Where Debian has it.</summary>
     public const string DefaultPath = "/usr/sbin/stonith";
 
     private const int MinSecretLength = 4;
 
-    /// <inheritdoc/>
     public FenceAbilities AbilitiesOf(FenceDevice device, TimeSpan limit) => AbilitiesOf(device.Parameters);
 
-    /// <summary>The abilities of the plugin that the parameters of a device name.</summary>
     public static FenceAbilities AbilitiesOf(IReadOnlyDictionary<string, string> parameters) =>
         FenceAbilities.OfStonithPlugin(parameters.GetValueOrDefault(StonithDevices.Plugin, ""));
 
-    /// <inheritdoc/>
     public DeviceAnswer Ask(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit)
     {
         if (!File.Exists(path))
@@ -72,7 +66,7 @@ internal sealed class StonithProgram(DeviceProcess process, string path = Stonit
                 + "parameters");
     }
 
-    // Which of the values is a password only the type knows.
+    // Only the plugin knows which value is the password.
     private static string Hide(string text, FenceDevice device, string plug)
     {
         foreach (var value in device.Parameters.GetValueOrDefault(StonithDevices.Values, "").Split(' '))

@@ -7,21 +7,19 @@ using Ha.Core.Model.Safety;
 namespace Ha.Agent.Fencing;
 
 /// <summary>
-/// Keeps this machine's watchdog from resetting it, as long as the engine has authority and its loop runs. A thread of
-/// its own pets it: a driver may take its time. While the agent starts, there is no authority yet: it is petted for as
-/// long as a start may take.
+/// Feeds the watchdog while the engine has authority and its loop runs, and for a limited time during startup. Uses its
+/// own thread, because a driver may block.
 /// </summary>
 /// <remarks>
-/// <see cref="Open"/>, then <see cref="Obey"/> once there is a loop, <see cref="Configure"/> with each configuration,
-/// and at the end <see cref="Stop"/> when nothing is left that a reset would have to end. Without that it resets the
-/// machine.
+/// Call <see cref="Open"/>, <see cref="Obey"/> once the loop exists, and <see cref="Configure"/> for each
+/// configuration. Call <see cref="Stop"/> when no resource is left running; otherwise the machine resets.
 /// </remarks>
 internal sealed class Watchdog : IDisposable
 {
     private static readonly TimeSpan MaxStartTime = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(1);
 
-    /// <summary>A loop that was late has its authority back a moment later: that is worth no alarm.</summary>
+    /// <summary>A late loop regains its authority a moment later, which needs no alarm.</summary>
     private const int MissesWorthAnAlarm = 2;
 
     private readonly WatchdogDevice device;
@@ -42,24 +40,19 @@ internal sealed class Watchdog : IDisposable
         thread = new Thread(Run) { IsBackground = true, Name = "watchdog" };
     }
 
-    /// <summary>What the operator should know of it, one sentence each; found when it was opened.</summary>
     public IReadOnlyList<Message> Warnings { get; private set; } = [];
 
-    /// <summary>How it runs, for the log.</summary>
     public string Description { get; private set; } = "";
 
     /// <summary>Why it may fail to reset this machine, with the remedy; null when other nodes can count on it.
     /// </summary>
     public Message? Defect => device.Defect;
 
-    /// <summary>Time between two pets.</summary>
+    /// <summary>The feeding interval.</summary>
     public TimeSpan Pause { get; private set; }
 
-    /// <summary>Opens the device that ha.cf names.</summary>
-    /// <param name="settings">ha.cf, which names one.</param>
-    /// <param name="safety">What the cluster configuration counts on.</param>
-    /// <param name="driver">The kernel.</param>
-    /// <exception cref="StateException">It cannot be used, or the driver did not take what others count on.</exception>
+    /// <exception cref="StateException">The device is unusable, or the driver rejected a setting that peers rely
+    /// on.</exception>
     public static Watchdog Open(HaCf settings, SafetySettings safety, IWatchdogDriver driver)
     {
         var opened = WatchdogDevice.Open(settings.Watchdog!, driver);
@@ -78,8 +71,8 @@ internal sealed class Watchdog : IDisposable
         return watchdog;
     }
 
-    /// <summary>From now on it is petted only while there is authority.</summary>
-    /// <param name="authority">Whether there is; asked several times a timeout, on the watchdog's thread.</param>
+    /// <summary>Ends the startup period: feeding then requires authority.</summary>
+    /// <param name="authority">Polled several times per timeout, on the watchdog's thread.</param>
     /// <param name="report">Takes a message when feeding stops, resumes or fails.</param>
     public void Obey(Func<bool> authority, Action<Message> report)
     {
@@ -87,11 +80,11 @@ internal sealed class Watchdog : IDisposable
         hasAuthority = authority;
     }
 
-    /// <summary>Another configuration holds. Returns at once.</summary>
+    /// <summary>Does not block.</summary>
     public void Configure(SafetySettings safety) => changed = safety;
 
-    /// <summary>The agent ends and leaves nothing behind: no reset is needed.</summary>
-    /// <returns>What the operator should know; null when the machine runs on.</returns>
+    /// <summary>Disarms the watchdog after a clean shutdown.</summary>
+    /// <returns>A warning for the operator; null if no reset will follow.</returns>
     public string? Stop()
     {
         End();

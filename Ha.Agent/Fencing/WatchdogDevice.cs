@@ -36,7 +36,6 @@ internal sealed class WatchdogDevice : IDisposable
         device = new FileStream(handle, FileAccess.Write, bufferSize: 0);
     }
 
-    /// <summary>The device's path.</summary>
     public string Path { get; }
 
     /// <summary>Name of its driver.</summary>
@@ -55,8 +54,9 @@ internal sealed class WatchdogDevice : IDisposable
 
     private uint Options { get; init; }
 
-    /// <summary>Opens a watchdog; it runs from now on.</summary>
-    /// <exception cref="StateException">It cannot be used, with who has it and what to do.</exception>
+    /// <summary>Opening the device arms it.</summary>
+    /// <exception cref="StateException">The device is unusable. The message names its holder and the
+    /// remedy.</exception>
     public static WatchdogDevice Open(string path, IWatchdogDriver driver)
     {
         SafeFileHandle opened;
@@ -99,15 +99,14 @@ internal sealed class WatchdogDevice : IDisposable
     /// <exception cref="IOException">The driver refuses.</exception>
     public void Pet() => device.Write(Petting);
 
-    /// <summary>Stops the watchdog and closes it: the end of this agent is meant.</summary>
+    /// <summary>Disarms and closes the watchdog, for an intended exit.</summary>
     public void Stop()
     {
         device.Write(MagicLetter);
         Dispose();
     }
 
-    /// <summary>Closes it without having stopped it: it goes on, and resets the machine unless it is opened again in
-    /// time.</summary>
+    /// <summary>Closes without disarming, so the machine resets unless the device is reopened in time.</summary>
     public void Dispose() => device.Dispose();
 
     private static string Refusal(string path, Exception refused)
@@ -135,9 +134,7 @@ internal sealed class WatchdogDevice : IDisposable
             ? value : null;
 }
 
-/// <summary>Who has a file open.</summary>
-/// <param name="Process">Its process id.</param>
-/// <param name="Name">Its name.</param>
+/// <summary>A process that has the watchdog open.</summary>
 internal sealed record WatchdogHolder(int Process, string Name)
 {
     /// <summary>The first process that has a device open, this one aside; null when none is found.</summary>

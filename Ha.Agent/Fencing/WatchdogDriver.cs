@@ -32,16 +32,13 @@ internal interface IWatchdogDriver
     bool HasNoWayOut(string path);
 }
 
-/// <summary>The kernel.</summary>
 internal sealed unsafe class WatchdogDriver : IWatchdogDriver
 {
-    /// <inheritdoc/>
     public bool Control(int descriptor, WatchdogRequest request, Span<byte> argument)
     {
         fixed (byte* pointer = argument) return Libc.Control(descriptor, (uint)request, pointer) == 0;
     }
 
-    /// <inheritdoc/>
     public bool HasNoWayOut(string path)
     {
         var name = Path.GetFileName(File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path);

@@ -27,7 +27,6 @@ internal sealed class BlobStore(string directory, TimeProvider? clock = null)
     /// <summary>SHA-256 in lower-case hexadecimal.</summary>
     public static string HashOf(ReadOnlySpan<byte> content) => Convert.ToHexStringLower(SHA256.HashData(content));
 
-    /// <summary>Whether a text has the form of <see cref="HashOf"/>.</summary>
     public static bool IsHash(string text) => text.Length == 64 && text.All(char.IsAsciiHexDigitLower);
 
     /// <summary>Stores content and returns its hash. It survives a restart only after <see cref="Flush"/>.</summary>

@@ -3,7 +3,6 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Files;
 
 /// <summary>Keeps the paths of a file set inside its directories, also where they pass symbolic links.</summary>
-/// <param name="directories">The set's directories.</param>
 internal sealed class Confinement(IEnumerable<string> directories)
 {
     private const int MaxLinks = 40;

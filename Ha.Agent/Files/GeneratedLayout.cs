@@ -4,7 +4,6 @@ namespace Ha.Agent.Files;
 /// <param name="Directory">For example <c>/etc/haproxy/ha-appliance</c>. HAProxy loads its .cfg files.</param>
 internal sealed record GeneratedLayout(string Directory)
 {
-    /// <summary>The last component of <see cref="Directory"/>.</summary>
     public const string DirectoryName = "ha-appliance";
 
     /// <summary>The configuration that is rendered from the <c>services</c> section.</summary>
@@ -13,10 +12,8 @@ internal sealed record GeneratedLayout(string Directory)
     /// <summary>Passes the states of servers to the next worker. Each node writes its own, outside the set.</summary>
     public string ServerStateFile => Path.Join(Directory, "server-state");
 
-    /// <summary>The directory of the managed certificates.</summary>
     public string CertificateDirectory => Path.Join(Directory, "certs");
 
-    /// <summary>The directory of the ACME account and settings.</summary>
     public string AcmeDirectory => Path.Join(Directory, "acme");
 
     /// <summary>Contains only the thumbprint of the ACME account key, which is not secret.</summary>
@@ -34,12 +31,8 @@ internal sealed record GeneratedLayout(string Directory)
     /// <summary>The chain and key of a managed certificate.</summary>
     public string Certificate(string name) => Path.Join(CertificateDirectory, name + ".pem");
 
-    /// <summary>Whether a path is inside <see cref="Directory"/>.</summary>
     public bool Contains(string path) => path.StartsWith(Directory + "/", StringComparison.Ordinal);
 }
 
-/// <summary>A file that the cluster generates.</summary>
-/// <param name="Path">The absolute path.</param>
-/// <param name="Content">The content.</param>
 /// <param name="IsSecret">Whether it is write-only.</param>
 internal sealed record GeneratedFile(string Path, byte[] Content, bool IsSecret);

@@ -41,7 +41,6 @@ internal interface ILocalFiles
     ChangeRejection? CheckPath(FileSetDefinition definition, string path);
 
     /// <summary>Stores a file, or the files of a directory, as blobs.</summary>
-    /// <param name="definition">The set's definition.</param>
     /// <param name="path">The absolute path.</param>
     /// <param name="withLoaded">Whether HAProxy's main file brings all files that HAProxy loads.</param>
     ImportResult Import(FileSetDefinition definition, string path, bool withLoaded = true);

@@ -7,11 +7,9 @@ namespace Ha.Agent.Health;
 /// Ignores a network check that times out on this node while its HAProxy is overloaded: neither a failover nor a
 /// restart would remove the load (docs/haproxy.md, "Overload").
 /// </summary>
-/// <param name="inner">Looks.</param>
 /// <param name="findBusy">Why an HAProxy of this node may not answer in time; null when it should.</param>
 internal sealed class BusyServiceCheck(ICheckKind inner, Func<string?> findBusy) : ICheckKind
 {
-    /// <inheritdoc/>
     public CheckFinding Look(CheckAttempt look)
     {
         CheckFinding found;
@@ -28,7 +26,7 @@ internal sealed class BusyServiceCheck(ICheckKind inner, Func<string?> findBusy)
         return findBusy() is { } busy ? throw new ProbeNotRunException(busy) : found;
     }
 
-    // The kernel speaks to an address of its own as that address; nothing is sent for it.
+    // The kernel uses a local address as its own source address. No packet is sent.
     private static bool IsOfThisNode(CheckAttempt look)
     {
         var text = look.Parameter(CheckParameters.Address);

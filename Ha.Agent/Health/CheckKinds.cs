@@ -3,10 +3,8 @@ using Ha.Agent.Systemd;
 
 namespace Ha.Agent.Health;
 
-/// <summary>Who looks for each kind of check.</summary>
-/// <param name="environment">What programs get.</param>
-/// <param name="programs">Runs them.</param>
-/// <param name="agent">Path of this program, for looks that have a process of their own.</param>
+/// <summary>Maps each kind of check to its implementation.</summary>
+/// <param name="agent">The path of this executable, for probes that run in a separate process.</param>
 /// <param name="findBusy">Why an HAProxy of this node may not answer in time; null when it should.</param>
 /// <param name="service">The check that compares the nodes.</param>
 internal sealed class CheckKinds(ScriptEnvironment environment, ProgramRun programs, string agent,
@@ -21,7 +19,6 @@ internal sealed class CheckKinds(ScriptEnvironment environment, ProgramRun progr
     private readonly FileCheck file = new(TimeProvider.System);
     private readonly ExecCheck exec = new(environment, programs);
 
-    /// <summary>Who looks for a kind.</summary>
     public ICheckKind Of(CheckKind kind) => kind switch
     {
         CheckKind.Ping => ping,

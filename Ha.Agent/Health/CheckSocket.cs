@@ -3,7 +3,10 @@ using System.Net.Sockets;
 
 namespace Ha.Agent.Health;
 
-/// <summary>A socket of one look: bound as the check says, and nothing on it waits longer than the look may.</summary>
+/// <summary>
+/// A probe's socket, bound as the check specifies. A call that exceeds the probe's deadline throws
+/// <c>TimeoutException</c>.
+/// </summary>
 internal sealed class CheckSocket : IDisposable
 {
     private const int SocketLevel = 1;
@@ -18,7 +21,6 @@ internal sealed class CheckSocket : IDisposable
         this.socket = socket;
     }
 
-    /// <summary>Opens one to talk with an address.</summary>
     /// <exception cref="SocketException">The source address is not there.</exception>
     /// <exception cref="IOException">The interface is not there.</exception>
     public static CheckSocket Open(CheckAttempt look, IPAddress address, SocketType type, ProtocolType protocol)
@@ -38,9 +40,6 @@ internal sealed class CheckSocket : IDisposable
         }
     }
 
-    /// <summary>Connects.</summary>
-    /// <exception cref="SocketException">The other side refuses, or cannot be reached.</exception>
-    /// <exception cref="TimeoutException">The time of the look is over.</exception>
     public void Connect(IPEndPoint to)
     {
         try
@@ -50,7 +49,7 @@ internal sealed class CheckSocket : IDisposable
         }
         catch (SocketException e) when (e.SocketErrorCode is SocketError.WouldBlock or SocketError.InProgress)
         {
-            // That is how a connection begins that is not waited for here.
+            // Expected for a non-blocking connect.
         }
 
         Wait(SelectMode.SelectWrite);
@@ -58,11 +57,10 @@ internal sealed class CheckSocket : IDisposable
         if (error != 0) throw new SocketException(error);
     }
 
-    /// <summary>Sends one datagram; what the network refuses is heard with the answer.</summary>
+    /// <summary>A network error appears at the next receive.</summary>
     public void SendTo(ReadOnlySpan<byte> datagram, IPEndPoint to) =>
         socket.SendTo(datagram, SocketFlags.None, to);
 
-    /// <summary>Sends all of it.</summary>
     public void Send(ReadOnlySpan<byte> bytes)
     {
         while (!bytes.IsEmpty)
@@ -72,22 +70,20 @@ internal sealed class CheckSocket : IDisposable
         }
     }
 
-    /// <summary>Receives what is there; 0: the other side has ended.</summary>
-    /// <exception cref="TimeoutException">The time of the look is over.</exception>
+    /// <summary>Returns 0 when the peer has closed the connection.</summary>
     public int Receive(Span<byte> buffer)
     {
         Wait(SelectMode.SelectRead);
         return socket.Receive(buffer);
     }
 
-    /// <summary>Whether something arrives before a while, and before the end of the look.</summary>
+    /// <summary>Whether data arrives within the given time and before the probe's deadline.</summary>
     public bool Arrives(TimeSpan within)
     {
         var left = within < look.Left ? within : look.Left;
         return left > TimeSpan.Zero && socket.Poll(left, SelectMode.SelectRead);
     }
 
-    /// <inheritdoc/>
     public void Dispose() => socket.Dispose();
 
     private static void Bind(Socket opened, string name)

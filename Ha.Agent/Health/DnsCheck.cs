@@ -6,15 +6,14 @@ using System.Security.Cryptography;
 namespace Ha.Agent.Health;
 
 /// <summary>
-/// Whether a DNS server answers a question: over UDP, asked up to three times in one look; an answer that did not fit
-/// the datagram comes again over TCP (RFC 2181, section 9).
+/// Queries a DNS server over UDP, up to three times per probe. A truncated response is retried over TCP (RFC 2181,
+/// section 9).
 /// </summary>
 internal sealed class DnsCheck : ICheckKind
 {
     private const int Requests = 3;
     private const int MaxAnswerLength = 4096;
 
-    /// <inheritdoc/>
     public CheckFinding Look(CheckAttempt look)
     {
         var server = IPAddress.Parse(look.Parameter(CheckParameters.Server));
@@ -23,7 +22,7 @@ internal sealed class DnsCheck : ICheckKind
         var question = DnsMessage.Question(
             (ushort)RandomNumberGenerator.GetInt32(ushort.MaxValue + 1), look.Parameter(CheckParameters.Name), type);
         using var socket = CheckSocket.Open(look, server, SocketType.Dgram, ProtocolType.Udp);
-        // Connected, only this server's answers come in, and a port that nobody listens on is heard of.
+        // A connected socket receives only this server's responses, and reports a closed port.
         socket.Connect(new IPEndPoint(server, port));
         var buffer = new byte[MaxAnswerLength];
         for (var sent = 0; sent < Requests; sent++)
@@ -42,7 +41,7 @@ internal sealed class DnsCheck : ICheckKind
         return look.TimedOut;
     }
 
-    // Null when it cannot be had: what has come says enough then, or that it was cut.
+    // Null if TCP fails; the truncated response is then evaluated.
     private static DnsAnswer? AskWhole(CheckAttempt look, IPEndPoint server, byte[] question)
     {
         try

@@ -2,19 +2,13 @@ using System.Buffers.Binary;
 
 namespace Ha.Agent.Health;
 
-/// <summary>One record of an answer.</summary>
-/// <param name="Type">Its type.</param>
-/// <param name="Data">Its data, as it came.</param>
 internal sealed record DnsRecord(ushort Type, byte[] Data);
 
-/// <summary>An answer of a DNS server.</summary>
 /// <param name="Code">Response code; 0: no error.</param>
-/// <param name="IsTruncated">Whether it did not fit the datagram.</param>
 /// <param name="Records">The answer section.</param>
 internal sealed record DnsAnswer(int Code, bool IsTruncated, ImmutableArray<DnsRecord> Records);
 
-/// <summary>Questions and answers of DNS (RFC 1035), read strictly: what is not an answer to the question is no
-/// answer.</summary>
+/// <summary>Writes DNS queries and strictly parses their responses (RFC 1035).</summary>
 internal static class DnsMessage
 {
     private const int HeaderLength = 12;
@@ -26,7 +20,6 @@ internal static class DnsMessage
     private const ushort Operation = 0x7800;
     private const ushort Truncated = 0x0200;
 
-    /// <summary>The number of a type.</summary>
     public static ushort TypeOf(string record) => record switch
     {
         "a" => 1,
@@ -41,7 +34,6 @@ internal static class DnsMessage
         _ => throw new ArgumentOutOfRangeException(nameof(record), record, "unsupported record type"),
     };
 
-    /// <summary>Writes a question.</summary>
     public static byte[] Question(ushort id, string name, ushort type)
     {
         var labels = name.TrimEnd('.').Split('.');
@@ -61,7 +53,7 @@ internal static class DnsMessage
         return message;
     }
 
-    /// <summary>Reads an answer to a question; null when it is none.</summary>
+    /// <summary>Null unless the message is a valid response to this query.</summary>
     public static DnsAnswer? Read(ReadOnlySpan<byte> message, ReadOnlySpan<byte> question)
     {
         if (message.Length < question.Length || !message[..2].SequenceEqual(question[..2])) return null;
@@ -98,7 +90,7 @@ internal static class DnsMessage
         return record;
     }
 
-    // A pointer ends a name: where it leads is of no interest, so it can lead into no circle.
+    // A pointer ends the name. It is not followed, so it cannot cause a loop.
     private static bool SkipName(ReadOnlySpan<byte> message, ref int at)
     {
         for (var labels = 0; labels < MaxLabels && at < message.Length; labels++)

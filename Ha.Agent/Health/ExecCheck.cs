@@ -3,11 +3,8 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Health;
 
 /// <summary>Whether a program exits with 0; what it prints is the evidence.</summary>
-/// <param name="environment">What it gets.</param>
-/// <param name="programs">Runs it.</param>
 internal sealed class ExecCheck(ScriptEnvironment environment, ProgramRun programs) : ICheckKind
 {
-    /// <inheritdoc/>
     public CheckFinding Look(CheckAttempt look)
     {
         var path = look.Parameter(CheckParameters.Path);
@@ -24,7 +21,7 @@ internal sealed class ExecCheck(ScriptEnvironment environment, ProgramRun progra
     }
 
     /// <summary>
-    /// A look as programs are called: it asks anew each time, so a program that is not run is a finding.
+    /// Calls it as a probe, so that it is checked each time and a program that cannot run fails the check.
     /// </summary>
     internal static ProgramCall Call(CheckAttempt look) => new(OperationKind.Probe, look.Check.Timeout, look.Started);
 }

@@ -4,18 +4,15 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Health;
 
 /// <summary>
-/// Whether a file is there (or not), young enough, and contains a text. A file system that hangs holds the thread that
-/// asks, and no kernel call ends that: so each look has a thread of its own, and a check whose last thread still hangs
-/// fails without another.
+/// Checks a file's presence or absence, age and content. A hung file system blocks a thread uninterruptibly, so each
+/// probe gets its own, and a check whose last thread still hangs fails without starting another.
 /// </summary>
-/// <param name="time">Judges the age.</param>
 internal sealed class FileCheck(TimeProvider time) : ICheckKind
 {
     private const int MaxContentLength = 64 * 1024;
 
     private readonly ConcurrentDictionary<string, Thread> hanging = new(StringComparer.Ordinal);
 
-    /// <inheritdoc/>
     public CheckFinding Look(CheckAttempt look)
     {
         var path = look.Parameter(CheckParameters.Path);

@@ -7,13 +7,11 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Health;
 
 /// <summary>
-/// Looks for the engine's health checks, at most <see cref="MaxLooks"/> at once, on threads of its own with ordinary
-/// priority; more wait (at most one per check: the engine asks for no second look before the first has ended). Every
-/// look is completed exactly once.
+/// Runs health probes on normal-priority threads, at most <see cref="MaxLooks"/> at once, and completes each exactly
+/// once. The queue is bounded, because the engine has one pending probe per check.
 /// </summary>
 internal sealed class HealthChecks : IDisposable
 {
-    /// <summary>Looks that are under way at once.</summary>
     public const int MaxLooks = 4;
 
     private static readonly TimeSpan ShortagePause = TimeSpan.FromMilliseconds(500);
@@ -27,10 +25,8 @@ internal sealed class HealthChecks : IDisposable
     private readonly List<ChildProcess> children = [];
     private volatile bool closed;
 
-    /// <summary>Nothing runs yet.</summary>
-    /// <param name="kinds">Finds who looks for a kind.</param>
     /// <param name="completed">Called on a thread of this object; must not throw.</param>
-    /// <param name="shortages">Is told when this machine lacks what a look needs; null: nobody.</param>
+    /// <param name="shortages">Notified when a probe is delayed by resource exhaustion.</param>
     public HealthChecks(
         Func<CheckKind, ICheckKind> kinds, Action<CheckCompleted> completed, Shortages? shortages = null)
     {
@@ -40,7 +36,7 @@ internal sealed class HealthChecks : IDisposable
         threads = new WorkerThreads("check", MaxLooks, LookNext);
     }
 
-    /// <summary>Looks once. Returns at once.</summary>
+    /// <summary>Queues one probe without blocking.</summary>
     public void Run(RunCheck asked)
     {
         ObjectDisposedException.ThrowIf(closed, this);
@@ -48,7 +44,6 @@ internal sealed class HealthChecks : IDisposable
         threads.Offer();
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         if (closed) return;
@@ -114,7 +109,7 @@ internal sealed class HealthChecks : IDisposable
         catch (Exception e) when (e is SocketException or IOException or UnauthorizedAccessException
             && Shortage.Of(e) is null)
         {
-            // Whatever the network or a file refuses is what was found.
+            // A network or file error is the probe's result.
             return CheckFinding.Bad(e.Message);
         }
     }

@@ -1,14 +1,14 @@
 namespace Ha.Agent.Health;
 
 /// <summary>
-/// An HTTP/1.x answer, read strictly and within bounds: a server that is looked at may be broken or hostile.
+/// An HTTP/1.x response, parsed strictly and within limits because the server may be broken or hostile.
 /// </summary>
 internal sealed class HttpAnswer
 {
-    /// <summary>Most bytes of status line and header fields.</summary>
+    /// <summary>The byte limit for the status line and header fields.</summary>
     public const int MaxHeaderLength = 16 * 1024;
 
-    /// <summary>Most bytes of the body that are looked at.</summary>
+    /// <summary>Only this many bytes of the body are examined.</summary>
     public const int MaxBodyLength = 64 * 1024;
 
     private const int MaxInterim = 5;
@@ -20,18 +20,15 @@ internal sealed class HttpAnswer
     /// <summary>Why the response is invalid; <see cref="Message.None"/> if it is valid.</summary>
     public Message Problem { get; }
 
-    /// <summary>Status code.</summary>
     public int Status { get; private init; }
 
-    /// <summary>What the server calls it; printable, short.</summary>
+    /// <summary>The reason phrase, shortened and made printable.</summary>
     public string Reason { get; private init; } = "";
 
     /// <summary>The first part of the body, without its transfer coding; empty when it was not wanted.</summary>
     public byte[] Body { get; private init; } = [];
 
-    /// <summary>Reads one.</summary>
     /// <param name="receive">Receives some bytes; 0 at the end.</param>
-    /// <param name="wantsBody">Whether the body is read.</param>
     public static HttpAnswer Read(HttpPipe.Receiver receive, bool wantsBody)
     {
         var source = new Source(receive);
@@ -75,7 +72,7 @@ internal sealed class HttpAnswer
     private static string Printable(string text) =>
         string.Concat(text.Take(MaxReasonLength).Select(c => c is >= ' ' and <= '~' ? c : '?'));
 
-    // Null when it breaks its own rules.
+    // Null if the body is malformed.
     private static byte[]? ReadBody(Source source, List<string> head)
     {
         if (Field(head, "transfer-encoding") is { } coding)
@@ -116,7 +113,6 @@ internal sealed class HttpAnswer
         return null;
     }
 
-    /// <summary>Bytes as they come in.</summary>
     private sealed class Source(HttpPipe.Receiver receive)
     {
         private readonly byte[] buffer = new byte[8 * 1024];
@@ -152,7 +148,7 @@ internal sealed class HttpAnswer
             return null;
         }
 
-        /// <summary>So many bytes, or what there is; null when there are fewer than exactly wanted.</summary>
+        /// <summary>Reads up to <c>count</c> bytes; null if there are fewer and <c>exactly</c> is set.</summary>
         public byte[]? Read(int count, bool exactly)
         {
             var bytes = new byte[count];

@@ -5,15 +5,11 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Health;
 
 /// <summary>
-/// Whether an HTTP server gives the right answer. TLS is never spoken in the agent itself: an https URL is looked at
-/// by a short-lived process of the same program (<see cref="TlsProbe"/>, docs/health.md).
+/// Checks an HTTP response. The agent never runs TLS itself: a short-lived child process probes https URLs (<see
+/// cref="TlsProbe"/>, docs/health.md).
 /// </summary>
-/// <param name="environment">What that process gets.</param>
-/// <param name="programs">Runs it.</param>
-/// <param name="agent">Path of this program.</param>
 internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun programs, string agent) : ICheckKind
 {
-    /// <inheritdoc/>
     public CheckFinding Look(CheckAttempt look)
     {
         var url = new Uri(look.Parameter(CheckParameters.Url));
@@ -21,10 +17,6 @@ internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun progra
             : Look(look, url, static socket => new HttpPipe(socket.Send, socket.Receive));
     }
 
-    /// <summary>Asks, over whatever the connection is wrapped in.</summary>
-    /// <param name="look">The look.</param>
-    /// <param name="url">What is asked for.</param>
-    /// <param name="wrap">How bytes are sent and received.</param>
     public static CheckFinding Look(CheckAttempt look, Uri url, Func<CheckSocket, HttpPipe> wrap)
     {
         var address = IPAddress.Parse(look.Parameter(CheckParameters.Address, url.IdnHost));
@@ -67,20 +59,16 @@ internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun progra
     }
 }
 
-/// <summary>How bytes of a request and its answer travel.</summary>
-/// <param name="Send">Sends all.</param>
-/// <param name="Receive">Receives some; 0: the other side has ended.</param>
+/// <summary>The transport of a request and its response.</summary>
+/// <param name="Receive">Returns 0 when the peer has closed the connection.</param>
 internal sealed record HttpPipe(HttpPipe.Sender Send, HttpPipe.Receiver Receive) : IDisposable
 {
-    /// <summary>Sends all.</summary>
     public delegate void Sender(ReadOnlySpan<byte> bytes);
 
-    /// <summary>Receives some.</summary>
     public delegate int Receiver(Span<byte> buffer);
 
-    /// <summary>Closes what is around the connection; null: nothing.</summary>
+    /// <summary>The connection's wrapper, disposed of with the pipe.</summary>
     public IDisposable? Around { get; init; }
 
-    /// <inheritdoc/>
     public void Dispose() => Around?.Dispose();
 }

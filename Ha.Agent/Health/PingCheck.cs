@@ -5,10 +5,7 @@ using System.Security.Cryptography;
 
 namespace Ha.Agent.Health;
 
-/// <summary>
-/// Whether an address answers ICMP echo requests (RFC 792, RFC 4443). Three are sent in the time of one look, so that
-/// one lost packet is not the end.
-/// </summary>
+/// <summary>Pings an address (RFC 792, RFC 4443). Each probe sends three requests, to tolerate packet loss.</summary>
 internal sealed class PingCheck : ICheckKind
 {
     private const int Requests = 3;
@@ -21,7 +18,6 @@ internal sealed class PingCheck : ICheckKind
     private const byte EchoRequestV6 = 128;
     private const byte EchoReplyV6 = 129;
 
-    /// <inheritdoc/>
     public CheckFinding Look(CheckAttempt look)
     {
         var address = IPAddress.Parse(look.Parameter(CheckParameters.Address));
@@ -45,13 +41,13 @@ internal sealed class PingCheck : ICheckKind
         return look.TimedOut;
     }
 
-    /// <summary>An echo request with a mark that no other has.</summary>
+    /// <summary>An echo request with a unique mark.</summary>
     internal static byte[] Request(bool isV4)
     {
         var request = new byte[HeaderLength + MarkLength];
         RandomNumberGenerator.Fill(request.AsSpan(4));
         request[0] = isV4 ? EchoRequestV4 : EchoRequestV6;
-        // The kernel does it for version 6, where the addresses are part of it.
+        // The kernel computes the ICMPv6 checksum, which covers the addresses.
         if (isV4) BinaryPrimitives.WriteUInt16BigEndian(request.AsSpan(2), Checksum(request));
         return request;
     }
@@ -68,7 +64,7 @@ internal sealed class PingCheck : ICheckKind
         if (!isV4 || type != UnreachableV4) return null;
         var code = datagram[1];
         var about = datagram[HeaderLength..];
-        // At least the first eight bytes of what could not be delivered are sent back: type to sequence number.
+        // An ICMP error quotes at least the first eight bytes of the request: type to sequence number.
         return TrySkipHeader(ref about) && about.Length >= HeaderLength && about[0] == EchoRequestV4
             && about[4..HeaderLength].SequenceEqual(request[4..HeaderLength])
             ? CheckFinding.Bad(CheckResultMessages.PingCheckUnreachable(code)) : null;

@@ -7,7 +7,6 @@ internal sealed class ProbeNotRunException : Exception
     {
     }
 
-    /// <param name="lack">The condition.</param>
     public ProbeNotRunException(string lack) : base(lack)
     {
     }

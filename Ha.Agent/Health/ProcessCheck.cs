@@ -7,10 +7,9 @@ internal sealed class ProcessCheck : ICheckKind
 {
     private const int MaxPidFileLength = 64;
 
-    /// <summary>The kernel keeps so many bytes of a process's name.</summary>
+    /// <summary>The kernel truncates process names to this length.</summary>
     private const int MaxNameLength = 15;
 
-    /// <inheritdoc/>
     public CheckFinding Look(CheckAttempt look) =>
         look.Check.Parameters.TryGetValue(CheckParameters.PidFile, out var file) ? ByFile(file) : ByName(look);
 

@@ -17,7 +17,6 @@ internal sealed class ServiceCheck(
     private readonly Lock gate = new();
     private readonly Dictionary<string, GroupHistory> byGroup = new(StringComparer.Ordinal);
 
-    /// <inheritdoc/>
     public CheckFinding Look(CheckAttempt look) =>
         FindFault(look.Check.Group!) is var (fault, history) && !IsOverloaded(history)
             ? CheckFinding.Bad(fault) : CheckFinding.Good(ServiceCheckMessages.ServiceCheckPassed());

@@ -4,10 +4,8 @@ using Ha.Agent.Systemd;
 namespace Ha.Agent.Health;
 
 /// <summary>Whether a systemd unit is active.</summary>
-/// <param name="units">Asks systemd.</param>
 internal sealed class SystemdCheck(SystemdUnit units) : ICheckKind
 {
-    /// <inheritdoc/>
     public CheckFinding Look(CheckAttempt look)
     {
         var result = units.Ask(

@@ -6,7 +6,6 @@ namespace Ha.Agent.Health;
 /// <summary>Whether a TCP port accepts a connection.</summary>
 internal sealed class TcpCheck : ICheckKind
 {
-    /// <inheritdoc/>
     public CheckFinding Look(CheckAttempt look)
     {
         var address = IPAddress.Parse(look.Parameter(CheckParameters.Address));

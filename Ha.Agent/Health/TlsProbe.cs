@@ -6,16 +6,13 @@ using System.Security.Cryptography.X509Certificates;
 namespace Ha.Agent.Health;
 
 /// <summary>
-/// A look at a URL that may be https: with the server's name, its certificate verified or at least read. In a process
-/// of its own only (<see cref="HttpCheck"/>).
+/// Probes a URL that may be https, with SNI, and verifies or at least reads the certificate. For use only in a separate
+/// process (<see cref="HttpCheck"/>).
 /// </summary>
-/// <param name="look">The look.</param>
-/// <param name="now">Judges the certificate.</param>
 internal sealed class TlsProbe(CheckAttempt look, DateTimeOffset now)
 {
     private Message problem = Message.None;
 
-    /// <summary>Looks.</summary>
     public CheckFinding Look()
     {
         var url = new Uri(look.Parameter(CheckParameters.Url));
@@ -60,8 +57,8 @@ internal sealed class TlsProbe(CheckAttempt look, DateTimeOffset now)
 
     private X509ChainPolicy Policy()
     {
-        // Asking authorities for revoked certificates may hang, and is not what is looked at.
-        // A certificate between that the server does not send is missing for its clients, too: it is not fetched.
+        // A revocation check may hang, and is out of scope. Missing intermediate certificates are not fetched, because
+        // the server's clients lack them too.
         var policy = new X509ChainPolicy
         {
             RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true,
@@ -94,7 +91,7 @@ internal sealed class TlsProbe(CheckAttempt look, DateTimeOffset now)
             : CheckResultMessages.TlsCheckUntrusted(certificate.Subject, certificate.Issuer);
     }
 
-    /// <summary>A connection as TLS wants it.</summary>
+    /// <summary>Adapts the socket for <c>SslStream</c>.</summary>
     private sealed class SocketStream(CheckSocket socket) : Stream
     {
         public override bool CanRead => true;

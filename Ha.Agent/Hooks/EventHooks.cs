@@ -4,23 +4,21 @@ using Ha.Agent.Programs;
 
 namespace Ha.Agent.Hooks;
 
-/// <summary>How long hooks may take, and how many run at once.</summary>
 internal sealed record HookLimits
 {
-    /// <summary>Time of one program; after it everything that the program started is killed. Default 30 s.</summary>
+    /// <summary>The timeout of one hook, after which its process tree is killed.</summary>
     public TimeSpan Program { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Time that waiting hooks get when the agent ends. Default 5 s.</summary>
+    /// <summary>The grace period for queued hooks at shutdown.</summary>
     public TimeSpan AtTheEnd { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Subjects whose hooks run at the same time. Default 4.</summary>
+    /// <summary>The number of subjects whose hooks run concurrently.</summary>
     public int Subjects { get; init; } = 4;
 }
 
 /// <summary>
-/// Calls the operator's programs on cluster events: all programs of an event one after the other in the order of their
-/// names, the events of one subject one after the other, each once. Off the heartbeat thread. The outcome is an event
-/// of its own, which calls no hooks.
+/// Runs the operator's hooks once for each cluster event, off the heartbeat thread. An event's hooks run in name order,
+/// and a subject's events in sequence. The outcome is an event that triggers no hooks.
 /// </summary>
 internal sealed class EventHooks : IDisposable
 {
@@ -46,12 +44,7 @@ internal sealed class EventHooks : IDisposable
     private readonly Thread dispatcher;
     private bool closed;
 
-    /// <summary>Starts to wait for events.</summary>
-    /// <param name="programs">What is called.</param>
-    /// <param name="groups">Control groups; null when there are none here.</param>
-    /// <param name="limits">How long it may take.</param>
-    /// <param name="report">Makes an event of an outcome; false when it cannot be taken now.</param>
-    /// <param name="shortages">Reports resource exhaustion; null: not reported.</param>
+    /// <param name="report">Posts an outcome as an event; false if the queue is full.</param>
     public EventHooks(HookPrograms programs, ControlGroup? groups, HookLimits limits, Func<ShellReported, bool> report,
         Shortages? shortages = null)
     {
@@ -65,7 +58,7 @@ internal sealed class EventHooks : IDisposable
         dispatcher.Start();
     }
 
-    /// <summary>An event happened. Returns at once, also on the heartbeat thread.</summary>
+    /// <summary>Does not block, so the heartbeat thread may call it.</summary>
     public void Offer(ClusterEvent happened)
     {
         if (happened.Kind is EventKind.HooksDone or EventKind.HookFailed or EventKind.HooksLeftOut) return;
@@ -205,7 +198,7 @@ internal sealed class EventHooks : IDisposable
     private static string Shorten(string text) =>
         text.Length <= MaxFailureLength ? text : text[..MaxFailureLength] + "...";
 
-    /// <summary>Runs one program; what went wrong, null when nothing did.</summary>
+    /// <summary>Returns the error, or null.</summary>
     private string? RunOne(string path, ClusterEvent happened, IReadOnlyList<string> environment)
     {
         if (ProgramFile.Refusal(path) is { } refusal) return refusal.Output;

@@ -11,7 +11,6 @@ namespace Ha.Agent.Hooks;
 /// <param name="variables">NAME=value entries that every program of this agent gets.</param>
 internal sealed class HookPrograms(string directory, ImmutableArray<string> variables)
 {
-    /// <summary>Programs that one event calls at most.</summary>
     public const int MaxPrograms = 64;
 
     private static readonly EnumerationOptions Plain = new() { IgnoreInaccessible = true };
@@ -47,9 +46,7 @@ internal sealed class HookPrograms(string directory, ImmutableArray<string> vari
         return all;
     }
 
-    /// <summary>
-    /// The names that Heartbeat's own scripts (rc.d) know: message type, whom it is about, and its status.
-    /// </summary>
+    /// <summary>The variables that Heartbeat's rc.d scripts expect: message type, subject and status.</summary>
     private static void AddHeartbeats(ClusterEvent happened, Action<string, string> add)
     {
         var status = happened.Kind switch
@@ -72,7 +69,7 @@ internal sealed class HookPrograms(string directory, ImmutableArray<string> vari
         return upper.ToString();
     }
 
-    /// <summary>Executable files; what editors and packages leave beside them does not count.</summary>
+    /// <summary>Executable files, except the leftovers of editors and package managers.</summary>
     private static IEnumerable<string> Files(string folder)
     {
         const UnixFileMode executable =

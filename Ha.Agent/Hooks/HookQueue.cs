@@ -6,12 +6,12 @@ using Microsoft.Win32.SafeHandles;
 namespace Ha.Agent.Hooks;
 
 /// <summary>
-/// Events on their way from the heartbeat loop to the hooks. The loop never waits: what does not fit is counted and
-/// left out, the newest first, because the order of what is called must stay.
+/// Queues events from the heartbeat loop for the hooks, without blocking. On overflow it drops and counts the newest,
+/// to preserve the order.
 /// </summary>
 internal sealed class HookQueue : IDisposable
 {
-    /// <summary>Events that wait or are at work at once.</summary>
+    /// <summary>The limit of queued and running events.</summary>
     public const int Capacity = 4096;
 
     private readonly ConcurrentQueue<ClusterEvent> arrived = new();
@@ -19,7 +19,7 @@ internal sealed class HookQueue : IDisposable
     private int open;
     private int left;
 
-    /// <summary>Events that wait or are at work.</summary>
+    /// <summary>The number of queued and running events.</summary>
     public int Open => Volatile.Read(ref open);
 
     /// <summary>Hands an event over; never waits.</summary>
@@ -44,18 +44,14 @@ internal sealed class HookQueue : IDisposable
         if (entries[0].Returned != 0) LoopCalls.Clear(wake);
     }
 
-    /// <summary>The next event, oldest first.</summary>
     public bool TryTake(out ClusterEvent happened) => arrived.TryDequeue(out happened!);
 
-    /// <summary>An event that was taken is done with.</summary>
     public void Done() => Interlocked.Decrement(ref open);
 
-    /// <summary>How many events were left out since the last call.</summary>
+    /// <summary>Returns and resets the number of dropped events.</summary>
     public int TakeLeftOut() => Interlocked.Exchange(ref left, 0);
 
-    /// <summary>Ends the wait of <see cref="Wait"/>.</summary>
     public void Wake() => LoopCalls.Signal(wake);
 
-    /// <inheritdoc/>
     public void Dispose() => wake.Dispose();
 }

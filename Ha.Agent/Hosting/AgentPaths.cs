@@ -1,9 +1,9 @@
 namespace Ha.Agent.Hosting;
 
-/// <summary>Where one agent lives; all of it can be set, so that many nodes can run on one machine.</summary>
+/// <summary>An agent's directories and name. All are configurable, so that many nodes can share one machine.</summary>
 /// <param name="ConfigDirectory">ha.cf, authkeys, haresources, resource.d.</param>
 /// <param name="StateDirectory">What survives a restart: generation, uuid, journal.</param>
-/// <param name="RuntimeDirectory">What does not: control socket, lock.</param>
+/// <param name="RuntimeDirectory">Transient state: control socket, lock.</param>
 /// <param name="Node">Name of this node; null: the host's.</param>
 internal sealed record AgentPaths(string ConfigDirectory, string StateDirectory, string RuntimeDirectory, string? Node)
 {

@@ -3,21 +3,16 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Ha.Agent.Hosting;
 
-/// <summary>Objects of the control protocol as lines.</summary>
+/// <summary>Converts control protocol objects to and from newline-terminated lines.</summary>
 internal static class ControlLine
 {
-    /// <summary>The line of a push, with its line end.</summary>
     public static byte[] Of(ControlPush push) => Of(push, HaJson.Default.ControlPush);
 
-    /// <summary>The line of a reply, with its line end.</summary>
     public static byte[] Of(ControlReply reply) => Of(reply, HaJson.Default.ControlReply);
 
-    /// <summary>The line of a request, with its line end.</summary>
     public static byte[] Of(ControlRequest request) => Of(request, HaJson.Default.ControlRequest);
 
-    /// <summary>Reads a request; null when it is none.</summary>
     /// <param name="line">The line without its line end.</param>
-    /// <param name="error">Why it is none.</param>
     public static ControlRequest? Read(ReadOnlyMemory<byte> line, out string error)
     {
         try

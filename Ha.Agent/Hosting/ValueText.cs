@@ -9,7 +9,7 @@ internal static class ValueText
     public static string Of<TEnum>(TEnum value) where TEnum : struct, Enum =>
         JsonNamingPolicy.CamelCase.ConvertName(value.ToString());
 
-    /// <summary>A duration as short as a person would say it.</summary>
+    /// <summary>A compact, readable duration.</summary>
     public static string Duration(TimeSpan time) => time switch
     {
         { Ticks: <= 0 } => "0 s",
@@ -21,7 +21,6 @@ internal static class ValueText
         _ => $"{(long)time.TotalDays} d {time.Hours} h",
     };
 
-    /// <summary>A wall-clock time in the operator's time zone.</summary>
     public static string LocalTime(DateTimeOffset at) => at.ToLocalTime().ToString("yyyy-MM-dd HH:mm:ss.fff");
 
     /// <summary>A list that is short enough for a table.</summary>
@@ -32,7 +31,6 @@ internal static class ValueText
         _ => $"{items[0]} {items[1]} and {items.Count - 2} more",
     };
 
-    /// <summary>One event as one line.</summary>
     public static string Line(JournalEntry entry)
     {
         var e = entry.Event;

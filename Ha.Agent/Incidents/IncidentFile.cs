@@ -10,7 +10,6 @@ namespace Ha.Agent.Incidents;
 /// </summary>
 internal sealed class IncidentFile : IDisposable
 {
-    /// <summary>The name of the file in the state directory.</summary>
     public const string Name = "incidents.json";
 
     private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
@@ -60,7 +59,6 @@ internal sealed class IncidentFile : IDisposable
         isObserving = true;
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         closed.Set();

@@ -12,7 +12,6 @@ namespace Ha.Agent.Incidents;
 /// </summary>
 internal sealed class IncidentWatch : IDisposable
 {
-    /// <summary>The topic of the messages between the trackers.</summary>
     public const string Topic = "incidents";
 
     private const int MaxQueued = 256;
@@ -35,7 +34,6 @@ internal sealed class IncidentWatch : IDisposable
     private ClusterSnapshot? observed;
     private int sendingDebt;
 
-    /// <param name="tracker">A new tracker.</param>
     /// <param name="file">The stored incidents. The watch disposes of it.</param>
     /// <param name="publication">Supplies the snapshots, which get the problems' start times here.</param>
     /// <param name="post">Hands events and messages to the engine.</param>
@@ -54,7 +52,6 @@ internal sealed class IncidentWatch : IDisposable
         thread.Start();
     }
 
-    /// <summary>The incidents that this node retains.</summary>
     public RecentIncidents Recent => published.Recent;
 
     /// <summary>Loop: takes an event of any node.</summary>
@@ -66,7 +63,6 @@ internal sealed class IncidentWatch : IDisposable
     /// <summary>Loop: takes a message of another node's tracker.</summary>
     public void Receive(SideMessageReceived message) => Enqueue(message);
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         closed.Set();

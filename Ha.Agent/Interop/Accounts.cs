@@ -18,7 +18,6 @@ internal static unsafe partial class Accounts
     /// <summary>The name of a user; its number if it has none.</summary>
     public static string UserName(uint id) => FindUser(id) ?? Text(id);
 
-    /// <summary>A user as messages name it.</summary>
     public static string DescribeUser(uint id) => FindUser(id) ?? $"uid {id}";
 
     /// <summary>The name of a group; its number if it has none.</summary>
@@ -34,7 +33,6 @@ internal static unsafe partial class Accounts
         Find((record, buffer, found) => getgrnam_r(name, record, buffer, BufferBytes, found))?.Id ?? Number(name);
 
     /// <summary>Sets the owner, the group and then the mode of a path.</summary>
-    /// <exception cref="IOException">The change fails.</exception>
     public static void SetAccess(string path, uint user, uint group, UnixFileMode mode)
     {
         if (chown(path, user, group) != 0)

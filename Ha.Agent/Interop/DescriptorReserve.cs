@@ -1,8 +1,8 @@
 namespace Ha.Agent.Interop;
 
 /// <summary>
-/// File descriptors that are held back for the time when this process gets no more: whoever is refused one gives the
-/// reserve up and asks again. It is taken back when there is room for twice as much, so that nobody goes short for it.
+/// Spare file descriptors: a caller that runs out releases them and retries. The reserve is refilled only when twice as
+/// many are free, so that it never causes a shortage.
 /// </summary>
 internal static class DescriptorReserve
 {
@@ -10,7 +10,7 @@ internal static class DescriptorReserve
     private static readonly Lock Gate = new();
     private static readonly Stack<int> Held = new();
 
-    /// <summary>Takes the reserve, when there is room. To be called at the start and from time to time.</summary>
+    /// <summary>Call at startup and periodically.</summary>
     public static void Fill()
     {
         lock (Gate)
@@ -23,8 +23,7 @@ internal static class DescriptorReserve
         }
     }
 
-    /// <summary>An open file was refused: makes room. True when there was something to give, so that asking again is
-    /// worth it.</summary>
+    /// <summary>Releases the reserve; true if that freed any descriptor, so a retry may succeed.</summary>
     public static bool GiveUp()
     {
         lock (Gate)

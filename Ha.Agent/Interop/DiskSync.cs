@@ -10,7 +10,6 @@ internal static partial class DiskSync
     private const int NonBlocking = 0x800;
 
     /// <summary>Writes them to disk. Paths that no longer exist are skipped.</summary>
-    /// <exception cref="IOException">The disk reports an error.</exception>
     public static void Flush(IReadOnlyCollection<string> paths)
     {
         var isWhole = paths.Count > MaxSingleSyncs;

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Ha.Agent.Interop;
 
-/// <summary>Linux error numbers that decide something here, and their words for operators.</summary>
+/// <summary>The Linux error numbers that the agent handles, and their messages.</summary>
 internal static class Errno
 {
     public const int None = 0;

@@ -4,7 +4,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Interop;
 
-/// <summary>What kind of file a path is, links followed; asked of the kernel without opening it.</summary>
+/// <summary>Determines a path's file type without opening it. Follows links.</summary>
 internal static partial class FileKind
 {
     public const int Missing = 0;
@@ -21,7 +21,7 @@ internal static partial class FileKind
     private const int ModeOffset = 28;
     private const int StatxBytes = 256;
 
-    /// <summary>The kind; <see cref="Missing"/> when it cannot be asked.</summary>
+    /// <summary>Returns <see cref="Missing"/> if the query fails.</summary>
     public static int Of(string path) => Mode(path) & KindMask;
 
     /// <summary>Whether it is a regular file with an execute bit.</summary>
@@ -29,7 +29,6 @@ internal static partial class FileKind
         Mode(path) is var mode && (mode & KindMask) == Regular && (mode & ExecuteMask) != 0;
 
     /// <summary>Permission bits of an open file.</summary>
-    /// <exception cref="IOException">The kernel does not tell.</exception>
     public static int Permissions(SafeFileHandle file)
     {
         Span<byte> buffer = stackalloc byte[StatxBytes];

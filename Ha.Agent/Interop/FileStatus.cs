@@ -1,44 +1,36 @@
 namespace Ha.Agent.Interop;
 
 /// <summary>
-/// What the kernel says of a file or directory. It stays equal as long as nobody writes, replaces or renames it: the
-/// time of its last change cannot be set back, as that of the last writing can.
+/// A file's status, which stays equal until the file is written, replaced or renamed. Unlike the mtime, the ctime
+/// cannot be set back.
 /// </summary>
 /// <param name="Mode">Kind and permissions.</param>
-/// <param name="Device">File system that it is on.</param>
-/// <param name="Number">Its number there (inode).</param>
-/// <param name="Length">Length in bytes.</param>
-/// <param name="Written">When its content was last written, in nanoseconds since 1970.</param>
-/// <param name="Changed">When anything of it was last changed, likewise.</param>
+/// <param name="Number">The inode number.</param>
+/// <param name="Written">The mtime, in Unix nanoseconds.</param>
+/// <param name="Changed">The ctime, in Unix nanoseconds.</param>
 internal readonly record struct FileStatus(
     int Mode, long Device, long Number, long Length, long Written, long Changed)
 {
     private const int Kind = 0xF000, RegularFile = 0x8000, Directory = 0x4000, Link = 0xA000;
     private const int MaxLinks = 40;
 
-    /// <summary>User id of its owner.</summary>
     public uint Owner { get; init; }
 
-    /// <summary>Id of its group.</summary>
     public uint Group { get; init; }
 
     /// <summary>Whether it is a regular file: opening a pipe would wait for its other end.</summary>
     public bool IsFile => (Mode & Kind) == RegularFile;
 
-    /// <summary>Whether it is a directory.</summary>
     public bool IsDirectory => (Mode & Kind) == Directory;
 
     /// <summary>Whether it is a symbolic link: only when links were not followed.</summary>
     public bool IsLink => (Mode & Kind) == Link;
 
-    /// <summary>Asks for it; null when there is nothing, or nobody may look.</summary>
-    /// <param name="path">Its path.</param>
-    /// <param name="follow">Whether what a link leads to is meant, not the link.</param>
+    /// <summary>Null if the path is missing or inaccessible.</summary>
     public static FileStatus? Of(string path, bool follow = true) => Libc.StatusOf(path, follow);
 
     /// <summary>
-    /// When what a path leads to last became what it is: when the file was changed or any link on the way was set anew.
-    /// In nanoseconds since 1970; 0 when there is nothing.
+    /// The latest ctime of the file and of any link on its path, in Unix nanoseconds; 0 if it is missing.
     /// </summary>
     public static long LastChange(string path)
     {
@@ -47,10 +39,7 @@ internal readonly record struct FileStatus(
             Way(path).Where(static step => step.Status.IsLink).Max(static step => (long?)step.Status.Changed) ?? 0);
     }
 
-    /// <summary>
-    /// All that a path leads through, from the root on: each folder and link, where links lead, and at last what is
-    /// meant. Ends early where something is missing.
-    /// </summary>
+    /// <summary>Each directory, link and link target from the root to the file. Stops at a missing component.</summary>
     public static IEnumerable<(string Path, FileStatus Status)> Way(string path)
     {
         if (Of("/") is { } root) yield return ("/", root);

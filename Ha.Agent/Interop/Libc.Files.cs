@@ -1,6 +1,5 @@
 namespace Ha.Agent.Interop;
 
-/// <summary>What the kernel tells of files.</summary>
 internal static unsafe partial class Libc
 {
     /// <summary>Reads <c>statx</c>; null when it fails.</summary>

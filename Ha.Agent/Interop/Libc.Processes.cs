@@ -56,7 +56,7 @@ internal static unsafe partial class Libc
     [LibraryImport(Library, EntryPoint = "sched_setscheduler", SetLastError = true)]
     public static partial int SetScheduler(int thread, int policy, int* priority);
 
-    /// <summary>What <see cref="SetNice"/> is about: one thread, or a program that has no other.</summary>
+    /// <summary>Makes <see cref="SetNice"/> apply to one thread, or to a single-threaded process.</summary>
     public const int OneThread = 0;
 
     /// <summary>Sets a nice value; thread 0 is the caller.</summary>
@@ -75,7 +75,7 @@ internal static unsafe partial class Libc
     /// <summary>A descriptor that becomes readable when the process ends; negative on error.</summary>
     public static int OpenProcess(int process) => (int)SystemCall(SystemCallPidfdOpen, process, 0);
 
-    /// <summary>Sends a signal to the process of a descriptor, whoever has its number by now.</summary>
+    /// <summary>Signals through a pidfd, which is safe against PID reuse.</summary>
     public static bool SendSignal(int processDescriptor, int signal) =>
         SystemCall(SystemCallPidfdSendSignal, processDescriptor, signal, 0, 0) == 0;
 

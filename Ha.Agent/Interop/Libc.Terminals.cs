@@ -17,7 +17,6 @@ internal static unsafe partial class Libc
     [LibraryImport(Library, EntryPoint = "write", SetLastError = true)]
     public static partial nint Write(int descriptor, byte* buffer, nuint count);
 
-    /// <summary>Reads the attributes of a terminal.</summary>
     /// <returns>0, or the error number.</returns>
     public static int ReadAttributes(int descriptor, out TerminalAttributes attributes)
     {
@@ -33,10 +32,10 @@ internal static unsafe partial class Libc
             return Control(descriptor, SetAttributes, (byte*)at) == 0 ? Errno.None : Marshal.GetLastPInvokeError();
     }
 
-    /// <summary>Throws away what has come in and what has not left: closing would wait for it.</summary>
+    /// <summary>Discards pending input and output, for which close would otherwise wait.</summary>
     public static void FlushTerminal(int descriptor) => _ = Control(descriptor, Flush, (byte*)InputAndOutput);
 
-    /// <summary>How many bytes have not left yet; 0 where the driver does not tell.</summary>
+    /// <summary>The bytes in the output queue; 0 if the driver does not report it.</summary>
     public static int NotYetSent(int descriptor)
     {
         var bytes = 0;

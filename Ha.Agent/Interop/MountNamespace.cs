@@ -15,7 +15,6 @@ internal static partial class MountNamespace
         unshare(NewNamespace) == 0 && mount(null, "/", null, Recursive | Private, null) == 0;
 
     /// <summary>Covers a directory with one in memory that has the same entries, except the omitted paths.</summary>
-    /// <exception cref="IOException">A mount fails.</exception>
     public static void Shadow(string directory, Func<string, bool> isOmitted)
     {
         var descriptor = open(directory, PathOnly | CloseOnExec);

@@ -12,9 +12,6 @@ internal static class RawSocketAddress
 
     private const int Inet4Length = 16;
 
-    /// <summary>The bytes of an IP endpoint.</summary>
-    /// <param name="address">IPv4 or IPv6 address.</param>
-    /// <param name="port">UDP port.</param>
     /// <param name="scope">Interface index for IPv6 link-local and multicast addresses; 0 otherwise.</param>
     public static byte[] Of(IPAddress address, int port, int scope)
     {
@@ -35,10 +32,10 @@ internal static class RawSocketAddress
         return v6;
     }
 
-    /// <summary>Writes an address without a port; how many bytes it has.</summary>
+    /// <summary>Writes an address without a port, and returns its length.</summary>
     /// <param name="into">At least <see cref="MaxLength"/> bytes.</param>
     /// <param name="address">The address as one number, IPv4 mapped into IPv6.</param>
-    /// <param name="scope">Interface index, for an IPv6 address of a link only.</param>
+    /// <param name="scope">The interface index, for IPv6 link-local addresses only.</param>
     public static int Write(Span<byte> into, UInt128 address, int scope)
     {
         into.Clear();

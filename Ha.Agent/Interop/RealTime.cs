@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace Ha.Agent.Interop;
 
 /// <summary>
-/// Keeps the heartbeat running on a busy machine. Each step answers null when it worked, else a warning for the log:
-/// the agent carries on without it, with less precise timing.
+/// Keeps the heartbeat on time on a busy machine. Each method returns null or a warning; after a failure the agent
+/// continues with less precise timing.
 /// </summary>
 internal static unsafe class RealTime
 {
@@ -24,9 +24,8 @@ internal static unsafe class RealTime
     }
 
     /// <summary>
-    /// Puts the ordinary threads of this process, and those that they start, before ordinary programs. The heartbeat
-    /// loop stands still while one of them collects garbage: on a busy machine that waited for its turn,
-    /// 200 ms and more.
+    /// Raises the priority of this process's ordinary threads, including future ones. The heartbeat loop stops while
+    /// one of them collects garbage, which can take 200 ms or more on a busy machine.
     /// </summary>
     public static string? PreferThreads()
     {
@@ -69,11 +68,9 @@ internal static unsafe class RealTime
     }
 
     /// <summary>
-    /// Takes the shield from a program just started, which inherited it, and its preference: a resource must not
-    /// survive or run at the expense of the rest. A process that has ended already, or a kernel that refuses,
-    /// changes nothing.
+    /// Removes the OOM protection and priority that a child has inherited, so that a resource cannot starve the host.
+    /// Errors are ignored.
     /// </summary>
-    /// <param name="process">Process id.</param>
     public static void RemoveShield(int process)
     {
         _ = Libc.SetNice(Libc.OneThread, process, 0);
@@ -83,7 +80,7 @@ internal static unsafe class RealTime
         }
         catch (Exception ended) when (ended is IOException or UnauthorizedAccessException)
         {
-            // It inherits the agent's score then: the start of a resource is worth more than its place in that list.
+            // The child keeps the agent's OOM score, which is better than failing its start.
         }
     }
 }

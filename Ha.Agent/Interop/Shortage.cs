@@ -3,8 +3,8 @@ using System.Net.Sockets;
 namespace Ha.Agent.Interop;
 
 /// <summary>
-/// What a machine can lack for a while, as the end of "s1 waits for ...". Whatever could not be done for want of it
-/// says nothing about what it was to be done to.
+/// Kinds of temporary resource exhaustion, worded to complete "s1 waits for ...". Such a failure says nothing about the
+/// operation's target.
 /// </summary>
 internal static class Shortage
 {
@@ -13,8 +13,7 @@ internal static class Shortage
     public const string OfDescriptors = "a free file descriptor";
     public const string OfMemory = "free memory";
 
-    /// <summary>What an error number of the system says is lacking; null when it says something else.</summary>
-    /// <param name="errno">The error number.</param>
+    /// <summary>The exhausted resource that an errno indicates; null for other errors.</summary>
     /// <param name="again">What EAGAIN stands for in that call.</param>
     public static string? Of(int errno, string again = OfProcesses) => errno switch
     {
@@ -24,14 +23,13 @@ internal static class Shortage
         _ => null,
     };
 
-    /// <summary>The same of an exception of the framework.</summary>
     public static string? Of(Exception thrown) => thrown switch
     {
-        // That is how the runtime says that it cannot make a thread, too.
+        // The runtime also throws these when it cannot create a thread.
         OutOfMemoryException or ThreadStartException => OfThreads,
         SocketException { SocketErrorCode: SocketError.TooManyOpenSockets } => OfDescriptors,
         SocketException { SocketErrorCode: SocketError.NoBufferSpaceAvailable } => OfMemory,
-        // The framework keeps the error number of the system there.
+        // .NET stores the errno in HResult.
         IOException file and not (FileNotFoundException or DirectoryNotFoundException) => Of(file.HResult, OfMemory),
         _ => null,
     };

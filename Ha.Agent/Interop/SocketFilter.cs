@@ -2,23 +2,21 @@ using System.Runtime.InteropServices;
 
 namespace Ha.Agent.Interop;
 
-/// <summary>Programs of classic BPF that decide in the kernel what a socket hears.</summary>
+/// <summary>Builds classic BPF socket filters.</summary>
 internal static unsafe class SocketFilter
 {
     private const int AttachFilter = 26;
 
-    /// <summary>Ends a program: the packet is not heard.</summary>
+    /// <summary>Drops the packet.</summary>
     public static readonly ulong Refuse = Instruction(0x06, 0, 0, 0);
 
     /// <summary>One instruction, as <c>struct sock_filter</c>.</summary>
-    /// <param name="code">What it does.</param>
-    /// <param name="whenTrue">Instructions that a comparison skips when it holds.</param>
-    /// <param name="whenFalse">… and when it does not.</param>
-    /// <param name="value">Its operand.</param>
+    /// <param name="whenTrue">Instructions to skip if the comparison is true.</param>
+    /// <param name="whenFalse">Instructions to skip if it is false.</param>
     public static ulong Instruction(ushort code, byte whenTrue, byte whenFalse, uint value) =>
         code | ((ulong)whenTrue << 16) | ((ulong)whenFalse << 24) | ((ulong)value << 32);
 
-    /// <summary>Ends a program: so many bytes of the packet are heard.</summary>
+    /// <summary>Accepts the packet, truncated to this length.</summary>
     public static ulong Accept(uint bytes) => Instruction(0x06, 0, 0, bytes);
 
     /// <summary>Gives a socket its filter; 0 or the error number.</summary>

@@ -3,9 +3,8 @@ using Ha.Agent.State;
 namespace Ha.Agent.Journal;
 
 /// <summary>
-/// This node's bounded record of events. Appending never waits and never touches the disk: the newest entries live in
-/// a ring, from which a thread of its own writes them. While the disk does not work the ring goes on, and what falls
-/// out of it unwritten is counted and reported.
+/// This node's bounded event journal. Appending never blocks: entries go to a ring buffer that a separate thread writes
+/// to disk. During a disk failure, entries overwritten in the ring are counted and reported.
 /// </summary>
 internal sealed class EventJournal : IDisposable
 {
@@ -28,9 +27,8 @@ internal sealed class EventJournal : IDisposable
     private bool failed;
     private volatile bool closed;
 
-    /// <summary>Opens the journal, after a crash as well; positions go on where they stopped.</summary>
-    /// <param name="options">Directory and bounds.</param>
-    /// <param name="report">Told once when the disk stops working and once when it works again; must not throw.</param>
+    /// <summary>Positions continue from the stored journal, also after a crash.</summary>
+    /// <param name="report">Called once when the disk fails and once when it recovers; must not throw.</param>
     public EventJournal(JournalOptions options, Action<StorageReport> report)
     {
         this.options = options;
@@ -52,8 +50,7 @@ internal sealed class EventJournal : IDisposable
         }
     }
 
-    /// <summary>Appends an event. For any thread, the loop's first of all: no disk, no waiting.</summary>
-    /// <param name="happened">The event.</param>
+    /// <summary>Never blocks or touches the disk, so any thread may call it, including the loop.</summary>
     /// <param name="wasMissed">Whether it was fetched from another node afterwards.</param>
     public void Append(ClusterEvent happened, bool wasMissed = false)
     {
@@ -70,7 +67,6 @@ internal sealed class EventJournal : IDisposable
 
     /// <summary>Entries after a position, oldest first; empty when there is nothing newer.</summary>
     /// <param name="after">The last position already known; 0 is before the oldest kept.</param>
-    /// <param name="limit">At most this many.</param>
     /// <exception cref="StateException">Older entries are wanted and the disk cannot be read.</exception>
     public ImmutableArray<JournalEntry> Read(long after, int limit)
     {
@@ -84,11 +80,11 @@ internal sealed class EventJournal : IDisposable
             }
 
             var older = files.Read(after, boundary, limit);
-            // Whoever asks for one page takes it for the whole: what memory holds belongs to it.
+            // A caller takes a short page for the end, so it must be filled from memory.
             if (older.Count == limit) return [.. older];
             if (older.Count > 0) return [.. older, .. NewestAfter(older[^1].Position, boundary, limit - older.Count)];
 
-            // Rotated away or never written: go on with what memory holds, unless memory has moved on meanwhile.
+            // Rotated away or never written: continue from memory, unless the ring has advanced meanwhile.
             after = boundary - 1;
         }
     }
@@ -103,7 +99,6 @@ internal sealed class EventJournal : IDisposable
         }
     }
 
-    /// <summary>Subscribes to the news that there are new entries.</summary>
     /// <exception cref="InvalidOperationException">There are too many subscribers.</exception>
     public JournalSubscription Subscribe()
     {
@@ -130,14 +125,14 @@ internal sealed class EventJournal : IDisposable
             subscriptions = [];
         }
 
-        // A disk that hangs keeps the writer; its descriptors end with the process.
+        // The writer is stuck on a hung disk; its descriptors close with the process.
         if (!ended) return;
         work.Dispose();
         files.Dispose();
     }
 
-    // Positions never go back, or readers would take new events for old ones:
-    // no journal has counted as far as the clock.
+    // Positions must never decrease, or readers would take new events for old ones. The clock exceeds any journal's
+    // count.
     private long Recover()
     {
         try

@@ -25,7 +25,7 @@ internal sealed class JournalFiles : IDisposable
     public JournalFiles(JournalOptions options) => this.options = options;
 
     /// <summary>
-    /// The last position used. Reads only: a disk that cannot be written, or is slow to, holds no start up.
+    /// Returns the last position. Only reads, so that a slow or read-only disk does not delay startup.
     /// </summary>
     /// <exception cref="StateException">The directory cannot be read.</exception>
     public long Recover()
@@ -47,7 +47,6 @@ internal sealed class JournalFiles : IDisposable
         }
     }
 
-    /// <summary>Appends entries.</summary>
     /// <param name="entries">At least one, in order.</param>
     /// <param name="sync">Whether they must be on disk when this returns.</param>
     /// <exception cref="IOException">They were not written; none of them, as far as the disk allows.</exception>
@@ -75,9 +74,7 @@ internal sealed class JournalFiles : IDisposable
         }
     }
 
-    /// <summary>
-    /// Entries after a position and before another, oldest first. Lines that cannot be read are left out.
-    /// </summary>
+    /// <summary>Entries between two positions, exclusive, oldest first. Skips damaged lines.</summary>
     /// <exception cref="StateException">A file is there and cannot be read.</exception>
     public List<JournalEntry> Read(long after, long before, int limit)
     {
@@ -114,7 +111,7 @@ internal sealed class JournalFiles : IDisposable
             .Where(path => FirstPosition(path) != long.MaxValue)
             .OrderBy(FirstPosition)];
 
-    /// <summary>Goes on in the newest file; a line that a crash left unfinished is cut off.</summary>
+    /// <summary>Resumes the newest file, and truncates a line that a crash left unfinished.</summary>
     private void Mend()
     {
         Directory.CreateDirectory(options.Directory);
@@ -181,9 +178,7 @@ internal sealed class JournalFiles : IDisposable
         }
     }
 
-    /// <summary>
-    /// The finished lines of a file, each with the offset of its end. A line is valid until the next is asked for.
-    /// </summary>
+    /// <summary>The complete lines of a file with their end offsets. Each is valid until the next is read.</summary>
     private static IEnumerable<(ReadOnlyMemory<byte> Line, long End)> Lines(string path)
     {
         var buffer = ArrayPool<byte>.Shared.Rent(64 * 1024);

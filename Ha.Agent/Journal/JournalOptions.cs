@@ -1,6 +1,5 @@
 namespace Ha.Agent.Journal;
 
-/// <summary>Bounds of the journal.</summary>
 /// <param name="Directory">Where its files are; created when missing.</param>
 internal sealed record JournalOptions(string Directory)
 {
@@ -16,6 +15,6 @@ internal sealed record JournalOptions(string Directory)
     /// <summary>Time between two attempts while the disk does not work.</summary>
     public TimeSpan RetryInterval { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long the end waits for entries that are not on disk yet; a disk may hang.</summary>
+    /// <summary>How long shutdown waits for unwritten entries; a disk may hang.</summary>
     public TimeSpan FlushAtEnd { get; init; } = TimeSpan.FromSeconds(3);
 }

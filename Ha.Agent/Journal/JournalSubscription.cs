@@ -3,8 +3,8 @@ using System.Threading.Channels;
 namespace Ha.Agent.Journal;
 
 /// <summary>
-/// Tells one reader that there is something new. Wait on <see cref="News"/>, then read the journal until it gives
-/// nothing more: several entries may be one piece of news, and none is missed.
+/// Notifies one reader of new entries. Notifications coalesce, so after <see cref="News"/>, read the journal to its
+/// end.
 /// </summary>
 internal sealed class JournalSubscription : IDisposable
 {

@@ -1,15 +1,14 @@
 namespace Ha.Agent.Journal;
 
 /// <summary>
-/// Which events a journal has, as short as it can be said: a node numbers its events from 1 in each of its lives, so
-/// what is missing shows as a gap.
+/// A compact set of event ids. Nodes number events from 1 in each generation, so missing ones are gaps.
 /// </summary>
 internal sealed class KnownEvents
 {
     private const int MaxRanges = 64;
     private readonly Dictionary<string, SortedSet<long>> lives = new(StringComparer.Ordinal);
 
-    /// <summary>Notes an event; false when it was noted before, or has no number.</summary>
+    /// <summary>False if the event is already known, or has no number.</summary>
     public bool Add(ClusterEvent happened)
     {
         if (!TrySplit(happened.Id, out var life, out var number)) return false;
@@ -17,7 +16,9 @@ internal sealed class KnownEvents
         return numbers.Add(number);
     }
 
-    /// <summary>The numbers of each life as ranges, <c>1-40,57-60</c>; of very many gaps the newest.</summary>
+    /// <summary>
+    /// Each generation's numbers as ranges, <c>1-40,57-60</c>; only the newest if there are too many.
+    /// </summary>
     public Dictionary<string, string> Describe() =>
         lives.ToDictionary(static life => life.Key,
             static life => string.Join(',', Ranges(life.Value).TakeLast(MaxRanges)), StringComparer.Ordinal);

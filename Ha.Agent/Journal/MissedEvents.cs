@@ -6,19 +6,15 @@ using Ha.Agent.State;
 namespace Ha.Agent.Journal;
 
 /// <summary>
-/// Fetches what happened while this node was away or cut off, so that every node's journal tells the same story: in
-/// each new view the other members are told which events are known here, and answer with those that are not, a page at
-/// a time. On a thread of its own, for journals are read from disk.
+/// Fetches the events that this node missed while down or partitioned, so that all journals agree. In each new view it
+/// sends its known events to the members, which return the rest in pages. Runs on its own thread, because it reads from
+/// disk.
 /// </summary>
-/// <param name="journal">This node's journal.</param>
-/// <param name="localNode">Name of this node.</param>
 /// <param name="others">The other members of the present view.</param>
-/// <param name="post">Hands an input to the engine.</param>
 internal sealed class MissedEvents(
     EventJournal journal, string localNode, Func<IEnumerable<string>> others, Func<ClusterInput, bool> post)
     : IDisposable
 {
-    /// <summary>What these messages are about.</summary>
     public const string Topic = "missedEvents";
 
     /// <summary>How far back journals are compared.</summary>
@@ -28,13 +24,13 @@ internal sealed class MissedEvents(
     private const int MaxPages = Window / Page;
     private const int MaxWaiting = 64;
 
-    // What was said just before the view was agreed on is still on its way then.
+    // Lets events sent just before the view change arrive first.
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    // After so long without a question or an answer none follows any more.
+    // An exchange is over after this much silence.
     private static readonly TimeSpan Over = TimeSpan.FromSeconds(5);
 
-    // Each page is compared with all of them: they are read from the disk once, not while groups move for each page.
+    // Cached, so that the disk is not read for each page while groups move.
     private readonly List<JournalEntry> newest = [];
     private readonly ConcurrentQueue<SideMessageReceived> heard = new();
     private readonly AutoResetEvent work = new(initialState: false);
@@ -44,14 +40,13 @@ internal sealed class MissedEvents(
     private volatile bool wanted;
     private volatile bool closed;
 
-    /// <summary>Begins to work.</summary>
     public void Start()
     {
         thread = new Thread(Work) { IsBackground = true, Name = "missed events" };
         thread.Start();
     }
 
-    /// <summary>Loop: an event came in the usual way; false when it was fetched a moment before.</summary>
+    /// <summary>Called by the loop for a live event; false if it has just been fetched.</summary>
     public bool IsNew(ClusterEvent happened)
     {
         if (happened.Node == localNode && happened.Kind == EventKind.ViewInstalled)
@@ -63,7 +58,7 @@ internal sealed class MissedEvents(
         return !fetched.ContainsKey(happened.Id);
     }
 
-    /// <summary>Loop: another node asks, or answers.</summary>
+    /// <summary>Called by the loop with a peer's request or response.</summary>
     public void Hear(SideMessageReceived told)
     {
         if (heard.Count >= MaxWaiting) return;
@@ -71,7 +66,6 @@ internal sealed class MissedEvents(
         work.Set();
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         closed = true;
@@ -99,7 +93,7 @@ internal sealed class MissedEvents(
             }
             catch (StateException)
             {
-                // A disk that cannot be read is told of by the journal itself; the next view asks again.
+                // The journal reports disk errors itself, and the next view retries.
             }
         }
     }
@@ -113,7 +107,7 @@ internal sealed class MissedEvents(
         }
         catch (JsonException)
         {
-            // Of a version that this one does not know.
+            // The format of an unknown version.
             return;
         }
 
@@ -152,7 +146,7 @@ internal sealed class MissedEvents(
         if (kept > 0 && asked < MaxPages) Ask(peer);
     }
 
-    // What is older than the oldest that was looked at may be there or not: it is not asked for.
+    // Events older than the compared window may be present already, so they are not requested.
     private (KnownEvents Known, DateTimeOffset? Since) Look()
     {
         var known = new KnownEvents();
@@ -173,16 +167,16 @@ internal sealed class MissedEvents(
         JsonSerializer.Serialize(message, MissedEventsJson.Default.MissedEventsMessage)));
 }
 
-/// <summary>A question (what is known) or an answer (what was missing).</summary>
+/// <summary>A request with the known events, or a response with the missing ones.</summary>
 internal sealed record MissedEventsMessage
 {
-    /// <summary>Question: the events that the asker has, by node and life (<see cref="KnownEvents"/>).</summary>
+    /// <summary>Request: the sender's events by node and generation (<see cref="KnownEvents"/>).</summary>
     public Dictionary<string, string>? Known { get; init; }
 
-    /// <summary>Question: nothing older is asked for; null: everything.</summary>
+    /// <summary>Request: excludes older events.</summary>
     public DateTimeOffset? Since { get; init; }
 
-    /// <summary>Answer: events that the asker does not have, oldest first.</summary>
+    /// <summary>Response: the missing events, oldest first.</summary>
     public ImmutableArray<ClusterEvent>? Events { get; init; }
 }
 

@@ -11,7 +11,6 @@ internal sealed record EditPlan(ProposedConfiguration? Proposed, ChangeRejection
 internal sealed record EditResult(ConfigurationDocument? Document, ChangeRejection? Rejection = null);
 
 /// <summary>Submits partial changes of the configuration, and plans them again if another change came first.</summary>
-/// <param name="history">The versions that this node has adopted.</param>
 /// <param name="submit">Passes a command to the engine.</param>
 /// <param name="findFailure">Why an operation has failed, by its id; null if it has not.</param>
 internal sealed class ConfigurationEditor(Func<ConfigurationHistory> history,
@@ -26,16 +25,12 @@ internal sealed class ConfigurationEditor(Func<ConfigurationHistory> history,
     /// <summary>The limit of a change, which is less than the time that clients of the control socket wait.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(9);
 
-    /// <summary>The versions that this node has adopted.</summary>
     public ConfigurationHistory History => history();
 
-    /// <summary>The active configuration.</summary>
     public ConfigurationDocument Current => history().Current?.Document ?? new();
 
     /// <summary>Applies a change, and returns when this node has adopted it.</summary>
     /// <param name="plan">Derives the next configuration from the current one, and keeps its version.</param>
-    /// <param name="actor">The author.</param>
-    /// <param name="reason">The reason for the history.</param>
     public async Task<EditResult> ApplyAsync(Func<ConfigurationDocument, EditPlan> plan, string actor, string reason)
     {
         using var deadline = new CancellationTokenSource(Timeout);
@@ -81,7 +76,6 @@ internal sealed class ConfigurationEditor(Func<ConfigurationHistory> history,
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => turn.Dispose();
 
     private static OperatorCommand Command(

@@ -9,14 +9,11 @@ namespace Ha.Agent.LoadBalancer;
 /// Collects the name and address of each node's HAProxy for the peers section. Only the node itself knows them:
 /// ha.cf does not map nodes to addresses. Thread-safe.
 /// </summary>
-/// <param name="node">This node.</param>
 /// <param name="nodes">The nodes of ha.cf.</param>
 /// <param name="describe">This node's entry for an HAProxy resource; null if it is unknown. Must not throw.</param>
-/// <param name="send">Sends a side message.</param>
 internal sealed class PeerDirectory(
     string node, ImmutableArray<string> nodes, Func<string, TablePeer?> describe, Action<PeerMessage> send)
 {
-    /// <summary>The topic of <see cref="PeerAnnouncement"/>s.</summary>
     public const string Topic = "table-peers";
 
     private const int MaxPending = 32;

@@ -7,18 +7,14 @@ namespace Ha.Agent.LoadBalancer;
 /// Reports HAProxies that do not share their stick tables, and updates the peers section when a node is added or
 /// changes its address. Belongs to one thread.
 /// </summary>
-/// <param name="host">This node.</param>
 /// <param name="directory">The nodes' current entries.</param>
 /// <param name="showPeers">The output of <c>show peers</c> for a resource; null if there is no response.</param>
 /// <param name="regenerate">Starts a rollout of a set's generated files.</param>
-/// <param name="time">The clock.</param>
 internal sealed class PeerWatch(ServiceHost host, PeerDirectory directory, Func<string, string?> showPeers,
     Action<string> regenerate, TimeProvider time)
 {
-    /// <summary>The <see cref="ServiceFinding.Kind"/> of its findings.</summary>
     public const string FindingKind = "tablesNotShared";
 
-    /// <summary>The time between rounds.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     /// <summary>HAProxy reconnects within seconds of a reload, and an update of the section takes two rounds.</summary>
@@ -31,8 +27,6 @@ internal sealed class PeerWatch(ServiceHost host, PeerDirectory directory, Func<
     private long? lastRound;
 
     /// <summary>Runs a round if one is due, and returns the findings.</summary>
-    /// <param name="document">The configuration.</param>
-    /// <param name="view">The members.</param>
     /// <param name="runsOn">The nodes on which a resource is started.</param>
     public ImmutableArray<ServiceFinding> Poll(
         ConfigurationDocument document, ViewSnapshot view, Func<string, IEnumerable<string>> runsOn)

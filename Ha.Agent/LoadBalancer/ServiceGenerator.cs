@@ -8,7 +8,6 @@ using Ha.Core.Configuration.Reading;
 namespace Ha.Agent.LoadBalancer;
 
 /// <summary>Checks services against this node and the file set, and generates their files. Thread-safe.</summary>
-/// <param name="host">This node.</param>
 /// <param name="collectPeers">Updates the stored peers of an HAProxy resource; may block briefly.</param>
 internal sealed class ServiceGenerator(
     ServiceHost host, Func<string, ImmutableArray<TablePeer>, ImmutableArray<TablePeer>> collectPeers)
@@ -72,7 +71,6 @@ internal sealed class ServiceGenerator(
         }
     }
 
-    /// <summary>The message for an HAProxy whose files this node does not know.</summary>
     public string UnknownFiles(string resource) =>
         $"{host.Node} has not found the files of {resource} yet; check that HAProxy is installed there, and retry";
 
@@ -90,7 +88,6 @@ internal sealed class ServiceGenerator(
         };
     }
 
-    /// <summary>The files of a rendering.</summary>
     public ImmutableArray<GeneratedFile> FilesOf(
         RenderedServices rendered, RenderContext context, GeneratedLayout layout, FileSetContent content) =>
         rendered.Sections.IsEmpty ? [] :

@@ -12,10 +12,8 @@ internal sealed record LocalHaproxy(
 /// <summary>The boundary between the services and the rest of this node. All members are thread-safe.</summary>
 internal sealed record ServiceHost
 {
-    /// <summary>This node's name.</summary>
     public required string Node { get; init; }
 
-    /// <summary>The contents of managed files.</summary>
     public required BlobStore Blobs { get; init; }
 
     /// <summary>An HAProxy by its resource id; null while its files are unknown.</summary>

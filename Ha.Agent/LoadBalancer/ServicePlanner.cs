@@ -18,7 +18,6 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
             Version = ServiceMasks.Secrets(service).Any() ? version : default, Services = [ServiceMasks.Hide(service)],
         })[..32];
 
-    /// <summary>The id of the service that a change concerns.</summary>
     public static string? IdOf(ServiceRequest request) =>
         request.Action == ServiceAction.Remove ? request.Id : request.Service?.Id;
 

@@ -9,8 +9,6 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
 {
     /// <summary>The preview; null while the files of the service's HAProxy are unknown. Blocks.</summary>
     /// <param name="service">The service after the change, or the one that it removes.</param>
-    /// <param name="before">The current configuration.</param>
-    /// <param name="after">The planned one.</param>
     /// <param name="isRestricted">Whether values are masked.</param>
     public ServicePreview? Create(
         ServiceDefinition service, ConfigurationDocument before, ConfigurationDocument after, bool isRestricted)

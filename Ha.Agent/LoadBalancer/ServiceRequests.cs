@@ -34,7 +34,6 @@ internal sealed class ServiceRequests(
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => previewTurn.Dispose();
 
     private ImmutableArray<ServiceStatus> List(bool isRestricted)

@@ -17,10 +17,8 @@ internal sealed class CommandService(FileSetDefinition definition, LocalServices
         : name.Contains('/') ? [] : SearchPath.Select(directory => Path.Join(directory, name)))
         .FirstOrDefault(File.Exists);
 
-    /// <inheritdoc/>
     public ImmutableArray<FileError> Validate() => Run(definition.Validate);
 
-    /// <inheritdoc/>
     public ImmutableArray<FileError> Load(Func<bool> write)
     {
         if (!write()) return [];

@@ -1,7 +1,6 @@
 namespace Ha.Agent.LocalInstall;
 
 /// <summary>Restarts a warm HAProxy without cutting connections, by a short standby of this node.</summary>
-/// <param name="host">This node.</param>
 /// <param name="execute">Submits a command; returns whether it was accepted.</param>
 internal sealed class Evacuation(LocalServices host, Func<OperatorCommand, bool> execute)
 {

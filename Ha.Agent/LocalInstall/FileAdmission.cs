@@ -6,7 +6,6 @@ using Ha.Core.Configuration;
 namespace Ha.Agent.LocalInstall;
 
 /// <summary>Decides which files a user may put into a set, and reads them from disk.</summary>
-/// <param name="definition">The set.</param>
 /// <param name="haproxy">Its HAProxy, whose loaded files are admitted wherever they are; null for other sets.</param>
 internal sealed class FileAdmission(FileSetDefinition definition, HaproxyInstance? haproxy)
 {
@@ -57,7 +56,6 @@ internal sealed class FileAdmission(FileSetDefinition definition, HaproxyInstanc
     /// <summary>Stores a file as a blob.</summary>
     /// <param name="path">The file or, with <paramref name="withLoaded"/>, a directory.</param>
     /// <param name="withLoaded">Whether HAProxy's main file brings all files that HAProxy loads.</param>
-    /// <param name="disk">Reads the files.</param>
     public ImportResult Import(string path, bool withLoaded, DiskFiles disk)
     {
         try

@@ -6,18 +6,14 @@ using Ha.Agent.State;
 namespace Ha.Agent.LocalInstall;
 
 /// <summary>Validates, installs and restores versions of file sets on this node.</summary>
-/// <param name="host">The services that load them.</param>
-/// <param name="blobs">The contents.</param>
 /// <param name="journals">The directory of the <see cref="UndoJournal"/>s.</param>
 internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string journals) : ILocalFiles
 {
     private readonly DiskFiles disk = new(blobs);
 
-    /// <summary>Whether an exception reports a fault of a disk or a file.</summary>
     public static bool IsDiskError(Exception error) =>
         error is IOException or UnauthorizedAccessException or StateException or JsonException;
 
-    /// <inheritdoc/>
     public ImmutableArray<FileError> Validate(FileSetContent? previous, FileSetContent proposed) => Guarded(() =>
     {
         var (service, writes) = (ServiceOf(proposed.Definition), WritesOf(previous, proposed));
@@ -27,7 +23,6 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
         return StagedView.TryRun(writes, disk, () => errors = service.Validate()) ? errors : [];
     });
 
-    /// <inheritdoc/>
     public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target) => Guarded(() =>
     {
         var hasEdits = target.Files.Except(previous?.Files ?? []).Any(static file => file.Origin == FileOrigin.User);
@@ -45,18 +40,15 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
             ? [new() { Node = host.Node, Message = regression }] : errors;
     });
 
-    /// <inheritdoc/>
     public ImmutableArray<FileError> Restore(FileSetContent failed, FileSetContent? previous) => Guarded(() =>
         ServiceOf((previous ?? failed).Definition).Load(() => UndoJournal.Of(journals, failed.Name).Undo(failed)));
 
-    /// <inheritdoc/>
     public void Complete(FileSetContent installed)
     {
         HaproxyOf(installed.Definition)?.EndRollout();
         UndoJournal.Of(journals, installed.Name).Discard();
     }
 
-    /// <inheritdoc/>
     public ImmutableArray<FileError> Recover() => Guarded(() =>
     {
         foreach (var directory in Directory.Exists(journals) ? Directory.GetDirectories(journals) : [])
@@ -64,22 +56,17 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
         return [];
     });
 
-    /// <inheritdoc/>
     public ImmutableArray<string> FindDrift(FileSetContent installed) =>
         [.. installed.Files.Where(file => !disk.Has(file)).Select(static file => file.Path)];
 
-    /// <inheritdoc/>
     public ChangeRejection? CheckDefinition(FileSetDefinition definition) =>
         FileAdmission.CheckDefinition(definition, host.Configuration());
 
-    /// <inheritdoc/>
     public ChangeRejection? CheckPath(FileSetDefinition definition, string path) => AdmissionOf(definition).Check(path);
 
-    /// <inheritdoc/>
     public ImportResult Import(FileSetDefinition definition, string path, bool withLoaded = true) =>
         AdmissionOf(definition).Import(path, withLoaded, disk);
 
-    /// <inheritdoc/>
     public ImmutableArray<FileSetContent> ImplicitSets() =>
     [
         .. from resource in host.Configuration().Groups.SelectMany(static g => g.Resources).Where(HaproxySettings.Knows)
@@ -89,16 +76,13 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
                resource.Id, new() { Resource = resource.Id, Directories = [.. settings.Directories] }, []),
     ];
 
-    /// <inheritdoc/>
     public ImmutableArray<string> Unmanaged(FileSetContent content) =>
         [.. AdmissionOf(content.Definition).Addable.Except(content.Files.Select(static file => file.Path))];
 
-    /// <inheritdoc/>
     public GeneratedLayout? LayoutOf(string resource) =>
         host.Haproxies.SettingsOf(resource) is ({ Unit: null } or { Command: not null }) and var settings
             ? settings.Generated : null;
 
-    /// <inheritdoc/>
     public bool IsActive(FileSetDefinition definition) => host.Serves(definition.Resource);
 
     private HaproxyInstance? HaproxyOf(FileSetDefinition definition) =>

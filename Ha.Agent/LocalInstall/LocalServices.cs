@@ -5,11 +5,8 @@ using Ha.Core.Configuration;
 namespace Ha.Agent.LocalInstall;
 
 /// <summary>The services of this node, as far as their files are concerned.</summary>
-/// <param name="Node">The name of this node.</param>
-/// <param name="Haproxies">Its HAProxy resources.</param>
 /// <param name="Programs">Runs the commands of other services.</param>
 /// <param name="Environment">The NAME=value entries that they get.</param>
-/// <param name="Configuration">The active configuration.</param>
 /// <param name="Cluster">The latest snapshot; null before the first.</param>
 internal sealed record LocalServices(string Node, HaproxyInstances Haproxies, ProgramRun Programs,
     IReadOnlyList<string> Environment, Func<ActiveConfiguration> Configuration, Func<ClusterSnapshot?> Cluster)
@@ -22,7 +19,6 @@ internal sealed record LocalServices(string Node, HaproxyInstances Haproxies, Pr
     public bool IsProbed(string resource) =>
         StatesOf(resource).Any(on => on.Node == Node && on.State != ResourceState.Unknown);
 
-    /// <summary>Whether a resource runs here.</summary>
     public bool Runs(string resource) => NodesRunning(resource).Contains(Node);
 
     /// <summary>Whether a resource serves clients here; for null, whether any virtual IP is here.</summary>

@@ -18,9 +18,6 @@ internal sealed class AgentReports : IDisposable
     private readonly HeartbeatLog log;
     private bool stderrIsGone;
 
-    /// <param name="node">This node.</param>
-    /// <param name="settings">ha.cf, which says where the log is.</param>
-    /// <param name="inputs">Takes events to the engine.</param>
     /// <param name="foreground">Whether to copy the log to stderr.</param>
     public AgentReports(string node, HaCf settings, InputQueue inputs, bool foreground)
     {
@@ -30,13 +27,10 @@ internal sealed class AgentReports : IDisposable
             TimeProvider.System, OfStorage);
     }
 
-    /// <summary>A line for the log.</summary>
     public void Log(LogLevel level, string text) => log.Write(level, text);
 
-    /// <summary>An event, in the words that readers of Heartbeat's log know.</summary>
     public void Log(ClusterEvent happened) => log.Write(happened);
 
-    /// <summary>A warning for the log; null: there is none.</summary>
     public void Warn(string? text)
     {
         if (text is not null) log.Write(LogLevel.Warning, text);
@@ -55,7 +49,6 @@ internal sealed class AgentReports : IDisposable
     public void OfMended(string subject, Message message) =>
         Post(EventKind.ConfigurationMended, EventSeverity.Info, subject, message);
 
-    /// <summary>A warning about the whole cluster configuration.</summary>
     public void OfDocument(Message message) => OfResource(Document, message);
 
     /// <summary>The process of a <c>respawn</c> line has exited or failed to start.</summary>
@@ -79,7 +72,6 @@ internal sealed class AgentReports : IDisposable
         Kind = kind, Severity = EventSeverity.Info, Subject = report.Group, Message = message, Data = report.ToData(),
     });
 
-    /// <inheritdoc/>
     public void Dispose() => log.Dispose();
 
     private void Post(EventKind kind, EventSeverity severity, string subject, Message message) => inputs.TryPost(

@@ -1,8 +1,8 @@
 namespace Ha.Agent.Logging;
 
 /// <summary>
-/// The findings of this node that hold. A finding begins and ends only when two searches in a row agree, so that a
-/// start or an upgrade in progress raises no warning. Belongs to one thread.
+/// This node's active findings. A finding begins or ends only when two consecutive searches agree, so that a start or
+/// an upgrade raises no warning. Belongs to one thread.
 /// </summary>
 /// <param name="post">Takes the events.</param>
 internal sealed class FindingHistory(Action<ClusterInput> post)
@@ -20,7 +20,7 @@ internal sealed class FindingHistory(Action<ClusterInput> post)
             .Add(ServiceFinding.EventKey, key),
     };
 
-    /// <summary>Takes the result of a search, and returns the findings that hold.</summary>
+    /// <summary>Takes the result of a search, and returns the active findings.</summary>
     public ImmutableArray<ServiceFinding> Update(ImmutableArray<ServiceFinding> found)
     {
         ImmutableArray<ServiceFinding> next =

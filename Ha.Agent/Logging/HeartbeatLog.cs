@@ -4,7 +4,6 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Logging;
 
-/// <summary>Where log lines go.</summary>
 /// <param name="Node">Name of this node, in each line of a file.</param>
 /// <param name="LogFile">Gets all but debug lines; null: none.</param>
 /// <param name="DebugFile">Gets all lines; null: none.</param>
@@ -21,13 +20,12 @@ internal sealed record HeartbeatLogOptions(
     /// </summary>
     public Action<string>? Copy { get; init; }
 
-    /// <summary>How long the end waits for lines that are not written yet; a disk may hang.</summary>
+    /// <summary>How long shutdown waits for unwritten lines; a disk may hang.</summary>
     public TimeSpan FlushAtEnd { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>The syslog daemon's socket.</summary>
     public string SyslogPath { get; init; } = "/dev/log";
 
-    /// <summary>As ha.cf says.</summary>
     public static HeartbeatLogOptions Of(string node, HaCf configuration) => new(
         node, configuration.Log.File, configuration.Log.DebugFile, configuration.Log.Facility,
         configuration.Log.SyslogFormat);
@@ -55,7 +53,6 @@ internal sealed class HeartbeatLog : IDisposable
     private long dropped;
     private volatile bool closed;
 
-    /// <param name="options">Where lines go.</param>
     /// <param name="clock">Wall clock and time zone of the lines.</param>
     /// <param name="report">Called once when a log stops working and once when it works again; must not throw.</param>
     public HeartbeatLog(HeartbeatLogOptions options, TimeProvider clock, Action<StorageReport> report)
@@ -69,11 +66,10 @@ internal sealed class HeartbeatLog : IDisposable
         writer.Start();
     }
 
-    /// <summary>Logs one line.</summary>
     public void Write(LogLevel level, string text) =>
         Enqueue(new LogLine(level, clock.GetLocalNow(), LogFormat.OneLine(text)));
 
-    /// <summary>Logs an event, in Heartbeat's words where it has some.</summary>
+    /// <summary>Logs an event, with Heartbeat's wording where it exists.</summary>
     public void Write(ClusterEvent happened)
     {
         var at = TimeZoneInfo.ConvertTime(happened.At, clock.LocalTimeZone);
@@ -88,7 +84,7 @@ internal sealed class HeartbeatLog : IDisposable
         closed = true;
         work.Set();
 
-        // A file system that hangs keeps the writer; it ends with the process.
+        // The writer is stuck on a hung file system; it ends with the process.
         if (!writer.Join(options.FlushAtEnd)) return;
         work.Dispose();
         syslog.Dispose();
@@ -171,7 +167,7 @@ internal sealed class HeartbeatLog : IDisposable
     {
         if (facility is not { } number) return;
         string? problem = null;
-        // A burst fills the daemon's queue at once, and it drains it; one that does not is not waited for again.
+        // A burst fills syslog's queue, so wait for it to drain, unless syslog has already failed.
         var end = Stopwatch.GetTimestamp() + (failed.Contains("syslog") ? 0 : SyslogTimeout);
         foreach (var line in lines)
         {

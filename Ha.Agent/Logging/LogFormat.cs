@@ -6,9 +6,6 @@ internal static class LogFormat
     private const int MaxLineLength = 4000;
 
     /// <summary>A line of a log file, without its end.</summary>
-    /// <param name="line">The line.</param>
-    /// <param name="host">Name of this node.</param>
-    /// <param name="process">Process id.</param>
     /// <param name="likeSyslog">False with <c>syslogmsgfmt off</c>.</param>
     public static string ForFile(in LogLine line, string host, int process, bool likeSyslog) => likeSyslog
         ? string.Create(
@@ -20,9 +17,6 @@ internal static class LogFormat
                 + $"{Elsewhere(line)}{line.Text}");
 
     /// <summary>A datagram for <c>/dev/log</c>.</summary>
-    /// <param name="line">The line.</param>
-    /// <param name="process">Process id.</param>
-    /// <param name="facility">Facility number.</param>
     public static string ForSyslog(in LogLine line, int process, int facility) => string.Create(
         CultureInfo.InvariantCulture,
         $"<{(facility * 8) + (int)line.Level}>{line.At:MMM dd HH:mm:ss} heartbeat: "

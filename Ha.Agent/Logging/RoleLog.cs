@@ -5,7 +5,6 @@ namespace Ha.Agent.Logging;
 /// local resources, so it needs no coordinator. The role that the agent finds at startup is not a change.
 /// </summary>
 /// <remarks>Called by the heartbeat loop, and only does work when the state of the cluster has changed.</remarks>
-/// <param name="node">This node.</param>
 /// <param name="log">Receives the lines; must not block.</param>
 internal sealed class RoleLog(string node, Action<string> log)
 {

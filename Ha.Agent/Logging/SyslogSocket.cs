@@ -11,7 +11,7 @@ internal sealed class SyslogSocket(string path) : IDisposable
 {
     private Socket? socket;
 
-    /// <summary>Sends one message; null when it was taken, else why not.</summary>
+    /// <summary>Returns the error, or null.</summary>
     /// <param name="message">The message, with its priority.</param>
     /// <param name="timeout">How long a full queue is waited for: the kernel holds ten messages or so.</param>
     public string? Send(string message, TimeSpan timeout)

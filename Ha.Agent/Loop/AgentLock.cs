@@ -7,16 +7,15 @@ using Microsoft.Win32.SafeHandles;
 namespace Ha.Agent.Loop;
 
 /// <summary>
-/// One agent per directory: locks that the kernel releases when its process ends, however it ends. A file in the
-/// directory, which names the process that holds it, for people; and for a directory in which nothing can be opened, or
-/// that something else was mounted over, a number of this machine: an address of the loopback network made of the
-/// directory's path, with a port that only root may take.
+/// Allows one agent per directory, with two locks that the kernel releases when the process ends. One is a file that
+/// names its holder. The other covers a directory that is unusable or mounted over: a privileged port on a loopback
+/// address derived from the path.
 /// </summary>
 internal sealed class AgentLock : IDisposable
 {
     private const string FileName = "agent.lock";
 
-    /// <summary>Assigned to ha-cluster for TCP too, where nobody uses it.</summary>
+    /// <summary>Also assigned to ha-cluster for TCP, where it is unused.</summary>
     private const int Port = 694;
 
     private const int Stream = 1;
@@ -35,14 +34,12 @@ internal sealed class AgentLock : IDisposable
         this.number = number;
     }
 
-    /// <summary>What keeps this lock from being whole, for the log; null when nothing.</summary>
+    /// <summary>Why the lock is only partial, for the log.</summary>
     public string? Warning { get; private init; }
 
-    /// <summary>Takes the lock of a directory.</summary>
-    /// <param name="directory">A directory; it need not work.</param>
-    /// <param name="sign">Whether the process writes its number into the file:
-    /// never on a disk that may be slow.</param>
-    /// <param name="holder">Who holds it; null when it was taken.</param>
+    /// <param name="directory">May be unusable.</param>
+    /// <param name="sign">Whether to write the PID into the file; never on a disk that may be slow.</param>
+    /// <param name="holder">The current holder; null if the lock was acquired.</param>
     public static AgentLock? Take(string directory, bool sign, out string? holder)
     {
         holder = null;
@@ -67,7 +64,6 @@ internal sealed class AgentLock : IDisposable
         return new AgentLock(opened, taken) { Warning = problem };
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         file?.Dispose();
@@ -96,7 +92,7 @@ internal sealed class AgentLock : IDisposable
         return $"process {Encoding.ASCII.GetString(text[..length]).Trim()}";
     }
 
-    /// <summary>False when another agent has it. Who may not take such a port has the file only.</summary>
+    /// <summary>False if another agent has the port. An unprivileged process relies on the file alone.</summary>
     private static bool TryTakeNumber(string directory, out SafeFileHandle? number)
     {
         number = null;

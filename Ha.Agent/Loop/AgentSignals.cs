@@ -4,9 +4,8 @@ using System.Runtime.InteropServices;
 namespace Ha.Agent.Loop;
 
 /// <summary>
-/// SIGTERM, SIGINT and SIGHUP. The framework makes a thread for each SIGTERM and SIGINT, and ends the process when
-/// there is none to be had: a node that was to hand over would just be gone. So they are taken on the thread that hears
-/// them, which is there from the first registration on.
+/// Handles SIGTERM, SIGINT and SIGHUP on the runtime's existing signal thread. .NET would create a thread for each
+/// SIGTERM or SIGINT and abort if it cannot, so the node would exit without a handover.
 /// </summary>
 internal sealed unsafe partial class AgentSignals : IDisposable
 {
@@ -30,11 +29,10 @@ internal sealed unsafe partial class AgentSignals : IDisposable
         }
         catch (Exception unknown) when (unknown is EntryPointNotFoundException or DllNotFoundException)
         {
-            // A framework that has it no more: its own way works, but for a machine without a free thread.
+            // This runtime lacks the function. Its default handling works unless threads are exhausted.
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         foreach (var registration in registrations) registration.Dispose();

@@ -3,7 +3,6 @@ namespace Ha.Agent.Loop;
 /// <summary>Keeps a defect in monitoring from ending the agent, and reports the first one. For one thread at a time.
 /// </summary>
 /// <param name="warning">What has failed, and the consequence.</param>
-/// <param name="warn">Writes to the log.</param>
 internal sealed class DefectGuard(string warning, Action<string> warn)
 {
     private bool hasFailed;

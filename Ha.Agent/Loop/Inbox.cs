@@ -3,18 +3,18 @@ using System.Diagnostics.CodeAnalysis;
 namespace Ha.Agent.Loop;
 
 /// <summary>
-/// A queue that any thread adds to, and from which one takes without ever waiting. The framework's concurrent queue
-/// spins until an addition that has begun is complete: a real-time thread that has just displaced the adding one would
-/// spin until the kernel moves that to another processor, 150 ms on a busy machine.
+/// A multi-producer queue whose single consumer never waits. <c>ConcurrentQueue</c> spins until a started enqueue
+/// completes, so a real-time thread that preempted the producer would spin until the kernel migrates it: 150 ms on a
+/// busy machine.
 /// </summary>
 internal sealed class Inbox<T>
 {
     private Entry? newest;
 
-    // The taker's own.
+    // Used only by the consumer.
     private Entry? oldest;
 
-    /// <summary>Any thread: adds one. It is there whole, or not yet.</summary>
+    /// <summary>Atomic; for any thread.</summary>
     public void Add(T item)
     {
         var entry = new Entry(item);
@@ -23,7 +23,7 @@ internal sealed class Inbox<T>
         while (Interlocked.CompareExchange(ref newest, entry, before) != before);
     }
 
-    /// <summary>The one taker: takes the oldest.</summary>
+    /// <summary>For the single consumer only.</summary>
     public bool TryTake([MaybeNullWhen(false)] out T item)
     {
         if (oldest is null)

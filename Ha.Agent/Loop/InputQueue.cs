@@ -3,20 +3,17 @@ using Microsoft.Win32.SafeHandles;
 namespace Ha.Agent.Loop;
 
 /// <summary>
-/// What other threads have for the engine. Full policy: results of operations, documents that the engine had read,
-/// media changes and the shutdown are always taken (at most one per question, per medium, per signal); of operator's
-/// commands <see cref="MaxCommands"/> may wait, of reports and of messages to other nodes <see cref="MaxReports"/>
-/// each, of what ping nodes answer <see cref="MaxPings"/>, of load averages one; more are refused.
+/// Queues inputs from other threads for the engine. Operation results, parsed configurations, media changes and
+/// shutdown are always accepted, because there is at most one per request, medium or signal. The rest is limited: <see
+/// cref="MaxCommands"/> commands, <see cref="MaxReports"/> each of reports and peer messages, <see cref="MaxPings"/>
+/// ping results and one load average.
 /// </summary>
 internal sealed class InputQueue : IDisposable
 {
-    /// <summary>How many commands may wait.</summary>
     public const int MaxCommands = 64;
 
-    /// <summary>How many reports of disks and logs may wait.</summary>
     public const int MaxReports = 64;
 
-    /// <summary>How many answers of ping nodes may wait.</summary>
     public const int MaxPings = 256;
 
     private readonly Inbox<ClusterInput> waiting = new();
@@ -30,7 +27,7 @@ internal sealed class InputQueue : IDisposable
     /// <summary>Readable while something waits or <see cref="Wake"/> was called.</summary>
     public int Descriptor => (int)wake.DangerousGetHandle();
 
-    /// <summary>Hands an input over; false when it is refused because too many of its kind wait.</summary>
+    /// <summary>False if too many inputs of this kind are queued.</summary>
     public bool TryPost(ClusterInput input)
     {
         if (!Admit(input)) return false;
@@ -39,7 +36,7 @@ internal sealed class InputQueue : IDisposable
         return true;
     }
 
-    /// <summary>Hands a message to other nodes; answers what is wrong with it, or null.</summary>
+    /// <summary>Sends a message to other nodes. Returns the error, or null.</summary>
     public string? Tell(PeerMessage message) =>
         message.Text.Length > SendSideMessage.MaxTextLength
             ? $"the message exceeds {SendSideMessage.MaxTextLength} characters"
@@ -49,7 +46,7 @@ internal sealed class InputQueue : IDisposable
     /// <summary>Wakes the loop without an input.</summary>
     public void Wake() => LoopCalls.Signal(wake);
 
-    /// <summary>Loop only: the wake-up was seen. To be called before the inputs are taken.</summary>
+    /// <summary>Loop only: clears the wake-up. Call it before taking the inputs.</summary>
     public void Awake() => LoopCalls.Clear(wake);
 
     /// <summary>Loop only: the next input.</summary>
@@ -68,7 +65,6 @@ internal sealed class InputQueue : IDisposable
         return true;
     }
 
-    /// <inheritdoc/>
     public void Dispose() => wake.Dispose();
 
     private bool Admit(ClusterInput input) => input switch

@@ -11,10 +11,8 @@ internal sealed class Lateness
     private readonly long[] secondOfSlot = new long[Seconds];
     private long lastRun;
 
-    /// <summary>The loop runs.</summary>
     public void Ran(MonotonicTime now) => Volatile.Write(ref lastRun, now.Microseconds);
 
-    /// <summary>Something was due and is done now.</summary>
     public void Record(MonotonicTime due, MonotonicTime now)
     {
         var late = Math.Max(0, now.Microseconds - due.Microseconds);
@@ -25,14 +23,12 @@ internal sealed class Lateness
         Volatile.Write(ref secondOfSlot[slot], second);
     }
 
-    /// <summary>Time since the loop last ran.</summary>
     public TimeSpan SinceLastRun(MonotonicTime now)
     {
         var ran = Volatile.Read(ref lastRun);
         return ran == 0 ? TimeSpan.Zero : TimeSpan.FromMicroseconds(Math.Max(0, now.Microseconds - ran));
     }
 
-    /// <summary>Worst lateness of the last minute.</summary>
     public TimeSpan WorstOfLastMinute(MonotonicTime now)
     {
         var oldest = (now.Microseconds / 1_000_000) - Seconds;

@@ -3,8 +3,7 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Loop;
 
 /// <summary>
-/// Reads the load average each ten seconds for the informational field of heartbeats, on a thread of its own, which
-/// also looks after the reserve of file descriptors.
+/// A thread that samples the load average for heartbeats every ten seconds, and refills the descriptor reserve.
 /// </summary>
 internal sealed class LoadSampler : IDisposable
 {
@@ -27,7 +26,6 @@ internal sealed class LoadSampler : IDisposable
         thread.Start();
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         ended.Set();
@@ -55,7 +53,7 @@ internal sealed class LoadSampler : IDisposable
         }
         catch (IOException e)
         {
-            // The field is for people; heartbeats go on with the last one.
+            // The field is informational, so heartbeats keep the last value.
             log($"{Path} cannot be read: {e.Message}");
         }
     }

@@ -74,7 +74,6 @@ internal static partial class LoopCalls
         return boot.Microseconds - monotonic.Microseconds;
     }
 
-    /// <summary>The CPU time that the calling thread has used.</summary>
     public static unsafe TimeSpan ThreadCpuTime()
     {
         Timespec used;
@@ -82,14 +81,12 @@ internal static partial class LoopCalls
     }
 
     /// <summary>
-    /// Opens a lock file, creating it when missing. On a disk that is read-only an existing one serves as well. Not by
-    /// .NET: its own opening takes a lock of that file already, and then nobody could read who holds it.
+    /// Opens or creates a lock file; an existing one also works on a read-only disk. Bypasses .NET, whose implicit lock
+    /// would keep other processes from reading the holder.
     /// </summary>
-    /// <param name="path">Path of the file.</param>
-    /// <param name="problem">Why there is none; null when there is.</param>
     public static SafeFileHandle? OpenLockFile(string path, out string? problem)
     {
-        // Without the wish to create, a disk that stands still does not hold the call up.
+        // Without O_CREAT, a hung disk does not block the call.
         ReadOnlySpan<int> ways = [OpenReadWriteCloexec, OpenReadWriteCloexec | OpenCreate, OpenReadCloexec];
         problem = null;
         foreach (var way in ways)

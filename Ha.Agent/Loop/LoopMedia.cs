@@ -6,9 +6,9 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 namespace Ha.Agent.Loop;
 
 /// <summary>
-/// All media of this node as the loop uses them. A medium that cannot send is reported once; while it is out, every
-/// message still tries it and it is opened anew each second; it is back when a message has gone out again. One whose
-/// peer's name does not resolve yet is out until it does. A serial line tells by itself what is wrong with it.
+/// The loop's media. A medium that cannot send is reported once, still tried for every message and reopened each
+/// second; it recovers with the first successful send. One with an unresolved peer name is down until it resolves.
+/// Serial lines diagnose themselves.
 /// </summary>
 internal sealed class LoopMedia : IDisposable
 {
@@ -31,9 +31,9 @@ internal sealed class LoopMedia : IDisposable
     /// Opens all media; one that cannot be opened is reported as failed by the first <see cref="TryTakeChange"/>.
     /// </summary>
     /// <param name="definitions">The media in the order of ha.cf.</param>
-    /// <param name="solicitor">Asks for peers that fall silent; belongs to this from now on. Null: nobody asks.</param>
-    /// <param name="resolve">The medium with its peer's address, null while the name does not resolve; must not wait.
-    /// Null: no name ever does.</param>
+    /// <param name="solicitor">Solicits silent peers. This object takes ownership.</param>
+    /// <param name="resolve">Adds the peer's address, or returns null while it is unresolved. Must not block. If
+    /// omitted, no name resolves.</param>
     /// <param name="open">Opens a serial line; null: there is none.</param>
     public LoopMedia(ImmutableArray<MediumDefinition> definitions, PeerSolicitor? solicitor = null,
         Func<NamedPeerMedium, UnicastMedium?>? resolve = null, Func<SerialMedium, SerialLine>? open = null)
@@ -57,7 +57,6 @@ internal sealed class LoopMedia : IDisposable
         }
     }
 
-    /// <summary>How many media there are.</summary>
     public int Count => media.Length;
 
     /// <summary>When <see cref="Advance"/> has something to do; never when all media work and nothing waits.</summary>
@@ -81,7 +80,6 @@ internal sealed class LoopMedia : IDisposable
 
     /// <summary>Takes one waiting datagram of one medium's socket.</summary>
     /// <param name="socket">Index of the medium whose socket is read.</param>
-    /// <param name="now">The time.</param>
     /// <param name="received">The packet, valid until the next call; null when it is another socket's copy.</param>
     /// <returns>False when nothing waits there.</returns>
     public bool TryReceive(int socket, MonotonicTime now, out PacketReceived? received)
@@ -93,7 +91,7 @@ internal sealed class LoopMedia : IDisposable
             case ReceiveStatus.Nothing:
                 return false;
             case ReceiveStatus.Failed:
-                // Reported once by the kernel. Should the medium really be out, then the next message says so.
+                // The kernel reports this once. If the medium is down, the next send detects it.
                 return false;
             case ReceiveStatus.Datagram:
             case ReceiveStatus.Oversized:
@@ -124,7 +122,7 @@ internal sealed class LoopMedia : IDisposable
         }
     }
 
-    /// <summary>Lets serial lines write on, and opens failed media anew when it is time.</summary>
+    /// <summary>Continues serial writes, and reopens failed media when due.</summary>
     public void Advance(MonotonicTime now)
     {
         for (var i = 0; i < media.Length; i++)
@@ -141,13 +139,12 @@ internal sealed class LoopMedia : IDisposable
         nextReopen = now + ReopenInterval;
     }
 
-    /// <summary>Asks the links for peers that are not heard. To be called at each wake.</summary>
+    /// <summary>Call in each iteration of the loop.</summary>
     public void AskForSilentPeers(MonotonicTime now) => solicitor?.AskForSilent(now);
 
     /// <summary>The next medium that has failed or come back since the last call.</summary>
     public bool TryTakeChange(out ClusterInput change) => changes.TryDequeue(out change!);
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         foreach (var medium in media) medium.Dispose();

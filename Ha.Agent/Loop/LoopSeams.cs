@@ -2,12 +2,10 @@ using Ha.Core.Engine;
 
 namespace Ha.Agent.Loop;
 
-/// <summary>What the loop wants from an engine.</summary>
-/// <param name="Step">Handles one input.</param>
+/// <summary>The loop's interface to the engine.</summary>
 /// <param name="NextDeadline">When time must be advanced at the latest.</param>
 /// <param name="SnapshotVersion">Grows when a snapshot would show something new.</param>
-/// <param name="Snapshot">The cluster as the engine sees it.</param>
-/// <param name="State">What decisions are made from.</param>
+/// <param name="State">The input of the cluster's decisions.</param>
 internal sealed record LoopEngine(
     Action<ClusterTime, ClusterInput, EffectList> Step,
     Func<MonotonicTime> NextDeadline,
@@ -15,10 +13,9 @@ internal sealed record LoopEngine(
     Func<ClusterTime, ClusterSnapshot> Snapshot,
     Func<ClusterTime, ClusterState> State)
 {
-    /// <summary>Whether the other nodes have been told to expect a pause of this one.</summary>
+    /// <summary>Whether the peers expect this node to pause.</summary>
     public Func<bool> IsExcused { get; init; } = static () => false;
 
-    /// <summary>The real one.</summary>
     public static LoopEngine Of(ClusterEngine engine) =>
         new(engine.Step, () => engine.NextDeadline, () => engine.SnapshotVersion, engine.Snapshot,
             engine.State) { IsExcused = () => engine.IsExcused };

@@ -6,8 +6,8 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 namespace Ha.Agent.Loop;
 
 /// <summary>
-/// Asks for the peers' names in ha.cf that did not resolve at the start, until they do: on a thread of its own, because
-/// a name server may take its time to answer, or not to. There is no thread when all names are known.
+/// Retries the peer names in ha.cf that did not resolve at startup. Uses its own thread, only while needed, because DNS
+/// may block.
 /// </summary>
 internal sealed class PeerNames : IDisposable
 {
@@ -19,9 +19,8 @@ internal sealed class PeerNames : IDisposable
     private readonly TimeSpan pause;
     private readonly ManualResetEventSlim ended = new();
 
-    /// <param name="media">The media of ha.cf.</param>
-    /// <param name="ask">Resolves a name, or answers null; may wait. Null: as this machine does.</param>
-    /// <param name="pause">Time between two questions; null: 1 s.</param>
+    /// <param name="ask">Resolves a name or returns null; may block. Default: the host's resolver.</param>
+    /// <param name="pause">The retry interval. Default: 1 s.</param>
     public PeerNames(ImmutableArray<MediumDefinition> media, Func<string, AddressFamily, IPAddress?>? ask = null,
         TimeSpan? pause = null)
     {
@@ -35,7 +34,7 @@ internal sealed class PeerNames : IDisposable
     /// <summary>The medium with the peer's address; null while that is unknown. Never waits.</summary>
     public UnicastMedium? Find(NamedPeerMedium medium) => found.GetValueOrDefault(medium);
 
-    /// <summary>Does not wait for a question under way.</summary>
+    /// <summary>Does not wait for a lookup in progress.</summary>
     public void Dispose() => ended.Set();
 
     private void Work()

@@ -4,12 +4,12 @@ using Microsoft.Win32.SafeHandles;
 namespace Ha.Agent.Loop;
 
 /// <summary>
-/// The latest snapshot, and who wants to know when there is a new one or a new event. The loop stores a reference and
-/// writes to an eventfd, nothing else; waking the subscribers is the work of a thread of normal priority.
+/// Holds the latest snapshot, and notifies subscribers of snapshots and events. The loop only stores a reference and
+/// signals an eventfd; a normal-priority thread wakes the subscribers.
 /// </summary>
 internal sealed class Publication : IDisposable
 {
-    /// <summary>How long an answer waits for the loop: a second, as clients of the control socket are told.</summary>
+    /// <summary>How long a response waits for the loop, as documented for control clients.</summary>
     public static readonly TimeSpan DefaultFreshLimit = TimeSpan.FromSeconds(1);
 
     private readonly TimeSpan freshLimit;
@@ -24,7 +24,6 @@ internal sealed class Publication : IDisposable
     private int stateWanted;
 
     /// <summary>Starts the thread that wakes subscribers.</summary>
-    /// <param name="freshLimit">How long an answer waits for the loop; null: <see cref="DefaultFreshLimit"/>.</param>
     public Publication(TimeSpan? freshLimit = null)
     {
         this.freshLimit = freshLimit ?? DefaultFreshLimit;
@@ -35,10 +34,10 @@ internal sealed class Publication : IDisposable
     /// <summary>Called by the control socket when it wants the loop to take a new snapshot; wakes the loop.</summary>
     public Action WakeLoop { get; set; } = static () => { };
 
-    /// <summary>What the rest of the agent has to add to the warnings of a snapshot.</summary>
+    /// <summary>Warnings that other components add to a snapshot.</summary>
     public Func<IEnumerable<string>> FurtherWarnings { get; set; } = static () => [];
 
-    /// <summary>Adds to a snapshot what others than the engine know. Called by the loop.</summary>
+    /// <summary>Adds other components' data to a snapshot. Called by the loop.</summary>
     public Func<ClusterSnapshot, ClusterSnapshot> Complete { get; set; } = static snapshot => snapshot;
 
     /// <summary>Receives every snapshot, on the loop thread. Must not block.</summary>
@@ -48,8 +47,7 @@ internal sealed class Publication : IDisposable
     public PublishedSnapshot? Current => current;
 
     /// <summary>Loop only: replaces the snapshot.</summary>
-    /// <param name="snapshot">The snapshot.</param>
-    /// <param name="state">What decisions are made from at the same moment; null when nobody asked for it.</param>
+    /// <param name="state">The decision state at the same moment; null unless requested.</param>
     public void Publish(ClusterSnapshot snapshot, ClusterState? state = null)
     {
         if (FurtherWarnings() is var more && more.Any())
@@ -61,7 +59,7 @@ internal sealed class Publication : IDisposable
         Announce();
     }
 
-    /// <summary>There is something new: a snapshot, or an event in the journal.</summary>
+    /// <summary>Signals a new snapshot or journal event.</summary>
     public void Announce() => LoopCalls.Signal(news);
 
     /// <summary>Has the loop take a new snapshot; does not wait for it.</summary>
@@ -71,17 +69,15 @@ internal sealed class Publication : IDisposable
         WakeLoop();
     }
 
-    /// <summary>Loop only: whether somebody waits for a snapshot of this very moment.</summary>
+    /// <summary>Loop only: consumes a pending request for a fresh snapshot.</summary>
     public bool TakeFreshWanted() =>
         Volatile.Read(ref freshWanted) != 0 && Interlocked.Exchange(ref freshWanted, 0) != 0;
 
-    /// <summary>Loop only: whether somebody waits for what decisions are made from.</summary>
+    /// <summary>Loop only: consumes a pending request for the decision state.</summary>
     public bool TakeStateWanted() =>
         Volatile.Read(ref stateWanted) != 0 && Interlocked.Exchange(ref stateWanted, 0) != 0;
 
-    /// <summary>
-    /// What decisions are made from, taken after this call; null when the loop does not answer in time.
-    /// </summary>
+    /// <summary>The decision state, taken after this call; null if the loop does not respond in time.</summary>
     public async Task<PublishedState?> StateAsync(CancellationToken cancellation)
     {
         var before = latestState;
@@ -127,7 +123,6 @@ internal sealed class Publication : IDisposable
         return signal;
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         ended = true;
@@ -154,14 +149,11 @@ internal sealed class Publication : IDisposable
     }
 }
 
-/// <summary>
-/// A snapshot with its place in the sequence of this process, and its line for subscribers, made once for all.
-/// </summary>
+/// <summary>A numbered snapshot, serialized once for all subscribers.</summary>
 internal sealed class PublishedSnapshot(ClusterSnapshot snapshot, long number)
 {
     private byte[]? pushLine;
 
-    /// <summary>The snapshot.</summary>
     public ClusterSnapshot Snapshot { get; } = snapshot;
 
     /// <summary>Grows by one with each publication.</summary>
@@ -171,25 +163,23 @@ internal sealed class PublishedSnapshot(ClusterSnapshot snapshot, long number)
     public byte[] PushLine => pushLine ??= Hosting.ControlLine.Of(new ControlPush { Snapshot = Snapshot });
 }
 
-/// <summary>What decisions are made from, with the snapshot of the same moment.</summary>
+/// <summary>The decision state and the snapshot of the same moment.</summary>
 internal sealed record PublishedState(ClusterSnapshot Snapshot, ClusterState State);
 
-/// <summary>Set while there is news that its owner has not waited for yet.</summary>
+/// <summary>Stays set until its owner has waited for it.</summary>
 internal sealed class NewsSignal(Publication publication) : IDisposable
 {
     private readonly SemaphoreSlim semaphore = new(0, 1);
 
-    /// <summary>Waits for news or the end of <paramref name="limit"/>.</summary>
     public Task<bool> WaitAsync(TimeSpan limit, CancellationToken cancellation) =>
         semaphore.WaitAsync(limit, cancellation);
 
-    /// <summary>There is news. Called by one thread only.</summary>
+    /// <summary>For one thread only.</summary>
     public void Set()
     {
         if (semaphore.CurrentCount == 0) semaphore.Release();
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         publication.Remove(this);

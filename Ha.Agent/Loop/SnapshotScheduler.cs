@@ -1,8 +1,8 @@
 namespace Ha.Agent.Loop;
 
 /// <summary>
-/// Snapshots are taken by the heartbeat loop when something has changed, or somebody asks. One of hundreds of resources
-/// takes milliseconds: those get a twentieth of the loop's time, however much changes and however many ask.
+/// Takes snapshots on change or request, within a twentieth of the loop's time, because one with hundreds of resources
+/// takes milliseconds.
 /// </summary>
 /// <remarks>The loop calls <see cref="Take"/> when it has time, and wakes by <see cref="NextDue"/>.</remarks>
 internal sealed class SnapshotScheduler(LoopEngine engine, LoopClocks clocks, Publication publication)
@@ -10,16 +10,16 @@ internal sealed class SnapshotScheduler(LoopEngine engine, LoopClocks clocks, Pu
     private const int Share = 20;
     private static readonly TimeSpan Cheap = TimeSpan.FromMicroseconds(500);
 
-    // Also what a pause of the machine in the middle of one costs.
+    // Also bounds the delay after a stall during a snapshot.
     private static readonly TimeSpan MaxRest = TimeSpan.FromMilliseconds(100);
 
     private MonotonicTime restUntil;
     private long published = -1;
 
-    /// <summary>When one that had to wait is taken.</summary>
+    /// <summary>When a deferred snapshot is due.</summary>
     public MonotonicTime NextDue { get; private set; } = MonotonicTime.Never;
 
-    /// <summary>Publishes one, if one is wanted and it is its turn.</summary>
+    /// <summary>Publishes a snapshot if one is needed and the rate limit allows it.</summary>
     public void Take()
     {
         var now = clocks.Now();

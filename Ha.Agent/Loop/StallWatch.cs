@@ -3,12 +3,9 @@ using Ha.Core.Monitoring.Jitter;
 namespace Ha.Agent.Loop;
 
 /// <summary>
-/// Notices that this process did not run: stopped, starved or suspended (S12 of docs/simulation.md).
-/// Wherever the loop reads its clock it knows when it should be there at the latest: where it planned to wake, or just
-/// after the last reading.
+/// Detects that this process was stopped, starved or suspended (S12 in docs/simulation.md). Compares each clock reading
+/// with the planned wake-up or the previous reading.
 /// </summary>
-/// <param name="keepalive">Time between two heartbeats.</param>
-/// <param name="deadtime">Silence after which a node is dead.</param>
 /// <param name="isExcused">Whether the other nodes expect a pause: then it says nothing about the deadtime.</param>
 internal sealed class StallWatch(TimeSpan keepalive, TimeSpan deadtime, Func<bool> isExcused)
 {
@@ -22,8 +19,8 @@ internal sealed class StallWatch(TimeSpan keepalive, TimeSpan deadtime, Func<boo
     public DelayRecord Pauses { get; } = new(JitterReader.OutageFrom(deadtime));
 
     /// <summary>
-    /// What is still taken for scheduling: half the time between two heartbeats, at least 50 ms. But never more than a
-    /// quarter of the deadtime: what is left of that must be enough to hear a peer in.
+    /// The longest delay that is not a stall: half the keepalive and at least 50 ms, but at most a quarter of the
+    /// deadtime, so that enough remains to receive a peer's heartbeat.
     /// </summary>
     public static TimeSpan Threshold(TimeSpan keepalive, TimeSpan deadtime) => TimeSpan.FromTicks(
         Math.Min(Math.Max(keepalive.Ticks / 2, TimeSpan.FromMilliseconds(50).Ticks), deadtime.Ticks / 4));
@@ -31,7 +28,7 @@ internal sealed class StallWatch(TimeSpan keepalive, TimeSpan deadtime, Func<boo
     /// <summary>The loop goes to sleep until then at the latest.</summary>
     public void SleepUntil(MonotonicTime planned) => expected = planned;
 
-    /// <summary>The loop runs at this time: how long it overslept, zero unless that is a stall.</summary>
+    /// <summary>Records that the loop runs. Returns its delay if that is a stall, otherwise zero.</summary>
     public TimeSpan Running(ClusterTime now)
     {
         var late = expected == MonotonicTime.Never ? TimeSpan.Zero : now.Monotonic - expected;
@@ -41,7 +38,7 @@ internal sealed class StallWatch(TimeSpan keepalive, TimeSpan deadtime, Func<boo
     }
 
     /// <summary>
-    /// The machine was suspended for so long since boot: the new part of it, zero unless that is a stall.
+    /// Takes the total suspend time from boot. Returns its increase if that is a stall, otherwise zero.
     /// </summary>
     public TimeSpan Suspended(long microseconds)
     {

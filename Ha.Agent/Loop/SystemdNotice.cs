@@ -2,15 +2,13 @@ using System.Net.Sockets;
 
 namespace Ha.Agent.Loop;
 
-/// <summary>Tells systemd how far this process is: one datagram to <c>$NOTIFY_SOCKET</c> (sd_notify).</summary>
+/// <summary>Implements sd_notify: one datagram to <c>$NOTIFY_SOCKET</c>.</summary>
 internal static class SystemdNotice
 {
     /// <summary>Whether systemd started this process, and starts it again when it fails.</summary>
     public static bool IsHeard => Environment.GetEnvironmentVariable("NOTIFY_SOCKET") is { Length: > 0 };
 
-    /// <summary>
-    /// Sends for example <c>READY=1</c>; null when there is nobody to tell or it was told, else why not.
-    /// </summary>
+    /// <summary>Sends a state such as <c>READY=1</c>. Returns the error; null on success or without systemd.</summary>
     public static string? Send(string state)
     {
         if (Environment.GetEnvironmentVariable("NOTIFY_SOCKET") is not { Length: > 0 } path) return null;

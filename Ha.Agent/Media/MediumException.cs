@@ -17,6 +17,6 @@ internal sealed class MediumException : Exception
 
     public MediumException(string message, int errno) : base(message) => ErrorNumber = errno;
 
-    /// <summary>What the system said; 0 when it said nothing.</summary>
+    /// <summary>The errno; 0 if there is none.</summary>
     public int ErrorNumber { get; }
 }

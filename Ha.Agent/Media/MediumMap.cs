@@ -5,9 +5,9 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 namespace Ha.Agent.Media;
 
 /// <summary>
-/// Says which medium a datagram came over. Sockets of several <c>ucast</c> and <c>bcast</c> lines of one interface
-/// share one port; the kernel gives a unicast datagram to any one of them, and a broadcast to each. Without this a link
-/// would look dead because its packets came in at its neighbour's socket. Pure; allocates nothing per datagram.
+/// Attributes a datagram to its medium. The <c>ucast</c> and <c>bcast</c> sockets of an interface share a port, and the
+/// kernel delivers a unicast to any one of them and a broadcast to each, so a link could otherwise appear dead. Pure;
+/// allocates nothing per datagram.
 /// </summary>
 internal sealed class MediumMap
 {
@@ -25,11 +25,8 @@ internal sealed class MediumMap
     }
 
     /// <summary>
-    /// The medium that a datagram belongs to; -1: none, to be ignored: another medium's socket gets a copy as well, or
-    /// nobody knows yet whose it is.
+    /// The medium's index, or -1 to ignore a datagram that another socket also gets or whose sender is still unknown.
     /// </summary>
-    /// <param name="receivedOn">Index of the medium whose socket gave it.</param>
-    /// <param name="reception">What was received.</param>
     public int MediumOf(int receivedOn, in Reception reception)
     {
         if (media[receivedOn] is MulticastMedium) return receivedOn;
@@ -50,8 +47,8 @@ internal sealed class MediumMap
     /// <summary>Whether a medium is a unicast line to another address than the sender's.</summary>
     public bool NamesAnother(int medium, UInt128 source) => media[medium] is UnicastMedium && peers[medium] != source;
 
-    // Whoever is not known may be a peer whose name does not resolve yet. Taken for another one's, his packets would
-    // leave a link behind that is dead for ever.
+    // An unknown sender may be a peer whose name is unresolved. Attributing its packets to another medium would leave a
+    // permanently dead link.
     private int? Unnamed(string place, int port)
     {
         int? only = null;

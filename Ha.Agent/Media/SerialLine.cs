@@ -16,7 +16,7 @@ internal sealed unsafe class SerialLine : IMedium
     private static readonly TimeSpan JudgeEvery = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(50);
 
-    // After so long without a byte that leaves, what waits in the driver is too old to be sent.
+    // After output has stalled this long, the driver's queue is too stale to send.
     private static readonly TimeSpan MaxBlock = TimeSpan.FromSeconds(2);
 
     private readonly SerialMedium definition;
@@ -38,10 +38,6 @@ internal sealed unsafe class SerialLine : IMedium
     private bool isEcho;
     private bool isStuck;
 
-    /// <param name="definition">The line of ha.cf.</param>
-    /// <param name="keys">What messages are signed with.</param>
-    /// <param name="deadtime">Silence that counts.</param>
-    /// <param name="isHeardElsewhere">Whether the node at the other end of a medium is heard over another one.</param>
     public SerialLine(
         SerialMedium definition, AuthenticationKeys keys, TimeSpan deadtime, Func<string, bool> isHeardElsewhere)
     {
@@ -59,7 +55,7 @@ internal sealed unsafe class SerialLine : IMedium
 
     public int Descriptor => port?.Descriptor ?? -1;
 
-    /// <summary>What is wrong with the line; null: nothing that is known.</summary>
+    /// <summary>The known fault of the line, or null.</summary>
     public string? Problem => closed ?? fault.Text;
 
     /// <summary>When <see cref="Advance"/> has something to write.</summary>
@@ -91,7 +87,7 @@ internal sealed unsafe class SerialLine : IMedium
         {
             while (reader.TryTake(out var message))
             {
-                // Whoever sends back what he hears is no other node.
+                // An echo of this node's own message is not from a peer.
                 if (message.SequenceEqual(writing.AsSpan(0, length)))
                 {
                     isEcho = true;
@@ -120,7 +116,7 @@ internal sealed unsafe class SerialLine : IMedium
         return new(SendStatus.Waits);
     }
 
-    /// <summary>Writes what is due, and looks whether something is wrong. To be called at each wake.</summary>
+    /// <summary>Writes due data and checks for faults. Call it in each iteration of the loop.</summary>
     public void Advance(MonotonicTime now)
     {
         if (port is null) return;

@@ -3,8 +3,8 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Media;
 
 /// <summary>
-/// The lock file of a serial line, as Heartbeat, modem and terminal programs keep it: <c>/var/lock/LCK..ttyS0</c> with
-/// the number of the process that uses the line, in ten places.
+/// A serial lock file as Heartbeat, modem and terminal programs use it: <c>/var/lock/LCK..ttyS0</c>, with the PID
+/// padded to ten characters.
 /// </summary>
 internal sealed class SerialLock : IDisposable
 {
@@ -15,10 +15,7 @@ internal sealed class SerialLock : IDisposable
 
     private SerialLock(string? path) => this.path = path;
 
-    /// <summary>Locks a line.</summary>
-    /// <param name="device">Its path.</param>
-    /// <param name="folder">Where the lock files are.</param>
-    /// <exception cref="MediumException">Another process uses it.</exception>
+    /// <exception cref="MediumException">Another process uses the line.</exception>
     public static SerialLock Take(string device, string folder = Folder)
     {
         const string devices = "/dev/";
@@ -43,11 +40,11 @@ internal sealed class SerialLock : IDisposable
             }
             catch (IOException) when (File.Exists(file))
             {
-                // Another one was quicker.
+                // Another process won the race.
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
-                // Without a place for lock files nobody keeps any: heartbeats are worth more.
+                // Without a lock directory no program can lock the line, and heartbeats matter more.
                 return new SerialLock(null);
             }
         }
@@ -63,7 +60,7 @@ internal sealed class SerialLock : IDisposable
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // The next one sees that its process is gone.
+            // The next user detects the stale lock.
         }
     }
 

@@ -22,7 +22,6 @@ internal sealed unsafe class SerialPort : IDisposable
         this.held = held;
     }
 
-    /// <summary>For poll.</summary>
     public int Descriptor { get; }
 
     /// <summary>Opens and locks a line.</summary>

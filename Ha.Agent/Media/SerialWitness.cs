@@ -1,13 +1,11 @@
 namespace Ha.Agent.Media;
 
-/// <summary>Tells a line that carries nothing from a node that is dead: that one is silent everywhere.</summary>
+/// <summary>Distinguishes a broken serial line from a dead node, which is silent on all media.</summary>
 internal static class SerialWitness
 {
-    /// <summary>Whether the node at the other end of a medium is heard over another one.</summary>
-    /// <param name="snapshot">What this node knows; null before the first.</param>
-    /// <param name="medium">
-    /// The medium as in ha.cf. A line over which nobody was heard yet may lead to any node.
-    /// </param>
+    /// <summary>Whether the peer of a medium is reachable over another one.</summary>
+    /// <param name="medium">As written in ha.cf. A line that has not yet carried a heartbeat may lead to any
+    /// node.</param>
     public static bool IsHeardElsewhere(ClusterSnapshot? snapshot, string medium)
     {
         if (snapshot is null) return false;

@@ -24,22 +24,18 @@ internal sealed unsafe class UdpMedium : IMedium
         UdpSockets.WriteInterfaceName(definition.Interface, interfaceName);
     }
 
-    /// <summary>The line of ha.cf.</summary>
     public MediumDefinition Definition { get; }
 
     /// <summary>The receiving socket, non-blocking, for poll; -1 while the medium is closed (poll skips it).</summary>
     public int Descriptor => sockets?.Receiver ?? -1;
 
-    /// <summary>Opens a medium.</summary>
-    /// <exception cref="MediumException">The interface or an address is not there, or the port is taken.</exception>
+    /// <exception cref="MediumException">The interface or an address is missing, or the port is in use.</exception>
     public static UdpMedium Open(MediumDefinition definition) =>
         new(definition) { sockets = UdpSockets.Open(definition) };
 
     /// <summary>
     /// Opens a medium, or leaves it closed for <see cref="TryReopen"/> when its interface is not there yet.
     /// </summary>
-    /// <param name="definition">The line of ha.cf.</param>
-    /// <param name="problem">Why it is closed; null when it is open.</param>
     public static UdpMedium OpenOrClosed(MediumDefinition definition, out string? problem)
     {
         var medium = new UdpMedium(definition);
@@ -51,7 +47,6 @@ internal sealed unsafe class UdpMedium : IMedium
     /// Closes what is open and tries once to open again: an interface may have come, gone, or have a new address.
     /// To be driven by a timer; each call is bounded by a few system calls.
     /// </summary>
-    /// <param name="problem">Why it did not work; null when it did.</param>
     public bool TryReopen(out string? problem)
     {
         sockets?.Dispose();
@@ -69,7 +64,6 @@ internal sealed unsafe class UdpMedium : IMedium
         }
     }
 
-    /// <summary>Takes one waiting datagram.</summary>
     /// <param name="buffer">Receives the payload; 65,507 bytes hold any datagram.</param>
     public Reception Receive(Span<byte> buffer)
     {
@@ -144,9 +138,7 @@ internal sealed unsafe class UdpMedium : IMedium
     private int FollowBroadcastAddress(UdpSockets open) =>
         BroadcastAddress.Read(open.Sender, interfaceName, open.Destination.AsSpan(4));
 
-    /// <summary>
-    /// Looks at the packet information: where the datagram was sent to, as against which local address took it.
-    /// </summary>
+    /// <summary>Compares the destination in the packet information with the local address that received it.</summary>
     private static bool WasSentToAll(ReadOnlySpan<byte> control)
     {
         if (control.Length < ControlHeader) return false;

@@ -28,8 +28,7 @@ internal sealed unsafe class UdpSockets : IDisposable
     /// <summary>The sockaddr that datagrams are sent to.</summary>
     public byte[] Destination { get; private set; } = [];
 
-    /// <summary>Opens both sockets of a medium.</summary>
-    /// <exception cref="MediumException">It cannot be opened; nothing is left open.</exception>
+    /// <exception cref="MediumException">The medium cannot be opened; no socket is left open.</exception>
     public static UdpSockets Open(MediumDefinition definition)
     {
         var opened = new UdpSockets(definition);

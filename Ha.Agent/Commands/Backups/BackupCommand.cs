@@ -27,7 +27,6 @@ internal static class BackupCommand
         }
     }
 
-    /// <summary>Writes a backup.</summary>
     public static void Backup(AgentPaths paths, string file, bool encrypt, string? passphraseFile)
     {
         Archive.CheckTarget(file);
@@ -64,7 +63,6 @@ internal static class BackupCommand
             + (passphrase is null ? "not encrypted. It contains the cluster's keys and passwords." : "encrypted."));
     }
 
-    /// <summary>Writes a support bundle.</summary>
     public static void SupportBundle(AgentPaths paths, string file)
     {
         Archive.CheckTarget(file);
@@ -96,8 +94,6 @@ internal static class BackupCommand
     }
 
     /// <summary>The configuration that an agent would start with.</summary>
-    /// <param name="reading">ha.cf, authkeys and haresources.</param>
-    /// <param name="stateDirectory">The directory of the cluster configuration.</param>
     /// <param name="relocate">Corrects the paths in an error.</param>
     /// <param name="consequence">Begins the message if an agent would not start.</param>
     public static ActiveConfiguration Validate(

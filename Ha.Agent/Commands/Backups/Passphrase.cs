@@ -6,7 +6,6 @@ namespace Ha.Agent.Commands.Backups;
 /// <summary>Reads a passphrase from a file or the terminal. Other users could read an argument.</summary>
 internal static class Passphrase
 {
-    /// <summary>The passphrase of an existing archive.</summary>
     /// <param name="file">A file whose first line it is; <c>-</c> for standard input; null for the terminal.</param>
     public static string Read(string? file)
     {

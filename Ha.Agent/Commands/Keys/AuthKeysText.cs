@@ -3,23 +3,22 @@ using System.Security.Cryptography;
 namespace Ha.Agent.Commands.Keys;
 
 /// <summary>
-/// The texts of authkeys on the way to a new key: every node knows it, then every node signs with it, then the old ones
-/// are gone. Each is good beside the one before, so that nodes may change one after the other.
+/// The three stages of authkeys during a key rotation. Each is compatible with the previous one, so nodes can change
+/// one at a time.
 /// </summary>
 /// <param name="Known">The new key is listed.</param>
-/// <param name="Used">It signs.</param>
-/// <param name="Alone">There is no other.</param>
+/// <param name="Used">The new key signs.</param>
+/// <param name="Alone">The old keys are removed.</param>
 internal sealed record AuthKeysText(string Known, string Used, string Alone)
 {
     private const int SecretBytes = 32;
     private const int HighestId = 15;
 
-    /// <summary>Whether the present key is crc: what signs with a secret does not hear it.</summary>
+    /// <summary>Whether the current key is crc, which nodes that sign with a secret reject.</summary>
     public required bool IsFromCrc { get; init; }
 
-    /// <summary>Makes a new key.</summary>
-    /// <param name="present">The file as it is, without mistakes.</param>
-    /// <returns>Null when it has no number left for a further key.</returns>
+    /// <param name="present">The current file, which must be valid.</param>
+    /// <returns>Null if no key number is free.</returns>
     public static AuthKeysText? Renew(string present)
     {
         var lines = present.TrimEnd('\n', '\r').Split('\n');

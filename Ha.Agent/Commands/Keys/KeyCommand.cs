@@ -14,19 +14,14 @@ using Ha.Agent.Validation;
 namespace Ha.Agent.Commands.Keys;
 
 /// <summary>
-/// The verb <c>key renew</c>: the whole cluster gets a new key without a second in which its nodes do not hear each
-/// other. One node makes the key and says when each goes on with which file; the others follow, by a line that is typed
-/// there.
+/// <c>ha-agent key renew</c>: rotates the cluster key without interrupting heartbeats. One node creates the key and
+/// coordinates the stages; the operator runs a command on each other node to follow it.
 /// </summary>
-/// <param name="paths">Where this node's files and agent are.</param>
 internal sealed class KeyCommand(AgentPaths paths)
 {
     private readonly NodeFiles files = new(paths);
 
-    /// <summary>Runs it; the result is the exit code.</summary>
-    /// <param name="paths">Where this node's files and agent are.</param>
     /// <param name="from">The node that makes the key; null: this one.</param>
-    /// <param name="port">TCP port that the others come by.</param>
     public static int Run(AgentPaths paths, string? from, int port)
     {
         try
@@ -63,7 +58,7 @@ internal sealed class KeyCommand(AgentPaths paths)
         {
             Change(lines, texts.Known, atOnce: false);
             Console.Out.WriteLine("1 of 3: every node accepts the new key");
-            // Whoever signs with a secret hears nobody who signs without: then all change in the same moment.
+            // Nodes that sign with a secret reject crc, so in that case all must switch at once.
             Change(lines, texts.Used, texts.IsFromCrc);
             Console.Out.WriteLine("2 of 3: every node signs with it");
             Change(lines, texts.Alone, atOnce: false);
@@ -112,7 +107,7 @@ internal sealed class KeyCommand(AgentPaths paths)
         Console.Out.WriteLine($"It prompts for this code, valid for {ValueText.Duration(Invitation.Lifetime)}: {code}");
     }
 
-    // One after the other, this node last: each is with the others again before the next one follows.
+    // One node at a time, this one last. Each rejoins before the next one changes.
     private void Change(IReadOnlyList<KeyLine> lines, string text, bool atOnce)
     {
         var authKeys = Encoding.Latin1.GetBytes(text);
@@ -149,7 +144,7 @@ internal sealed class KeyCommand(AgentPaths paths)
 
     private KeyLine Greet(TcpClient client, string host, JoinCode code)
     {
-        // Any certificate will do here: that it is the right one is what the proofs say.
+        // Any certificate is accepted, because the proofs authenticate it.
         var tls = new SslStream(client.GetStream(), leaveInnerStreamOpen: false,
             static (_, certificate, _, _) => certificate is not null);
         tls.AuthenticateAsClient(new SslClientAuthenticationOptions
@@ -162,7 +157,7 @@ internal sealed class KeyCommand(AgentPaths paths)
         return new KeyLine(tls, code, hash, host);
     }
 
-    // Null: the agent goes on with them; else why not.
+    // Returns the error, or null once the agent runs with these keys.
     private string? GoOnWith(byte[] authKeys)
     {
         try

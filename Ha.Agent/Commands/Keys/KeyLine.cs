@@ -7,29 +7,22 @@ using Ha.Agent.Provisioning;
 namespace Ha.Agent.Commands.Keys;
 
 /// <summary>
-/// The connection by which another node gets its authkeys while the cluster's key is renewed: TLS between two that have
-/// proven to each other, for this very connection, that they know the code. Whoever renews gives a text; the other says
-/// when its agent goes on with it.
+/// The TLS connection that delivers authkeys during a key rotation. Both sides have proven the code for this
+/// connection. The initiator sends a file, and the peer confirms when its agent uses it.
 /// </summary>
-/// <param name="tls">The connection.</param>
-/// <param name="code">The code.</param>
 /// <param name="certificate">SHA-256 of the certificate of the connection.</param>
-/// <param name="node">Name of the other node.</param>
 internal sealed class KeyLine(SslStream tls, JoinCode code, byte[] certificate, string node) : IDisposable
 {
-    /// <summary>How long a node may need to go on with a file.</summary>
+    /// <summary>The timeout for a node to apply a file.</summary>
     public static readonly TimeSpan MaxChange = TimeSpan.FromSeconds(120);
 
-    /// <summary>Name of the other node.</summary>
     public string Node { get; } = node;
 
-    /// <summary>Gives the other node a text.</summary>
     public void Give(byte[] authKeys) => Write(new JoinAnswer(null, Prove(authKeys), authKeys));
 
-    /// <summary>Says that this was all.</summary>
     public void End() => Give([]);
 
-    /// <summary>Says that nothing more will come, if the other node is still there.</summary>
+    /// <summary>Aborts the rotation, and notifies the peer if it is still connected.</summary>
     public void GiveUp(string why)
     {
         try
@@ -38,19 +31,18 @@ internal sealed class KeyLine(SslStream tls, JoinCode code, byte[] certificate, 
         }
         catch (IOException)
         {
-            // It has gone away: that may be the very reason.
+            // The peer has disconnected, which may be the cause of the abort.
         }
     }
 
-    /// <summary>Waits until the other node goes on with the text.</summary>
-    /// <exception cref="SetupException">It does not.</exception>
+    /// <summary>Waits until the peer has applied the file; throws if it fails to.</summary>
     public void AwaitChange()
     {
         if (Read().Refusal is { } refusal) throw new SetupException($"{Node}: {refusal}");
     }
 
-    /// <summary>The next text; null when there is none.</summary>
-    /// <exception cref="SetupException">Who gives it does not know the code, or gives up.</exception>
+    /// <summary>The next file; null after the last one.</summary>
+    /// <exception cref="SetupException">The sender's proof is invalid, or it has aborted.</exception>
     public byte[]? Take()
     {
         var given = Read();
@@ -65,10 +57,9 @@ internal sealed class KeyLine(SslStream tls, JoinCode code, byte[] certificate, 
         return content.Length == 0 ? null : content;
     }
 
-    /// <summary>Says that this node goes on with the text, or why it does not.</summary>
+    /// <summary>Confirms that this node has applied the file, or sends the error.</summary>
     public void Answer(string? refusal) => Write(new JoinAnswer(refusal, null, null));
 
-    /// <inheritdoc/>
     public void Dispose() => tls.Dispose();
 
     private byte[] Prove(byte[] content) => code.Proof(JoinRole.Inviting, certificate, content);

@@ -12,9 +12,8 @@ using Ha.Agent.Provisioning;
 namespace Ha.Agent.Commands.Keys;
 
 /// <summary>
-/// Waits until all other nodes are there that shall get a new key. A wrong code ends it: whoever guesses has one try.
+/// Waits for all peers of a key rotation to connect. A wrong code aborts it, which allows only one guess.
 /// </summary>
-/// <param name="code">The code that they prove.</param>
 internal sealed class KeyRendezvous(JoinCode code) : IDisposable
 {
     private const int MaxRequestLength = 4096;
@@ -24,22 +23,16 @@ internal sealed class KeyRendezvous(JoinCode code) : IDisposable
     private readonly List<KeyLine> lines = [];
     private TcpListener? listener;
 
-    /// <summary>The port that is open.</summary>
     public int OpenPort => ((IPEndPoint)listener!.LocalEndpoint).Port;
 
-    /// <summary>Opens the port.</summary>
-    /// <exception cref="SocketException">It is taken.</exception>
     public void Open(IPAddress address, int port)
     {
         listener = new TcpListener(address, port);
         listener.Start(backlog: 16);
     }
 
-    /// <summary>Waits for all.</summary>
-    /// <param name="nodes">Who must come.</param>
-    /// <param name="lifetime">How long at most.</param>
-    /// <param name="tell">Gets what an operator should know meanwhile.</param>
-    /// <exception cref="SetupException">Not all have come.</exception>
+    /// <param name="tell">Receives progress messages for the operator.</param>
+    /// <exception cref="SetupException">Not all nodes have connected.</exception>
     public IReadOnlyList<KeyLine> Await(IReadOnlyCollection<string> nodes, TimeSpan lifetime, Action<string> tell)
     {
         var began = Stopwatch.GetTimestamp();
@@ -65,7 +58,6 @@ internal sealed class KeyRendezvous(JoinCode code) : IDisposable
         return lines;
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         foreach (var line in lines) line.Dispose();

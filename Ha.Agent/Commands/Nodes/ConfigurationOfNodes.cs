@@ -7,7 +7,7 @@ using Ha.Core.Policy.Model;
 namespace Ha.Agent.Commands.Nodes;
 
 /// <summary>
-/// What the cluster configuration says of nodes, when they come and go. haresources follow ha.cf by themselves.
+/// Updates the cluster configuration when nodes are added or removed. haresources follows ha.cf by itself.
 /// </summary>
 internal static class ConfigurationOfNodes
 {
@@ -15,8 +15,8 @@ internal static class ConfigurationOfNodes
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     /// <summary>
-    /// With three nodes and more a majority decides. What was written for two says that a part of the cluster goes on
-    /// without one; with two nodes that means nothing, so it can be changed before the third one comes.
+    /// Requires a majority for three or more nodes. A two-node configuration lets a partition run without one; the
+    /// setting has no effect with two nodes, so it can change before the third joins.
     /// </summary>
     public static void LetMajorityDecide(AgentPaths paths, int nodes, TextWriter output)
     {
@@ -27,9 +27,7 @@ internal static class ConfigurationOfNodes
             "quorum applies with three or more nodes", output);
     }
 
-    /// <summary>
-    /// Nothing is said any more of a node that is gone. Its fence devices stay until every ha.cf is without it.
-    /// </summary>
+    /// <summary>Removes references to a removed node. Its fence devices stay until no ha.cf lists it.</summary>
     public static void Forget(AgentPaths paths, string node, TextWriter output)
     {
         var document = Present(paths);

@@ -10,16 +10,13 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 namespace Ha.Agent.Commands.Nodes;
 
 /// <summary>
-/// The verbs <c>node add</c>, <c>remove</c> and <c>replace</c>: this node's own ha.cf with a node more, less or at
-/// another address, checked, and applied while what is served runs on. What is still to be typed elsewhere is said.
+/// <c>node add</c>, <c>remove</c> and <c>replace</c>: edits, validates and applies this node's ha.cf without
+/// interrupting services, then prints the commands to run on the other nodes.
 /// </summary>
-/// <param name="paths">Where this node's files and agent are.</param>
-/// <param name="output">What was done, and what comes next.</param>
 internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
 {
     private readonly NodeFiles files = new(paths);
 
-    /// <summary>Runs one of them; the result is the exit code.</summary>
     public static int Run(Func<int> verb)
     {
         try
@@ -33,9 +30,7 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
         }
     }
 
-    /// <summary>A further node.</summary>
-    /// <param name="name">Its host name.</param>
-    /// <param name="addresses">Its addresses, one for each network between the nodes.</param>
+    /// <param name="addresses">One address for each network between the nodes.</param>
     public int Add(string name, string addresses)
     {
         var (cluster, snapshot) = Look();
@@ -49,8 +44,6 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
         return ExitCode.Done;
     }
 
-    /// <summary>A node goes for good.</summary>
-    /// <param name="name">Its name.</param>
     public int Remove(string name)
     {
         var (cluster, snapshot) = Look();
@@ -64,9 +57,7 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
         return ExitCode.Done;
     }
 
-    /// <summary>Another machine takes the place of a node.</summary>
-    /// <param name="name">Name of both.</param>
-    /// <param name="addresses">Addresses of the new one.</param>
+    /// <summary>Replaces a node with another machine of the same name.</summary>
     public int Replace(string name, string addresses)
     {
         var (cluster, snapshot) = Look();
@@ -103,7 +94,7 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
             $"{node} is this node. Run the command on the other nodes, after `systemctl disable --now ha-agent` here");
     }
 
-    // As long as it lives, it would take those for dead that no longer speak to it.
+    // A running node would declare the peers dead that stop sending to it.
     private static void MustBeGone(ClusterSnapshot snapshot, string node)
     {
         var state = snapshot.Nodes.FirstOrDefault(one => one.Name == node)?.State ?? NodeState.Unknown;
@@ -119,7 +110,7 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
         return new PeerLine(HostNetwork.WayTo(address).Interface, address.ToString());
     })];
 
-    // All that no other node is heard by.
+    // All addresses that belong to no other node.
     private static ImmutableArray<string> AddressesOf(HaCf cluster, ClusterSnapshot snapshot, string node)
     {
         var others = snapshot.Nodes.Where(one => one.Name != node).SelectMany(static one => one.Links)
@@ -134,7 +125,7 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
             .Select(static one => one.Peer).Distinct()];
     }
 
-    // What the cluster configuration says of nodes changes first, while every ha.cf can still live with both.
+    // The cluster configuration changes first, while both versions are valid with every ha.cf.
     private void Apply(string text, ClusterSnapshot snapshot, Action<int> prepare)
     {
         var before = files.Read("ha.cf");

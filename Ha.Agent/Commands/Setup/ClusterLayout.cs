@@ -8,7 +8,6 @@ namespace Ha.Agent.Commands.Setup;
 /// <summary>Virtual IPs and the services behind them, and the cluster configuration that runs them.</summary>
 internal sealed record ClusterLayout
 {
-    /// <summary>The type of a virtual IP.</summary>
     public const string VipType = "builtin:vip";
 
     private const int MigrationThreshold = 3;
@@ -41,7 +40,6 @@ internal sealed record ClusterLayout
     public string MovingId => !OnAllNodes && !Services.IsEmpty ? $"{Services[0].Id}-group"
         : Addresses.Length > 1 ? "vips" : "vip";
 
-    /// <summary>The HAProxy resource.</summary>
     /// <param name="unit">The systemd service that runs it; null if the agent starts the program itself.</param>
     public static ConfiguredResource Haproxy(string? unit) => new()
     {
@@ -49,12 +47,9 @@ internal sealed record ClusterLayout
         Parameters = unit is null ? Parameters() : Parameters((HaproxyParameters.Unit, unit)),
     };
 
-    /// <summary>The IP address of a virtual IP.</summary>
     public static IPAddress AddressOf(ConfiguredResource vip) => IPAddress.Parse(vip.Parameters["address"]);
 
     /// <summary>The first version of a new cluster's configuration.</summary>
-    /// <param name="preferredNode">The node that serves first.</param>
-    /// <param name="nodes">The number of nodes.</param>
     public ConfigurationDocument NewDocument(string preferredNode, int nodes) => ApplyTo(new ConfigurationDocument
     {
         Version = new ConfigurationVersion(1, 0),

@@ -14,7 +14,6 @@ internal static class ConvertCommand
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
     /// <summary>Converts the cluster, or with <paramref name="dryRun"/> checks it and prints the result.</summary>
-    /// <returns>Exit code.</returns>
     /// <exception cref="SetupException">It cannot be converted now; nothing has changed.</exception>
     public static int Run(AgentPaths paths, bool dryRun)
     {

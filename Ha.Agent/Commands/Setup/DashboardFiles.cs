@@ -7,18 +7,16 @@ using Ha.Agent.State;
 namespace Ha.Agent.Commands.Setup;
 
 /// <summary>
-/// What ha-api and ha-web of all nodes have in common, so that a token, a certificate that a browser has accepted and a
-/// session are good on each: files that only root and the two services can read.
+/// The files that ha-api and ha-web share across nodes, so that a token, an accepted certificate and a session are
+/// valid on each. Only root and the two services can read them.
 /// </summary>
-/// <param name="folder">Of the API, and of the settings of both services.</param>
+/// <param name="folder">The directory of the API's files and both services' settings.</param>
 /// <param name="webFolder">State directory of ha-web.</param>
 internal sealed partial class DashboardFiles(
     string folder = DashboardFiles.DefaultFolder, string webFolder = "/var/lib/ha-web")
 {
-    /// <summary>Port of ha-api.</summary>
     public const int ApiPort = 8443;
 
-    /// <summary>Port of ha-web.</summary>
     public const int WebPort = 8080;
 
     private const string DefaultFolder = "/etc/ha-appliance";
@@ -30,14 +28,12 @@ internal sealed partial class DashboardFiles(
     private const UnixFileMode Owner = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     private const UnixFileMode OwnerFolder = Owner | UnixFileMode.UserExecute;
 
-    /// <summary>File with the API token.</summary>
     public string TokenFile => Path.Combine(folder, "api-token");
 
     private string CertificateFile => Path.Combine(folder, "tls.pfx");
 
     private string WebSettings => Path.Combine(folder, "ha-web.env");
 
-    /// <summary>New keys for a cluster.</summary>
     /// <param name="names">Names and addresses of its nodes and services, for the certificate.</param>
     /// <param name="nodes">An address of each node.</param>
     public static DashboardKeys New(IEnumerable<string> names, IEnumerable<string> nodes) => new(
@@ -46,12 +42,10 @@ internal sealed partial class DashboardFiles(
         SessionKey(DateTimeOffset.UtcNow),
         [.. nodes.Select(ApiOf)]);
 
-    /// <summary>The URL of the API of the node with this address.</summary>
     public static string ApiOf(string address) => $"https://{HostNetwork.InUrl(address)}:{ApiPort}";
 
     /// <summary>A list of APIs after a node has left, come, or changed its address.</summary>
-    /// <param name="apis">The list.</param>
-    /// <param name="removed">Addresses that no node has any more.</param>
+    /// <param name="removed">Addresses that no longer belong to a node.</param>
     /// <param name="added">An address of the new node; null if there is none.</param>
     public static ImmutableArray<string> Changed(IEnumerable<string> apis, IEnumerable<string> removed, string? added)
     {
@@ -91,9 +85,8 @@ internal sealed partial class DashboardFiles(
             File.ReadAllBytes(CertificateFile), File.ReadAllText(session), [.. apis[ApiSetting.Length..].Split(',')]);
     }
 
-    /// <summary>Writes them, and the settings by which the services find them.</summary>
-    /// <param name="keys">The keys.</param>
-    /// <param name="own">An address of this node: its own API is asked first.</param>
+    /// <summary>Writes the keys, and the settings by which the services find them.</summary>
+    /// <param name="own">An address of this node, whose API is queried first.</param>
     public void Write(DashboardKeys keys, string own)
     {
         using var certificate = X509CertificateLoader.LoadPkcs12(keys.Certificate, password: null);
@@ -130,7 +123,7 @@ internal sealed partial class DashboardFiles(
     private static void Write(string path, string text) =>
         DurableFile.Replace(path, Encoding.UTF8.GetBytes(text), Owner);
 
-    // As ASP.NET writes it (IXmlRepository); it makes a key of its own only when none is good any more.
+    // ASP.NET's format (IXmlRepository). It creates its own key only when no valid one is left.
     private static string SessionKey(DateTimeOffset now) => $"""
         <?xml version="1.0" encoding="utf-8"?>
         <key id="{Guid.NewGuid()}" version="1">

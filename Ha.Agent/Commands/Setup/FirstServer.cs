@@ -7,8 +7,6 @@ using Ha.Core.Configuration.Versions;
 namespace Ha.Agent.Commands.Setup;
 
 /// <summary>Sets the first server of a cluster up, and invites the second.</summary>
-/// <param name="paths">Where its files belong.</param>
-/// <param name="files">Those files.</param>
 internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
 {
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromMilliseconds(500);
@@ -99,7 +97,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         }
         catch (PingException)
         {
-            return false; // the agent asks again, by ARP, before it takes the address
+            return false; // the agent checks again, by ARP, before it takes the address
         }
     }
 }

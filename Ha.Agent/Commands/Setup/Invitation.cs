@@ -16,16 +16,13 @@ namespace Ha.Agent.Commands.Setup;
 /// Waits for one server that knows the code and gives it the cluster's files, over TLS. Each side proves the code for
 /// the certificate of this very connection before anything secret is sent. A wrong proof ends the invitation.
 /// </summary>
-/// <param name="code">The code.</param>
-/// <param name="nodes">Who may join.</param>
-/// <param name="access">Reads what the new member gets; a <see cref="SetupException"/> rejects it.</param>
+/// <param name="nodes">The nodes that may join.</param>
+/// <param name="access">Reads the new member's files; a <see cref="SetupException"/> rejects the join.</param>
 internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> nodes, Func<JoinAsk, ClusterAccess> access)
     : IDisposable
 {
-    /// <summary>TCP port that an invitation waits on.</summary>
     public const int Port = 8442;
 
-    /// <summary>How long an invitation holds.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
 
     private const int MaxRequestLength = 4096;
@@ -34,21 +31,16 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
     private readonly X509Certificate2 certificate = SetupCertificates.OfOneHour();
     private TcpListener? listener;
 
-    /// <summary>Opens the port.</summary>
-    /// <exception cref="SocketException">It is taken.</exception>
     public void Open(IPAddress address, int port)
     {
         listener = new TcpListener(address, port);
         listener.Start(backlog: 4);
     }
 
-    /// <summary>The port that is really open.</summary>
     public int OpenPort => ((IPEndPoint)listener!.LocalEndpoint).Port;
 
-    /// <summary>Waits until somebody has joined, or the invitation is over.</summary>
-    /// <param name="lifetime">How long it holds.</param>
-    /// <param name="tell">Gets what an operator should know meanwhile.</param>
-    /// <returns>Who has joined; null: nobody.</returns>
+    /// <param name="tell">Receives progress messages for the operator.</param>
+    /// <returns>The node that joined; null if the invitation ended without one.</returns>
     public string? Await(TimeSpan lifetime, Action<string> tell)
     {
         var began = Stopwatch.GetTimestamp();
@@ -76,14 +68,13 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
                 catch (Exception e) when (e is IOException or AuthenticationException or SocketException
                     or JsonException or InvalidDataException)
                 {
-                    // A port scanner, or a line that broke: the code was not shown to anybody.
+                    // A port scanner or a broken connection. The code was not disclosed.
                     tell($"{from} connected but did not join: {e.Message}");
                 }
             }
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         listener?.Dispose();
@@ -103,7 +94,7 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
         }
     }
 
-    // Null: it may try again, because it knows the code but cannot join as it is.
+    // Returns null if the node may retry: it knows the code, but cannot join in its current state.
     private string? Answer(TcpClient client)
     {
         client.ReceiveTimeout = client.SendTimeout = (int)WaitTimeout.TotalMilliseconds;

@@ -12,11 +12,8 @@ using Ha.Core.Configuration.Documents;
 namespace Ha.Agent.Commands.Setup;
 
 /// <summary>A configured server lets another join: prints the line that is run there, and waits.</summary>
-/// <param name="paths">Where its files are.</param>
-/// <param name="files">Those files.</param>
 internal sealed class Inviting(AgentPaths paths, NodeFiles files)
 {
-    /// <summary>Waits until one has joined.</summary>
     public int Run(int port)
     {
         var reading = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
@@ -118,7 +115,7 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
     private static void ShowDashboard(DashboardKeys dashboard, string host)
     {
         var file = new DashboardFiles().TokenFile;
-        // Where the output is kept, the token does not belong.
+        // Redirected output may be stored, so it must not contain the token.
         var token = Console.IsOutputRedirected ? $"the token in {file}" : $"{dashboard.Token} (stored in {file})";
         Console.Out.WriteLine($"Dashboard: https://{HostNetwork.InUrl(host)}:{DashboardFiles.WebPort}/, "
             + $"also on every other node and virtual IP; sign in with {token}, "

@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace Ha.Agent.Commands.Setup;
 
 /// <summary>
-/// The secret that lets one server join: 115 random bits, written as five groups of letters and digits that cannot be
-/// mistaken for each other, the last two of which tell a mistyped code before it is used up.
+/// The secret that lets one server join: 115 random bits in five groups of unambiguous letters and digits. The last two
+/// characters detect a typo before the code is used up.
 /// </summary>
 internal sealed class JoinCode
 {
@@ -17,14 +17,12 @@ internal sealed class JoinCode
 
     private JoinCode(string letters) => this.letters = letters;
 
-    /// <summary>A new one.</summary>
     public static JoinCode New()
     {
         var random = RandomNumberGenerator.GetString(Alphabet, RandomLetters);
         return new JoinCode(random + Check(random));
     }
 
-    /// <summary>Reads one as people write it; null when it cannot be one.</summary>
     public static JoinCode? Read(string text)
     {
         var typed = new string([.. text.ToUpperInvariant().Where(static c => c is not ('-' or ' ')).Select(Alike)]);
@@ -33,19 +31,16 @@ internal sealed class JoinCode
     }
 
     /// <summary>
-    /// Proves to the other side that this one knows the code: good for one role, one TLS certificate and one content.
-    /// Nobody between the two can use it, because his certificate is another.
+    /// Proves knowledge of the code for one role, TLS certificate and content. A man in the middle cannot reuse the
+    /// proof, because its certificate differs.
     /// </summary>
-    /// <param name="role">Who proves it.</param>
     /// <param name="certificate">SHA-256 of the certificate of the connection.</param>
-    /// <param name="content">What is said with it.</param>
     public byte[] Proof(JoinRole role, ReadOnlySpan<byte> certificate, ReadOnlySpan<byte> content)
     {
         byte[] said = [(byte)role, .. certificate, .. SHA256.HashData(content)];
         return HMACSHA256.HashData(Encoding.ASCII.GetBytes(letters), said);
     }
 
-    /// <summary>As it is shown.</summary>
     public override string ToString() =>
         string.Join('-', letters.Chunk(GroupLetters).Select(static group => new string(group)));
 
@@ -63,12 +58,9 @@ internal sealed class JoinCode
     }
 }
 
-/// <summary>The two sides of a join.</summary>
 internal enum JoinRole
 {
-    /// <summary>The server that joins.</summary>
     Joining = 1,
 
-    /// <summary>The server that has the cluster's configuration.</summary>
     Inviting = 2,
 }

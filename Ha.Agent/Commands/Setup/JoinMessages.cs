@@ -3,8 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Ha.Agent.Commands.Setup;
 
-/// <summary>The first message: who wants to join, and that he knows the code.</summary>
-/// <param name="Node">Its node name.</param>
+/// <summary>The first message: the joining node's name and its proof of the code.</summary>
 /// <param name="Proof">Over the name.</param>
 internal sealed record JoinAsk(string Node, byte[] Proof)
 {
@@ -13,22 +12,20 @@ internal sealed record JoinAsk(string Node, byte[] Proof)
     public bool AcceptsConfiguration { get; init; }
 }
 
-/// <summary>The answer: why not, or the cluster's files.</summary>
-/// <param name="Refusal">Why not; null when it may join.</param>
+/// <summary>The response: a rejection, or the cluster's files.</summary>
+/// <param name="Refusal">The reason for a rejection; null if the node may join.</param>
 /// <param name="Proof">Over <paramref name="Content"/>.</param>
 /// <param name="Content">A <see cref="ClusterAccess"/> as JSON.</param>
 internal sealed record JoinAnswer(string? Refusal, byte[]? Proof, byte[]? Content);
 
-/// <summary>All that makes a server a member: files and keys of the cluster.</summary>
+/// <summary>The files and keys that make a server a member.</summary>
 internal sealed record ClusterAccess
 {
     /// <summary>ha.cf as the inviting server has it.</summary>
     public required string HaCf { get; init; }
 
-    /// <summary>authkeys.</summary>
     public required string AuthKeys { get; init; }
 
-    /// <summary>haresources.</summary>
     public required string HaResources { get; init; }
 
     /// <summary>For each peer address of a <c>ucast</c> line: the inviting server's own address towards it.</summary>
@@ -50,15 +47,14 @@ internal sealed record ClusterAccess
     public ImmutableArray<string> ManagedPaths { get; init => field = value.IsDefault ? [] : value; } = [];
 }
 
-/// <summary>What API and dashboard of all nodes have in common: one token, one certificate, one signing-in.</summary>
-/// <param name="Token">The API token.</param>
+/// <summary>The token, certificate and session key that the APIs and dashboards of all nodes share.</summary>
 /// <param name="Certificate">Certificate with its key, PKCS#12.</param>
 /// <param name="SessionKey">The key that sessions of the dashboard are encrypted with, as ASP.NET keeps it.</param>
 /// <param name="Apis">The API of each node.</param>
 internal sealed record DashboardKeys(
     string Token, byte[] Certificate, string SessionKey, ImmutableArray<string> Apis);
 
-/// <summary>JSON of the messages, and how they are read and written: length, then text.</summary>
+/// <summary>The join messages as length-prefixed JSON.</summary>
 /// <remarks>The generated fast path would write a null byte array as an empty one.</remarks>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, GenerationMode = JsonSourceGenerationMode.Metadata)]
@@ -70,7 +66,6 @@ internal sealed partial class JoinMessages : JsonSerializerContext
     // The service's files and the configuration, encoded twice in Base64.
     private const int MaxBytes = 64 * 1024 * 1024;
 
-    /// <summary>Writes one message.</summary>
     public static void Write(Stream stream, ReadOnlySpan<byte> message)
     {
         Span<byte> length = stackalloc byte[sizeof(int)];
@@ -80,8 +75,6 @@ internal sealed partial class JoinMessages : JsonSerializerContext
         stream.Flush();
     }
 
-    /// <summary>Reads one message.</summary>
-    /// <exception cref="InvalidDataException">It is longer than any message of a join.</exception>
     public static byte[] Read(Stream stream, int limit = MaxBytes)
     {
         Span<byte> length = stackalloc byte[sizeof(int)];

@@ -12,12 +12,8 @@ internal static class JoinRequest
 {
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>Asks for the cluster's files.</summary>
-    /// <param name="host">The inviting server.</param>
-    /// <param name="port">Its port.</param>
-    /// <param name="code">The code it printed.</param>
-    /// <param name="node">Name of this node.</param>
-    /// <exception cref="SetupException">It does not answer, refuses, or does not know the code itself.</exception>
+    /// <exception cref="SetupException">The server does not respond, rejects the join, or fails to prove the
+    /// code.</exception>
     public static ClusterAccess Send(string host, int port, JoinCode code, string node)
     {
         try
@@ -58,7 +54,7 @@ internal static class JoinRequest
 
     private static ClusterAccess Ask(TcpClient client, JoinCode code, string node)
     {
-        // Any certificate will do here: that it is the right one is what the proofs say.
+        // Any certificate is accepted, because the proofs authenticate it.
         using var tls = new SslStream(client.GetStream(), leaveInnerStreamOpen: false,
             static (_, certificate, _, _) => certificate is not null);
         tls.AuthenticateAsClient(new SslClientAuthenticationOptions

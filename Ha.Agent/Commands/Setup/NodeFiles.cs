@@ -9,8 +9,7 @@ using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Commands.Setup;
 
-/// <summary>The three files of a node: written together, checked before they count, never over others.</summary>
-/// <param name="paths">Where they belong.</param>
+/// <summary>Validates and writes ha.cf, authkeys and haresources together. Never overwrites existing files.</summary>
 internal sealed class NodeFiles(AgentPaths paths)
 {
     private const UnixFileMode Secret = UnixFileMode.UserRead | UnixFileMode.UserWrite;
@@ -22,14 +21,10 @@ internal sealed class NodeFiles(AgentPaths paths)
     private static readonly ImmutableArray<(string Name, UnixFileMode Mode)> Files =
         [("haresources", Public), ("authkeys", Secret), ("ha.cf", Public)];
 
-    /// <summary>Name of this node.</summary>
     public string Node { get; } = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node).LocalNode;
 
-    /// <summary>Those that are there already.</summary>
     public ImmutableArray<string> Existing => [.. Files.Select(static file => file.Name).Reverse().Where(Exists)];
 
-    /// <summary>Text of one of them.</summary>
-    /// <exception cref="SetupException">It cannot be read.</exception>
     public string Read(string name)
     {
         try
@@ -46,14 +41,12 @@ internal sealed class NodeFiles(AgentPaths paths)
     public string BackupDirectory { get; } = Path.Combine(paths.StateDirectory,
         string.Create(CultureInfo.InvariantCulture, $"before-setup-{DateTimeOffset.UtcNow:yyyyMMdd-HHmmss}"));
 
-    /// <summary>The error for a configuration that the agent would not accept.</summary>
     public static SetupException Refusal(IEnumerable<ConfigurationFinding> findings) =>
         new("nothing was written, because the agent would reject the configuration:\n  "
             + string.Join("\n  ", findings.Where(static finding => finding.Severity == FindingSeverity.Error)));
 
     /// <summary>Writes all three, and the cluster configuration if there is one.</summary>
-    /// <returns>What they say, with warnings.</returns>
-    /// <exception cref="SetupException">They have mistakes, or cannot be written; nothing has changed then.</exception>
+    /// <exception cref="SetupException">The files are invalid or cannot be written; nothing has changed.</exception>
     public BootstrapReading Write(
         string haCf, string authKeys, string haResources, ConfigurationHistory? cluster = null)
     {
@@ -70,7 +63,7 @@ internal sealed class NodeFiles(AgentPaths paths)
             if (cluster is not null) WriteCluster(cluster, bootstrap);
             foreach (var (name, _) in Files)
                 File.Move(Path.Combine(staging, name), Path.Combine(paths.ConfigDirectory, name), overwrite: false);
-            // The agent's service takes the host's name when nothing else is said.
+            // Without nodeinfo, the agent's service uses the host name.
             if (paths.Node is { } given && given != new NodeFiles(paths with { Node = null }).Node)
                 File.WriteAllText(Path.Combine(paths.ConfigDirectory, "nodeinfo"), given + "\n");
             return reading;

@@ -7,16 +7,14 @@ using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands.Setup;
 
-/// <summary>From written files to a running node.</summary>
+/// <summary>Starts a node whose files have been written.</summary>
 internal static class NodeStart
 {
     private static readonly TimeSpan MeetingLimit = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Takes the cluster's services from the host's own start, and says so.</summary>
-    /// <param name="reading">What the cluster controls.</param>
-    /// <param name="paths">Where it is written down.</param>
-    /// <param name="runsOn">Whether what runs goes on running, because this node will serve.</param>
+    /// <summary>Stops the host from starting the cluster's services at boot, and reports it.</summary>
+    /// <param name="runsOn">Leaves running services up, because this node will serve.</param>
     public static void HandOver(BootstrapReading reading, AgentPaths paths, bool runsOn)
     {
         if (!HostServices.HasSystemd) return;
@@ -122,7 +120,7 @@ internal static class NodeStart
         }
         catch (Exception e) when (e is NotRunningException or RequestFailedException)
         {
-            return null; // it starts
+            return null; // the agent is still starting
         }
     }
 }

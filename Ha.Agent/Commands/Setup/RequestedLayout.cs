@@ -8,15 +8,12 @@ using Ha.Core.Configuration.Documents;
 namespace Ha.Agent.Commands.Setup;
 
 /// <summary>Turns the command line of <c>setup</c> into a layout, with what is installed on this host.</summary>
-/// <param name="paths">Where resource scripts are.</param>
 /// <param name="notes">Receives what the operator should know about the result.</param>
 internal sealed class RequestedLayout(AgentPaths paths, TextWriter notes)
 {
-    /// <summary>Whether a value of <c>--service</c> means HAProxy.</summary>
     public static bool IsHaproxy(string service) => UnitName.Complete(service) == HaproxyParameters.DistributionUnit;
 
     /// <summary>Reads the values of <c>--address</c>, which have the syntax of haresources.</summary>
-    /// <exception cref="SetupException">One of them is not valid.</exception>
     public ImmutableArray<ConfiguredResource> Addresses(ImmutableArray<string> addresses)
     {
         if (addresses.FirstOrDefault(static text => text.Length == 0 || text.Any(char.IsWhiteSpace)) is { } bad)
@@ -36,7 +33,6 @@ internal sealed class RequestedLayout(AgentPaths paths, TextWriter notes)
         return HaresourcesImport.Import(groups, [], AutoFailback.Off).Resources;
     }
 
-    /// <summary>The layout.</summary>
     /// <exception cref="SetupException">An address is not valid, or a service is not installed.</exception>
     public ClusterLayout Of(SetupRequest request)
     {

@@ -8,14 +8,11 @@ using Ha.Core.Configuration.Versions;
 namespace Ha.Agent.Commands.Setup;
 
 /// <summary>Sets a further server up with what an invitation gives it.</summary>
-/// <param name="paths">Where its files belong.</param>
-/// <param name="files">Those files.</param>
 internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
 {
-    /// <summary>Joins.</summary>
     public int Run(string host, SetupRequest request)
     {
-        // Looked at here, so that a mistyped code does not use the real one up.
+        // Validated locally, so that a typo does not use up the invitation.
         var code = JoinCode.Read(request.Code ?? SetupQuestions.Code())
             ?? throw new SetupException("the code is mistyped: expected five groups of five letters and digits");
         var access = JoinRequest.Send(host, request.Port, code, files.Node);

@@ -7,9 +7,6 @@ namespace Ha.Agent.Commands.Setup;
 
 /// <summary>A file that HAProxy loads, or a directory on the way to one, as a joining node receives it.</summary>
 /// <param name="Path">Its absolute path.</param>
-/// <param name="Mode">Its permissions.</param>
-/// <param name="Owner">The name of its user.</param>
-/// <param name="Group">The name of its group.</param>
 internal sealed record ServiceFile(string Path, int Mode, string Owner, string Group)
 {
     /// <summary>The limit for all contents of one join.</summary>
@@ -21,7 +18,6 @@ internal sealed record ServiceFile(string Path, int Mode, string Owner, string G
     private const int MaxSurveyDepth = 4;
     private const int MaxSurveyed = 2000;
 
-    /// <summary>Whether it is a directory.</summary>
     public bool IsDirectory { get; init; }
 
     /// <summary>The names in a directory that HAProxy loads as a whole; otherwise null.</summary>

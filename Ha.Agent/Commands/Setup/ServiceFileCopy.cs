@@ -5,7 +5,6 @@ using Ha.Agent.Interop;
 namespace Ha.Agent.Commands.Setup;
 
 /// <summary>A path that differs from the inviting node and that the operator has to correct.</summary>
-/// <param name="Path">The path.</param>
 /// <param name="Reason">Why the join has not corrected it.</param>
 internal sealed record DifferingFile(string Path, string Reason);
 
@@ -23,10 +22,8 @@ internal sealed class ServiceFileCopy(string backupDirectory, bool keepFiles, st
 
     private static readonly string[] Protected = [AgentPaths.DefaultConfigDirectory, "/etc/ha-appliance"];
 
-    /// <summary>The files that were written.</summary>
     public List<string> Copied { get; } = [];
 
-    /// <summary>The paths that still differ.</summary>
     public List<DifferingFile> Differing { get; } = [];
 
     /// <summary>Applies the received files in their order. A failure is recorded, and the rest is still copied.

@@ -4,7 +4,6 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Ha.Agent.Commands.Setup;
 
-/// <summary>Self-signed certificates.</summary>
 internal static class SetupCertificates
 {
     /// <summary>Name in the certificate of an invitation. It proves nothing: the code does.</summary>
@@ -13,12 +12,10 @@ internal static class SetupCertificates
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
     private const int Years = 10;
 
-    /// <summary>For one connection.</summary>
     public static X509Certificate2 OfOneHour() =>
         Make(InvitationName, [InvitationName], DateTimeOffset.UtcNow.AddHours(1));
 
     /// <summary>For API and dashboard of all nodes: PKCS#12 without a password.</summary>
-    /// <param name="cluster">Name of the cluster.</param>
     /// <param name="names">Host names and addresses that browsers use.</param>
     public static byte[] OfCluster(string cluster, IEnumerable<string> names)
     {

@@ -7,11 +7,9 @@ using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands.Setup;
 
-/// <summary>The verb <c>setup</c>: from an installed package to a serving cluster.</summary>
+/// <summary><c>ha-agent setup</c>: from an installed package to a serving cluster.</summary>
 internal static class SetupCommand
 {
-    /// <summary>Sets this server up.</summary>
-    /// <returns>Exit code.</returns>
     public static int Run(AgentPaths paths, SetupRequest request)
     {
         try

@@ -2,12 +2,9 @@ using Ha.Agent.Provisioning;
 
 namespace Ha.Agent.Commands.Setup;
 
-/// <summary>
-/// Asks on the terminal for what the command line leaves open. Without a terminal it says what is missing.
-/// </summary>
+/// <summary>Prompts for missing options. Without a terminal, reports them instead.</summary>
 internal static class SetupQuestions
 {
-    /// <summary>Everything that a first server needs.</summary>
     public static SetupRequest Complete(SetupRequest request, string node) =>
         WithPlacement(WithAddresses(request, node));
 
@@ -68,7 +65,6 @@ internal static class SetupQuestions
         }
     }
 
-    /// <summary>Asks for the code of an invitation.</summary>
     public static string Code() => Console.IsInputRedirected
         ? Console.In.ReadLine() ?? ""
         : Ask("Join code printed by the first node");

@@ -1,12 +1,10 @@
 namespace Ha.Agent.Commands.Setup;
 
-/// <summary>What was said on the command line of <c>setup</c>.</summary>
 internal sealed record SetupRequest
 {
     /// <summary>Virtual addresses, with prefix length.</summary>
     public ImmutableArray<string> Addresses { get; init; } = [];
 
-    /// <summary>Services behind them.</summary>
     public ImmutableArray<string> Services { get; init; } = [];
 
     /// <summary>Whether the services run on all nodes or on one at a time; null: not specified.</summary>
@@ -36,12 +34,11 @@ internal sealed record SetupRequest
     /// <summary>The server to join; null: this is the first, or it invites.</summary>
     public string? Join { get; init; }
 
-    /// <summary>The code that it printed; null: asked for.</summary>
+    /// <summary>The join code; null to prompt for it.</summary>
     public string? Code { get; init; }
 
     /// <summary>Whether this configured server invites another.</summary>
     public bool Invite { get; init; }
 
-    /// <summary>TCP port of the invitation.</summary>
     public int Port { get; init; } = Invitation.Port;
 }
