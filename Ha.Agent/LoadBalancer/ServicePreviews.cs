@@ -27,7 +27,8 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
                 .Select(address => $"No group or colocation keeps {address} on a node where {resource} runs."));
         if (oldContext.Peers.IsEmpty && !context.Peers.IsEmpty)
             warnings = warnings.Append($"Shared tables need TCP port {next.PeerPortOf(resource)} between the nodes.");
-        if (haproxy.Settings.Command is { } command && !command.ConfigPaths.Contains(haproxy.Layout.Directory))
+        if (haproxy.Settings is { HasServices: false, Command: { } command }
+            && !command.ConfigPaths.Contains(haproxy.Layout.Directory))
             warnings = warnings.Append("HAProxy restarts once on each node, so that it loads the generated files.");
         return new()
         {

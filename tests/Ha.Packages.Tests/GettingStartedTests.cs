@@ -124,6 +124,7 @@ public sealed class GettingStartedTests(ITestOutputHelper output) : PackageScena
         await page.FillAsync("#service-servers-2-address", WebServers.Address(3));
         await page.ClickAsync("#service-review");
         await Expect(page.Locator("#change-diff")).ToContainTextAsync(WebServers.Address(3));
+        await Expect(page.Locator("#change .notice")).ToHaveCountAsync(0);
         await SaveScreenshotAsync(page, "review");
         await ApplyAsync(page);
         await Expect(ServersThatAreUp(page)).ToHaveCountAsync(3);
