@@ -11,7 +11,6 @@ using Microsoft.AspNetCore.DataProtection;
 
 namespace Ha.Web;
 
-/// <summary>Puts the dashboard together and runs it.</summary>
 internal static class WebApplicationRun
 {
     private const int Done = 0;
@@ -19,7 +18,6 @@ internal static class WebApplicationRun
     private const int UsageError = 2;
     private const int ConfigurationError = 6;
 
-    /// <summary>The default listen address.</summary>
     internal const string DefaultUrl = "http://127.0.0.1:8080";
 
     /// <summary>Forms are short, and all else comes over the WebSocket.</summary>
@@ -96,7 +94,7 @@ internal static class WebApplicationRun
             builder.WebHost.UseUrls(DefaultUrl);
         }
 
-        // What is built, not published, finds them where they are.
+        // Lets an unpublished build find its static assets.
         builder.WebHost.UseStaticWebAssets();
         builder.WebHost.ConfigureKestrel(static kestrel => kestrel.Limits.MaxRequestBodySize = MaxBodyBytes);
         builder.WebHost.ConfigureKestrel(
@@ -128,7 +126,7 @@ internal static class WebApplicationRun
         builder.Services.AddAuthentication(CookieAuthenticationDefaults.AuthenticationScheme).AddCookie(cookie =>
         {
             cookie.Cookie.HttpOnly = true;
-            // People come by links from alerts. What changes something is a form, which has its own check.
+            // Lax, because users follow links from alerts. Changes use forms, which have antiforgery checks.
             cookie.Cookie.SameSite = SameSiteMode.Lax;
             cookie.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
             cookie.ExpireTimeSpan = Session.Lifetime;
@@ -160,13 +158,13 @@ internal static class WebApplicationRun
         app.MapBackupDownload();
         app.MapGet("/health/live", Live).AllowAnonymous();
         app.MapRazorComponents<App>().WithStaticAssets().AddInteractiveServerRenderMode(
-            mode => mode.ContentSecurityFrameAncestorsPolicy = null); // SecurityHeaders says it already
+            mode => mode.ContentSecurityFrameAncestorsPolicy = null); // SecurityHeaders already sets it
     }
 
     private static IResult Live(HttpResponse response)
     {
         response.Headers[OtherDashboards.InstanceHeader] = OtherDashboards.Instance;
-        // Pages of the other nodes ask, too, when theirs is gone.
+        // Pages of other nodes also probe this endpoint when their own node fails.
         response.Headers["Cross-Origin-Resource-Policy"] = "cross-origin";
         return Results.Text("ok");
     }

@@ -25,13 +25,13 @@ internal sealed record WebOptions
     /// <summary>API addresses in the order in which they are tried. Never empty.</summary>
     public required ImmutableArray<Uri> Apis { get; init; }
 
-    /// <summary>Folder for cookie keys and known certificates.</summary>
+    /// <summary>Stores cookie keys and pinned certificates.</summary>
     public required string StateDirectory { get; init; }
 
     /// <summary>SHA-256 fingerprints, upper-case hexadecimal; empty: trust on first use.</summary>
     public required ImmutableArray<string> Fingerprints { get; init; }
 
-    /// <summary>Reads and checks everything; all that is wrong at once, each with what to write instead.</summary>
+    /// <summary>Reports all errors at once, each with its remedy.</summary>
     public static (WebOptions? Options, ImmutableArray<string> Errors) Read(IConfiguration configuration)
     {
         var errors = ImmutableArray.CreateBuilder<string>();

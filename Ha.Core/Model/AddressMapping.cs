@@ -1,8 +1,8 @@
 namespace Ha.Core.Model;
 
-/// <summary>Who has a virtual IP, as one node knows it from the link that it shares with the others.</summary>
+/// <summary>The owner of a virtual IP, as one node sees it on the shared link.</summary>
 /// <param name="Resource">Resource id of the virtual IP.</param>
-/// <param name="Hardware">Hardware address of its holder, as <c>02:00:00:00:00:01</c>; empty: nobody answers for it;
-/// null: this node does not see the link, and can tell nothing.</param>
-/// <param name="IsOwn">True when this node holds it, and the hardware address is its own.</param>
+/// <param name="Hardware">The owner's MAC address, as <c>02:00:00:00:00:01</c>. Empty if no host responds; null if this
+/// node cannot see the link.</param>
+/// <param name="IsOwn">Whether this node is the owner.</param>
 public sealed record AddressMapping(string Resource, string? Hardware, bool IsOwn);

@@ -5,30 +5,24 @@ using System.Xml.Linq;
 
 namespace Ha.Core.Model;
 
-/// <summary>What was read of an agent's meta-data.</summary>
-/// <param name="MetaData">Null when it cannot be read.</param>
-/// <param name="Problem">Why not, a sentence for the operator; null when it was read.</param>
+/// <param name="Problem">The error message for the operator; null on success.</param>
 public sealed record AgentMetaDataReading(AgentMetaData? MetaData, string? Problem);
 
 /// <summary>
-/// Reads the XML that an agent prints for <c>meta-data</c>. A DTD that it names is neither read nor fetched, entities
-/// are not expanded, and size, depth and counts are bounded: agents come from anywhere.
+/// Parses an agent's <c>meta-data</c> XML. Agents are untrusted, so DTDs are not read or fetched, entities are not
+/// expanded, and size, depth and counts are limited.
 /// </summary>
 public static class AgentMetaDataReader
 {
-    /// <summary>Greatest size that is read, characters.</summary>
     public const int MaxCharacters = 1024 * 1024;
 
-    /// <summary>Deepest nesting that is read.</summary>
     public const int MaxDepth = 16;
 
-    /// <summary>Most parameters, and most actions, that are read.</summary>
     public const int MaxEntries = 500;
 
     private const string Root = "resource-agent";
 
-    /// <summary>Reads meta-data.</summary>
-    /// <param name="output">What the agent printed; words before and after the document are passed over.</param>
+    /// <param name="output">The agent's output; text before and after the XML document is ignored.</param>
     public static AgentMetaDataReading Read(string output)
     {
         ArgumentNullException.ThrowIfNull(output);
@@ -37,7 +31,7 @@ public static class AgentMetaDataReader
         var begin = output.IndexOf('<' + Root, StringComparison.Ordinal);
         var end = output.LastIndexOf($"</{Root}>", StringComparison.Ordinal);
         if (begin < 0 || end < begin) return Refused($"it has no '{Root}' element");
-        // The prologue is left out with the words before: it holds nothing but the encoding and a DTD.
+        // The prolog is skipped too: it contains only the encoding and a DTD.
         var document = output[begin..(end + Root.Length + 3)];
         try
         {
@@ -149,7 +143,7 @@ public static class AgentMetaDataReader
 
     private static string? Word(XElement element, string attribute) => element.Attribute(attribute)?.Value.Trim();
 
-    /// <summary>The text of a child element, English when there are several languages, without margins.</summary>
+    /// <summary>The trimmed text of a child element, in English if there are several languages.</summary>
     private static string Text(XElement element, string name)
     {
         var all = element.Elements(name).ToList();

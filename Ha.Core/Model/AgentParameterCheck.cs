@@ -2,35 +2,31 @@ using System.Globalization;
 
 namespace Ha.Core.Model;
 
-/// <summary>Something wrong, or worth knowing, in the parameters of a resource.</summary>
-/// <param name="Severity">With an error the resource cannot work.</param>
-/// <param name="Parameter">Its name; empty when it concerns the resource as a whole.</param>
-/// <param name="Problem">What is wrong, without a final stop.</param>
-/// <param name="Advice">What to write or do instead, without a final stop.</param>
+/// <summary>An error or warning about the parameters of a resource.</summary>
+/// <param name="Severity">An error means that the resource cannot work.</param>
+/// <param name="Parameter">Empty if the finding concerns the whole resource.</param>
+/// <param name="Problem">Without a final period.</param>
+/// <param name="Advice">The remedy, without a final period.</param>
 public sealed record ParameterFinding(FindingSeverity Severity, string Parameter, string Problem, string Advice)
 {
-    /// <summary><c>parameter: problem; advice</c>.</summary>
     public override string ToString() =>
         Parameter.Length > 0 ? $"{Parameter}: {Problem}; {Advice}" : $"{Problem}; {Advice}";
 }
 
-/// <summary>Compares the parameters and times of a resource with what its agent says about itself.</summary>
+/// <summary>Validates the parameters and timeouts of a resource against its agent's metadata.</summary>
 public static class AgentParameterCheck
 {
-    /// <summary>A name that differs in more letters is another name.</summary>
+    /// <summary>The largest edit distance at which a name counts as a typo.</summary>
     private const int MaxDifferences = 2;
 
-    /// <summary>Parameters that every OCF agent of Debian takes from the shell functions they share.</summary>
+    /// <summary>Parameters that all of Debian's OCF agents inherit from the shared shell functions.</summary>
     private static readonly ImmutableArray<string> Everywhere =
         ["trace_ra", "trace_file", "trace_dir", "OCF_CHECK_LEVEL"];
 
     private static readonly ImmutableArray<string> Booleans =
         ["yes", "no", "true", "false", "1", "0", "on", "off", "y", "n", "t", "f"];
 
-    /// <summary>Checks parameters.</summary>
-    /// <param name="agent">What the agent says.</param>
-    /// <param name="parameters">What the resource sets.</param>
-    /// <returns>Every finding: those of the resource's parameters by name, then what is missing.</returns>
+    /// <returns>Findings for the given parameters, sorted by name, then those for missing ones.</returns>
     public static ImmutableArray<ParameterFinding> Check(
         AgentMetaData agent, ImmutableSortedDictionary<string, string> parameters)
     {
@@ -55,9 +51,7 @@ public static class AgentParameterCheck
         return findings.ToImmutable();
     }
 
-    /// <summary>
-    /// Finds timeouts that are shorter than the agent advises: a busy machine makes failures of them.
-    /// </summary>
+    /// <summary>Finds timeouts below the agent's recommendation, which cause failures under load.</summary>
     public static ImmutableArray<ParameterFinding> CheckTimes(AgentMetaData agent, ResourceDefinition resource)
     {
         ArgumentNullException.ThrowIfNull(agent);
@@ -111,7 +105,7 @@ public static class AgentParameterCheck
             AgentParameterKind.Integer or AgentParameterKind.Boolean or AgentParameterKind.Choice => null,
             AgentParameterKind.Text or AgentParameterKind.Duration or AgentParameterKind.Percentage => null,
         };
-        // What an agent really accepts is often wider than what it says: its validate-all has the last word.
+        // Only a warning: agents often accept more than they declare, so validate-all decides.
         if (advice is not null)
         {
             return new(FindingSeverity.Warning, parameter.Name,
@@ -126,7 +120,7 @@ public static class AgentParameterCheck
     private static bool IsNumber(string value) =>
         long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _);
 
-    /// <summary>Letters to insert, remove or change until one name is the other (Levenshtein), case aside.</summary>
+    /// <summary>Case-insensitive Levenshtein distance.</summary>
     private static int Differences(string left, string right)
     {
         const int farApart = int.MaxValue;

@@ -1,27 +1,23 @@
 namespace Ha.Core.Model;
 
-/// <summary>What a health check looks at.</summary>
 public enum CheckKind
 {
     /// <summary>Whether an address answers ICMP echo requests.</summary>
     Ping,
 
-    /// <summary>Whether a TCP port accepts a connection.</summary>
     Tcp,
 
-    /// <summary>Whether an HTTP or HTTPS server gives the right answer.</summary>
+    /// <summary>Whether an HTTP or HTTPS server returns the expected response.</summary>
     Http,
 
-    /// <summary>Whether a DNS server answers a question.</summary>
+    /// <summary>Whether a DNS server responds to a query.</summary>
     Dns,
 
-    /// <summary>Whether a process runs.</summary>
     Process,
 
-    /// <summary>Whether a systemd unit is active.</summary>
     Systemd,
 
-    /// <summary>Whether a file is there, young enough, and contains what it should.</summary>
+    /// <summary>Whether a file exists, is recent enough and has the expected content.</summary>
     File,
 
     /// <summary>Whether a program exits with 0.</summary>
@@ -31,33 +27,30 @@ public enum CheckKind
     Service,
 }
 
-/// <summary>What a check counts as before it has looked.</summary>
+/// <summary>The state of a check before its first probe.</summary>
 public enum CheckStart
 {
-    /// <summary>As nothing: one good look makes it healthy, as many bad ones as <c>fall</c> unhealthy.</summary>
+    /// <summary>One successful probe makes it healthy; <c>fall</c> failed probes make it unhealthy.</summary>
     Unknown,
 
-    /// <summary>As healthy until it has failed often enough.</summary>
+    /// <summary>Healthy until <c>fall</c> probes have failed.</summary>
     Healthy,
 
-    /// <summary>As unhealthy until it has been well often enough.</summary>
+    /// <summary>Unhealthy until <c>rise</c> probes have succeeded.</summary>
     Unhealthy,
 }
 
-/// <summary>On which of its nodes a check looks.</summary>
+/// <summary>Selects the nodes on which a check runs.</summary>
 public enum CheckPlace
 {
-    /// <summary>On all of them, also on those in standby: so it is known before a group comes.</summary>
+    /// <summary>All its nodes, even in standby, so the result is known before a group moves there.</summary>
     Everywhere,
 
-    /// <summary>Only where its group runs: what it looks at exists nowhere else.</summary>
+    /// <summary>Only where its group runs, because the target exists nowhere else.</summary>
     Active,
 }
 
 /// <summary>The node attribute that a check sets.</summary>
-/// <param name="Name">Name of the attribute.</param>
-/// <param name="Healthy">Its value where the check is healthy.</param>
-/// <param name="Unhealthy">Its value where the check is unhealthy.</param>
 public sealed record CheckAttribute(string Name, string Healthy, string Unhealthy);
 
 /// <summary>One health check as configured, every default filled in.</summary>
@@ -66,7 +59,6 @@ public sealed record CheckDefinition
     /// <summary>Id, unique among checks.</summary>
     public required string Id { get; init; }
 
-    /// <summary>What it looks at.</summary>
     public required CheckKind Kind { get; init; }
 
     /// <summary>Parameters by name (docs/health.md).</summary>
@@ -76,46 +68,42 @@ public sealed record CheckDefinition
     /// <summary>Arguments of an <c>exec</c> program.</summary>
     public ImmutableArray<string> Arguments { get; init; } = [];
 
-    /// <summary>Time from the begin of one look to the begin of the next. Default 5 s.</summary>
+    /// <summary>Time from the start of one probe to the start of the next.</summary>
     public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Longest time of one look; not longer than the interval. Default 2 s.</summary>
+    /// <summary>Per probe; no longer than the interval.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Good looks in a row until an unhealthy check is healthy again. Default 2.</summary>
+    /// <summary>Consecutive successful probes that make an unhealthy check healthy.</summary>
     public int Rise { get; init; } = 2;
 
-    /// <summary>Bad looks in a row until a healthy check is unhealthy. Default 3.</summary>
+    /// <summary>Consecutive failed probes that make a healthy check unhealthy.</summary>
     public int Fall { get; init; } = 3;
 
-    /// <summary>What it counts as before it has looked.</summary>
     public CheckStart StartAs { get; init; }
 
     /// <summary>
-    /// How long a check that flaps stays unhealthy at least; doubled with each further flap
-    /// (<see cref="HealthCheck"/>). Zero: flapping is not damped. Default 30 s.
+    /// Minimum time that a flapping check stays unhealthy, doubled with each further flap (<see cref="HealthCheck"/>).
+    /// Zero disables flap damping.
     /// </summary>
     public TimeSpan HoldDown { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Nodes that look; empty: all.</summary>
+    /// <summary>The nodes that run the check; empty for all.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 
-    /// <summary>On which of them.</summary>
     public CheckPlace Where { get; init; }
 
-    /// <summary>The node attribute that it sets; null when it sets none.</summary>
     public CheckAttribute? Attribute { get; init; }
 
-    /// <summary>The group that does not belong on a node where the check is unhealthy; null: none.</summary>
+    /// <summary>The group to keep off nodes where the check is unhealthy.</summary>
     public string? Group { get; init; }
 
-    /// <summary>Tells definitions apart: a check that is configured differently begins anew.</summary>
+    /// <summary>A change of the digest restarts the check.</summary>
     public string Digest { get; init; } = "";
 
-    /// <summary>Whether a node looks.</summary>
     public bool IsFor(string node) => Nodes.IsEmpty || Nodes.Contains(node);
 
-    /// <summary>What it looks at, for people; without secrets.</summary>
+    /// <summary>For display; contains no secrets.</summary>
     public string Target => Kind switch
     {
         CheckKind.Ping => Parameter(CheckParameters.Address),
@@ -128,6 +116,5 @@ public sealed record CheckDefinition
         CheckKind.Service => $"ports and backends of {Group}",
     };
 
-    /// <summary>A parameter; empty when it is not given.</summary>
     public string Parameter(string name) => Parameters.GetValueOrDefault(name, "");
 }

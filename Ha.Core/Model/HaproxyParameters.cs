@@ -2,13 +2,12 @@ using System.Globalization;
 
 namespace Ha.Core.Model;
 
-/// <summary>The parameters of <c>builtin:haproxy</c>, for the check of the document and for the agent alike.</summary>
+/// <summary>The parameters of <c>builtin:haproxy</c>, shared by configuration validation and the agent.</summary>
 public static class HaproxyParameters
 {
-    /// <summary>The type.</summary>
     public const string Type = "builtin:haproxy";
 
-    /// <summary>The systemd service that runs HAProxy. Without it the agent starts the program itself.</summary>
+    /// <summary>The systemd service that runs HAProxy. If omitted, the agent starts the process itself.</summary>
     public const string Unit = "unit";
 
     /// <summary>The unit of the distributions' packages.</summary>
@@ -17,46 +16,36 @@ public static class HaproxyParameters
     /// <summary>Its configuration files and directories, separated by spaces.</summary>
     public const string Config = "config";
 
-    /// <summary>What <see cref="Config"/> is when left out.</summary>
     public const string DefaultConfig = "/etc/haproxy/haproxy.cfg";
 
-    /// <summary>The program.</summary>
     public const string Binary = "binary";
 
-    /// <summary>What <see cref="Binary"/> is when left out.</summary>
     public const string DefaultBinary = "/usr/sbin/haproxy";
 
-    /// <summary>Where its master's socket is made; left out: in the agent's runtime directory.</summary>
+    /// <summary>Path of the master socket. Default: in the agent's runtime directory.</summary>
     public const string Socket = "socket";
 
-    /// <summary>
-    /// Longest path of the socket: HAProxy makes it under a longer name first, and the kernel allows 107 bytes.
-    /// </summary>
+    /// <summary>The kernel allows 107 bytes, and HAProxy first creates the socket under a longer name.</summary>
     public const int MaxSocketLength = 90;
 
-    /// <summary>What is asked for through it; left out: nothing, only its socket is asked.</summary>
+    /// <summary>URL to request through HAProxy. If omitted, only the socket is queried.</summary>
     public const string CheckUrl = "check_url";
 
-    /// <summary>Time between two looks at it.</summary>
     public static readonly WholeNumber CheckInterval = new("check_interval", 1000, 100, 60_000, "milliseconds");
 
-    /// <summary>How long an answer may take.</summary>
     public static readonly WholeNumber CheckTimeout = new("check_timeout", 1000, 50, 60_000, "milliseconds");
 
-    /// <summary>How long sessions may go on at a stop; 0: they are cut.</summary>
+    /// <summary>How long sessions may continue during a stop; 0 drops them.</summary>
     public static readonly WholeNumber StopGrace = new("stop_grace", 0, 0, 3600, "seconds");
 
-    /// <summary>Its numbers.</summary>
     public static readonly ImmutableArray<WholeNumber> Numbers = [CheckInterval, CheckTimeout, StopGrace];
 
-    /// <summary>All names.</summary>
     public static readonly ImmutableArray<string> Names =
         [Unit, Config, Binary, Socket, CheckUrl, .. Numbers.Select(static number => number.Name)];
 
     /// <summary>The parameters that the command line of a <see cref="Unit"/> replaces.</summary>
     public static readonly ImmutableArray<string> SetByUnit = [Config, Binary, Socket];
 
-    /// <summary>Whether a text is the complete name of a systemd service.</summary>
     public static bool IsUnit(string text) => text.Length <= 255 && text.EndsWith(".service", StringComparison.Ordinal)
         && char.IsAsciiLetterOrDigit(text[0]) && !text.EndsWith("@.service", StringComparison.Ordinal)
         && text.All(static c => char.IsAsciiLetterOrDigit(c) || c is '_' or '.' or '@' or '-');
@@ -65,15 +54,12 @@ public static class HaproxyParameters
     public static string[] ConfigPaths(string config) =>
         config.Split(' ', StringSplitOptions.RemoveEmptyEntries) is { Length: > 0 } paths ? paths : [config];
 
-    /// <summary>
-    /// Whether it is an absolute path without <c>.</c>, <c>..</c> and what HAProxy gives a meaning to.
-    /// </summary>
+    /// <summary>Whether a path is absolute and free of <c>.</c>, <c>..</c> and HAProxy's special characters.</summary>
     public static bool IsPath(string text) => text.Length is > 1 and <= 255 && text[0] == '/' && text[^1] != '/'
         && text.All(static c => c is > ' ' and < '\u007F' and not ',' and not ':')
         && text.Split('/').Skip(1).All(static part => part.Length > 0 && part is not "." and not "..");
 
-    /// <summary>Reads a check URL: <c>http://ADDRESS[:PORT][/PATH]</c>, the address in digits.</summary>
-    /// <returns>Null when it is none.</returns>
+    /// <summary>Parses <c>http://ADDRESS[:PORT][/PATH]</c> with a numeric address; null if invalid.</summary>
     public static HaproxyCheckUrl? ReadUrl(string text)
     {
         const string scheme = "http://";
@@ -104,8 +90,7 @@ public static class HaproxyParameters
     }
 }
 
-/// <summary>A request that must be answered through an HAProxy.</summary>
+/// <summary>The target of a health probe sent through HAProxy.</summary>
 /// <param name="Address">IPv4 or IPv6 address, without brackets.</param>
-/// <param name="Port">TCP port.</param>
 /// <param name="Path">Path and query.</param>
 public sealed record HaproxyCheckUrl(string Address, int Port, string Path);

@@ -3,20 +3,20 @@ using System.Text;
 namespace Ha.Core.Model;
 
 /// <summary>
-/// One check on one node: counts good and bad looks, and damps flapping. Pure: results come in with their time, what
-/// comes out is when to look next and what has changed.
+/// The state machine of one check on one node: counts probe results and damps flapping. It has no I/O or clock: timed
+/// results go in, state changes and the next deadline come out.
 /// </summary>
 /// <remarks>
-/// A check flaps when it becomes unhealthy again soon after it had recovered: within twice its hold-down. Each flap
-/// doubles both, up to 2 to the power of <see cref="MaxLevel"/>; being stable for so long takes one doubling back.
-/// While it is held down, good looks do not make it healthy.
+/// A check flaps if it becomes unhealthy within twice its hold-down after recovering. Each flap doubles the hold-down
+/// and that window, at most <see cref="MaxLevel"/> times; staying stable for one window undoes one doubling. Successful
+/// probes do not end a hold-down.
 /// </remarks>
 public sealed class HealthCheck
 {
-    /// <summary>Most doublings of hold-down and window.</summary>
+    /// <summary>Maximum number of doublings of the hold-down and the flap window.</summary>
     public const int MaxLevel = 5;
 
-    /// <summary>Most bytes of a look's output that are kept, as JSON writes them.</summary>
+    /// <summary>Limit for the stored probe output, in JSON-encoded bytes.</summary>
     public const int MaxDetailLength = 160;
 
     private const string Plain = " .,:;-_/()[]{}=%#@!*?|~$^";
@@ -35,9 +35,6 @@ public sealed class HealthCheck
     private MonotonicTime heldUntil = new(0);
     private MonotonicTime stableSince = new(0);
 
-    /// <summary>A check that has not looked yet.</summary>
-    /// <param name="definition">What is configured.</param>
-    /// <param name="firstLook">When it looks first.</param>
     public HealthCheck(CheckDefinition definition, MonotonicTime firstLook)
     {
         this.definition = definition;
@@ -46,16 +43,14 @@ public sealed class HealthCheck
         State = onDuty ? StartState : CheckState.Unknown;
     }
 
-    /// <summary>Its state.</summary>
     public CheckState State { get; private set; }
 
-    /// <summary>What it counts as.</summary>
     public CheckVerdict Verdict => CheckReport.VerdictOf(State);
 
-    /// <summary>What the last look that mattered gave; empty before.</summary>
+    /// <summary>Output of the last relevant probe; initially empty.</summary>
     public string Detail { get; private set; } = "";
 
-    /// <summary>When time must be told: a look is due, or an unhealthy check that is off duty is forgotten.</summary>
+    /// <summary>When the next probe is due, or the unhealthy state of an inactive check expires.</summary>
     public MonotonicTime NextDeadline => !onDuty
         ? Verdict == CheckVerdict.Unhealthy ? heldUntil : MonotonicTime.Never
         : isUnderWay ? MonotonicTime.Never : nextLook;
@@ -67,10 +62,8 @@ public sealed class HealthCheck
         CheckStart.Unhealthy => CheckState.Unhealthy,
     };
 
-    /// <summary>Whether a look is due.</summary>
     public bool IsDue(MonotonicTime now) => onDuty && !isUnderWay && now >= nextLook;
 
-    /// <summary>A look begins.</summary>
     public void Begin(MonotonicTime now)
     {
         isUnderWay = true;
@@ -78,14 +71,9 @@ public sealed class HealthCheck
         begun = now;
     }
 
-    /// <summary>This node stood still: a bad look that was under way meanwhile says nothing.</summary>
+    /// <summary>Call after a stall of this node, which invalidates a failure of the probe in progress.</summary>
     public void ForgivePause() => isVoid = isUnderWay;
 
-    /// <summary>A look ended.</summary>
-    /// <param name="isGood">Whether what it found is well.</param>
-    /// <param name="output">What it found, for people.</param>
-    /// <param name="now">When it ended.</param>
-    /// <returns>What has changed; null: nothing.</returns>
     public CheckChange? Complete(bool isGood, string output, MonotonicTime now)
     {
         isUnderWay = false;
@@ -95,11 +83,8 @@ public sealed class HealthCheck
         return isGood ? Rise(now) : Fall(now);
     }
 
-    /// <summary>Whether what it looks at should be here (<see cref="CheckPlace.Active"/>).</summary>
-    /// <param name="duty">True: it looks. False: it does not, and only that it was unhealthy counts for its
-    /// hold-down.</param>
-    /// <param name="now">The time.</param>
-    /// <returns>What has changed; null: nothing.</returns>
+    /// <summary>Sets whether the target should be running on this node (<see cref="CheckPlace.Active"/>).</summary>
+    /// <param name="duty">False stops probing; only an unhealthy state is kept, for the hold-down.</param>
     public CheckChange? SetDuty(bool duty, MonotonicTime now)
     {
         if (duty == onDuty) return duty ? null : Forget(now);
@@ -208,7 +193,7 @@ public sealed class HealthCheck
         return new CheckChange(before, state, describe(this));
     }
 
-    // Whatever a server or program says must fit a line of a log, and all checks together a report to the peers.
+    // The output must fit on one log line, and that of all checks in one report to the peers.
     private static string Cut(string output)
     {
         var shown = new StringBuilder();

@@ -2,21 +2,17 @@ namespace Ha.Core.Model;
 
 /// <summary>One member of a view: a generation of a node.</summary>
 /// <param name="Node">Index in the order of ha.cf.</param>
-/// <param name="Generation">Its generation.</param>
 public readonly record struct Member(int Node, uint Generation);
 
 /// <summary>
 /// A set of nodes that agreed to act together. Every member has acknowledged it. The first member in the order of ha.cf
 /// coordinates, so no election is needed.
 /// </summary>
-/// <param name="Id">Identity of the view.</param>
 /// <param name="Members">Members in the order of ha.cf; never empty.</param>
 public sealed record MembershipView(ViewId Id, ImmutableArray<Member> Members)
 {
-    /// <summary>How many nodes a cluster has at most.</summary>
     public const int MaxNodes = 16;
 
-    /// <summary>Index of the coordinating node.</summary>
     public int Coordinator => Members[0].Node;
 
     /// <summary>Whether any generation of a node is a member.</summary>
@@ -33,7 +29,7 @@ public sealed record MembershipView(ViewId Id, ImmutableArray<Member> Members)
     /// <summary>Whether this generation of a node is a member.</summary>
     public bool Contains(Member member)
     {
-        // Asked several times in each step: the comparer of ImmutableArray costs ten times as much.
+        // Called several times per step; the comparer of ImmutableArray costs ten times as much.
         foreach (var one in Members)
         {
             if (one.Node == member.Node && one.Generation == member.Generation) return true;

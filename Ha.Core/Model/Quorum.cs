@@ -1,15 +1,13 @@
 namespace Ha.Core.Model;
 
 /// <summary>
-/// Whether the nodes of a view may act for the cluster: more than half of the configured votes, never of those that
-/// happen to be there; exactly half is not enough. Two nodes are special: one may be enough, and the authority table
-/// (<c>Fencing.AuthorityTable</c>) decides which.
+/// Decides whether a view may act for the cluster: it needs strictly more than half of all configured votes. In a
+/// two-node cluster one node may be enough, and <c>Fencing.AuthorityTable</c> decides which.
 /// </summary>
 /// <remarks>
-/// Call <see cref="Update"/> after every step; it allocates only when the view has changed. Then use
-/// <see cref="HaveQuorum"/> for the policy engine and <see cref="SeenFullView"/> for the authority table. It is no
-/// memory of its own across lives of the agent: keep <see cref="SeenFullView"/> where a boot clears it, and give it to
-/// the constructor.
+/// Call <see cref="Update"/> after every step; it allocates only when the view has changed. Then use <see
+/// cref="HaveQuorum"/> for the policy engine and <see cref="SeenFullView"/> for the authority table. To survive agent
+/// restarts, store <see cref="SeenFullView"/> where a reboot clears it and pass it to the constructor.
 /// </remarks>
 public sealed class Quorum
 {
@@ -19,12 +17,10 @@ public sealed class Quorum
     private MembershipView? view;
     private Tally tally;
 
-    /// <summary>Creates the quorum of a cluster.</summary>
     /// <param name="nodes">Names of all nodes, in the order of ha.cf.</param>
     /// <param name="votes">Votes per node, 0 or more; empty: one each.</param>
-    /// <param name="waitForAll">Whether nothing may be decided before all nodes have met once since boot.</param>
+    /// <param name="waitForAll">Whether quorum requires a view of all nodes once since boot.</param>
     /// <param name="seenFullView">The value saved by an earlier agent process since the same boot.</param>
-    /// <exception cref="ArgumentException">Votes do not fit the nodes.</exception>
     public Quorum(ImmutableArray<string> nodes, ImmutableArray<int> votes, bool waitForAll, bool seenFullView)
     {
         if (votes.IsDefaultOrEmpty) votes = [.. nodes.Select(_ => 1)];
@@ -40,7 +36,6 @@ public sealed class Quorum
         Evaluate();
     }
 
-    /// <summary>Most votes of one node.</summary>
     public const int MaxVotes = 100;
 
     /// <summary>Votes of all configured nodes.</summary>
@@ -49,27 +44,22 @@ public sealed class Quorum
     /// <summary>Votes of the members of the view.</summary>
     public int Present { get; private set; }
 
-    /// <summary>Votes that are needed.</summary>
     public int Needed => IsPair ? 1 : (Expected / 2) + 1;
 
     /// <summary>Whether this node has been in a view of all nodes since boot, or need not wait for one.</summary>
     public bool SeenFullView { get; private set; }
 
-    /// <summary>Whether the view may act.</summary>
     public bool HaveQuorum { get; private set; }
 
-    /// <summary>Since when there is none; never when there is, or when there was none yet.</summary>
+    /// <summary><c>Never</c> while there is quorum, and before it is first gained.</summary>
     public MonotonicTime LostAt { get; private set; } = MonotonicTime.Never;
 
     /// <summary>The votes and the missing nodes, as a clause for operators.</summary>
     public Message Why { get; private set; } = Message.None;
 
-    // One vote each: one of two is half, and as good as it gets.
+    // With two equal votes, a survivor can never have more than half.
     private bool IsPair => nodes.Length == 2 && votes[0] == votes[1];
 
-    /// <summary>Takes notice of the view.</summary>
-    /// <param name="current">The agreed view; null while there is none.</param>
-    /// <param name="now">The time.</param>
     /// <returns>True when <see cref="HaveQuorum"/> or <see cref="Why"/> changed.</returns>
     public bool Update(MembershipView? current, MonotonicTime now)
     {
@@ -82,7 +72,6 @@ public sealed class Quorum
     /// <summary>
     /// Ends the wait for the missing nodes ("start alone"). The caller validates the command and records the operator.
     /// </summary>
-    /// <param name="now">The time.</param>
     /// <returns>True when <see cref="HaveQuorum"/> or <see cref="Why"/> changed.</returns>
     public bool StartAlone(MonotonicTime now)
     {
@@ -122,6 +111,6 @@ public sealed class Quorum
 
     private string[] Missing() => [.. nodes.Where((_, node) => view?.Contains(node) != true)];
 
-    // What operators are notified of when it changes. For a majority only the number of votes matters.
+    // Operators are notified when this changes. For a majority only the number of votes matters.
     private readonly record struct Tally(bool SeenFullView, int Votes, ulong Members);
 }

@@ -1,17 +1,15 @@
 namespace Ha.Core.Model;
 
-/// <summary>Parameters whose values nobody must read: they are known by their names.</summary>
+/// <summary>Recognizes secret parameters by name and masks their values.</summary>
 public static class SecretParameters
 {
-    /// <summary>Stands where a secret was.</summary>
     public const string Hidden = "***";
 
-    /// <summary>Shorter values are found as whole words only: otherwise they would blot out half of a text.</summary>
+    /// <summary>Shorter values match only as whole words, or they would mask much unrelated text.</summary>
     private const int MinPartLength = 4;
 
     private static readonly string[] Words = ["pass", "secret", "token", "key"];
 
-    /// <summary>Whether the value of a parameter of this name is a secret.</summary>
     public static bool IsSecret(string name) =>
         Words.Any(word => name.Contains(word, StringComparison.OrdinalIgnoreCase));
 
@@ -19,13 +17,11 @@ public static class SecretParameters
     public static bool IsMask(string value) => value == Hidden
         || (value.Contains("://", StringComparison.Ordinal) && value.Contains($"/{Hidden}", StringComparison.Ordinal));
 
-    /// <summary>A text without the values of a resource's secret parameters.</summary>
-    /// <param name="text">For example what a program printed.</param>
-    /// <param name="parameters">Parameters of the resource.</param>
+    /// <summary>Masks the values of secret parameters in a text, such as a script's output.</summary>
     public static string Hide(string text, ImmutableSortedDictionary<string, string> parameters)
     {
         if (text.Length == 0) return text;
-        // The longest first: one secret may be the begin of another.
+        // Longest first: one secret may be a prefix of another.
         foreach (var value in parameters.Where(static one => IsSecret(one.Key)).Select(static one => one.Value)
             .OrderByDescending(static value => value.Length).ThenBy(static value => value, StringComparer.Ordinal))
         {

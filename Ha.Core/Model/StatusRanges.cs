@@ -2,15 +2,13 @@ using System.Globalization;
 
 namespace Ha.Core.Model;
 
-/// <summary>HTTP status codes that are good: <c>200</c>, <c>200-399</c>, <c>200,204,300-308</c>.</summary>
-/// <param name="Ranges">First and last code of each range.</param>
+/// <summary>Accepted HTTP status codes: <c>200</c>, <c>200-399</c>, <c>200,204,300-308</c>.</summary>
 public sealed record StatusRanges(ImmutableArray<(int First, int Last)> Ranges)
 {
     private const int MinStatus = 100;
     private const int MaxStatus = 599;
     private const int MaxRanges = 20;
 
-    /// <summary>Reads them; null when they are none.</summary>
     public static StatusRanges? TryParse(string text)
     {
         var parts = text.Split(',');
@@ -27,7 +25,6 @@ public sealed record StatusRanges(ImmutableArray<(int First, int Last)> Ranges)
         return new StatusRanges(ranges.ToImmutable());
     }
 
-    /// <summary>Whether a code is among them.</summary>
     public bool Contains(int code)
     {
         foreach (var (first, last) in Ranges)

@@ -3,36 +3,28 @@ using System.Buffers.Text;
 namespace Ha.Core.Model;
 
 /// <summary>
-/// Identity of a membership view. Ids grow: a later agreement has a greater epoch, and of two proposals of one epoch
-/// the one of the later node wins. Part of the fencing token that every order carries (S7 of docs/simulation.md).
+/// Identifies a membership view. Ids increase: a later agreement has a greater epoch, and within an epoch the later
+/// node's proposal wins. Part of the fencing token of every action (S7 of docs/simulation.md).
 /// </summary>
 /// <param name="Epoch">Counts agreements; 0 means no view.</param>
 /// <param name="Proposer">Index of the proposing node in the order of ha.cf.</param>
 public readonly record struct ViewId(ulong Epoch, int Proposer) : IComparable<ViewId>
 {
-    /// <summary>No view.</summary>
     public static readonly ViewId None;
 
-    /// <summary>True for a real view.</summary>
     public bool Exists => Epoch > 0;
 
-    /// <inheritdoc/>
     public int CompareTo(ViewId other) =>
         Epoch != other.Epoch ? Epoch.CompareTo(other.Epoch) : Proposer.CompareTo(other.Proposer);
 
-    /// <summary>Whether <paramref name="a"/> is older than <paramref name="b"/>.</summary>
     public static bool operator <(ViewId a, ViewId b) => a.CompareTo(b) < 0;
 
-    /// <summary>Whether <paramref name="a"/> is newer than <paramref name="b"/>.</summary>
     public static bool operator >(ViewId a, ViewId b) => a.CompareTo(b) > 0;
 
-    /// <summary>Whether <paramref name="a"/> is not newer than <paramref name="b"/>.</summary>
     public static bool operator <=(ViewId a, ViewId b) => a.CompareTo(b) <= 0;
 
-    /// <summary>Whether <paramref name="a"/> is not older than <paramref name="b"/>.</summary>
     public static bool operator >=(ViewId a, ViewId b) => a.CompareTo(b) >= 0;
 
-    /// <summary><c>epoch.proposer</c> in decimal.</summary>
     public override string ToString() => $"{Epoch}.{Proposer}";
 
     /// <summary>Writes <c>epoch.proposer</c> into a buffer without allocating.</summary>
@@ -46,9 +38,6 @@ public readonly record struct ViewId(ulong Epoch, int Proposer) : IComparable<Vi
         return written + more;
     }
 
-    /// <summary>Reads <c>epoch.proposer</c>.</summary>
-    /// <param name="text">The text, whole.</param>
-    /// <param name="id">The id; <see cref="None"/> on failure.</param>
     public static bool TryParse(ReadOnlySpan<byte> text, out ViewId id)
     {
         id = None;

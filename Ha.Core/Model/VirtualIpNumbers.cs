@@ -2,15 +2,10 @@ using System.Globalization;
 
 namespace Ha.Core.Model;
 
-/// <summary>A parameter that is a whole number.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Preset">What holds when it is left out.</param>
-/// <param name="Least">Smallest value.</param>
-/// <param name="Most">Greatest value.</param>
-/// <param name="Unit">What it counts, for messages.</param>
+/// <param name="Preset">The default.</param>
+/// <param name="Unit">For messages.</param>
 public sealed record WholeNumber(string Name, int Preset, int Least, int Most, string Unit);
 
-/// <summary>The numbers among the parameters of <c>builtin:vip</c>.</summary>
 public static class VirtualIpNumbers
 {
     /// <summary>How long the kernel keeps the address without renewal; 0: for ever.</summary>
@@ -25,31 +20,26 @@ public static class VirtualIpNumbers
     /// <summary>Time between two announcements afterwards; 0: none.</summary>
     public static readonly WholeNumber AnnounceRefresh = new("arp_refresh", 60, 0, 3600, "seconds");
 
-    /// <summary>Questions for a foreign holder before a claim that can wait; 0: none.</summary>
+    /// <summary>Duplicate-address probes before a claim that can wait; 0: none.</summary>
     public static readonly WholeNumber ConflictProbes = new("conflict_probes", 3, 0, 10, "questions");
 
-    /// <summary>Time after each such question.</summary>
+    /// <summary>Wait after each duplicate-address probe.</summary>
     public static readonly WholeNumber ConflictInterval = new("conflict_interval", 50, 10, 2000, "milliseconds");
 
     /// <summary>
-    /// How long the interface may be without carrier. Left out: 500 for a bond or team, else <see
-    /// cref="WholeNumber.Preset"/>.
+    /// Tolerated carrier loss. Default: 500 for a bond or team, else <see cref="WholeNumber.Preset"/>.
     /// </summary>
     public static readonly WholeNumber CarrierDebounce = new("carrier_debounce", 0, 0, 10_000, "milliseconds");
 
     /// <summary>
-    /// After a takeover each client with an open connection to the former owner gets so many; 0: none, and nobody is
-    /// told of the connections to this address.
+    /// Tickle ACKs sent after a takeover to each client connected to the former owner. 0 also stops reporting this
+    /// address's connections to the peers.
     /// </summary>
     public static readonly WholeNumber TickleCount = new("tickle_count", 3, 0, 10, "tickle ACKs");
 
-    /// <summary>
-    /// How long clients that are connected may stay with a node that gives the address to another one; 0: they are cut
-    /// off.
-    /// </summary>
+    /// <summary>How long connections may stay on a node that hands the address over; 0 drops them.</summary>
     public static readonly WholeNumber Drain = new("drain", 300, 0, 86_400, "seconds");
 
-    /// <summary>All of them.</summary>
     public static readonly ImmutableArray<WholeNumber> All =
     [
         Lease, AnnounceCount, AnnounceInterval, AnnounceRefresh, ConflictProbes, ConflictInterval, CarrierDebounce,

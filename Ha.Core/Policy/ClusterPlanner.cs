@@ -8,12 +8,12 @@ using Ha.Core.Policy.Working;
 namespace Ha.Core.Policy;
 
 /// <summary>
-/// The general policy engine: a pure function from what the cluster is configured to be and what is known of it to
-/// where everything belongs and how to get there. Semantics are Pacemaker's (docs/policy.md).
+/// The policy engine: a pure function from the cluster's configuration and state to placements and the steps that reach
+/// them. Semantics are Pacemaker's (docs/policy.md).
 /// </summary>
 public static class ClusterPlanner
 {
-    /// <summary>Makes a plan. Equal models give equal plans.</summary>
+    /// <summary>Deterministic: equal models give equal plans.</summary>
     public static ClusterPlan Plan(ClusterModel model)
     {
         var cluster = new WorkingCluster(model);

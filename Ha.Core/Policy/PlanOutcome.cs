@@ -8,8 +8,8 @@ using Ha.Core.Policy.Working;
 namespace Ha.Core.Policy;
 
 /// <summary>
-/// What a cluster looks like once every step of a plan has succeeded: a pure function. Planning again from there is how
-/// it is told whether a plan ends where it wanted to.
+/// Computes the cluster's state after a plan has succeeded. Planning again from that state shows whether the plan
+/// converges.
 /// </summary>
 public sealed class PlanOutcome
 {
@@ -26,7 +26,7 @@ public sealed class PlanOutcome
         nodes = [.. model.Nodes];
     }
 
-    /// <summary>The model after the plan; every step is taken to have succeeded at the model's moment.</summary>
+    /// <summary>Assumes that every step succeeds at the model's current time.</summary>
     public static ClusterModel Apply(ClusterModel model, ClusterPlan plan)
     {
         var outcome = new PlanOutcome(model);
@@ -84,13 +84,13 @@ public sealed class PlanOutcome
         }
     }
 
-    // It is let in by the devices as they are: what it has kept of others is over.
+    // The current devices unfence the node, so its stored digests are obsolete.
     private static AttributeSet WithoutDevices(AttributeSet set) => set with
     {
         Values = [.. set.Values.Where(pair => !pair.Key.StartsWith("#digests-", StringComparison.Ordinal))],
     };
 
-    // A fenced node has nothing and says nothing.
+    // A fenced node has no resources and no history.
     private void Fence(NodeView node)
     {
         history.RemoveAll(one => one.NodeId == node.Model.Id);
@@ -101,7 +101,7 @@ public sealed class PlanOutcome
         };
     }
 
-    // What a node reports of an operation replaces what it reported of it before.
+    // A new record of an operation replaces the previous one.
     private void Record(PlanStep step, NodeView node, string operation, int exitCode, string? digest) =>
         Change(step, node, records =>
         {

@@ -4,21 +4,16 @@ using System.Buffers.Text;
 namespace Ha.Core.Protocol;
 
 /// <summary>
-/// What a node tells in its statuses of whom it hears: <c>name:generation:sequence[,...]</c>, the number of the last
-/// status each (docs/wire-format.md). It lets each side see that the other direction works, and when.
+/// The status field that echoes the last status received from each peer: <c>name:generation:sequence[,...]</c>
+/// (docs/wire-format.md). It shows each side whether and when its own packets arrived.
 /// </summary>
 internal static class EchoField
 {
-    /// <summary>Room for one node beside its name.</summary>
+    /// <summary>Bytes per node in addition to its name.</summary>
     public const int RoomBesideName = 36;
 
-    /// <summary>Adds a node.</summary>
-    /// <param name="echo">The field.</param>
-    /// <param name="at">Where it ends.</param>
-    /// <param name="name">Name of the node.</param>
-    /// <param name="generation">Its life.</param>
-    /// <param name="sequence">Number of its last status.</param>
-    /// <returns>Where the field ends with it.</returns>
+    /// <param name="at">The field's current length.</param>
+    /// <returns>The new length.</returns>
     public static int Add(Span<byte> echo, int at, ReadOnlySpan<byte> name, uint generation, ulong sequence)
     {
         if (at > 0) echo[at++] = (byte)',';
@@ -32,11 +27,6 @@ internal static class EchoField
         return at + written;
     }
 
-    /// <summary>Reads what it says of a node.</summary>
-    /// <param name="echo">The field.</param>
-    /// <param name="name">Name of the node.</param>
-    /// <param name="generation">The life that was heard.</param>
-    /// <param name="sequence">Number of its last status.</param>
     public static bool TryFind(
         ReadOnlySpan<byte> echo, ReadOnlySpan<byte> name, out uint generation, out ulong sequence)
     {

@@ -1,12 +1,12 @@
 namespace Ha.Core.Protocol;
 
-/// <summary>A node's status word (<c>st</c>, docs/wire-format.md).</summary>
+/// <summary>A node's status (<c>st</c>, docs/wire-format.md).</summary>
 internal enum HeartbeatStatus
 {
-    /// <summary>Nothing heard.</summary>
+    /// <summary>No status received.</summary>
     Unknown = 0,
 
-    /// <summary>Starting: finding out what runs on it.</summary>
+    /// <summary>Starting, and probing its resources.</summary>
     Init = 1,
 
     /// <summary>Ready to join.</summary>
@@ -15,6 +15,5 @@ internal enum HeartbeatStatus
     /// <summary>Joined.</summary>
     Active = 3,
 
-    /// <summary>Gone.</summary>
     Dead = 4,
 }

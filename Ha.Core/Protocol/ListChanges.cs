@@ -2,14 +2,12 @@ using System.Runtime.InteropServices;
 
 namespace Ha.Core.Protocol;
 
-/// <summary>A list as far as it differs from an earlier one, place by place.</summary>
-/// <param name="Length">How long it is.</param>
-/// <param name="Places">Where it differs, from 0.</param>
-/// <param name="Values">What stands at each of these places.</param>
+/// <summary>The index-by-index delta between two versions of a list.</summary>
+/// <param name="Places">The zero-based indexes that differ.</param>
+/// <param name="Values">The new value at each of those indexes.</param>
 internal sealed record ListChanges<T>(int Length, ImmutableArray<int> Places, ImmutableArray<T> Values)
     where T : class
 {
-    /// <summary>Compares two lists.</summary>
     public static ListChanges<T> Between(ImmutableArray<T> before, ImmutableArray<T> now, Func<T, T, bool> isSame)
     {
         ImmutableArray<int> places = before == now ? []
@@ -17,7 +15,7 @@ internal sealed record ListChanges<T>(int Length, ImmutableArray<int> Places, Im
         return new(now.Length, places, [.. places.Select(at => now[at])]);
     }
 
-    /// <summary>Makes the list; null when these are no changes of that one.</summary>
+    /// <summary>Returns null if the delta does not fit the list.</summary>
     public ImmutableArray<T>? ApplyTo(ImmutableArray<T> before)
     {
         if (Places.IsDefault || Values.IsDefault || Places.Length != Values.Length

@@ -7,21 +7,19 @@ using Ha.Core.Protocol.Packets;
 namespace Ha.Core.Protocol;
 
 /// <summary>
-/// The JSON body of a message of our own. A large one (a report of hundreds of resources) is compressed so that it fits
-/// a datagram; read only after authentication, and never beyond a bound.
+/// The JSON body of an HaAppliance message. A large one, such as a report of hundreds of resources, is compressed to
+/// fit a datagram. It is read only after authentication, and only up to a size limit.
 /// </summary>
 internal static class MessageBody
 {
-    /// <summary>Bodies up to this size are sent as they are.</summary>
+    /// <summary>Bodies up to this size are not compressed.</summary>
     private const int CompressFrom = 8 * 1024;
 
-    /// <summary>No body is read that would be larger.</summary>
     private const int MaxBodyLength = 1024 * 1024;
 
     private const int Quality = 1;
     private const int Window = 18;
 
-    /// <summary>Adds a body to the message that is being written.</summary>
     public static void Add(MessageEncoder encoder, byte[] json)
     {
         if (json.Length >= CompressFrom)
@@ -37,7 +35,7 @@ internal static class MessageBody
         encoder.Add(ClusterFields.Body, json);
     }
 
-    /// <summary>Reads a body; null when there is none that can be read.</summary>
+    /// <summary>Returns null if the body is missing or invalid.</summary>
     public static T? Read<T>(in HeartbeatMessage message, JsonTypeInfo<T> type)
         where T : class
     {
@@ -49,7 +47,7 @@ internal static class MessageBody
         }
         catch (JsonException)
         {
-            // From another version of us: left alone, not trusted in part.
+            // A body from an incompatible version is ignored rather than partly trusted.
             return null;
         }
     }

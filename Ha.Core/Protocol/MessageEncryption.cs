@@ -5,10 +5,9 @@ using Ha.Core.Protocol.Packets;
 namespace Ha.Core.Protocol;
 
 /// <summary>
-/// The encrypted form of this product's messages (docs/wire-format.md): <c>ha_report</c> becomes <c>ha_enc_report</c>
-/// with all its fields in one ciphertext. Older nodes and Heartbeat ignore these types.
+/// Encrypts HaAppliance messages (docs/wire-format.md): <c>ha_report</c> becomes <c>ha_enc_report</c> with all its
+/// fields in one ciphertext. Older nodes and Heartbeat ignore these types.
 /// </summary>
-/// <param name="keys">The keys of authkeys.</param>
 internal sealed class MessageEncryption(AuthenticationKeys keys)
 {
     /// <summary>Bytes that the encrypted form adds at most.</summary>
@@ -27,12 +26,10 @@ internal sealed class MessageEncryption(AuthenticationKeys keys)
 
     private static ReadOnlySpan<byte> Prefix => "ha_enc_"u8;
 
-    /// <summary>Whether a message type is that of an encrypted message.</summary>
     public static bool IsEncrypted(ReadOnlySpan<byte> type) => type.StartsWith(Prefix);
 
     /// <summary>Replaces the message that is being written by its encrypted form.</summary>
     /// <param name="encoder">Holds the message, without control fields.</param>
-    /// <param name="type">Its type.</param>
     /// <param name="compress">Whether to compress it first; a ciphertext cannot be compressed.</param>
     /// <param name="occasion">Any bytes that differ between messages.</param>
     /// <returns>The new type.</returns>
@@ -56,7 +53,6 @@ internal sealed class MessageEncryption(AuthenticationKeys keys)
         return outer;
     }
 
-    /// <summary>Reads an encrypted message.</summary>
     /// <param name="message">An authentic message.</param>
     /// <param name="signedWith">The key of its signature. During a key change that is not the active one.</param>
     /// <param name="plain">The message inside, without control fields; valid until the next call.</param>
@@ -73,7 +69,7 @@ internal sealed class MessageEncryption(AuthenticationKeys keys)
             if (!BrotliDecoder.TryDecompress(packed, text, out var written) || written != text.Length) return false;
         }
 
-        // Neither pieces nor another ciphertext: reading must end here.
+        // Reject nested fragments and ciphertexts, so that decoding terminates.
         return HeartbeatMessage.TryReadFields(text, fields, out plain)
             && plain.Type.StartsWith(ClusterMessageTypes.Prefix) && !IsEncrypted(plain.Type)
             && !plain.TryGet(ClusterFields.PieceCount, out _);

@@ -6,15 +6,13 @@ using Ha.Core.Model.Safety;
 namespace Ha.Core.Protocol;
 
 /// <summary>
-/// What a node tells its peers about itself (<c>t=ha_report</c>), anew each time it changes. The coordinator decides
-/// from the reports of all members; its own report carries what it decided, so that a successor can go on.
+/// A node's state (<c>t=ha_report</c>), sent to its peers on every change. The coordinator decides from all members'
+/// reports; its own carries its decisions, so that a successor can continue.
 /// </summary>
-/// <remarks>It is flat, however much it tells: nodes of other versions read each member where it stands.</remarks>
+/// <remarks>Keep it flat: nodes of other versions expect each property where it is.</remarks>
 internal sealed record NodeReport
 {
-    /// <summary>
-    /// Grows with each report of a life; announced in every status, so that a lost report is asked for.
-    /// </summary>
+    /// <summary>Increases within a generation. Every status announces it, so peers can request a lost report.</summary>
     public required long Version { get; init; }
 
     /// <summary>The view the node is in, as <c>epoch.proposer</c>; <c>0.0</c> when in none.</summary>
@@ -23,71 +21,64 @@ internal sealed record NodeReport
     /// <summary>True when it wants to leave: resources must be moved away.</summary>
     public required bool Leaving { get; init; }
 
-    /// <summary>Newest transition of this view that it has orders of: it begins nothing of an older one any more.
+    /// <summary>
+    /// The newest transition of this view that sent the node actions; it starts none of an older one.
     /// </summary>
     public long NewestTransition { get; init; }
 
     /// <summary>
-    /// How often in this life it has given up what it ran on its own account: it obeys no order of before.
+    /// Times in this generation that the node released its resources unprompted. It ignores actions issued before that.
     /// </summary>
     public long Releases { get; init; }
 
     /// <summary>
-    /// How often in this life a monitor found that something was no longer well: it starts nothing that was ordered
-    /// before that was known.
+    /// Monitor failures in this generation. The node ignores starts issued before a failure was known.
     /// </summary>
     public long Setbacks { get; init; }
 
-    /// <summary>All resources as they are on this node.</summary>
     public required ImmutableArray<ResourceReport> Resources { get; init; }
 
-    /// <summary>Its health checks.</summary>
     public ImmutableArray<CheckReport> Checks { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>What it sees of its ping nodes; null without any, and from an older node: that is unknown, not none.
-    /// </summary>
+    /// <summary>Null without ping nodes or from an older node, which means unknown rather than unreachable.</summary>
     public ConnectivityReport? Connectivity { get; init; }
 
-    /// <summary>Whether it need not wait for all any more; only where nodes wait for all.</summary>
+    /// <summary>Whether the wait for all nodes is over; set only if wait-for-all is enabled.</summary>
     public bool HasMetAll { get; init; }
 
     /// <summary>The nodes of its ha.cf, in that order; none from an older node.</summary>
     public ImmutableArray<string> Nodes { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>What else its ha.cf says that should be the same everywhere.</summary>
+    /// <summary>Other ha.cf directives that should match on all nodes.</summary>
     public ImmutableArray<string> Directives { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>What operators want, as far as this node knows.</summary>
+    /// <summary>The operators' intents, as known to this node.</summary>
     public required ClusterIntents Intents { get; init; }
 
-    /// <summary>What its self-fencing counts on; null without a watchdog.</summary>
+    /// <summary>The self-fencing times; null without a watchdog.</summary>
     public SafetyTimes? Safety { get; init; }
 
     /// <summary>Its latest calls of fence devices and operators' acknowledgements.</summary>
     public ImmutableArray<FenceRecord> Fencings { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>What it found at the fence devices that it would use.</summary>
+    /// <summary>Check results for the fence devices that this node would use.</summary>
     public ImmutableArray<FenceDeviceState> FenceDevices { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Why the arbiter does not answer it; null: it does, or there is none.</summary>
+    /// <summary>Why the arbiter does not respond; null if it does or there is none.</summary>
     public string? ArbiterProblem { get; init; }
 
-    /// <summary>The cluster configuration it runs; null from a node of an older version of this product.</summary>
+    /// <summary>The active cluster configuration; null from an older node.</summary>
     public ConfigurationOffer? Configuration { get; init; }
 
-    /// <summary>
-    /// Its own document, while it runs another member's because the two contradict each other; null: it runs its own.
-    /// </summary>
+    /// <summary>The node's own configuration while a conflict makes it run another member's; otherwise null.</summary>
     public ConfigurationOffer? Own { get; init; }
 
-    /// <summary>What differs between the two, for operators; null when it runs its own.</summary>
+    /// <summary>Describes that conflict for operators.</summary>
     public string? Differs { get; init; }
 
-    /// <summary>Coordinator only: whose content holds while documents contradict each other; null: they do not.
-    /// </summary>
+    /// <summary>Coordinator only: the configuration that is active during a conflict.</summary>
     public HeldContent? Holds { get; init; }
 
-    /// <summary>Who made that configuration, when and why.</summary>
     public ConfigurationOrigin? Origin { get; init; }
 
     /// <summary>The newer configuration that it cannot run; null when there is none.</summary>
@@ -103,10 +94,10 @@ internal sealed record NodeReport
         init => field = value.IsDefault ? [] : value;
     } = [];
 
-    /// <summary>Its hardware addresses: whoever meets them on the link knows whom he has met.</summary>
+    /// <summary>MAC addresses, by which peers identify this node on the link.</summary>
     public ImmutableArray<string> Hardware { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Whom it sees behind the virtual IPs, by resource; none of links that it does not see.</summary>
+    /// <summary>The observed owner of each virtual IP, by resource; only for links that this node sees.</summary>
     public ImmutableArray<AddressMapping> Mappings { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>Coordinator only: where each group belongs and why.</summary>
@@ -115,10 +106,9 @@ internal sealed record NodeReport
     /// <summary>Coordinator only: operators' operations.</summary>
     public ImmutableArray<CommandSnapshot>? Operations { get; init; }
 
-    /// <summary>Coordinator only: the transition under way.</summary>
+    /// <summary>Coordinator only: the transition in progress.</summary>
     public TransitionSnapshot? Transition { get; init; }
 
-    /// <summary>Whether a resource runs there.</summary>
     public bool Runs(string resource)
     {
         foreach (var one in Resources)
@@ -130,11 +120,9 @@ internal sealed record NodeReport
     }
 }
 
-/// <summary>The content that holds, and who has it.</summary>
+/// <summary>The configuration that is active during a conflict, and the node that has it.</summary>
 internal sealed record HeldContent(string Node, ConfigurationOffer Offer);
 
-/// <summary>Who made a configuration.</summary>
 internal sealed record ConfigurationOrigin(string Actor, DateTimeOffset At, string Reason);
 
-/// <summary>A configuration that a node cannot run, and why.</summary>
 internal sealed record ConfigurationRefusal(ConfigurationVersion Version, string Hash, string Why);

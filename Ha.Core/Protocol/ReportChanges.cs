@@ -3,25 +3,16 @@ using Ha.Core.Model;
 namespace Ha.Core.Protocol;
 
 /// <summary>
-/// A report as far as it differs from the one before (<c>t=ha_changes</c>). Reading all of hundreds of resources after
-/// each start and stop would take longer than these do.
+/// The delta from the previous report (<c>t=ha_changes</c>). With hundreds of resources, parsing a full report after
+/// each start and stop would take longer than the operations.
 /// </summary>
-/// <param name="Rest">The report with its long lists empty, and without the reason of a transition that goes on.
-/// </param>
-/// <param name="ElapsedMs">So much older all is that is not told again.</param>
-/// <param name="Resources">Of <see cref="NodeReport.Resources"/>.</param>
-/// <param name="Mappings">Of <see cref="NodeReport.Mappings"/>.</param>
-/// <param name="Placements">Of <see cref="NodeReport.Placements"/>.</param>
-/// <param name="Operations">Of <see cref="NodeReport.Operations"/>.</param>
-/// <param name="Actions">Of the actions of <see cref="NodeReport.Transition"/>.</param>
+/// <param name="Rest">The report with its long lists empty, and without the reason of a continuing transition.</param>
+/// <param name="ElapsedMs">Added to the ages of the unchanged entries.</param>
+/// <param name="Actions">Changes to the actions of <see cref="NodeReport.Transition"/>.</param>
 internal sealed record ReportChanges(NodeReport? Rest, long ElapsedMs, ListChanges<ResourceReport>? Resources,
     ListChanges<AddressMapping>? Mappings, ListChanges<GroupPlacement>? Placements,
     ListChanges<CommandSnapshot>? Operations, ListChanges<ActionSnapshot>? Actions)
 {
-    /// <summary>Compares two reports that follow each other.</summary>
-    /// <param name="before">The first.</param>
-    /// <param name="now">The second.</param>
-    /// <param name="elapsedMs">The time between them.</param>
     public static ReportChanges Between(NodeReport before, NodeReport now, long elapsedMs) => new(
         now with
         {
@@ -39,7 +30,7 @@ internal sealed record ReportChanges(NodeReport? Rest, long ElapsedMs, ListChang
         ListChanges<CommandSnapshot>.Between(before.Operations ?? [], now.Operations ?? [], Equals),
         ListChanges<ActionSnapshot>.Between(before.Transition?.Actions ?? [], now.Transition?.Actions ?? [], Equals));
 
-    /// <summary>Makes the whole report; null when this does not follow that one.</summary>
+    /// <summary>Returns null if this delta does not follow the given report.</summary>
     public NodeReport? ApplyTo(NodeReport? before)
     {
         if (before is null || Rest is null || Rest.Version != before.Version + 1 || ElapsedMs < 0
@@ -65,7 +56,7 @@ internal sealed record ReportChanges(NodeReport? Rest, long ElapsedMs, ListChang
             one.History, static (done, by) => done with { AgeMs = done.AgeMs + by }, ms),
     };
 
-    // What has failures is told each time: it is rare, and their ages decide when it is tried again.
+    // Resources with failures are always sent: they are rare, and the failures' ages determine the retry time.
     private static bool IsOnlyOlder(ResourceReport before, ResourceReport now, long ms)
     {
         if (!before.Failures.IsEmpty || !now.Failures.IsEmpty || before.History.Length != now.History.Length
@@ -82,6 +73,6 @@ internal sealed record ReportChanges(NodeReport? Rest, long ElapsedMs, ListChang
         };
     }
 
-    // Ages are cut to whole milliseconds.
+    // Ages are truncated to whole milliseconds.
     private static bool IsAbout(long one, long other) => Math.Abs(one - other) <= 1;
 }

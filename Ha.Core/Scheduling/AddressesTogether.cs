@@ -7,15 +7,12 @@ using Ha.Core.Policy.Working;
 namespace Ha.Core.Scheduling;
 
 /// <summary>
-/// Addresses that follow each other in one group have nothing to wait for in each other: they are started together, and
-/// stopped together. What comes after them still waits for all of them,
-/// and what was before them still goes before. Pure.
+/// Starts and stops consecutive virtual IPs of a group in parallel, because they do not depend on each other. Their
+/// order relative to other resources is preserved.
 /// </summary>
 internal static class AddressesTogether
 {
-    /// <summary>Lets them go together.</summary>
-    /// <param name="actions">A graph: whatever an action waits for comes before it, and keeps its number.</param>
-    /// <param name="configuration">What is configured.</param>
+    /// <param name="actions">In topological order; the numbers are preserved.</param>
     public static ImmutableArray<TransitionAction> Apply(
         ImmutableArray<TransitionAction> actions, ActiveConfiguration configuration)
     {
@@ -32,14 +29,9 @@ internal static class AddressesTogether
     }
 
     /// <summary>
-    /// Addresses that the policy engine restarts for no other reason than that one before them is started: they are
-    /// well and stay. Without that, one that waits for its next try would have the others stopped and started
-    /// without end.
+    /// Healthy virtual IPs that the plan restarts only because an earlier one starts. They are left running, or one
+    /// that keeps retrying would restart the others endlessly.
     /// </summary>
-    /// <param name="plan">What the policy engine wants.</param>
-    /// <param name="state">What is.</param>
-    /// <param name="configuration">What is configured.</param>
-    /// <param name="relations">Which groups follow which.</param>
     public static HashSet<(string Node, string Resource)> Undisturbed(
         ClusterPlan plan, ClusterState state, ActiveConfiguration configuration, GroupRelations relations)
     {

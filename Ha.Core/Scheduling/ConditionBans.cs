@@ -3,15 +3,12 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Scheduling;
 
-/// <summary>A node where something is missing that a resource needs, and that can come by itself.</summary>
-/// <param name="Group">Id of the group.</param>
-/// <param name="Resource">What a constraint has to name: the resource, or the clone that it is a copy of.</param>
-/// <param name="Node">The node.</param>
+/// <summary>A node where a precondition of a resource is temporarily unmet.</summary>
+/// <param name="Resource">The id for the constraint: that of the resource or of its clone.</param>
 /// <param name="WaitsFor">The missing precondition, from the node's report.</param>
-/// <param name="IsLiftable">Whether it may run there all the same if no other node is left.</param>
+/// <param name="IsLiftable">Whether the resource may still run there if no other node is left.</param>
 public sealed record ConditionBan(string Group, string Resource, string Node, string WaitsFor, bool IsLiftable)
 {
-    /// <summary>The ban as the policy engine knows it.</summary>
     public LocationConstraint ToConstraint() => new()
     {
         Id = $"condition-{Resource}", Resource = Resource, Node = Node, Score = -Score.Infinity,
@@ -20,13 +17,11 @@ public sealed record ConditionBan(string Group, string Resource, string Node, st
 }
 
 /// <summary>
-/// Where resources cannot be started for want of something that comes by itself. Nobody is to blame and nothing is
-/// counted. A service that runs stays where it is; an address that nobody can reach goes where it can be reached, and
-/// stays if there is no such node.
+/// Bans nodes with unmet preconditions that can resolve by themselves; these do not count as failures. A running
+/// service stays. An unreachable virtual IP moves to a node where it is reachable, if there is one.
 /// </summary>
 internal static class ConditionBans
 {
-    /// <summary>Finds all bans.</summary>
     public static ImmutableArray<ConditionBan> Find(ActiveConfiguration configuration, ClusterState state)
     {
         var bans = ImmutableArray.CreateBuilder<ConditionBan>();

@@ -4,13 +4,10 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Scheduling;
 
-/// <summary>A node that a group stays away from because another one sees more ping nodes.</summary>
-/// <param name="Group">Id of the group.</param>
-/// <param name="Node">The node.</param>
+/// <summary>Bans a group from a node because another node reaches more ping nodes.</summary>
 /// <param name="Why">The comparison with the other node.</param>
 public sealed record ConnectivityBan(string Group, string Node, NodeReason Why)
 {
-    /// <summary>The ban as the policy engine knows it.</summary>
     public LocationConstraint ToConstraint() => new()
     {
         Id = $"connectivity-{Group}", Resource = Group, Node = Node, Score = -Score.Infinity, Why = Why,
@@ -18,13 +15,12 @@ public sealed record ConnectivityBan(string Group, string Node, NodeReason Why)
 }
 
 /// <summary>
-/// Where groups do not belong because the network behind another node works better: what ipfail was for Heartbeat. A
-/// group leaves its node only when that has surely lost a ping node which another one surely sees, and both have been
-/// steady; and it goes back only when nothing speaks against the other node any more. In between it stays where it is.
+/// Bans nodes with worse connectivity, like Heartbeat's ipfail. A group moves only if its node has definitely lost a
+/// ping node that another definitely reaches, and both are stable. It moves back only once the original node has fully
+/// recovered.
 /// </summary>
 internal static class ConnectivityBans
 {
-    /// <summary>Finds all bans.</summary>
     public static ImmutableArray<ConnectivityBan> Find(ActiveConfiguration configuration, ClusterState state)
     {
         var nodes = Compared(state);
@@ -85,7 +81,7 @@ internal static class ConnectivityBans
         if (Runs(configuration, node, group))
             return node.IsConnectivitySteady && other.IsConnectivitySteady && IsBehind(node, other, nodes);
 
-        // Who has nothing to lose can wait until it is certain.
+        // A node that does not run the group can wait until its connectivity is certain.
         return Runs(configuration, other, group)
             ? Count(node, other, nodes, static state => state != PingState.Answers)
                 > Count(other, node, nodes, static state => state == PingState.Dead)

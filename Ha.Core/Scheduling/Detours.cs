@@ -4,21 +4,19 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Scheduling;
 
-/// <summary>Addresses that keep away from nodes whose HAProxy does not serve, while one is started again.</summary>
-/// <param name="Group">Id of their group.</param>
-/// <param name="Bans">Those nodes, as the policy engine knows it.</param>
-/// <param name="Skipped">Orders that would have them wait for that start although they go elsewhere.</param>
+/// <summary>Keeps virtual IPs off nodes whose HAProxy is not serving during a restart.</summary>
+/// <param name="Bans">The constraints that exclude those nodes.</param>
+/// <param name="Skipped">Order constraints that would make the virtual IPs wait for that restart.</param>
 internal sealed record Detour(
     string Group, ImmutableArray<LocationConstraint> Bans, ImmutableArray<OrderConstraint> Skipped);
 
 /// <summary>
-/// A warm HAProxy that has failed is started again in place. That takes a tenth of a second, with many certificates
-/// seconds, and an address moves in milliseconds: so clients are sent to a node where the same HAProxy runs. Only
-/// addresses go that nothing else moves with; afterwards they return as after any takeover.
+/// Moves virtual IPs to another node with the same HAProxy while a failed warm HAProxy restarts in place. A restart
+/// takes 0.1 s, or seconds with many certificates, but a move only milliseconds. Only virtual IPs that take no other
+/// resource along move; they fail back as after any takeover.
 /// </summary>
 internal static class Detours
 {
-    /// <summary>Finds all.</summary>
     public static ImmutableArray<Detour> Find(ActiveConfiguration configuration, ClusterState state)
     {
         if (state.Intents.Maintenance) return [];
@@ -26,7 +24,7 @@ internal static class Detours
         foreach (var clone in configuration.Groups)
         {
             if (clone.FindWarmHaproxy() is not { } haproxy) continue;
-            // Whoever has loaded other files would serve something else: a short wait is the lesser evil.
+            // A node that has loaded different files would serve differently, so a short wait is better.
             if (!haproxy.Restarts || !haproxy.IsManaged || state.Drifting.Contains(haproxy.Id)) continue;
             var members = state.Nodes.Where(static node => node.Presence == NodePresence.Member)
                 .Select(static node => node.Name).ToLookup(node => Serves(state.Find(node, haproxy.Id)));
@@ -45,13 +43,12 @@ internal static class Detours
         return detours;
     }
 
-    /// <summary>Whether a node remembers a failure of a resource.</summary>
     public static bool HasFailed(ResourceReport? report) =>
         report is not null && report.Failures.Any(static failure => !failure.IsCondition);
 
     private static bool Serves(ResourceReport? report) => report is { State: ResourceState.Started };
 
-    // Addresses alone, which follow nothing but what runs everywhere, and which no restart takes down anyway.
+    // A group of only virtual IPs that depends only on clones, and that the restart does not stop anyway.
     private static bool MovesAlone(ActiveConfiguration configuration, ResourceGroup group)
     {
         bool IsOwn(string id) => configuration.GroupNamed(id) == group;

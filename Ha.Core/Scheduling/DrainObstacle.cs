@@ -13,7 +13,6 @@ namespace Ha.Core.Scheduling;
 public sealed record DrainObstacle(string Id, bool IsCheck)
 {
     /// <summary>Finds the first obstacle on one node; null if it may drain.</summary>
-    /// <param name="configuration">The cluster configuration.</param>
     /// <param name="group">The group of the virtual IP.</param>
     /// <param name="resourceState">The state of a resource on that node.</param>
     /// <param name="checkState">The state of a health check on that node.</param>

@@ -4,16 +4,14 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Scheduling;
 
-/// <summary>A node that a group stays away from because of failures there, as long as another one can serve.</summary>
+/// <summary>Bans a group from a node where it has failed, as long as another node can serve.</summary>
 public sealed record FailureBan
 {
-    /// <summary>Id of the group.</summary>
     public required string Group { get; init; }
 
-    /// <summary>The node.</summary>
     public required string Node { get; init; }
 
-    /// <summary>Resources of the group that have failed there; empty when only what the group follows has.</summary>
+    /// <summary>The group's failed resources; empty if only a resource that it depends on has failed.</summary>
     public required ImmutableArray<string> Resources { get; init; }
 
     /// <summary>The failure that decides.</summary>
@@ -22,30 +20,28 @@ public sealed record FailureBan
     /// <summary>Time since the last failure, ms.</summary>
     public required long AgeMs { get; init; }
 
-    /// <summary>How long after it the node is not tried again, ms.</summary>
+    /// <summary>The backoff after the last failure.</summary>
     public required long PauseMs { get; init; }
 
     /// <summary>Time since the last failure of the group on another node, ms.</summary>
     public long ElsewhereMs { get; init; } = long.MaxValue;
 
-    /// <summary>Whether all that had failed runs there again.</summary>
+    /// <summary>Whether all failed resources are running on the node again.</summary>
     public required bool Works { get; init; }
 
-    /// <summary>Whether the group runs there.</summary>
     public required bool RunsThere { get; init; }
 
-    /// <summary>How long it is until the node may be tried again, ms.</summary>
+    /// <summary>The time left until the node may retry.</summary>
     public long WaitMs => Works ? 0 : Math.Max(0, Math.Max(PauseMs - AgeMs, TurnMs));
 
-    // Nodes that try in turn share the time between them; who was left alone for longer is free at once.
+    // Nodes that alternate share the backoff; one whose failure is older may retry immediately.
     private long TurnMs => AgeMs < 2 * PauseMs ? (PauseMs / 2) - ElsewhereMs : 0;
 }
 
 /// <summary>
-/// Failures of unknown cause. The policy engine bans a node for them, as Pacemaker does; that holds while another node
-/// can serve. When none can, they are forgiven: the node whose turn it is tries again, after pauses that grow with its
-/// failures. What works again is not taken away for what was before, and each copy of a clone is tried again on its own
-/// node, while what follows it stays where it is served well.
+/// Handles failures of unknown cause. The policy engine bans the node, as Pacemaker does, but only while another node
+/// can serve. Otherwise the nodes retry in turn, with increasing backoff. A recovered resource is not moved for earlier
+/// failures. Each clone instance is retried on its own node, while its dependents stay on a healthy one.
 /// </summary>
 internal static class FailureBans
 {
@@ -53,10 +49,10 @@ internal static class FailureBans
     private const long SteadyPauseMs = 8_000;
     private const long MaxPauseMs = 30_000;
 
-    /// <summary>So many tries in a row, some two minutes, keep the steady pause: most troubles are shorter.</summary>
+    /// <summary>Retries before the backoff grows further: about two minutes, which outlasts most faults.</summary>
     private const int SteadyTries = 20;
 
-    /// <summary>For failures of a node that does not tell how many have followed each other.</summary>
+    /// <summary>The backoff for a node that does not report its number of consecutive failures.</summary>
     private const long UnknownPauseMs = 10_000;
 
     /// <summary>Finds all bans that may be lifted.</summary>
@@ -77,7 +73,7 @@ internal static class FailureBans
                 found.AddRange(FollowersOf(configuration, group).Select(one => (one, setback with { IsOwn = false })));
             }
 
-            // One judgement for a node, whatever speaks against it: half a pardon would send a group there and back.
+            // One ban per node for all its causes: lifting only some would move a group back and forth.
             if (found is null) continue;
             bans.AddRange(found.GroupBy(one => one.Group, one => one.Setback)
                 .Select(own => Ban(own.Key, node, [.. own])));
@@ -101,7 +97,7 @@ internal static class FailureBans
 
     private static FailureBan Ban(ResourceGroup group, NodeSituation node, ImmutableArray<Setback> setbacks)
     {
-        // The last failure decides, and whoever waits longest.
+        // The failure with the longest remaining backoff decides.
         var latest = setbacks.MinBy(one => one.AgeMs - one.PauseMs)!;
         return new FailureBan
         {
@@ -134,17 +130,17 @@ internal static class FailureBans
         var isBanned = count > 0 && resource.MigrationThreshold > 0 && count >= resource.MigrationThreshold;
         if (!isBanned && !HasRefused(configuration, report, ref age)) return null;
         age += node.ReportAgeMs;
-        // Tries keep their distance from start to start: what had served for longer is not kept waiting.
+        // Backoff is measured from start to start, so a resource that ran for longer retries immediately.
         return new Setback(report.Id, age, Math.Max(0, PauseOf(resource, count, inARow) - ran),
-            // It has been started since.
+            // Restarted after the failure.
             report.State == ResourceState.Started && report.ActiveForMs + node.ReportAgeMs < age,
             count >= Score.Infinity || count == 0
                 ? new NodeReason(NodeReasonKind.OperationFailed, report.Id, detail)
                 : new NodeReason(NodeReasonKind.FailCount, report.Id) { Count = count });
     }
 
-    // What says that it cannot run there at all bans without being counted. Copies of clones are not started for that:
-    // it may be meant so.
+    // Hard errors ban a node without a fail count. Clone instances are not retried after one, because it may be
+    // intentional.
     private static bool HasRefused(ActiveConfiguration configuration, ResourceReport report, ref long age)
     {
         var refused = false;
@@ -163,7 +159,7 @@ internal static class FailureBans
     private static long PauseOf(ResourceDefinition resource, int count, int inARow)
     {
         if (inARow == 0) return UnknownPauseMs;
-        // Tries in place had their own distance.
+        // Restarts in place had their own backoff.
         var tries = count >= Score.Infinity ? inARow : inARow - resource.MigrationThreshold + 1;
         if (tries > SteadyTries) return tries == SteadyTries + 1 ? 2 * SteadyPauseMs : MaxPauseMs;
         var pause = FirstPauseMs;
@@ -171,7 +167,7 @@ internal static class FailureBans
         return pause;
     }
 
-    /// <summary>The groups that run only where a copy of a clone does.</summary>
+    /// <summary>The groups that run only alongside an instance of the clone.</summary>
     public static IEnumerable<ResourceGroup> FollowersOf(ActiveConfiguration configuration, ResourceGroup clone)
     {
         foreach (var colocation in configuration.Model.Colocations)
@@ -181,7 +177,7 @@ internal static class FailureBans
         }
     }
 
-    /// <summary>What speaks against one resource on one node.</summary>
+    /// <summary>The failures of one resource on one node.</summary>
     private sealed record Setback(string Resource, long AgeMs, long PauseMs, bool Works, NodeReason Why)
     {
         /// <summary>False when it is a resource of a clone that the group follows.</summary>

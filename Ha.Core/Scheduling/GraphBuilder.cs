@@ -7,10 +7,7 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Scheduling;
 
-/// <summary>
-/// Turns one plan into a graph of orders. What is stopped whatever the plan wants comes first,
-/// and so does what is under way already.
-/// </summary>
+/// <summary>Turns a plan into an action graph. Unconditional stops and operations in progress come first.</summary>
 internal sealed class GraphBuilder(
     ActiveConfiguration configuration, ClusterState state, List<(string Node, string Resource)> stopped)
 {
@@ -22,7 +19,7 @@ internal sealed class GraphBuilder(
     // Number of a step -> numbers of the actions that stand for it.
     private readonly Dictionary<int, ImmutableArray<int>> standsFor = [];
 
-    // What is done or looked for whatever the plan says, by group; the probes among it by their number.
+    // Actions that run regardless of the plan, by group, and the numbers of the probes among them.
     private readonly Dictionary<(string Node, string Resource), int> probes = [];
     private ILookup<string, TransitionAction> underWay = NoActions;
     private ILookup<string, TransitionAction> underWayByResource = NoActions;
@@ -32,7 +29,7 @@ internal sealed class GraphBuilder(
     private readonly Dictionary<(string Node, string Resource), int> stops = [];
     private readonly Dictionary<string, int?> announcements = new(StringComparer.Ordinal);
 
-    // What the plan starts or stops.
+    // The resources that the plan starts or stops.
     private HashSet<(string Node, string Resource)> changed = [];
 
     public TransitionGraph Build(ClusterPlan plan)
@@ -59,7 +56,7 @@ internal sealed class GraphBuilder(
                 || (kind is OperationKind.Start or OperationKind.Stop
                     && undisturbed.Contains((step.Node, step.Resource))))
             {
-                // Nothing to order: whatever waits for it waits for what it waits for.
+                // The step needs no action, so its successors inherit its prerequisites.
                 standsFor[step.Number] = after;
                 continue;
             }
@@ -80,12 +77,12 @@ internal sealed class GraphBuilder(
             AddressesTogether.Apply(ReadyFirst.Apply(actions, configuration, state), configuration));
     }
 
-    // Before any node has told of a clone, the plan speaks of its copies by number; nodes know it by its name alone.
+    // The plan numbers the instances of a clone that no node has reported, but nodes know only the plain name.
     private ImmutableArray<PlanStep> Named(ImmutableArray<PlanStep> steps) => ImmutableArray.CreateRange(steps, step =>
         configuration.Find(step.Resource) is null && HistoryReader.PlainName(step.Resource) is var plain
         && configuration.Find(plain) is not null ? step with { Resource = plain } : step);
 
-    // Of one group on one node in the order of the list; an address that is kept elsewhere waits for that only.
+    // Stops run in list order per group and node. A virtual IP kept elsewhere waits only for its announcement.
     private void StopWhateverThePlan()
     {
         if (stopped.Count == 0) return;
@@ -104,8 +101,7 @@ internal sealed class GraphBuilder(
         }
     }
 
-    // What is no longer configured stops as it would have before: from last to first, and nothing before what needs it
-    // has ended.
+    // Removed resources keep their former stop order: last to first, and after their dependents.
     private void StopFormer(ClusterPlan plan)
     {
         ILookup<(string, string), PlanStep>? planned = null;
@@ -135,9 +131,8 @@ internal sealed class GraphBuilder(
         }
     }
 
-    // Somebody looks again (clean-up), or must, because the failure of what had failed is forgotten: nothing of the
-    // group, or of one that follows it, is started before the answer is there, and nothing is stopped that carries
-    // what may be found running.
+    // A probe is pending after a cleanup, or needed because a failure has expired. Until it finishes, the group and its
+    // dependents do not start, and nothing stops that the probed resource may depend on.
     private void AwaitProbes()
     {
         foreach (var node in state.Nodes.Where(node => node.Presence == NodePresence.Member))
@@ -152,7 +147,7 @@ internal sealed class GraphBuilder(
         }
     }
 
-    // It had failed when it was last looked at, and nothing that the plan is made from says so.
+    // The last known state is failed, but the plan's input does not show that.
     private bool IsOpen(NodeSituation node, ResourceReport report) =>
         report is { State: ResourceState.Failed, Busy: null, StopFailure: null }
         && configuration.Find(report.Id) is { IsManaged: true, InMaintenance: false }
@@ -171,8 +166,7 @@ internal sealed class GraphBuilder(
         return first.Select(one => one.Number);
     }
 
-    // A resource whose stop is still under way starts nowhere before its end. Of what runs on every node only the
-    // copy beside it counts.
+    // A resource starts nowhere while its stop is in progress. For a clone, only the local instance counts.
     private IEnumerable<TransitionAction> UnderWayBeforeStart(
         PlanStep step, ResourceGroup? group, TransitionAction? sibling) =>
         sibling is not null ? underWayByResource[step.Resource]
@@ -189,8 +183,8 @@ internal sealed class GraphBuilder(
                 (node.Name, configuration.ReportOf(step.Resource, node.Resources)?.Replaces ?? ""), -1))
             .Where(static stop => stop >= 0);
 
-    // Nothing stops before what started after it has, or is known to run no more; nor before the answer of a probe of
-    // its own: a node that has both orders at once drops the first.
+    // A stop waits until later resources are known to be stopped. It also waits for its own probe, because a node that
+    // receives both actions at once drops the first.
     private IEnumerable<TransitionAction> UnderWayBeforeStop(
         PlanStep step, ResourceGroup group, TransitionAction? sibling)
     {
@@ -208,7 +202,7 @@ internal sealed class GraphBuilder(
 
     private GroupRelations Relations => relations ??= new GroupRelations(configuration);
 
-    // Forgetting happens where the resource stops; unfencing and reloading have no agents here.
+    // History is cleared where the resource stops; unfencing and reloading have no agents here.
     private static OperationKind? KindOf(ActionKind kind) => kind switch
     {
         ActionKind.Probe => OperationKind.Probe,
@@ -220,13 +214,12 @@ internal sealed class GraphBuilder(
         ActionKind.Reload or ActionKind.Delete or ActionKind.Unfence or ActionKind.Milestone => null,
     };
 
-    // What ran on a node that is not there ends with the node.
+    // Resources on an absent node stop with the node.
     private bool IsDoneByFencing(PlanStep step) => step.Kind != ActionKind.Fence
         && !state.Nodes.Any(node => node.Name == step.Node && node.Presence == NodePresence.Member);
 
-    // A copy that goes on while surplus ones are stopped counts as started anew in the plan; nothing happens to it.
-    // Nor where a monitor has failed and nothing may be done about it: its node goes on watching at its interval,
-    // and ordered anew it would be run, and fail, at once, without end.
+    // Skips a monitor that is still running: the plan counts an instance as restarted when only surplus ones stop. Also
+    // skips a failed monitor that allows no recovery, which would otherwise be reissued and fail in a tight loop.
     private bool IsWatchedAlready(PlanStep step) => step.Kind == ActionKind.Monitor
         && ReportOf(step.Node, step.Resource) is { } report
         && report.History.Any(one => one is { Kind: OperationKind.Monitor, IsLastFailure: false }
@@ -239,8 +232,7 @@ internal sealed class GraphBuilder(
         kind is OperationKind.Probe or OperationKind.Start or OperationKind.Stop
         && ReportOf(step.Node, step.Resource)?.Busy == kind;
 
-    // Two nodes answer for the address: the network hears who keeps it, so that clients have left the other before
-    // anything is stopped there.
+    // With two owners, the remaining one announces the address first, so clients leave the other before it stops.
     private int? AnnounceFirst(string resource, IEnumerable<string> stopping)
     {
         if (configuration.Find(resource) is not { IsVip: true }) return null;
@@ -249,7 +241,7 @@ internal sealed class GraphBuilder(
             ? Add(OperationKind.Announce, keeper, resource, 0, [], underWay: false) : null;
     }
 
-    // And once more when the other has let go, for it may have spoken last.
+    // Announce again after the other node has released the address, because it may have announced last.
     private void AnnounceKept()
     {
         var planned = actions.ToLookup(static one => one.Resource, StringComparer.Ordinal);

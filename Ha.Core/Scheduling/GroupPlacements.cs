@@ -8,15 +8,12 @@ namespace Ha.Core.Scheduling;
 /// <summary>The placement of a group with its typed reason, which the wire format carries only as text.</summary>
 internal readonly record struct GroupDecision(GroupPlacement Placement, Message Reason);
 
-/// <summary>Where the groups belong by a plan.</summary>
 public static class GroupPlacements
 {
-    /// <summary>Reads the groups' placements from a plan.</summary>
     public static ImmutableArray<GroupPlacement> Read(
         ActiveConfiguration configuration, ClusterState state, ClusterPlan plan) =>
         [.. Explain(configuration, state, plan).Select(static decision => decision.Placement)];
 
-    /// <summary>Reads the groups' placements and their reasons from a plan.</summary>
     internal static ImmutableArray<GroupDecision> Explain(
         ActiveConfiguration configuration, ClusterState state, ClusterPlan plan)
     {
@@ -32,11 +29,11 @@ public static class GroupPlacements
         ClusterState state, ILookup<string, ResourcePlace> endState)
     {
         var blocked = members.Find(one => one.Blocked);
-        // The first member leads; one that cannot run while the first can is the more urgent news. A clone has a copy
-        // for each node: one without a place is none, as long as others have theirs.
+        // The first member decides, unless another cannot run, which matters more. For a clone, an unplaced instance is
+        // irrelevant as long as others are placed.
         var decisive = blocked ?? members.Find(one => (one.Node is null) != group.IsClone) ?? members.FirstOrDefault();
         var leading = group.Resources[0].Id;
-        // It has its place, and still nothing of it runs when all is done: something keeps it from starting.
+        // A group that is placed but not running in the end state is blocked from starting.
         var ends = endState[leading].FirstOrDefault()?.Nodes ?? [];
         if (ends.IsEmpty && blocked is null && decisive?.Node is not null)
             return Decision([], WhyNotNow(configuration, state));
@@ -64,7 +61,7 @@ public static class GroupPlacements
             ? PlacementMessages.PlacementAwaitsFencing(lost) : PlacementMessages.PlacementAwaitsDependency();
     }
 
-    /// <summary>The group whose resource a placement is of: copies of a clone have a number behind its name.</summary>
+    /// <summary>Clone instances have a number after the resource's name.</summary>
     internal static ResourceGroup? GroupOf(ActiveConfiguration configuration, Placement placement) =>
         configuration.GroupOf(placement.Group) ?? configuration.GroupOf(HistoryReader.PlainName(placement.Group));
 

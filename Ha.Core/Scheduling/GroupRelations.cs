@@ -3,15 +3,12 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Scheduling;
 
-/// <summary>
-/// Which groups follow which others directly, by what the constraints say of them or of their members.
-/// </summary>
+/// <summary>The direct dependencies between groups, from the constraints on them or their members.</summary>
 internal sealed class GroupRelations
 {
     private readonly Dictionary<string, HashSet<string>> followed = new(StringComparer.Ordinal);
     private readonly Dictionary<string, HashSet<string>> stoppedBefore = new(StringComparer.Ordinal);
 
-    /// <summary>Reads the constraints.</summary>
     public GroupRelations(ActiveConfiguration configuration)
     {
         var named = configuration.Groups

@@ -4,13 +4,11 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Scheduling;
 
-/// <summary>Why a group stays away from a node.</summary>
 public enum HealthBanCause
 {
-    /// <summary>The check is unhealthy there.</summary>
     Unhealthy,
 
-    /// <summary>It has begun to fail there: what failed elsewhere may just be failing here, too.</summary>
+    /// <summary>The check has started to fail, perhaps for the same reason as on another node.</summary>
     Failing,
 
     /// <summary>It has not passed there yet.</summary>
@@ -18,14 +16,9 @@ public enum HealthBanCause
 }
 
 /// <summary>A node that a group stays away from because of a health check.</summary>
-/// <param name="Group">Id of the group.</param>
-/// <param name="Node">The node.</param>
-/// <param name="Check">Id of the check.</param>
-/// <param name="Cause">Why.</param>
-/// <param name="Detail">What it found; may be empty.</param>
+/// <param name="Detail">The check's output; may be empty.</param>
 public sealed record HealthBan(string Group, string Node, string Check, HealthBanCause Cause, string Detail)
 {
-    /// <summary>The ban as the policy engine knows it.</summary>
     public LocationConstraint ToConstraint() => new()
     {
         Id = $"check-{Check}", Resource = Group, Node = Node, Score = -Score.Infinity, Why = Why,
@@ -40,14 +33,12 @@ public sealed record HealthBan(string Group, string Node, string Check, HealthBa
 }
 
 /// <summary>
-/// Where groups do not belong because of their health checks. A node that has not been seen to be healthy takes no
-/// group from one that is, nor does one that begins to fail. Bans are lifted when the group would run nowhere: a check
-/// that fails everywhere may be wrong itself, and bad service is better than none. Then it stays where it is, unless
-/// another node passes a check more.
+/// Bans nodes by health checks. A node whose check is unknown or starting to fail takes no group from a healthy one.
+/// Bans are lifted if the group would run nowhere: a check that fails everywhere may itself be wrong, and degraded
+/// service is better than none. The group then stays, unless another node passes more checks.
 /// </summary>
 internal static class HealthBans
 {
-    /// <summary>Finds all bans.</summary>
     public static ImmutableArray<HealthBan> Find(ActiveConfiguration configuration, ClusterState state)
     {
         var bans = ImmutableArray.CreateBuilder<HealthBan>();
@@ -88,9 +79,7 @@ internal static class HealthBans
     private static bool HasOnlyFailed(NodeSituation node, CheckDefinition check) =>
         check.Where == CheckPlace.Everywhere && Report(node, check) is { Detail.Length: > 0 };
 
-    /// <summary>Which bans are to be lifted after a plan that leaves groups nowhere; empty: none.</summary>
-    /// <param name="configuration">What is configured.</param>
-    /// <param name="state">What is.</param>
+    /// <summary>The bans to lift after a plan that leaves groups without a node.</summary>
     /// <param name="bans">The bans that the plan was made with.</param>
     /// <param name="nowhere">The groups that it leaves without a node, by id.</param>
     public static ImmutableArray<HealthBan> Lift(ActiveConfiguration configuration, ClusterState state,
@@ -100,7 +89,7 @@ internal static class HealthBans
         foreach (var own in bans.GroupBy(static ban => ban.Group))
         {
             if (!nowhere.TryGetValue(own.Key, out var group)) continue;
-            // First to where nothing is known against it, then where it is, then anywhere.
+            // Prefer nodes without a known failure, then the current node, then any.
             var unknown = own.Where(static ban => ban.Cause == HealthBanCause.Unknown).ToList();
             var best = OfBestNodes(configuration, state, own);
             var serving = state.Nodes.Where(node => MayServe(configuration, node, group)).Select(node => node.Name)

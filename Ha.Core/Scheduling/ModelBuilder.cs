@@ -6,20 +6,14 @@ using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Scheduling;
 
-/// <summary>
-/// Puts configuration and state together into what the policy engine decides from: histories from reports, standby and
-/// pins as what they mean to it.
-/// </summary>
+/// <summary>Builds the policy engine's input from the configuration, the nodes' reports, standby and pins.</summary>
 internal static class ModelBuilder
 {
     private const string Standby = "standby";
     private const string Stickiness = "resource-stickiness";
 
-    /// <summary>Makes the model.</summary>
-    /// <param name="configuration">What is configured.</param>
-    /// <param name="state">What is.</param>
-    /// <param name="stopped">Resources (with their node) whose stop is under way and counts as done.</param>
-    /// <param name="bans">Where groups do not belong for now, and which failures are passed over.</param>
+    /// <param name="stopped">Resources whose stop is in progress and counts as done.</param>
+    /// <param name="bans">Temporary bans, and the failures to ignore.</param>
     public static ClusterModel Build(ActiveConfiguration configuration, ClusterState state,
         HashSet<(string Node, string Resource)> stopped, NodeBans bans)
     {
@@ -45,7 +39,7 @@ internal static class ModelBuilder
             Orders = bans.Orders,
             Settled = state.Settled.Where(placement => placement.Node is not null)
                 .ToImmutableSortedDictionary(one => one.Group, one => one.Node!, StringComparer.Ordinal),
-            // What a node ran that is off is no more.
+            // A node that is powered off runs nothing.
             History = [.. state.Nodes.Where(node => node.Presence != NodePresence.Off)
                 .SelectMany(node => Histories(configuration, node, state.At, stopped, bans))],
             FailCounts = [.. state.Nodes.SelectMany(node => FailCounts(node, state.At, bans))],
@@ -101,7 +95,7 @@ internal static class ModelBuilder
         }
     }
 
-    // An operator's wish replaces stickiness: otherwise nothing could be moved that shall stay where it is.
+    // An operator's pin overrides stickiness, or a sticky resource could never be moved.
     private static ResourceModel Loosen(ResourceModel resource) => resource with
     {
         Meta = [new AttributeSet("", Score.Infinity, null, [KeyValuePair.Create(Stickiness, "1")]), .. resource.Meta],
@@ -126,8 +120,8 @@ internal static class ModelBuilder
                 Score = Score.Infinity, Why = new NodeReason(NodeReasonKind.Pinned),
             });
 
-    // A takeover names all groups, but what runs on every node has nowhere to go. Drawn to one node, its copies would
-    // change places when one fails, and nothing that follows them could be moved away.
+    // A takeover pins all groups, but a clone on every node cannot move. If pinned, its instances would swap places
+    // after a failure, and its dependents could not be moved away.
     private static bool IsPinned(ResourceGroup group, ClusterState state) => state.Intents.Pins.ContainsKey(group.Id)
         && !(group.Resources[0].CloneOf?.Max >= state.Nodes.Length);
 
@@ -153,7 +147,7 @@ internal static class ModelBuilder
         }
     }
 
-    // As after a clean-up; but what may run still must be stopped first.
+    // Like a cleanup, except that a resource that may still be running must be stopped first.
     private static ResourceReport WithoutFailures(ResourceReport report)
     {
         if (report.State is not (ResourceState.Stopped or ResourceState.Starting or ResourceState.Started))

@@ -5,24 +5,21 @@ using Ha.Core.Policy.Plan;
 
 namespace Ha.Core.Scheduling;
 
-/// <summary>A node that tries again what has failed there, because no other one is left.</summary>
-/// <param name="Group">Id of the group.</param>
-/// <param name="Node">The node.</param>
-/// <param name="WaitMs">How long it is until then, ms; 0: it tries now.</param>
+/// <summary>A retry on a node where the group has failed, because no other node is left.</summary>
+/// <param name="WaitMs">Time until the retry; 0 if it is due.</param>
 public sealed record NextTry(string Group, string Node, long WaitMs);
 
 /// <summary>
-/// What keeps groups from nodes besides the constraints of the configuration: health checks, what is missing and comes
-/// by itself, a network that works better elsewhere, an HAProxy that is being started again, and failures. All of that
-/// holds only as long as another node is left; what is given up then, and in which order, is decided here.
+/// The bans beyond the configured constraints: health checks, unmet preconditions, connectivity, HAProxy restarts and
+/// failures. They apply only while another node is left; this class decides which to lift, and in what order.
 /// </summary>
 /// <remarks>
-/// Callers plan with <see cref="Constraints"/>, <see cref="Orders"/> and <see cref="Forgives"/>, then ask
-/// <see cref="Lift"/>, and plan again as long as that lifts anything; <see cref="Tries"/> belongs to the last plan.
+/// Plan with <see cref="Constraints"/>, <see cref="Orders"/> and <see cref="Forgives"/>, and repeat while <see
+/// cref="Lift"/> returns true. Call <see cref="Tries"/> with the final plan.
 /// </remarks>
 internal sealed class NodeBans
 {
-    /// <summary>Of nodes whose turns are that close, the one goes on that has begun.</summary>
+    /// <summary>If two nodes' retry times are this close, the node that has already started continues.</summary>
     private const long SameTurnMs = 1_000;
 
     private readonly ActiveConfiguration configuration;
@@ -55,13 +52,12 @@ internal sealed class NodeBans
         }
     }
 
-    /// <summary>Bans by health checks that do not hold, because their groups would run nowhere.</summary>
+    /// <summary>Health bans that are lifted because their groups would run nowhere.</summary>
     public ImmutableArray<HealthBan> Overruled { get; private set; } = [];
 
-    /// <summary>Bans by health checks that hold.</summary>
+    /// <summary>Health bans in effect.</summary>
     public ImmutableArray<HealthBan> Health => allHealth.RemoveRange(Overruled);
 
-    /// <summary>The bans as the policy engine knows them.</summary>
     public IEnumerable<LocationConstraint> Constraints => Health.Select(ban => ban.ToConstraint())
         .Concat(conditions.Select(ban => ban.ToConstraint()))
         .Concat(connectivity.Select(ban => ban.ToConstraint()))
@@ -73,17 +69,16 @@ internal sealed class NodeBans
             }))
         .Concat(detours.SelectMany(static detour => detour.Bans).Where(ban => !IsCoveredByFailure(ban)));
 
-    /// <summary>The orders of the configuration that hold.</summary>
+    /// <summary>The configured order constraints in effect.</summary>
     public ImmutableArray<OrderConstraint> Orders => detours.IsEmpty ? configuration.Model.Orders
         : configuration.Model.Orders
             .RemoveAll(detours.SelectMany(static detour => detour.Skipped).ToHashSet().Contains);
 
-    /// <summary>Whether what failed before with a resource on a node is passed over.</summary>
+    /// <summary>Whether earlier failures of a resource on a node are ignored.</summary>
     public bool Forgives(string node, string resource) => forgiven.Count > 0 && forgiven.Contains((node, resource));
 
-    /// <summary>Lifts bans of groups that a plan leaves nowhere: one reason after the other, the best node first.
-    /// </summary>
-    /// <returns>False when nothing is left to lift, and the plan stands.</returns>
+    /// <summary>Lifts bans of groups that have no node: one cause at a time, the best node first.</summary>
+    /// <returns>False if nothing was lifted, so the plan is final.</returns>
     public bool Lift(ClusterPlan plan)
     {
         if (allHealth.IsEmpty && failures.IsEmpty && conditions.IsEmpty && connectivity.IsEmpty && detours.IsEmpty)
@@ -99,7 +94,7 @@ internal sealed class NodeBans
         return LiftFailures(nowhere) || LiftConditions(nowhere);
     }
 
-    /// <summary>Who tries again, or will, after the last plan.</summary>
+    /// <summary>The current and upcoming retries under the final plan.</summary>
     public ImmutableArray<NextTry> Tries(ClusterPlan plan)
     {
         if (failures.IsEmpty) return [];
@@ -139,7 +134,7 @@ internal sealed class NodeBans
     private ILookup<string?, Placement> PlacementsByGroup(ClusterPlan plan) =>
         plan.Placements.ToLookup(placement => GroupPlacements.GroupOf(configuration, placement)?.Id);
 
-    // What works is left where it is. A copy of a clone does not compete with the others: it has its own turn.
+    // A recovered resource stays where it is. Clone instances retry independently of each other.
     private bool IsFreeAtOnce(FailureBan ban) => ban.Resources.IsEmpty ? ban is { Works: true, RunsThere: true }
         : ban.Works || (ban.WaitMs == 0 && clones.Contains(ban.Group));
 
@@ -159,7 +154,7 @@ internal sealed class NodeBans
         return any;
     }
 
-    // Whatever else speaks against the other nodes weighs more than a short wait.
+    // Any other ban outweighs a short wait.
     private bool LiftDetours(Dictionary<string, ResourceGroup> nowhere)
     {
         var before = detours.Length;
@@ -167,7 +162,7 @@ internal sealed class NodeBans
         return detours.Length < before;
     }
 
-    // The failures that bar the node say more.
+    // A failure ban on the same node is more informative.
     private bool IsCoveredByFailure(LocationConstraint ban) =>
         !retried.Contains((ban.Resource, ban.Node!)) && failed.Contains((ban.Resource, ban.Node!));
 
@@ -179,7 +174,7 @@ internal sealed class NodeBans
         return connectivity.Length < before;
     }
 
-    // It stays where it is although it is not well there: nobody else can do better.
+    // The group stays despite the unmet precondition, because no other node is better.
     private bool LiftConditions(Dictionary<string, ResourceGroup> nowhere)
     {
         var before = conditions.Length;

@@ -3,8 +3,8 @@ using Ha.Core.Configuration;
 namespace Ha.Core.Scheduling;
 
 /// <summary>
-/// What moves is stopped only when what it needs runs at its new place: an address goes to a node whose HAProxy is
-/// still being started only after that start, and stays where it is when the start fails. Pure.
+/// Delays the stop of a moving resource until its dependencies run on the new node. A virtual IP thus moves only after
+/// HAProxy has started there, and stays if that start fails.
 /// </summary>
 internal sealed class ReadyFirst
 {
@@ -18,10 +18,9 @@ internal sealed class ReadyFirst
 
     private ReadyFirst(List<TransitionAction> actions) => (this.actions, seenIn) = (actions, new int[actions.Count]);
 
-    /// <summary>Lets stops wait for starts at the new place, and numbers the actions anew.</summary>
-    /// <param name="actions">A graph: whatever an action waits for comes before it.</param>
-    /// <param name="configuration">What is configured.</param>
-    /// <param name="state">What is: only what is well where it runs can wait.</param>
+    /// <summary>Adds those dependencies and renumbers the actions.</summary>
+    /// <param name="actions">In topological order.</param>
+    /// <param name="state">Only the stops of healthy resources are delayed.</param>
     public static ImmutableArray<TransitionAction> Apply(
         List<TransitionAction> actions, ActiveConfiguration configuration, ClusterState state)
     {
@@ -63,8 +62,8 @@ internal sealed class ReadyFirst
         return moves;
     }
 
-    // Starts in the same group are left out: they wait for all stops of the group. Of another group the last start
-    // stands for those that it waits for.
+    // Starts in the same group are excluded, because they wait for all its stops. Another group's last start represents
+    // its prerequisites.
     private IEnumerable<int> Needs(TransitionAction start)
     {
         var needs = start.After.Where(number => actions[number] is { Kind: OperationKind.Start } first
@@ -105,7 +104,7 @@ internal sealed class ReadyFirst
         }
     }
 
-    // Of those that may come next always the first: what nothing has changed keeps its order.
+    // A stable topological sort, so unaffected actions keep their order.
     private ImmutableArray<TransitionAction> Renumber()
     {
         var followers = actions.SelectMany(static action => action.After, static (action, first) => (action, first))

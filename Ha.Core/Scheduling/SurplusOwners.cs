@@ -6,16 +6,14 @@ using Ha.Core.Policy.Working;
 namespace Ha.Core.Scheduling;
 
 /// <summary>
-/// After a split a group may run on several nodes. Where the configuration wants one of them to go on (multiple-active
-/// stop_unexpected), what runs on the others is surplus: it is stopped there, and nobody else notices. Where a stop
-/// has failed nothing more is tried. Addresses that go on elsewhere are the first to go, so that nobody is led to a
-/// copy that is about to end.
+/// Finds the surplus owners of a group after a split-brain. With multiple-active stop_unexpected, one owner continues
+/// undisturbed and the others stop. Nothing more is tried where a stop has failed. Virtual IPs that continue elsewhere
+/// stop first, so that no client reaches an instance that is about to stop.
 /// </summary>
 internal sealed class SurplusOwners(ActiveConfiguration configuration, ClusterState state, ClusterPlan plan)
 {
-    /// <summary>What is to be stopped, per node: virtual IPs that the keeper has, then the rest in reverse start order.
-    /// </summary>
-    /// <param name="stopped">What ends in any case: whoever has nothing else of a group is no owner.</param>
+    /// <summary>The stops per node: virtual IPs that the keeper has, then the rest in reverse start order.</summary>
+    /// <param name="stopped">Resources that stop anyway, and so do not make their node an owner.</param>
     public IEnumerable<(string Node, string Resource)> Find(HashSet<(string Node, string Resource)> stopped)
     {
         var allStuck = FindStuck().Select(static group => group.Id).ToHashSet();
@@ -50,8 +48,8 @@ internal sealed class SurplusOwners(ActiveConfiguration configuration, ClusterSt
     }
 
     /// <summary>
-    /// The groups of which a member's stop failed and nothing can be done about it: then it is left where it is,
-    /// nothing of the group is started, and at most one other copy goes on.
+    /// The groups blocked by a failed stop. The failed member stays, nothing in the group starts, and at most one other
+    /// owner continues.
     /// </summary>
     public List<ResourceGroup> FindStuck() =>
     [
@@ -63,16 +61,16 @@ internal sealed class SurplusOwners(ActiveConfiguration configuration, ClusterSt
     private bool IsKept(ResourceDefinition resource, NodeSituation? keeper) => resource.IsVip
         && keeper is not null && Report(keeper, resource) is { State: ResourceState.Started };
 
-    // In maintenance, or not managed: whoever runs it as well, an operator sees to it.
+    // Duplicates of a resource that is unmanaged or in maintenance are left to the operator.
     private bool IsLeftAlone(NodeSituation owner, ResourceDefinition resource) =>
         !resource.IsManaged || state.Intents.Maintenance || configuration.NodesInMaintenance.Contains(owner.Name);
 
-    // All of a group are put where its first member is, but for those that follow one that nobody may touch: stopped as
-    // surplus they would be started again by the next plan.
+    // Members after an unmanaged one may be placed apart from the first. If they were stopped as surplus, the next plan
+    // would start them again.
     private static string? PlaceOf(ResourceDefinition resource, ILookup<string, Placement> placements) =>
         placements[resource.Id].First().Node;
 
-    // It belongs elsewhere, but what it would take along may not be stopped: until then one copy is enough.
+    // The group belongs elsewhere, but its dependents may not be stopped. Until then, one owner is enough.
     private NodeSituation? Left(
         ResourceGroup group, List<NodeSituation> owners, HashSet<(string Node, string? Group)> stopping)
     {

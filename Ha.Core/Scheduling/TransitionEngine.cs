@@ -1,61 +1,50 @@
 namespace Ha.Core.Scheduling;
 
 /// <summary>
-/// Walks one transition graph: gives out actions whose prerequisites have succeeded, takes results in any order, any
-/// number of times, and gives up what depends on a failure. It never blocks and never retries: a failure is the
-/// policy engine's to judge.
+/// Executes one transition graph: dispatches actions whose prerequisites have succeeded, accepts reordered and
+/// duplicate results, and cancels the dependents of a failure. It never blocks or retries: recovery is up to the policy
+/// engine.
 /// </summary>
 /// <param name="number">Number of the transition within its view.</param>
-/// <param name="id">Its id, for people.</param>
+/// <param name="id">For display.</param>
 /// <param name="why">Its summary and cause, for output.</param>
-/// <param name="graph">The plan.</param>
-/// <param name="begun">When it was begun.</param>
-/// <param name="batchLimit">How many actions are under way at once, at most.</param>
+/// <param name="batchLimit">The maximum number of concurrent actions.</param>
 public sealed class TransitionEngine(
     long number, string id, string why, TransitionGraph graph, MonotonicTime begun, int batchLimit)
 {
     /// <summary>
-    /// So many groups leave a node that serves them at once. Hundreds together would all be away until the last has
-    /// come; the others wait where they run.
+    /// Limits concurrent group moves. Hundreds at once would all be down until the last had started, so the rest keep
+    /// running while they wait.
     /// </summary>
     private const int MaxMoves = 4;
 
     private readonly StepState[] states = new StepState[graph.Actions.Length];
 
-    // The outcome of each action together with all that it goes with: pending, succeeded or failed.
+    // The combined outcome of each action and its companions: pending, succeeded or failed.
     private readonly StepState[] runs = new StepState[graph.Actions.Length];
     private readonly HashSet<string> moving = FindMoving(graph);
     private readonly int[] groupOf = NumberGroups(graph);
     private readonly ActionSnapshot[] shown = [.. graph.Actions.Select(static action =>
         new ActionSnapshot(action.Node, action.Resource, action.Kind, StepState.Pending))];
 
-    /// <summary>Number of the transition within its view.</summary>
     public long Number { get; } = number;
 
-    /// <summary>Its id, for people.</summary>
     public string Id { get; } = id;
 
-    /// <summary>Its summary and cause, for output.</summary>
     public string Why { get; } = why;
 
-    /// <summary>The plan.</summary>
     public TransitionGraph Graph { get; } = graph;
 
-    /// <summary>When it was begun.</summary>
     public MonotonicTime Begun { get; } = begun;
 
-    /// <summary>State of an action.</summary>
     public StepState StateOf(int action) => states[action];
 
-    /// <summary>True when an action failed.</summary>
     public bool Failed => states.Contains(StepState.Failed);
 
-    /// <summary>True when nothing is left to do or to wait for.</summary>
     public bool Finished => !states.Any(state => state is StepState.Pending or StepState.Running);
 
     /// <summary>
-    /// Takes the actions that can be begun now, in order; each is given out once. What is under way already has begun,
-    /// however many there are.
+    /// Returns each ready action once, in order. Actions already in progress are exempt from the limit.
     /// </summary>
     public ImmutableArray<TransitionAction> TakeReady()
     {
@@ -67,7 +56,7 @@ public sealed class TransitionEngine(
             return ready.ToImmutable();
         }
 
-        // Whoever is away comes first.
+        // Groups that have begun to move come first.
         var touched = new bool[states.Length];
         for (var i = 0; i < states.Length; i++) touched[groupOf[i]] |= states[i] != StepState.Pending;
         var away = new HashSet<string>(StringComparer.Ordinal);
@@ -83,7 +72,7 @@ public sealed class TransitionEngine(
         {
             if (touched[groupOf[action.Number]]) continue;
             var isNext = !moving.Contains(action.Group) || away.Contains(action.Group) || away.Count < MaxMoves
-                // Those that are away may wait for one that has not touched.
+                // The moving groups may be waiting for one that has not begun.
                 || running == 0;
             if (isNext && Take(action, ready, ref running) && moving.Contains(action.Group)) away.Add(action.Group);
         }
@@ -91,7 +80,7 @@ public sealed class TransitionEngine(
         return ready.ToImmutable();
     }
 
-    /// <summary>Records the end of an action. A result of one that does not run is ignored: late or doubled.</summary>
+    /// <summary>Records a result. Late and duplicate results are ignored.</summary>
     /// <returns>True when it changed anything.</returns>
     public bool Complete(int action, bool succeeded)
     {
@@ -107,8 +96,8 @@ public sealed class TransitionEngine(
     }
 
     /// <summary>
-    /// Whether what is left to do is what would be planned now: an event that does not matter changes nothing, one that
-    /// does calls for another transition. Who keeps an address is announced once, however long others take to let go.
+    /// Whether the remaining actions match a fresh plan; if not, a new transition is needed. A kept address is
+    /// announced once, however long the other nodes take to release it.
     /// </summary>
     public bool StillFits(TransitionGraph planned)
     {
@@ -165,7 +154,7 @@ public sealed class TransitionEngine(
     private static (OperationKind Kind, string Node, string Resource, long IntervalMs) KeyOf(TransitionAction action) =>
         (action.Kind, action.Node, action.Resource, action.IntervalMs);
 
-    /// <summary>Calls off all that has not begun.</summary>
+    /// <summary>Cancels the actions that have not started.</summary>
     public void Abort()
     {
         for (var i = 0; i < states.Length; i++)
@@ -174,7 +163,6 @@ public sealed class TransitionEngine(
         }
     }
 
-    /// <summary>The transition for snapshots.</summary>
     public TransitionSnapshot Snapshot()
     {
         for (var i = 0; i < shown.Length; i++)

@@ -2,22 +2,20 @@ using System.Text;
 
 namespace Ha.Core.Scheduling;
 
-/// <summary>One action of a transition.</summary>
 public sealed record TransitionAction
 {
     /// <summary>Its number in the graph, from 0.</summary>
     public required int Number { get; init; }
 
-    /// <summary>The node that does it; for a fencing the node that is fenced.</summary>
+    /// <summary>The executing node; for fencing, the target.</summary>
     public required string Node { get; init; }
 
-    /// <summary>The group it concerns; empty for a fencing and for what is no longer configured.</summary>
+    /// <summary>Empty for fencing and for resources that are no longer configured.</summary>
     public required string Group { get; init; }
 
-    /// <summary>The resource; empty for a fencing.</summary>
+    /// <summary>Empty for fencing.</summary>
     public required string Resource { get; init; }
 
-    /// <summary>What is done.</summary>
     public required OperationKind Kind { get; init; }
 
     /// <summary>Interval of a recurring monitor that is begun or ended, ms; 0 otherwise.</summary>
@@ -35,7 +33,7 @@ public sealed record TransitionAction
     /// </summary>
     public ImmutableArray<int> With { get; init; } = [];
 
-    /// <summary>True when it was ordered by an earlier transition and only its end is awaited.</summary>
+    /// <summary>True if an earlier transition issued the action and only its result is awaited.</summary>
     public bool UnderWay { get; init; }
 
     /// <summary>For example <c>stop haproxy on s1</c>.</summary>
@@ -57,21 +55,17 @@ public sealed record TransitionAction
     public bool AwaitsCompanionsOf(TransitionAction prerequisite) =>
         Kind == OperationKind.Start || Resource != prerequisite.Resource;
 
-    /// <summary>Whether both do the same thing.</summary>
     public bool IsSameAs(TransitionAction other) => Kind == other.Kind && IntervalMs == other.IntervalMs
         && Node == other.Node && Resource == other.Resource;
 }
 
-/// <summary>The ordered plan that brings the cluster from what is to what should be.</summary>
-/// <param name="Actions">Actions; prerequisites come before what depends on them.</param>
+/// <summary>The actions that take the cluster from its current to its desired state.</summary>
+/// <param name="Actions">In topological order.</param>
 public sealed record TransitionGraph(ImmutableArray<TransitionAction> Actions)
 {
-    /// <summary>True when nothing needs to be done.</summary>
     public bool IsEmpty => Actions.IsEmpty;
 
-    /// <summary>
-    /// The actions that are wanted, numbered anew; with one that is left out goes all that waits for it.
-    /// </summary>
+    /// <summary>Filters and renumbers the actions. Removing one also removes its dependents.</summary>
     public TransitionGraph Where(Func<TransitionAction, bool> isWanted)
     {
         var numbers = new Dictionary<int, int>();

@@ -6,20 +6,17 @@ using Ha.Core.Policy.Working;
 namespace Ha.Core.Scheduling;
 
 /// <summary>
-/// From configuration and state to what is to be done: asks the policy engine and turns its plan into a graph of
-/// orders. What is under way already is awaited, not ordered again: it cannot be called back. Pure.
+/// Runs the policy engine and turns its plan into an action graph, as a pure function. Operations in progress cannot be
+/// cancelled, so they are awaited instead of reissued.
 /// </summary>
 public static class TransitionPlanner
 {
-    /// <summary>How often a plan is made anew because of operations under way that it does not want.</summary>
+    /// <summary>Limits replanning caused by operations in progress that conflict with the plan.</summary>
     private const int MaxPasses = 4;
 
-    /// <summary>Plans.</summary>
-    /// <param name="configuration">What is configured.</param>
-    /// <param name="state">What is.</param>
     public static TransitionPlan Plan(ActiveConfiguration configuration, ClusterState state)
     {
-        // What is stopped whatever the plan wants; what comes after that is planned for.
+        // Resources that stop regardless of the plan, which starts from the state after these stops.
         var stopped = new List<(string Node, string Resource)>();
         var bans = new NodeBans(configuration, state);
         for (var pass = 1; ; pass++)
@@ -33,7 +30,7 @@ public static class TransitionPlanner
 
             var known = stopped.Count;
             stopped.AddRange([.. UnwantedStops(state, plan).Except(stopped)]);
-            // Who is surplus can be said only when it is known who will be left.
+            // Surplus owners can be determined only once all other stops are known.
             if (stopped.Count == known)
             {
                 var surplus = new SurplusOwners(configuration, state, plan).Find([.. stopped]);
@@ -58,17 +55,14 @@ public static class TransitionPlanner
                 .Select(static step => (step.Node, step.Resource)));
 }
 
-/// <summary>What was decided and how it is reached.</summary>
-/// <param name="Plan">The policy engine's decision, with its reasons.</param>
-/// <param name="Graph">The orders.</param>
 public sealed record TransitionPlan(ClusterPlan Plan, TransitionGraph Graph)
 {
-    /// <summary>Bans by health checks that do not hold, because their groups would run nowhere.</summary>
+    /// <summary>Health bans that are lifted because their groups would run nowhere.</summary>
     public ImmutableArray<HealthBan> Overruled { get; init; } = [];
 
-    /// <summary>Bans by health checks that hold.</summary>
+    /// <summary>Health bans in effect.</summary>
     public ImmutableArray<HealthBan> Bans { get; init; } = [];
 
-    /// <summary>Nodes that try again what has failed there, because no other one is left.</summary>
+    /// <summary>Retries on nodes where a group has failed, because no other node is left.</summary>
     public ImmutableArray<NextTry> Tries { get; init; } = [];
 }

@@ -3,17 +3,15 @@ using System.Net.Sockets;
 
 namespace Ha.Web.Client;
 
-/// <summary>Why an API did not do what it was asked, for the person at the screen.</summary>
-/// <param name="Kind">What went wrong, for the program.</param>
-/// <param name="Title">What went wrong, in a few words.</param>
-/// <param name="Detail">What is known about it and what to do; may be empty.</param>
-/// <param name="TraceId">Where to find it in the log of that API; null when unknown.</param>
+/// <summary>A failed API request, described for the user.</summary>
+/// <param name="Title">A short summary.</param>
+/// <param name="Detail">The cause and remedy; may be empty.</param>
+/// <param name="TraceId">Identifies the request in the API's log.</param>
 public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, string? TraceId = null)
 {
-    /// <summary>Both parts as one text.</summary>
     public string Sentence => Detail.Length == 0 ? Title : $"{Title}: {Detail}";
 
-    /// <summary>Whether it only did not answer in time: its machine may be busy, and answer the next time.</summary>
+    /// <summary>Whether the request only timed out, so that a retry may succeed on a busy machine.</summary>
     public bool IsLate { get; init; }
 
     /// <summary>The HTTP status of the response; null if there was none.</summary>
@@ -41,7 +39,6 @@ public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, st
     public static ApiFault AgentNotRunning(string api) =>
         new(ApiFaultKind.NotReady, "Agent unavailable", $"{api} is up, but its ha-agent is not running.");
 
-    /// <summary>Says what an exception of a connection means.</summary>
     internal static ApiFault OfException(Exception error, ApiEndpoint api)
     {
         for (var inner = error; inner is not null; inner = inner.InnerException)
@@ -51,7 +48,7 @@ public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, st
                 return known.Fault;
             }
 
-            // A limit that ends a call of the socket itself.
+            // A timeout that aborted the socket call itself.
             if (inner is SocketException { SocketErrorCode: SocketError.OperationAborted or SocketError.TimedOut })
             {
                 return Late(api);
@@ -82,7 +79,6 @@ public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, st
         new(ApiFaultKind.Unreachable, $"{api.Name} is unreachable", why);
 }
 
-/// <summary>Kinds of <see cref="ApiFault"/>.</summary>
 public enum ApiFaultKind
 {
     Unreachable,
@@ -95,7 +91,6 @@ public enum ApiFaultKind
     Closed,
 }
 
-/// <summary>An API fault on its way to the feed.</summary>
 internal sealed class ApiException(ApiFault fault, Exception? inner = null) : Exception(fault.Sentence, inner)
 {
     public ApiFault Fault { get; } = fault;

@@ -1,12 +1,11 @@
 namespace Ha.Web.Client;
 
 /// <summary>
-/// Reads from the APIs in one person's name. All pages that are signed in with one token share it: whoever asks again
-/// within <see cref="Kept"/> gets the same answer, so that many open pages ask no more than one.
+/// Reads from the APIs on behalf of one user. All pages with the same token share it, and responses are cached for <see
+/// cref="Kept"/>, so many open pages cause no more requests than one.
 /// </summary>
 public sealed class ApiReader
 {
-    /// <summary>How long the answer of a node is given to others, too.</summary>
     public static readonly TimeSpan Kept = TimeSpan.FromSeconds(1);
 
     private readonly ApiSession session;
@@ -28,7 +27,6 @@ public sealed class ApiReader
     /// <summary>Host and port of each API, in the order in which they are tried.</summary>
     public IEnumerable<string> Apis => apis.Select(api => api.Name);
 
-    /// <summary>Reads from one node.</summary>
     public Task<ApiAnswer<T>> OfOneAsync<T>(string api, string path)
         where T : class
     {
@@ -44,7 +42,7 @@ public sealed class ApiReader
                 return answer;
             }
 
-            // Others may wait for it, too: it ends by the limits of the connection, not when one of them has gone.
+            // Other pages may share the request, so only the connection's timeouts cancel it.
             answer = session.ReadAsync<T>(apis.First(one => one.Name == api), path, CancellationToken.None);
             recent[(api, path)] = (time.GetTimestamp(), answer);
             return answer;
@@ -56,9 +54,7 @@ public sealed class ApiReader
         where T : class => session.ReadAsync<T>(apis.First(one => one.Name == api), path, cancellationToken);
 
     /// <summary>Reads cluster-wide data from the API that feeds the page, or from the next one if that fails.</summary>
-    /// <param name="path">What to ask for.</param>
-    /// <param name="cancellationToken">Cancels the request.</param>
-    /// <param name="body">A question that does not fit an address; it must change nothing. Null: none.</param>
+    /// <param name="body">For a query that does not fit in a URL. The request must have no side effects.</param>
     public Task<ApiAnswer<T>> OfAnyAsync<T>(string path, CancellationToken cancellationToken, object? body = null)
         where T : class => WithFailoverAsync(api => session.ReadAsync<T>(api, path, cancellationToken, body));
 
@@ -85,14 +81,12 @@ public sealed class ApiReader
     }
 }
 
-/// <summary>What one API answered.</summary>
+/// <summary>The response or fault of one API.</summary>
 /// <param name="Api">Its host and port.</param>
 /// <param name="Value">The response; null if the request failed.</param>
-/// <param name="Fault">Why it did not; null when it did.</param>
 public sealed record ApiAnswer<T>(string Api, T? Value, ApiFault? Fault)
     where T : class
 {
-    /// <summary>The node that answered; null when none did.</summary>
     public string? Node { get; init; }
 
     /// <summary>The version of the response; null if it has none.</summary>

@@ -7,16 +7,14 @@ using Microsoft.AspNetCore.SignalR.Client;
 
 namespace Ha.Web.Client;
 
-/// <summary>Follows what the hub of an API pushes, and completes it from the history.</summary>
+/// <summary>Streams the messages of an API's hub, and fills gaps from the event history.</summary>
 internal sealed partial record ApiSession
 {
     private const int MaxPendingMessages = 256;
     private const int HistoryTries = 5;
     private static readonly TimeSpan HistoryPause = TimeSpan.FromSeconds(2);
 
-    /// <summary>
-    /// Connects to the hub of one API and yields what comes in, the newest events of its history included.
-    /// </summary>
+    /// <summary>Yields the hub's messages and the newest events of the history.</summary>
     public async IAsyncEnumerable<ApiMessage> FollowAsync(
         ApiEndpoint api, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
@@ -73,7 +71,7 @@ internal sealed partial record ApiSession
         return builder.Build();
     }
 
-    // A socket of our own shares the judgement of the certificate with REST, and knows why it was refused.
+    // A custom socket shares certificate validation with REST, and exposes the reason for a rejection.
     private async ValueTask<WebSocket> ConnectAsync(ApiEndpoint api, Uri hub, CancellationToken cancellationToken)
     {
         var socket = new ClientWebSocket();
@@ -98,7 +96,7 @@ internal sealed partial record ApiSession
         }
     }
 
-    /// <summary>Reads the newest events when connecting, and again when the hub had to leave some out.</summary>
+    /// <summary>Reads the newest events on connecting, and again whenever the hub has dropped some.</summary>
     private async Task ReadHistoryAsync(
         ApiEndpoint api,
         ChannelReader<bool> wanted,

@@ -3,7 +3,6 @@ using System.Text.Json;
 
 namespace Ha.Web.Client;
 
-/// <summary>Signing in and out.</summary>
 internal sealed partial record ApiSession
 {
     /// <summary>For the routes that need no token.</summary>

@@ -5,19 +5,18 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Ha.Web.Client;
 
-/// <summary>Speaks with the APIs in one person's name: follows the hub, reads events, sends commands.</summary>
-/// <param name="Token">The bearer token of the person who signed in.</param>
+/// <summary>The API client for one user's bearer token: follows the hub, reads events and sends commands.</summary>
 internal sealed partial record ApiSession(string Token)
 {
     private const string ServedBy = "X-Served-By";
 
-    /// <summary>JSON as <see cref="HaJson"/> writes it, for the shapes that are not in it too.</summary>
+    /// <summary>The <see cref="HaJson"/> options, extended to types outside that context.</summary>
     public static JsonSerializerOptions Json { get; } = new(HaJson.Default.Options)
     {
         TypeInfoResolver = JsonTypeInfoResolver.Combine(HaJson.Default, new DefaultJsonTypeInfoResolver()),
     };
 
-    /// <summary>Asks whether an API accepts the token. Null: it does.</summary>
+    /// <summary>Returns null if the API accepts the token.</summary>
     public async Task<ApiFault?> VerifyAsync(ApiEndpoint api, CancellationToken cancellationToken)
     {
         try
@@ -32,8 +31,7 @@ internal sealed partial record ApiSession(string Token)
     }
 
     /// <summary>
-    /// Sends a command, first to the API that is asked to begin with, then to the others while none can be reached.
-    /// The key makes it safe: the cluster carries the same command out once.
+    /// Sends a command to the first reachable API. The idempotency key ensures that it runs only once.
     /// </summary>
     public async Task<CommandOutcome> CommandAsync(
         IEnumerable<ApiEndpoint> apis, ClusterCommand command, string key, CancellationToken cancellationToken)
@@ -78,7 +76,6 @@ internal sealed partial record ApiSession(string Token)
         return new CommandOutcome.Refused(last ?? new ApiFault(ApiFaultKind.Unreachable, "No API available", ""));
     }
 
-    /// <summary>Sends a query to one API, with an optional body.</summary>
     public async Task<ApiAnswer<T>> ReadAsync<T>(
         ApiEndpoint api, string path, CancellationToken cancellationToken, object? body = null)
         where T : class
@@ -176,10 +173,10 @@ internal sealed partial record ApiSession(string Token)
         }
         catch (JsonException)
         {
-            return general; // somebody else's problem document, from a proxy in between: the status says enough
+            return general; // the response is from a proxy, so only its status is used
         }
     }
 
-    /// <summary>The token stays out of anything that prints this.</summary>
+    /// <summary>Keeps the token out of logs and other output.</summary>
     public override string ToString() => nameof(ApiSession);
 }

@@ -6,8 +6,8 @@ using System.Text.Json;
 namespace Ha.Web.Client;
 
 /// <summary>
-/// Which API certificates are accepted. Given fingerprints: only those. Otherwise a certificate that the system trusts,
-/// or the one that was first seen at that address (trust on first use, as ssh does), kept in a file.
+/// Validates API certificates. If fingerprints are configured, only those are accepted. Otherwise a certificate must be
+/// trusted by the system, or be the first seen at its address (trust on first use, stored in a file).
 /// </summary>
 internal sealed class CertificatePins
 {
@@ -26,8 +26,7 @@ internal sealed class CertificatePins
         this.known = known;
     }
 
-    /// <summary>Reads what is known already.</summary>
-    /// <exception cref="InvalidDataException">The file cannot be understood; the message says what to do.</exception>
+    /// <exception cref="InvalidDataException">The file is invalid; the message gives the remedy.</exception>
     public static CertificatePins Load(string stateDirectory, ImmutableArray<string> fingerprints)
     {
         var path = Path.Combine(stateDirectory, FileName);
@@ -49,7 +48,7 @@ internal sealed class CertificatePins
         }
     }
 
-    /// <summary>Judges a certificate. Null: accepted. Otherwise why not, and what to do.</summary>
+    /// <summary>The reason for rejecting a certificate, with the remedy; null if it is accepted.</summary>
     public string? Refusal(Uri api, X509Certificate2? certificate, SslPolicyErrors errors)
     {
         if (certificate is null)

@@ -4,7 +4,6 @@ namespace Ha.Web.Client;
 /// A REST request that changes services, certificates or files, or previews such a change. Each one names its target
 /// state or has a precondition, so it is safe to resend to another node.
 /// </summary>
-/// <param name="Method">The HTTP method.</param>
 /// <param name="Path">The relative URL.</param>
 /// <param name="Body">A byte array is sent verbatim, anything else as JSON.</param>
 public sealed record ChangeRequest(HttpMethod Method, string Path, object? Body = null)

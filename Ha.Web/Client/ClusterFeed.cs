@@ -1,8 +1,8 @@
 namespace Ha.Web.Client;
 
 /// <summary>
-/// Keeps the cluster snapshot current: follows the first API of the list that works and goes on with the next as
-/// soon as it fails or falls silent. It stays with an API that works; it learns no address from outside the list.
+/// Keeps the cluster snapshot current. It follows the first working API until that fails or goes silent, then fails
+/// over to the next. It uses only the configured addresses.
 /// </summary>
 internal sealed partial class ClusterFeed : IAsyncDisposable
 {
@@ -17,9 +17,7 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
     /// <summary>Time for connecting, until the first message.</summary>
     public static readonly TimeSpan ConnectLimit = TimeSpan.FromSeconds(5);
 
-    /// <summary>
-    /// An API that was followed for less than this counts as failed: a flapping one must not be tried without pause.
-    /// </summary>
+    /// <summary>A shorter connection counts as a failure, so that a flapping API is retried with backoff.</summary>
     public static readonly TimeSpan HealthyAfter = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(250);
@@ -37,9 +35,7 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
 
     /// <summary>Starts following at once.</summary>
     /// <param name="apis">The APIs in order of preference; at least one.</param>
-    /// <param name="follow">Connects to one API and yields what comes in; ends or throws when it is lost.</param>
-    /// <param name="time">Clock.</param>
-    /// <param name="logger">Log.</param>
+    /// <param name="follow">Streams the messages of one API; ends or throws when the connection is lost.</param>
     public ClusterFeed(
         ImmutableArray<ApiEndpoint> apis,
         Func<ApiEndpoint, CancellationToken, IAsyncEnumerable<ApiMessage>> follow,
@@ -61,14 +57,13 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
         run = Task.Run(() => RunAsync(stop.Token));
     }
 
-    /// <summary>The current view.</summary>
     public ClusterView View => view;
 
-    /// <summary>The API that fed us last: commands go there first.</summary>
+    /// <summary>The most recently followed API, which gets commands first.</summary>
     public ApiEndpoint Current => apis.First(api => api.Name == view.Api);
 
     /// <summary>
-    /// Returns as soon as the picture is another than <paramref name="seen"/>, or after <paramref name="atMost"/>.
+    /// Returns when the view differs from <paramref name="seen"/>, or after <paramref name="atMost"/>.
     /// </summary>
     public async Task WaitForChangeAsync(ClusterView seen, TimeSpan atMost, CancellationToken cancellationToken)
     {
@@ -146,12 +141,12 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
         }
         catch (Exception error)
         {
-            // Whatever broke this connection, the next API is the answer; the fault is shown and logged.
+            // Any error leads to a failover to the next API; the fault is shown and logged.
             return ApiFault.OfException(error, api);
         }
     }
 
-    /// <summary>Takes a message in. True when it shows that the agent behind the API is alive now.</summary>
+    /// <summary>Returns true if the message proves that the API's agent is alive.</summary>
     private bool Apply(ApiMessage message, ApiEndpoint api)
     {
         switch (message)
@@ -173,8 +168,8 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
     }
 
     /// <summary>
-    /// The first picture of a connection may be as old as the API likes: only a fresh sign of its agent makes it the
-    /// one that is shown - or that there is nothing better to show.
+    /// A connection's first snapshot can be arbitrarily old. It is shown only after a fresh liveness report, or if
+    /// there is nothing better.
     /// </summary>
     private bool ApplySign(LiveSign sign, ApiEndpoint api)
     {

@@ -3,13 +3,12 @@ namespace Ha.Web.Client;
 /// <summary>The dashboard's current data and its freshness. Replaced as a whole on every change.</summary>
 public sealed record ClusterView
 {
-    /// <summary>Whether an API feeds us.</summary>
     public required FeedState State { get; init; }
 
-    /// <summary>All APIs in the order in which they are tried, each with what it last did wrong.</summary>
+    /// <summary>In failover order.</summary>
     public required ImmutableArray<ApiTrial> Apis { get; init; }
 
-    /// <summary>The API that feeds us, or that is tried now.</summary>
+    /// <summary>The API that is connected or being tried.</summary>
     public required string Api { get; init; }
 
     /// <summary>The last snapshot; null until one arrives.</summary>
@@ -18,9 +17,7 @@ public sealed record ClusterView
     /// <summary>The last liveness report of the agent behind the API; null until one arrives.</summary>
     public AliveSign? Alive { get; init; }
 
-    /// <summary>
-    /// When the agent last gave a sign (snapshot or alive), by this process's monotonic clock; null when never.
-    /// </summary>
+    /// <summary>Local monotonic time of the last snapshot or liveness report.</summary>
     public long? LastSignTimestamp { get; init; }
 
     /// <summary>When <see cref="State"/> last changed, by the monotonic clock of this process.</summary>
@@ -39,12 +36,10 @@ public sealed record ClusterView
         State != FeedState.Live && Apis.All(api => api.Fault?.Kind == ApiFaultKind.TokenRefused);
 }
 
-/// <summary>One API of the list.</summary>
 /// <param name="Name">Host and port.</param>
-/// <param name="Fault">What it last did wrong; null when it was not tried or works.</param>
+/// <param name="Fault">The last fault; null if the API works or is untried.</param>
 public sealed record ApiTrial(string Name, ApiFault? Fault);
 
-/// <summary>Whether an API feeds the dashboard.</summary>
 public enum FeedState
 {
     /// <summary>Trying the API named in the view.</summary>
@@ -53,11 +48,10 @@ public enum FeedState
     /// <summary>Connected: snapshots, events and liveness reports are arriving.</summary>
     Live,
 
-    /// <summary>All were tried; waiting a little before the next round.</summary>
+    /// <summary>All APIs have failed; backing off before the next round.</summary>
     Waiting,
 }
 
-/// <summary>Something that came in from an API.</summary>
 public abstract record ApiMessage
 {
     private ApiMessage()
@@ -74,12 +68,11 @@ public abstract record ApiMessage
 /// <summary>The newest events of the cluster, from any node's journal, each once.</summary>
 public static class EventList
 {
-    /// <summary>The number of events that are kept.</summary>
     public const int MaxEvents = 200;
 
     /// <summary>
-    /// Merges by event id, which is unique in the cluster. Newest first by the clock of the node that saw it; within
-    /// one instant of one node the later number first.
+    /// Merges by event id, which is unique in the cluster. Sorts newest first by the reporting node's clock, then by
+    /// event number.
     /// </summary>
     public static ImmutableArray<ClusterEvent> Merge(
         ImmutableArray<ClusterEvent> known, ImmutableArray<ClusterEvent> more) =>

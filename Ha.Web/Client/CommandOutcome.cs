@@ -2,17 +2,16 @@ using System.Text.Json;
 
 namespace Ha.Web.Client;
 
-/// <summary>What became of a command.</summary>
 public abstract record CommandOutcome
 {
     private CommandOutcome()
     {
     }
 
-    /// <summary>The cluster works on it; the operation shows up in the snapshots.</summary>
+    /// <summary>The command is in progress, and appears in the snapshots.</summary>
     public sealed record Accepted(CommandSnapshot Operation) : CommandOutcome;
 
-    /// <summary>It is done, or was so already: there is nothing to follow.</summary>
+    /// <summary>The command has completed or changed nothing, so there is no operation to follow.</summary>
     /// <param name="Answer">The response body; null if empty.</param>
     public sealed record Done(JsonElement? Answer) : CommandOutcome;
 

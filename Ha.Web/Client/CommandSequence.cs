@@ -1,9 +1,7 @@
 namespace Ha.Web.Client;
 
 /// <summary>Sends commands one after the other, and stops at the first that fails.</summary>
-/// <param name="Send">Sends one command.</param>
 /// <param name="Feed">Reports the end of each operation.</param>
-/// <param name="Time">The clock.</param>
 internal sealed record CommandSequence(
     Func<ClusterCommand, Task<CommandOutcome>> Send, ClusterFeed Feed, TimeProvider Time)
 {

@@ -16,7 +16,6 @@ internal sealed class FeedPool(
 
     public ImmutableArray<ApiEndpoint> Apis => apis;
 
-    /// <summary>How many feeds there are.</summary>
     public int Count
     {
         get
@@ -28,7 +27,7 @@ internal sealed class FeedPool(
         }
     }
 
-    /// <summary>The feed of this token; it must be given back by disposing the lease.</summary>
+    /// <summary>The caller must dispose the lease.</summary>
     /// <exception cref="InvalidOperationException">Too many different tokens are in use.</exception>
     public FeedLease Acquire(string token)
     {
@@ -65,7 +64,7 @@ internal sealed class FeedPool(
         }
         catch (OperationCanceledException)
         {
-            // The process ends; what is left is disposed below.
+            // Shutting down; the remaining feeds are disposed below.
         }
 
         await DisposeAllAsync(TakeEverything());

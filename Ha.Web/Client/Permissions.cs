@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Ha.Web.Client;
 
-/// <summary>What the dashboard knows about the permissions of the signed-in user.</summary>
+/// <summary>The permissions of the signed-in user, as far as they are known.</summary>
 /// <param name="AreKnown">False until an API has responded.</param>
 /// <param name="Caller">The user; null if unknown, or if the API predates permissions and allows everything.</param>
 public sealed record Permissions(bool AreKnown, Caller? Caller)

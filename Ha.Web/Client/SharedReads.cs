@@ -20,7 +20,6 @@ public sealed class SharedReads
 
     /// <summary>Returns the latest answer, and refreshes it in the background. Only a first read is pending.</summary>
     /// <param name="path">The API path. Its answer is retained, so it must not contain user input.</param>
-    /// <param name="now">The current time.</param>
     /// <param name="interval">The minimum time between two requests.</param>
     /// <param name="api">The API to read from; null for cluster-wide data.</param>
     public Task<ApiAnswer<T>> LatestAsync<T>(string path, DateTimeOffset now, TimeSpan interval, string? api = null)

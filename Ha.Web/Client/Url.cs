@@ -2,7 +2,6 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace Ha.Web.Client;
 
-/// <summary>Builds relative URLs.</summary>
 public static class Url
 {
     /// <summary>Appends escaped query parameters, except those that are null.</summary>

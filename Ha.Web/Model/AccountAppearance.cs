@@ -1,6 +1,5 @@
 namespace Ha.Web.Model;
 
-/// <summary>How users and roles are shown.</summary>
 public static class AccountAppearance
 {
     public static string Role(UserAccount account) => Role(account.Role, account.Rights.Contains(Right.Fence));

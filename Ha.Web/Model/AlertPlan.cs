@@ -3,7 +3,7 @@ using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 
-/// <summary>What can be done about receivers of alerts, in words.</summary>
+/// <summary>The actions on alert receivers, with their descriptions.</summary>
 public static class AlertPlan
 {
     /// <summary>The types of receivers, each with its setup hint.</summary>
@@ -37,14 +37,13 @@ public static class AlertPlan
 
     private const string Mail = "mailto:";
 
-    /// <summary>The server or person that it goes to: an address may have a secret in its path.</summary>
+    /// <summary>Only the host or e-mail recipient, because a URL's path may contain a secret.</summary>
     public static string Host(string url) => url.StartsWith(Mail, StringComparison.Ordinal) ? url[Mail.Length..]
         : Uri.TryCreate(url, UriKind.Absolute, out var address) ? address.Host : url;
 
-    /// <summary>The name of a receiver, or its host if it has no name.</summary>
     public static string Title(Webhook webhook) => webhook.Name ?? Host(webhook.Url);
 
-    /// <summary>What a receiver gets, in a few words. Without a status, the counts are those of one node.</summary>
+    /// <summary>A short summary of a receiver's alerts. Without a status, the counts are those of one node.</summary>
     public static string Words(Webhook webhook, WebhookStatus? status) => string.Join(" · ", new[]
     {
         Formats.FirstOrDefault(one => one.Format == webhook.Format).Name ?? "unknown type",

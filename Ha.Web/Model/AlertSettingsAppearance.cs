@@ -1,6 +1,5 @@
 namespace Ha.Web.Model;
 
-/// <summary>The status chips of the alert settings.</summary>
 public static class AlertSettingsAppearance
 {
     public static Appearance Of(SettingSource source) => source switch

@@ -3,7 +3,6 @@ using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 
-/// <summary>The actions on the cluster-wide alert settings.</summary>
 public static class AlertSettingsPlan
 {
     public static CommandPlan SetMailServer(MailServerSettings server) => Plan(

@@ -2,9 +2,7 @@ using Ha.Core.Monitoring.Health;
 
 namespace Ha.Web.Model;
 
-/// <summary>
-/// What changed between two pictures, for people who do not see the screen. Null when nothing worth saying did.
-/// </summary>
+/// <summary>Describes the changes between two snapshots for screen readers; null if none is significant.</summary>
 public static class Announcement
 {
     public static string? Between(ClusterSnapshot? before, ClusterSnapshot after)

@@ -1,13 +1,9 @@
 namespace Ha.Web.Model;
 
 /// <summary>The color, shape and label of a state, so that none of them has to be understood alone.</summary>
-/// <param name="Tone">Colour family.</param>
-/// <param name="Shape">Shape of the sign.</param>
-/// <param name="Text">The word beside it.</param>
-/// <param name="Meaning">One sentence that explains the word.</param>
+/// <param name="Meaning">One sentence that explains the label.</param>
 public sealed record Appearance(Tone Tone, Shape Shape, string Text, string Meaning)
 {
-    /// <summary>CSS class of the colour family.</summary>
     public string ToneClass => Tone switch
     {
         Tone.Good => "tone-good",
@@ -30,19 +26,19 @@ public enum Tone
     Unknown,
 }
 
-/// <summary>Shapes of signs; each differs from the others without colour.</summary>
+/// <summary>Status icons, distinguishable without color.</summary>
 public enum Shape
 {
     /// <summary>● running, healthy.</summary>
     Disc,
 
-    /// <summary>○ at rest on purpose.</summary>
+    /// <summary>○ intentionally idle.</summary>
     Ring,
 
-    /// <summary>◐ on its way.</summary>
+    /// <summary>◐ in progress.</summary>
     Half,
 
-    /// <summary>▲ works, but something is wrong.</summary>
+    /// <summary>▲ degraded.</summary>
     Triangle,
 
     /// <summary>■ failed.</summary>
@@ -51,12 +47,12 @@ public enum Shape
     /// <summary>◇ unknown.</summary>
     Diamond,
 
-    /// <summary>✕ called off, or two at once.</summary>
+    /// <summary>✕ cancelled, or in conflict.</summary>
     Cross,
 
     /// <summary>✓ done.</summary>
     Check,
 
-    /// <summary>ⓘ good to know.</summary>
+    /// <summary>ⓘ informational.</summary>
     Dot,
 }

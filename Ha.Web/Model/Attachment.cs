@@ -4,7 +4,6 @@ using static Ha.Web.Model.ConfigurationTree;
 namespace Ha.Web.Model;
 
 /// <summary>Where a new resource runs, relative to the existing ones.</summary>
-/// <param name="Kind">The relation.</param>
 /// <param name="Unit">The clone, group or resource that it relates to.</param>
 public sealed record Attachment(AttachmentKind Kind, string Unit = "")
 {
@@ -75,10 +74,8 @@ public sealed record Attachment(AttachmentKind Kind, string Unit = "")
     }
 }
 
-/// <summary>The kinds of <see cref="Attachment"/>.</summary>
 public enum AttachmentKind
 {
-    /// <summary>No relation.</summary>
     Alone,
 
     /// <summary>An instance on every node.</summary>

@@ -2,7 +2,6 @@ using Ha.Core.Primitives;
 
 namespace Ha.Web.Model;
 
-/// <summary>The availability of a virtual IP as text.</summary>
 public static class AvailabilityText
 {
     /// <summary>The reported periods, shortest first.</summary>

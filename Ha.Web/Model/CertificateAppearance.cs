@@ -1,6 +1,5 @@
 namespace Ha.Web.Model;
 
-/// <summary>The appearance of managed certificates.</summary>
 public static class CertificateAppearance
 {
     public static Appearance Of(ManagedCertificate certificate) =>

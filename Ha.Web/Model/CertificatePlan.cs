@@ -1,6 +1,5 @@
 namespace Ha.Web.Model;
 
-/// <summary>The changes of managed certificates.</summary>
 public static class CertificatePlan
 {
     public static string UrlOf(string name) => $"api/v1/certificates/{Uri.EscapeDataString(name)}";

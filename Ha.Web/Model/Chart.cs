@@ -3,10 +3,7 @@ using static Ha.Core.Contracts.StatisticsMetric;
 namespace Ha.Web.Model;
 
 /// <summary>A chart as <c>charts.js</c> draws it.</summary>
-/// <param name="Id">Identifies it on the page.</param>
-/// <param name="Title">The heading.</param>
 /// <param name="Unit">The name of a format in the script.</param>
-/// <param name="Lines">The series.</param>
 public sealed record Chart(string Id, string Title, string Unit, ImmutableArray<ChartLine> Lines)
 {
     /// <summary>The charts for which a report has values.</summary>

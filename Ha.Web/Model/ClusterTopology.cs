@@ -95,7 +95,7 @@ public sealed class ClusterTopology
 /// <summary>A line between two cards of the topology, which are identified by their anchors.</summary>
 public sealed record TopologyWire(string From, string To, WireKind Kind, string ToneClass);
 
-/// <summary>What a wire stands for. Each kind has its own line style.</summary>
+/// <summary>Each kind has its own line style.</summary>
 public enum WireKind
 {
     /// <summary>The node does not run the group.</summary>

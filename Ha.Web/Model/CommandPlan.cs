@@ -4,10 +4,10 @@ using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 
-/// <summary>An action that is offered: what its button says, what it will do, and the request it sends.</summary>
+/// <summary>An action offered to the user: its labels, its effects and the request that it sends.</summary>
 /// <param name="Title">Heading of the dialog.</param>
-/// <param name="Confirm">The button that does it, named after the effect.</param>
-/// <param name="Effects">What will happen, sentence by sentence.</param>
+/// <param name="Confirm">The label of the confirm button, which names the effect.</param>
+/// <param name="Effects">One sentence per effect.</param>
 /// <param name="Done">The message on success.</param>
 /// <param name="Request">Builds the request from the reason and the optional end time.</param>
 public sealed record CommandPlan(
@@ -29,10 +29,10 @@ public sealed record CommandPlan(
     /// <summary>Requests that must succeed, one after the other, before <see cref="Request"/> is sent.</summary>
     public ImmutableArray<Func<string, DateTimeOffset?, ClusterCommand>> Preceding { get; init; } = [];
 
-    /// <summary>Says from the answer what went wrong all the same; null: nothing.</summary>
+    /// <summary>Extracts an error from an otherwise successful response; null if there is none.</summary>
     public Func<JsonElement, string?>? Failure { get; init; }
 
-    /// <summary>The field of the answer that is shown once and never again; null: none.</summary>
+    /// <summary>The name of a response field that is shown only once.</summary>
     public string? Secret { get; init; }
 
     /// <summary>The groups whose service is interrupted. The dialog shows the estimated duration.</summary>
@@ -176,7 +176,6 @@ public sealed record CommandPlan(
         $"Failures of {GroupAppearance.Heading(group)} cleared.",
         (reason, _) => ClusterCommand.CleanUp(group.Id, reason));
 
-    /// <summary>Reloads HAProxy on one node.</summary>
     public static CommandPlan Reload(string resource, string node, string api) => new(
         $"Reload {resource} on {node}?",
         "Reload",
@@ -187,7 +186,7 @@ public sealed record CommandPlan(
         $"Reloaded {resource} on {node}.",
         (_, _) => ClusterCommand.ReloadHaproxy(resource, api)) { TakesReason = false };
 
-    /// <summary>What can be done against a problem from here; null: nothing but what its remedy says.</summary>
+    /// <summary>The action that resolves a problem; null if the dashboard offers none.</summary>
     public static CommandPlan? Against(ClusterSnapshot cluster, VerdictProblem problem) => problem.Action switch
     {
         VerdictAction.EndMaintenance => EndMaintenance(cluster),

@@ -5,7 +5,7 @@ namespace Ha.Web.Model;
 /// <summary>The input of a form that edits a part of the cluster configuration.</summary>
 public abstract class ConfigurationDraft
 {
-    /// <summary>What the form edits, such as "the health check uplink".</summary>
+    /// <summary>A noun phrase, such as "the health check uplink".</summary>
     public abstract string Subject { get; }
 
     /// <summary>Writes the input into a configuration, which may be newer than the one that the form shows.</summary>

@@ -3,11 +3,8 @@ using static Ha.Web.Model.ConfigurationTree;
 
 namespace Ha.Web.Model;
 
-/// <summary>What the cluster does when one configuration replaces another, for the review of a change.</summary>
-/// <param name="Before">The active configuration.</param>
-/// <param name="After">The edited one.</param>
+/// <summary>The effects of replacing one configuration with another, for the review of a change.</summary>
 /// <param name="Check">The API's validation and simulation of the edited one.</param>
-/// <param name="Cluster">The current state.</param>
 public sealed record ConfigurationEffects(
     ConfigurationTree Before, ConfigurationTree After, ConfigurationCheck Check, ClusterSnapshot Cluster)
 {
@@ -87,9 +84,6 @@ public sealed record ConfigurationEffects(
     }
 }
 
-/// <summary>What happens to one resource.</summary>
-/// <param name="Action">The kind of action.</param>
-/// <param name="Resource">The resource id.</param>
 /// <param name="Nodes">The nodes; for a move, the old ones.</param>
 /// <param name="Targets">For a move, the new nodes.</param>
 public sealed record ResourceEffect(ResourceAction Action, string Resource, string Nodes, string Targets = "")
@@ -112,7 +106,6 @@ public sealed record ResourceEffect(ResourceAction Action, string Resource, stri
         ? $"Move {Resource} from {Nodes} to {Targets}." : $"{Action} {Resource} on {Nodes}.";
 }
 
-/// <summary>The kinds of <see cref="ResourceEffect"/>.</summary>
 public enum ResourceAction
 {
     Start,

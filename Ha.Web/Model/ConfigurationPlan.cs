@@ -3,7 +3,7 @@ using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 
-/// <summary>What can be done with cluster configurations, with what it means for services.</summary>
+/// <summary>The actions on cluster configurations, with their effects on services.</summary>
 public static class ConfigurationPlan
 {
     public const string Path = "api/v1/configuration";
@@ -15,7 +15,7 @@ public static class ConfigurationPlan
 
     /// <summary>Applies an edited configuration.</summary>
     /// <param name="verb">"Add", "Change" or "Apply".</param>
-    /// <param name="subject">What the user edited.</param>
+    /// <param name="subject">The item that the user edited.</param>
     /// <param name="effects">The edited configuration and its simulation.</param>
     /// <param name="tag">The ETag of the configuration that it is based on.</param>
     public static ChangePlan Apply(string verb, string subject, ConfigurationEffects effects, string tag) => new(
@@ -40,7 +40,6 @@ public static class ConfigurationPlan
         };
     }
 
-    /// <summary>Goes back to an earlier version.</summary>
     public static CommandPlan RollBack(
         ConfigurationView version, ImmutableArray<ConfigurationDifference> differences, ResourceChanges changes) => new(
         $"Roll back to version {version.Version}?",

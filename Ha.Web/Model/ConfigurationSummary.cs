@@ -62,8 +62,6 @@ public sealed class ConfigurationSummary
 }
 
 /// <summary>One item in the summary of a configuration.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Title">Its heading.</param>
 /// <param name="Subtitle">Its type or id.</param>
 /// <param name="Settings">Its main settings.</param>
 /// <param name="Relation">Where it runs, or what it acts on.</param>

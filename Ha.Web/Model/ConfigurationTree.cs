@@ -76,10 +76,7 @@ public sealed class ConfigurationTree(JsonObject root)
 }
 
 /// <summary>A clone, group or single resource that the cluster places as a whole.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Resources">Its resources.</param>
 /// <param name="Ids">All ids by which a constraint can refer to it or to a part of it.</param>
-/// <param name="Locations">Its location constraints.</param>
 public sealed record PlacementUnit(
     string Id, List<JsonObject> Resources, HashSet<string> Ids, List<JsonObject> Locations)
 {
@@ -87,7 +84,7 @@ public sealed record PlacementUnit(
 
     public bool IsGroup { get; init; }
 
-    /// <summary>Its resources for people: addresses for virtual IPs, and ids otherwise.</summary>
+    /// <summary>Display names: addresses for virtual IPs, and ids otherwise.</summary>
     public ImmutableArray<string> Names => [.. Resources.Select(static resource =>
         (ConfigurationTree.IsVirtualIp(resource) ? resource.TextAt("/parameters/address") : null)
         ?? ConfigurationTree.IdOf(resource))];

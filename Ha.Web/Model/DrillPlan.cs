@@ -4,19 +4,16 @@ using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 
-/// <summary>Drills in words: what each does, and what came of it.</summary>
+/// <summary>Describes drills and their results.</summary>
 public static class DrillPlan
 {
-    /// <summary>What can be tried, each with the words of its button.</summary>
+    /// <summary>The available drills, with their button labels.</summary>
     public static readonly ImmutableArray<(DrillKind Kind, string Title)> Kinds =
     [
         (DrillKind.Move, "Switchover"), (DrillKind.KillHaproxy, "Kill HAProxy"),
         (DrillKind.KillAgent, "Kill agent"), (DrillKind.Cut, "Isolate node"),
     ];
 
-    /// <summary>Trying one.</summary>
-    /// <param name="kind">What is done.</param>
-    /// <param name="parts">Who takes part.</param>
     public static CommandPlan Begin(DrillKind kind, DrillParts parts) => new(
         $"Run the drill “{TitleOf(kind)}” on {parts.On}?",
         "Run drill",
@@ -38,7 +35,6 @@ public static class DrillPlan
         IsDisruptive = kind != DrillKind.Move,
     };
 
-    /// <summary>How one went.</summary>
     public static Appearance Of(DrillReport drill) => drill switch
     {
         { EndedAt: null } => new(Tone.Busy, Shape.Half, "Running", "No result has been reported yet."),
@@ -46,7 +42,7 @@ public static class DrillPlan
         _ => new(Tone.Good, Shape.Check, "Passed", "The cluster is back in its original state."),
     };
 
-    /// <summary>What clients noticed of one.</summary>
+    /// <summary>Summarizes a drill's effect on clients.</summary>
     public static string Words(DrillReport drill) => TitleOf(drill.Kind)
         + (drill.On.Length > 0 ? $" on {drill.On}" : "")
         + (drill.Tried == 0 ? "" : string.Create(CultureInfo.InvariantCulture,

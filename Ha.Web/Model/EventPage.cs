@@ -9,7 +9,6 @@ namespace Ha.Web.Model;
 /// <param name="Next">The next page; null if this is the last.</param>
 public sealed record EventPage(ImmutableArray<FoldedEvent> Entries, int Hidden, HistoryQuery? Next)
 {
-    /// <summary>The number of entries on a full page.</summary>
     public const int MaxEntries = 100;
 
     /// <summary>The number of batches after which a page ends even if it is not full.</summary>

@@ -2,9 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Ha.Web.Model;
 
-/// <summary>The input for a fence device.</summary>
 /// <param name="original">The device; null adds one.</param>
-/// <param name="nodes">The nodes of the cluster.</param>
 public sealed class FenceDeviceDraft(JsonObject? original, ImmutableArray<string> nodes)
     : ItemDraft(ConfigurationTree.Devices, original)
 {

@@ -4,8 +4,6 @@ using Ha.Web.Client;
 namespace Ha.Web.Model;
 
 /// <summary>The commands of the permission <c>fence</c>. Each is null where the cluster would reject it.</summary>
-/// <param name="Cluster">The snapshot.</param>
-/// <param name="Node">The node that the command is about.</param>
 /// <param name="Api">The API that supplied the snapshot.</param>
 public sealed record FencingPlan(ClusterSnapshot Cluster, NodeSnapshot Node, string? Api)
 {

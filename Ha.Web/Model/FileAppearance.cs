@@ -3,7 +3,6 @@ using System.Text.Unicode;
 
 namespace Ha.Web.Model;
 
-/// <summary>The appearance of managed files and their rollouts.</summary>
 public static class FileAppearance
 {
     public static Appearance Of(FileSetState state) => state switch

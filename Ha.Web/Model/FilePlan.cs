@@ -2,7 +2,6 @@ using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 
-/// <summary>The changes of managed files.</summary>
 public static class FilePlan
 {
     public static string ContentUrl(string set, string path) =>

@@ -2,9 +2,7 @@ using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 
-/// <summary>How current the snapshot is.</summary>
-/// <param name="Grade">How old it is.</param>
-/// <param name="Age">Time since the last sign of the agent; null when there never was one.</param>
+/// <param name="Age">Time since the agent last proved its liveness; null if it never has.</param>
 public readonly record struct Freshness(FreshnessGrade Grade, TimeSpan? Age)
 {
     /// <summary>Liveness reports arrive every second, so three missing ones are suspicious.</summary>
@@ -13,7 +11,6 @@ public readonly record struct Freshness(FreshnessGrade Grade, TimeSpan? Age)
     /// <summary>After ten missing reports the snapshot is stale.</summary>
     public static readonly TimeSpan StaleAfter = TimeSpan.FromSeconds(10);
 
-    /// <summary>True when actions may be offered.</summary>
     public bool CanAct => Grade == FreshnessGrade.Fresh;
 
     public string ToneClass => Grade switch
@@ -35,7 +32,6 @@ public readonly record struct Freshness(FreshnessGrade Grade, TimeSpan? Age)
         Of(view.LastSignTimestamp is { } sign ? time.GetElapsedTime(sign) : null);
 }
 
-/// <summary>Steps of <see cref="Freshness"/>.</summary>
 public enum FreshnessGrade
 {
     Fresh,

@@ -16,12 +16,12 @@ public static class GroupAppearance
         GroupState.Partial => new(Tone.Warning, Shape.Triangle, "Partial", "Some resources are not running."),
     };
 
-    /// <summary>The same for one group: what is started again where it runs does not move.</summary>
+    /// <summary>A group that restarts in place is not shown as moving.</summary>
     public static Appearance Of(GroupSnapshot group) => group.State == GroupState.Moving && StaysInPlace(group)
         ? Of(group.State) with { Text = InPlace(group), Meaning = "The group is starting on its current node." }
             : Of(group.State);
 
-    /// <summary>What is left of a state while the cluster is in maintenance: what was seen last may be over.</summary>
+    /// <summary>Replaces the state in maintenance mode, where the last known one may be outdated.</summary>
     public static Appearance NotWatched { get; } =
         new(Tone.Neutral, Shape.Ring, "Unmonitored", "Monitoring is suspended during maintenance.");
 
@@ -42,7 +42,7 @@ public static class GroupAppearance
         ResourceState.Failed => new(Tone.Bad, Shape.Square, "Failed", "The last operation failed."),
     };
 
-    /// <summary>What a group does, or could do, on one node.</summary>
+    /// <summary>The current or potential role of a group on one node.</summary>
     public static Appearance Slot(GroupSnapshot group, NodeSnapshot node) => node switch
     {
         _ when group.ActiveOn.Contains(node.Name) && group.State == GroupState.Active =>
@@ -68,9 +68,7 @@ public static class GroupAppearance
         GroupState.Unknown or GroupState.Stopped or GroupState.Failed or GroupState.Partial => "partial",
     };
 
-    /// <summary>
-    /// The state of a resource as a whole: what went wrong counts most, then what changes, then where it runs.
-    /// </summary>
+    /// <summary>The state across all nodes: failures take precedence, then transitions, then running.</summary>
     public static ResourceState Sum(ResourceSnapshot resource) => resource.Nodes
         .Select(on => on.State)
         .DefaultIfEmpty(ResourceState.Unknown)
@@ -83,21 +81,21 @@ public static class GroupAppearance
             ResourceState.Unknown => 1,
         });
 
-    /// <summary>What a group is called in headings: its addresses, or its id when it has none.</summary>
+    /// <summary>The group's addresses, or its id if it has none.</summary>
     public static string Heading(GroupSnapshot group)
     {
         var addresses = group.Resources.Select(resource => resource.Vip?.Address).OfType<string>().ToList();
         return addresses.Count > 0 ? string.Join(", ", addresses) : group.Id;
     }
 
-    /// <summary>What one resource is called: its address, its systemd unit, or its id without arguments.</summary>
+    /// <summary>The resource's address, its systemd unit, or its id without arguments.</summary>
     public static string Name(ResourceSnapshot resource) => resource.Vip?.Address ?? resource.Id.Split("::") switch
     {
         ["systemd", var unit, ..] => unit,
         var words => words[0],
     };
 
-    /// <summary>All resources of a group in one breath: <c>192.168.1.100 and haproxy</c>.</summary>
+    /// <summary>For example <c>192.168.1.100 and haproxy</c>.</summary>
     public static string Names(GroupSnapshot group)
     {
         var names = group.Resources.Select(Name).ToList();

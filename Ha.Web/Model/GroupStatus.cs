@@ -3,16 +3,12 @@ using Ha.Core.Monitoring.Health;
 namespace Ha.Web.Model;
 
 /// <summary>A group as its clients experience it: running resources do not prove that it serves them.</summary>
-/// <param name="Cluster">The snapshot.</param>
-/// <param name="Health">The cluster health of that snapshot.</param>
-/// <param name="Group">The group.</param>
 public sealed record GroupStatus(ClusterSnapshot Cluster, ClusterVerdict Health, GroupSnapshot Group)
 {
     /// <summary>The virtual IPs of the group for which another host also responds.</summary>
     public ImmutableArray<DuplicateAddress> Duplicates { get; } =
         [.. Cluster.Duplicates.Where(duplicate => Group.Resources.Any(resource => resource.Id == duplicate.Resource))];
 
-    /// <summary>The state of the group.</summary>
     public Appearance Appearance => !Duplicates.IsEmpty ? GroupAppearance.Of(GroupState.Conflict)
         : Cluster.Maintenance ? GroupAppearance.NotWatched
         : Group.State == GroupState.Active && FailsClients
@@ -39,7 +35,7 @@ public sealed record GroupStatus(ClusterSnapshot Cluster, ClusterVerdict Health,
         || Cluster.Checks.Any(check => check.Group == Group.Id
             && check.Nodes.Any(on => Group.ActiveOn.Contains(on.Node) && FailoverCandidates.IsUnhealthy(on.State)));
 
-    /// <summary>What the group does, or could do, on one node.</summary>
+    /// <summary>The current or potential role of the group on one node.</summary>
     public Appearance On(NodeSnapshot node)
     {
         if (Owners.Contains(node.Name)) return Appearance with { Text = "conflict" };

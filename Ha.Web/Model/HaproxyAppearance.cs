@@ -29,11 +29,11 @@ public static class HaproxyAppearance
         HaproxyServerState.Unchecked => new(Tone.Good, Shape.Disc, "No check", "The server gets traffic unchecked."),
     };
 
-    /// <summary>What the last check of a server found: <c>status 200 in 1 ms</c>.</summary>
+    /// <summary>For example <c>status 200 in 1 ms</c>.</summary>
     public static string LastCheck(HaproxyServer server) => server.Check is not { } check ? "no checks"
         : Found(check) + (check.DurationMs is > 0 and var took ? $" in {took} ms" : "");
 
-    /// <summary>The same with all that is known of it.</summary>
+    /// <summary>The last check with all its details.</summary>
     public static string CheckInFull(HaproxyServer server) => server.Check is not { } check ? "No health check."
         : string.Join(" · ", new[]
         {
@@ -41,7 +41,7 @@ public static class HaproxyAppearance
             $"times down: {check.TimesDown}",
         }.Where(static part => part.Length > 0));
 
-    // HAProxy's own codes; one that is not here is shown as it is.
+    // HAProxy's result codes; an unknown one is shown verbatim.
     private static string Found(HaproxyServerCheck check) => check.Result switch
     {
         "L4OK" => "connected",
@@ -56,16 +56,15 @@ public static class HaproxyAppearance
         var other => other,
     };
 
-    /// <summary>Sessions now, with their limit, and new ones a second.</summary>
+    /// <summary>Current sessions, their limit and the session rate.</summary>
     public static string Traffic(HaproxyTraffic traffic) =>
         $"{Count(traffic.Sessions)}{(traffic.SessionsLimit is { } limit ? $" of {Count(limit)}" : "")} sessions · "
         + $"{Count(traffic.SessionRate)}/s";
 
-    /// <summary>Connections now, of how many there may be.</summary>
     public static string Connections(HaproxyProcess process) =>
         $"{Count(process.Connections)} of {Count(process.MaxConnections)}";
 
-    /// <summary>A number as people read it: <c>1,234</c> or <c>5.6 million</c>.</summary>
+    /// <summary>For example <c>1,234</c> or <c>5.6 million</c>.</summary>
     public static string Count(long number) => number switch
     {
         < 1_000_000 => number.ToString("N0"),
@@ -73,8 +72,7 @@ public static class HaproxyAppearance
         _ => $"{number / 1e9:0.0} billion",
     };
 
-    /// <summary>What an operator wants of a server, with who, when and why: <c>Drained by anna 3 min ago: new disk</c>.
-    /// </summary>
+    /// <summary>For example <c>Drained by anna 3 min ago: new disk</c>.</summary>
     public static string Words(ServerIntent intent, Moment now)
     {
         var state = intent.State switch

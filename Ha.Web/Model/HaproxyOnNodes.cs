@@ -1,16 +1,14 @@
 namespace Ha.Web.Model;
 
 /// <summary>One HAProxy resource as all nodes report it, by the names in its configuration.</summary>
-/// <param name="Resource">What the cluster knows of it.</param>
 /// <param name="Nodes">All nodes, in the order of ha.cf.</param>
 /// <param name="Told">The status from each node that responded.</param>
 public sealed record HaproxyOnNodes(
     ResourceSnapshot Resource, ImmutableArray<string> Nodes, ImmutableArray<HaproxyStatus> Told)
 {
-    /// <summary>The resource type.</summary>
     public const string Type = "builtin:haproxy";
 
-    /// <summary>The API of each node that was asked, by the name of the node.</summary>
+    /// <summary>The API of each queried node, by node name.</summary>
     public ImmutableDictionary<string, string> Apis { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>Whether its files differ between the nodes, or from what is loaded.</summary>
@@ -28,7 +26,6 @@ public sealed record HaproxyOnNodes(
     /// <summary>The servers of all backends, in the order of the configuration.</summary>
     public ImmutableArray<ServerLine> Servers => field.IsDefault ? field = CollectServers() : field;
 
-    /// <summary>The HAProxy resources of a cluster.</summary>
     public static List<ResourceSnapshot> Resources(ClusterSnapshot cluster) =>
         [.. cluster.Groups.SelectMany(group => group.Resources).Where(resource => resource.Type == Type)];
 
@@ -42,7 +39,7 @@ public sealed record HaproxyOnNodes(
         _ => "unknown",
     };
 
-    /// <summary>A frontend on one node; null: it does not run there, or has none of that name.</summary>
+    /// <summary>Null if HAProxy is not running on the node or has no such frontend.</summary>
     public HaproxyFrontend? Frontend(string node, string name) =>
         On(node)?.Frontends.FirstOrDefault(one => one.Name == name);
 

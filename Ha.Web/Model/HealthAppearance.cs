@@ -27,7 +27,7 @@ public static class HealthAppearance
             new(Tone.Bad, Shape.Square, "Failed", "The operation failed."),
     };
 
-    /// <summary>What was done to a resource: <c>start</c>, or <c>monitor every 10 s</c>.</summary>
+    /// <summary>For example <c>start</c> or <c>monitor every 10 s</c>.</summary>
     public static string Words(ResourceResult result) => result.Operation.ToString().ToLowerInvariant()
         + (result.IntervalMs > 0 ? $" every {Moment.Span(TimeSpan.FromMilliseconds(result.IntervalMs))}" : "");
 }

@@ -3,7 +3,6 @@ using Ha.Core.Model;
 
 namespace Ha.Web.Model;
 
-/// <summary>The input for a health check.</summary>
 public sealed class HealthCheckDraft(JsonObject? original) : ItemDraft(ConfigurationTree.Checks, original)
 {
     public override string Subject => $"the health check {Id}";

@@ -14,19 +14,17 @@ public sealed record HistoryQuery
     private const int ActionsAtOnce = 50;
     private const string Api = "api/v1/";
 
-    /// <summary>What is listed.</summary>
     public HistoryView View { get; init; }
 
-    /// <summary>Text in sentence or subject; null: any.</summary>
+    /// <summary>Matches the message or the subject.</summary>
     public string? Search { get; init; }
 
     /// <summary>The minimum severity of events; Info: all.</summary>
     public EventSeverity Least { get; init; }
 
-    /// <summary>The node that saw it; null: any.</summary>
+    /// <summary>The reporting node; null for any.</summary>
     public string? Node { get; init; }
 
-    /// <summary>What it is about; null: anything.</summary>
     public string? Subject { get; init; }
 
     /// <summary>The kind of event; null: any. Applies only to the event list.</summary>
@@ -35,7 +33,6 @@ public sealed record HistoryQuery
     /// <summary>Whether the event list is complete: routine events are shown, and repeats are not folded.</summary>
     public bool ShowRoutine { get; init; }
 
-    /// <summary>The state of incidents; null: any.</summary>
     public IncidentState? State { get; init; }
 
     /// <summary>The kind of incidents; null: all but switchovers.</summary>
@@ -55,7 +52,6 @@ public sealed record HistoryQuery
         ? (State, IncidentKind) != default
         : (Search, Node, Subject, Kind) != default || Least != EventSeverity.Info);
 
-    /// <summary>The address of the page that shows it.</summary>
     public string Link => QueryHelpers.AddQueryString("history", Words(new Dictionary<string, string?>
     {
         ["view"] = View == HistoryView.Incidents ? null : Word<HistoryView>(View),
@@ -72,7 +68,7 @@ public sealed record HistoryQuery
         ["cursor"] = Cursor,
     }));
 
-    /// <summary>What to ask REST for it.</summary>
+    /// <summary>The API path of the query.</summary>
     public string Path => View switch
     {
         HistoryView.Actions => QueryHelpers.AddQueryString($"{Api}operations", Words(
@@ -86,7 +82,7 @@ public sealed record HistoryQuery
         })),
     };
 
-    /// <summary>Reads an address. What makes no sense is as if it was not there.</summary>
+    /// <summary>Parses a URL, ignoring invalid parameters.</summary>
     public static HistoryQuery Parse(string address)
     {
         var words = QueryHelpers.ParseQuery(new Uri(address).Query);
@@ -132,7 +128,7 @@ public sealed record HistoryQuery
     public bool Hides(ClusterEvent happened) =>
         !ShowRoutine && Search is null && Kind is null && EventDetail.IsRoutine(happened);
 
-    /// <summary>The next page, as REST names it; null: this is the last one.</summary>
+    /// <summary>The query for the API's next link; null on the last page.</summary>
     public HistoryQuery? After(string? nextLink) =>
         nextLink?.Split('?', 2) is [_, var query]
         && QueryHelpers.ParseQuery(query).GetValueOrDefault("cursor") is [{ } cursor]
@@ -154,23 +150,18 @@ public sealed record HistoryQuery
         text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time) ? time : null;
 }
 
-/// <summary>What the history page lists.</summary>
 public enum HistoryView
 {
-    /// <summary>What went wrong, an incident a line.</summary>
     Incidents,
 
-    /// <summary>Everything that happened.</summary>
     Events,
 
-    /// <summary>What operators asked for.</summary>
+    /// <summary>Operator commands.</summary>
     Actions,
 
-    /// <summary>The availability of each virtual IP.</summary>
     Availability,
 }
 
-/// <summary>The state by which incidents can be filtered.</summary>
 public enum IncidentState
 {
     /// <summary>A problem or an outage is active.</summary>

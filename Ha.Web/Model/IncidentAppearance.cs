@@ -5,7 +5,6 @@ public static class IncidentAppearance
 {
     private static readonly Appearance Ended = new(Tone.Neutral, Shape.Check, "Ended", "This is no longer the case.");
 
-    /// <summary>The state of an incident.</summary>
     public static Appearance Of(Incident incident) => incident switch
     {
         { EndedAt: not null } => new(Tone.Good, Shape.Check, "Resolved", "All problems of the incident have ended."),
@@ -14,15 +13,12 @@ public static class IncidentAppearance
         _ => new(Tone.Busy, Shape.Half, "Open", "Planned work is in progress."),
     };
 
-    /// <summary>The state of a problem, given its end.</summary>
     public static Appearance OfProblem(VerdictLevel level, DateTimeOffset? end) =>
         end is null ? VerdictAppearance.Of(level) with { Text = "Active" } : Ended;
 
-    /// <summary>The state of an outage, given its end.</summary>
     public static Appearance OfOutage(DateTimeOffset? end) =>
         end is null ? new(Tone.Bad, Shape.Cross, "Ongoing", "Clients get errors or no response.") : Ended;
 
-    /// <summary>The name and the meaning of an incident's severity.</summary>
     public static (string Name, string Meaning) Severity(EventSeverity severity) => (
         ProgressAppearance.Of(severity).Text,
         severity switch
@@ -33,7 +29,6 @@ public static class IncidentAppearance
             EventSeverity.Info => "Planned work.",
         });
 
-    /// <summary>The label of a kind of incident.</summary>
     public static string Name(IncidentKind kind) => kind switch
     {
         IncidentKind.Failure => "Failure",

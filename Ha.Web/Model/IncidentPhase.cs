@@ -1,11 +1,9 @@
 namespace Ha.Web.Model;
 
-/// <summary>A part of an incident.</summary>
-/// <param name="Title">What this part is.</param>
-/// <param name="Steps">What happened in it, the oldest first; never empty.</param>
+/// <param name="Steps">Oldest first; never empty.</param>
 public sealed record IncidentPhase(string Title, ImmutableArray<ClusterEvent> Steps)
 {
-    /// <summary>Splits what happened where the cluster begins to act, and where it has done so.</summary>
+    /// <summary>Splits the events at the start and the end of the cluster's reaction.</summary>
     /// <param name="events">Events of all nodes, the oldest first.</param>
     public static ImmutableArray<IncidentPhase> Of(IEnumerable<ClusterEvent> events)
     {

@@ -5,7 +5,6 @@ namespace Ha.Web.Model;
 /// <summary>The durations of an incident as text, and the URL of its page.</summary>
 public static class IncidentText
 {
-    /// <summary>The URL of an incident's page.</summary>
     public static string Link(string id) => $"incidents/{Uri.EscapeDataString(id)}";
 
     /// <summary>How long an incident has been open. Its outage is usually much shorter.</summary>

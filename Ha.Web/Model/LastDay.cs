@@ -3,12 +3,12 @@ using Microsoft.Extensions.Primitives;
 
 namespace Ha.Web.Model;
 
-/// <summary>What failed in the last 24 hours, by the events of all nodes: how often, and when.</summary>
+/// <summary>The failures of the last 24 hours, from the events of all nodes.</summary>
 /// <param name="Now">The end of that day.</param>
 /// <param name="Events">The day's failure events, newest first.</param>
 public sealed record LastDay(DateTimeOffset Now, ImmutableArray<ClusterEvent> Events)
 {
-    /// <summary>How many parts the day of a health check is shown in.</summary>
+    /// <summary>The number of time slots in a health check's history.</summary>
     public const int Slots = 48;
 
     private const int MaxEvents = 500;
@@ -18,7 +18,7 @@ public sealed record LastDay(DateTimeOffset Now, ImmutableArray<ClusterEvent> Ev
 
     private DateTimeOffset Begin => Now - Length;
 
-    /// <summary>What to ask REST for. It changes each minute.</summary>
+    /// <summary>The API path, which changes once a minute.</summary>
     public static string Path(Moment now) => QueryHelpers.AddQueryString(
         "api/v1/events",
         new Dictionary<string, StringValues>
@@ -28,16 +28,13 @@ public sealed record LastDay(DateTimeOffset Now, ImmutableArray<ClusterEvent> Ev
             ["limit"] = $"{MaxEvents}",
         });
 
-    /// <summary>How often something failed with a resource on a node.</summary>
     public int Failures(string resource, string node) => Events.Count(one => one.Subject == resource && one.Node == node
         && one.Kind is EventKind.OperationFailed or EventKind.ResourceDisturbed);
 
     /// <summary>How often packets of a node were missed by the others.</summary>
     public int Losses(string node) => Events.Count(one => one.Subject == node && one.Kind == EventKind.PacketsLost);
 
-    /// <summary>
-    /// How a check was on a node in each part of the day, the oldest first; in each part the worst counts.
-    /// </summary>
+    /// <summary>The worst state of a check on a node in each time slot, oldest first.</summary>
     public ImmutableArray<CheckState> Looks(string check, CheckOnNode present)
     {
         var changes = Events.Where(one => one.Subject == check && one.Node == present.Node

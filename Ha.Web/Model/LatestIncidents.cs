@@ -7,7 +7,6 @@ namespace Ha.Web.Model;
 /// <param name="Resolved">The newest resolved incidents, of any age.</param>
 public sealed record LatestIncidents(ImmutableArray<Incident> Open, ImmutableArray<Incident> Resolved)
 {
-    /// <summary>The number of incidents that the overview lists at most.</summary>
     public const int MaxShown = 3;
 
     /// <summary>The API path of the open incidents. One more than is shown reveals that there are more.</summary>

@@ -1,7 +1,6 @@
 namespace Ha.Web.Model;
 
 /// <summary>A service with the state of its servers on the node that receives its traffic.</summary>
-/// <param name="Status">The service.</param>
 /// <param name="IsHeld">Whether a node holds one of its virtual IPs.</param>
 /// <param name="Backend">Its backend on that node; null if unknown.</param>
 public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBackend? Backend)

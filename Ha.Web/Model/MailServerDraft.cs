@@ -1,6 +1,5 @@
 namespace Ha.Web.Model;
 
-/// <summary>The input of the mail server form.</summary>
 public sealed class MailServerDraft(MailStatus current)
 {
     public string Host { get; set; } = current.Server?.Host ?? "";

@@ -1,14 +1,13 @@
 namespace Ha.Web.Model;
 
-/// <summary>The present, as the viewer and the cluster see it.</summary>
-/// <param name="ClusterNow">Now by the clock of the node that feeds us: ages are right even when clocks differ.</param>
-/// <param name="Zone">Time zone of the viewer.</param>
+/// <summary>The current cluster time and the viewer's time zone.</summary>
+/// <param name="ClusterNow">By the source node's clock, so that ages are correct despite clock skew.</param>
 public sealed record Moment(DateTimeOffset ClusterNow, TimeZoneInfo Zone)
 {
-    /// <summary>The present without its seconds: a link that is made of it stays the same for a while.</summary>
+    /// <summary>Truncated to the minute, so that links built from it stay stable.</summary>
     public DateTimeOffset Minute => ClusterNow.AddTicks(-(ClusterNow.Ticks % TimeSpan.TicksPerMinute));
 
-    /// <summary>How long ago, in the two largest units: <c>3 d 4 h</c>.</summary>
+    /// <summary>A duration in its two largest units: <c>3 d 4 h</c>.</summary>
     public static string Span(TimeSpan span) => span switch
     {
         { TotalSeconds: < 10 } => $"{Math.Max(0, span.TotalSeconds):0.0} s",
@@ -27,10 +26,9 @@ public sealed record Moment(DateTimeOffset ClusterNow, TimeZoneInfo Zone)
         _ => $"{(int)span.TotalDays} d",
     };
 
-    /// <summary>How long a state lasts that began then.</summary>
     public string Since(DateTimeOffset then) => Span(ClusterNow - then);
 
-    /// <summary>How long ago that was, without running tenths of a second.</summary>
+    /// <summary>A rough age, without constantly changing fractions of a second.</summary>
     public string Ago(DateTimeOffset then) =>
         ClusterNow - then is { TotalSeconds: >= 1 } span ? $"{RoughSpan(span)} ago" : "just now";
 
@@ -43,7 +41,7 @@ public sealed record Moment(DateTimeOffset ClusterNow, TimeZoneInfo Zone)
     /// <summary>The day in the viewer's zone: <c>2026-11-22</c>.</summary>
     public string Day(DateTimeOffset at) => TimeZoneInfo.ConvertTime(at, Zone).ToString("yyyy-MM-dd");
 
-    /// <summary>Everything: local date and time with offset, and UTC.</summary>
+    /// <summary>Local date and time with offset, and UTC.</summary>
     public string Full(DateTimeOffset at) =>
         $"{TimeZoneInfo.ConvertTime(at, Zone):yyyy-MM-dd HH:mm:ss.fff zzz} · "
         + $"{at.UtcDateTime:yyyy-MM-dd HH:mm:ss.fff} UTC";

@@ -2,7 +2,6 @@ using Ha.Core.Monitoring.Health;
 
 namespace Ha.Web.Model;
 
-/// <summary>The appearance of nodes and their links.</summary>
 public static class NodeAppearance
 {
     public static Appearance Of(NodeSnapshot node) => node.State switch
@@ -41,7 +40,6 @@ public static class NodeAppearance
         NodeMode.Standby => new(Tone.Neutral, Shape.Ring, "Standby", "The node runs no resources."),
     };
 
-    /// <summary>The software that answers for a node.</summary>
     public static string Product(NodeProduct product) => product switch
     {
         NodeProduct.Unknown => "unknown",

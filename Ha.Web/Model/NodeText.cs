@@ -2,10 +2,10 @@ using Ha.Core.Monitoring.Health;
 
 namespace Ha.Web.Model;
 
-/// <summary>What is said of a node beside its state.</summary>
+/// <summary>The descriptions shown beside a node's state.</summary>
 public static class NodeText
 {
-    /// <summary>What a node runs, and whether it is ready for failover.</summary>
+    /// <summary>The node's resources and its readiness for failover.</summary>
     public static string Role(ClusterSnapshot cluster, NodeSnapshot node)
     {
         if (node.State != NodeState.Online
@@ -31,7 +31,7 @@ public static class NodeText
         };
     }
 
-    /// <summary>The clients that all addresses together have left behind there; null when there are none.</summary>
+    /// <summary>The clients still draining on a node, over all virtual IPs; null if there are none.</summary>
     public static ClientDrain? ClientsLeft(ClusterSnapshot cluster, NodeSnapshot node)
     {
         var left = cluster.Groups.SelectMany(group => group.Resources).SelectMany(resource => resource.Nodes)
@@ -40,7 +40,7 @@ public static class NodeText
         return left.Count == 0 ? null : new(left.Sum(drain => drain.Connections), left.Max(drain => drain.Until));
     }
 
-    /// <summary>Whether it could run what it does not run.</summary>
+    /// <summary>The node's readiness for each group that it does not run.</summary>
     public static IEnumerable<FailoverCandidate> StandInsOf(ClusterSnapshot cluster, NodeSnapshot node) =>
         cluster.Groups.SelectMany(group => FailoverCandidates.Of(cluster, group)).Where(one => one.Node == node.Name);
 
@@ -50,7 +50,7 @@ public static class NodeText
             one is { Kind: CommandKind.Standby, State: CommandState.Succeeded } && one.Command?.Node == node.Name);
 
     /// <summary>
-    /// Pictures are pushed when something changes, not with every heartbeat: a time says something only once they stop.
+    /// Snapshots are pushed on changes, not per heartbeat, so the time is useful only once heartbeats stop.
     /// </summary>
     public static string Heard(NodeSnapshot node, Moment now) => (node, node.LastHeardAt) switch
     {

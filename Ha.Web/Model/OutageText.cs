@@ -15,7 +15,7 @@ public static class OutageText
         { Value.Items: var moves } => $"under {Span(Median(moves))} (median of the last {moves.Length} moves)",
     };
 
-    /// <summary>How long it takes until the cluster acts at all, as words that lead on to the move.</summary>
+    /// <summary>Describes the failure detection time, as a lead-in to the duration of the move.</summary>
     public static string Noticed(GroupSnapshot group, ClusterSnapshot cluster, SimulationRequest? supposed)
     {
         var lost = cluster.Nodes.FirstOrDefault(node =>
@@ -28,7 +28,7 @@ public static class OutageText
     private static long Median(ImmutableArray<GroupMove> moves) =>
         moves.Select(static one => one.DurationMs).Order().ElementAt(moves.Length / 2);
 
-    // Never less than it took: "0.0 s" would be a promise.
+    // Rounds up, because "0.0 s" would read as a guarantee of no outage.
     private static string Span(long milliseconds) => milliseconds < 10_000
         ? $"{Math.Max(0.1, Math.Ceiling(milliseconds / 100.0) / 10):0.0} s"
         : Moment.Span(TimeSpan.FromSeconds(Math.Ceiling(milliseconds / 1000.0)));

@@ -2,7 +2,7 @@ using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 
-/// <summary>What the overview reads in addition to the snapshot. An answer is null until it has arrived.</summary>
+/// <summary>The overview's data beyond the snapshot. Each response is null until it has arrived.</summary>
 public sealed class OverviewData
 {
     private static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(10);

@@ -5,8 +5,6 @@ using static Ha.Core.Contracts.StatisticsMetric;
 namespace Ha.Web.Model;
 
 /// <summary>A figure of the overview with its recent history.</summary>
-/// <param name="Id">Identifies it on the page.</param>
-/// <param name="Title">The heading.</param>
 /// <param name="Value">The current value; null if unknown.</param>
 /// <param name="Unit">The text after the value.</param>
 /// <param name="Link">The page with the details.</param>

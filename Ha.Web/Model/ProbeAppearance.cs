@@ -1,6 +1,5 @@
 namespace Ha.Web.Model;
 
-/// <summary>The appearance of a service probe's result.</summary>
 public static class ProbeAppearance
 {
     public static Appearance Of(ServiceProbe probe) => probe switch

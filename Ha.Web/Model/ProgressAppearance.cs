@@ -35,7 +35,6 @@ public static class ProgressAppearance
         CommandState.Succeeded or CommandState.Failed => false,
     };
 
-    /// <summary>An action of a transition in words.</summary>
     public static string Words(ActionSnapshot action) => action.Operation switch
     {
         OperationKind.Probe => $"probe {action.Resource} on {action.Node}",

@@ -1,6 +1,5 @@
 namespace Ha.Web.Model;
 
-/// <summary>How the delivery status of a receiver is shown.</summary>
 public static class ReceiverAppearance
 {
     public static readonly Appearance Loading =

@@ -34,7 +34,7 @@ public sealed class ReceiverDraft
 
     public EventSeverity Severity { get; set; } = EventSeverity.Error;
 
-    /// <summary>What dialogs call the receiver.</summary>
+    /// <summary>The receiver's name in dialogs.</summary>
     public string Title => Name.Trim() is { Length: > 0 } name ? name : AlertPlan.Host(Url);
 
     private string Url => Format switch

@@ -1,8 +1,6 @@
 namespace Ha.Web.Model;
 
 /// <summary>A backend server as all nodes report it: one row of the server table.</summary>
-/// <param name="Backend">The name of its backend.</param>
-/// <param name="Name">Its name in the backend.</param>
 /// <param name="OnNodes">Its state on each node, in the order of ha.cf; null where a node does not list it.</param>
 /// <param name="Intent">The operator's change of its state or weight; null if there is none.</param>
 public sealed record ServerLine(

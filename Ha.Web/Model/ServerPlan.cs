@@ -3,7 +3,6 @@ using Ha.Web.Client;
 namespace Ha.Web.Model;
 
 /// <summary>The commands for backend servers, with their effect on clients.</summary>
-/// <param name="Haproxy">The HAProxy on all nodes.</param>
 /// <param name="Servers">The servers to change; at least one.</param>
 public sealed record ServerPlan(HaproxyOnNodes Haproxy, ImmutableArray<ServerLine> Servers)
 {

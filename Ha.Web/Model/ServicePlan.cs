@@ -1,6 +1,5 @@
 namespace Ha.Web.Model;
 
-/// <summary>The changes of load-balanced services.</summary>
 public static class ServicePlan
 {
     public static string UrlOf(string id) => $"api/v1/services/{Uri.EscapeDataString(id)}";

@@ -1,6 +1,5 @@
 namespace Ha.Web.Model;
 
-/// <summary>The appearance of a simulation.</summary>
 public static class SimulationAppearance
 {
     public static Appearance Of(ServiceEffect effect) => effect switch
@@ -17,12 +16,10 @@ public static class SimulationAppearance
     public static string Way(SimulatedFate fate) => fate.Before.SequenceEqual(fate.After)
         ? $"on {Place(fate.After)}" : $"{Place(fate.Before)} → {Place(fate.After)}";
 
-    /// <summary>What speaks for or against a node.</summary>
     public static string Words(NodeVerdict verdict) =>
         (verdict.IsChosen ? "selected" : verdict.CanRun ? "eligible" : "ineligible")
         + (verdict.Reasons.IsEmpty ? "" : $": {string.Join("; ", verdict.Reasons)}");
 
-    /// <summary>A step in words.</summary>
     public static string Words(SimulatedStep step) =>
         ProgressAppearance.Words(new ActionSnapshot(step.Node, step.Resource, step.Operation, StepState.Pending));
 

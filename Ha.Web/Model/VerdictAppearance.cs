@@ -18,11 +18,8 @@ public static class VerdictAppearance
     public static ClusterVerdict Judge(ClusterSnapshot cluster, Freshness fresh, Moment now) =>
         VerdictRules.Of(cluster with { TakenAt = now.ClusterNow - (fresh.Age ?? TimeSpan.Zero) }, now.ClusterNow);
 
-    /// <summary>What the browser's tab says: a sign first, for little of it is seen.</summary>
-    /// <param name="cluster">The last snapshot; null if there is none.</param>
-    /// <param name="fresh">How far it can be trusted.</param>
-    /// <param name="now">The present.</param>
-    /// <param name="page">What the page is called; null: the overview.</param>
+    /// <summary>The tab title. The status symbol comes first, because tabs truncate the text.</summary>
+    /// <param name="page">The page name; null for the overview.</param>
     public static string Title(ClusterSnapshot? cluster, Freshness fresh, Moment now, string? page = null)
     {
         var name = page is null ? "" : $"{page} · ";

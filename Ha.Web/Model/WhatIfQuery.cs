@@ -15,21 +15,17 @@ public sealed record WhatIfQuery
 
     private WhatIfQuery(ImmutableArray<(string Kind, string Name)> all) => this.all = all;
 
-    /// <summary>True when nothing is supposed yet.</summary>
     public bool IsEmpty => all.IsEmpty;
 
-    /// <summary>The address of the page that supposes it.</summary>
     public string Link => QueryHelpers.AddQueryString("what-if",
         all.GroupBy(one => one.Kind).Select(kind =>
             new KeyValuePair<string, StringValues>(kind.Key, kind.Select(one => one.Name).ToArray())));
 
-    /// <summary>What to ask REST.</summary>
     public SimulationRequest Request => new()
     {
         FailNodes = Names(Fail), FailResources = Names(Broken), Standby = Names(Standby), Online = Names(Online),
     };
 
-    /// <summary>Reads an address.</summary>
     public static WhatIfQuery Parse(string address) => new(
     [
         .. QueryHelpers.ParseQuery(new Uri(address).Query)
@@ -37,7 +33,7 @@ public sealed record WhatIfQuery
             .SelectMany(pair => pair.Value, (pair, name) => (pair.Key, name ?? "")).Where(one => one.Item2.Length > 0),
     ]);
 
-    /// <summary>What can be supposed of this cluster: its words, whether it is, and what to go on with.</summary>
+    /// <summary>The available scenarios: label, whether it is selected, and the query that toggles it.</summary>
     public IEnumerable<(string Words, bool IsSupposed, WhatIfQuery Next)> Choices(ClusterSnapshot cluster)
     {
         foreach (var node in cluster.Nodes.Where(node => node.State == NodeState.Online))

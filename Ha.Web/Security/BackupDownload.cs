@@ -6,10 +6,8 @@ namespace Ha.Web.Security;
 /// <summary>Passes an archive from the first API that responds to the browser, without storing it.</summary>
 internal static class BackupDownload
 {
-    /// <summary>Where the form for a backup is sent.</summary>
     public const string Path = "configuration/backup";
 
-    /// <summary>Where the form for a support bundle is sent.</summary>
     public const string BundlePath = "configuration/support-bundle";
 
     private static readonly IResult Expired =

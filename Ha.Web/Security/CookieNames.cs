@@ -3,9 +3,8 @@ using Microsoft.AspNetCore.DataProtection.KeyManagement;
 namespace Ha.Web.Security;
 
 /// <summary>
-/// What this dashboard calls its cookies. Browsers keep cookies by host, not by port: two dashboards behind two tunnels
-/// on one host must not overwrite each other's, and those that share their keys must read the same. So the name comes
-/// from the oldest of the keys.
+/// Derives cookie names from the oldest key. Browsers scope cookies by host, not by port, so two tunneled dashboards on
+/// one host need different names, while dashboards that share keys need the same.
 /// </summary>
 internal sealed class CookieNames
 {
@@ -20,9 +19,8 @@ internal sealed class CookieNames
         (Session, Form) = ($"ha-web-{suffix}", $"ha-web-form-{suffix}");
     }
 
-    /// <summary>Who is signed in.</summary>
     public string Session { get; }
 
-    /// <summary>The check of forms.</summary>
+    /// <summary>The antiforgery cookie.</summary>
     public string Form { get; }
 }

@@ -3,10 +3,9 @@ using System.Globalization;
 namespace Ha.Web.Security;
 
 /// <summary>
-/// Sessions that somebody has signed out of before their time: a cookie that was copied, and pages that are open
-/// elsewhere, are worth nothing from then on. Kept beside the cookie keys, so that a restart forgets none and
-/// dashboards that share their keys share this too. Open pages ask by <see cref="Session.HasEnded"/>, which has nobody
-/// to give it a store: there is one for the process.
+/// Sessions that were signed out before their expiry, which invalidates copied cookies and open pages. They are stored
+/// beside the cookie keys, so they survive restarts and are shared with the keys. The store is static because open
+/// pages check it through <see cref="Session.HasEnded"/>, which has no injected services.
 /// </summary>
 internal static class EndedSessions
 {
@@ -16,7 +15,6 @@ internal static class EndedSessions
     private static string? file;
     private static DateTime readAt;
 
-    /// <summary>Keeps them in a folder from now on.</summary>
     public static void KeepIn(string folder)
     {
         lock (Gate)
@@ -27,10 +25,7 @@ internal static class EndedSessions
     }
 
     /// <summary>Ends a session everywhere.</summary>
-    /// <param name="id">Its id.</param>
-    /// <param name="ends">When it would have ended by itself, seconds since 1970:
-    /// nobody has to remember it longer.</param>
-    /// <param name="now">The present time.</param>
+    /// <param name="ends">The session's expiry in Unix seconds, after which the entry can be dropped.</param>
     public static void Add(string id, long ends, DateTimeOffset now)
     {
         lock (Gate)

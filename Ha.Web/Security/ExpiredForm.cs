@@ -1,8 +1,8 @@
 namespace Ha.Web.Security;
 
 /// <summary>
-/// A sign-in form that was opened before the cookie keys changed fails its antiforgery check, which ends in a bare 400.
-/// Sends the person to a new form instead, which says why.
+/// A sign-in form opened before the cookie keys changed fails its antiforgery check with a bare 400. This redirects the
+/// user to a new form with an explanation.
 /// </summary>
 internal sealed class ExpiredForm(RequestDelegate next)
 {

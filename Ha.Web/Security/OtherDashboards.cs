@@ -1,9 +1,8 @@
 namespace Ha.Web.Security;
 
 /// <summary>
-/// Where a browser finds the dashboards of the other nodes, when the node whose page it shows is gone: on the hosts of
-/// the other APIs, under the port of this one. Somebody who came by another name, such as the virtual IP, has no need
-/// of them: that name leads to the next node by itself.
+/// The dashboards that a browser can fail over to: the hosts of the other APIs, with this dashboard's port. They are
+/// not needed under another host name, such as the virtual IP, which fails over by itself.
 /// </summary>
 internal sealed class OtherDashboards(ImmutableArray<Uri> apis)
 {
@@ -13,7 +12,7 @@ internal sealed class OtherDashboards(ImmutableArray<Uri> apis)
     /// <summary>The header that carries <see cref="Instance"/>.</summary>
     public const string InstanceHeader = "Ha-Web-Instance";
 
-    /// <summary>Their addresses without a path; none of it comes from the request but scheme and port.</summary>
+    /// <summary>Their origins. Only the scheme and port come from the request.</summary>
     public ImmutableArray<string> Of(HttpRequest request)
     {
         var own = request.Host.Host;

@@ -2,10 +2,7 @@ using Microsoft.AspNetCore.HttpOverrides;
 
 namespace Ha.Web.Security;
 
-/// <summary>
-/// A proxy that ends TLS, as one usually stands in front: the browser's scheme is not the one that the dashboard is
-/// asked with.
-/// </summary>
+/// <summary>Supports a TLS-terminating reverse proxy, where the request's scheme differs from the browser's.</summary>
 internal static class ProxyInFront
 {
     public static void UseProxyInFront(this WebApplication app)
@@ -15,7 +12,7 @@ internal static class ProxyInFront
         scheme.KnownProxies.Clear();
         scheme.KnownIPNetworks.Clear();
         app.UseForwardedHeaders(scheme);
-        // Tries to sign in are counted by address: that is believed only of a proxy on this machine.
+        // Sign-in attempts are limited per address, so only a local proxy is trusted to forward it.
         app.UseForwardedHeaders(new ForwardedHeadersOptions { ForwardedHeaders = ForwardedHeaders.XForwardedFor });
         app.Use(static (context, next) =>
         {
@@ -24,7 +21,7 @@ internal static class ProxyInFront
         });
     }
 
-    // Also where a proxy says nothing of all that: a redirect within the dashboard needs neither scheme nor host.
+    // Internal redirects omit scheme and host, so they also work if a proxy sends no forwarded headers.
     private static Task StayOnTheHost(HttpContext context)
     {
         var location = context.Response.Headers.Location.ToString();

@@ -13,7 +13,6 @@ internal static class RecordDownload
     public static void MapRecordDownload(this WebApplication app) =>
         app.MapGet($"/{Path}", SendAsync).RequireAuthorization();
 
-    /// <summary>Where the record of one API is to be had.</summary>
     public static string LinkTo(string api) => $"{Path}?api={Uri.EscapeDataString(api)}";
 
     private static async Task<IResult> SendAsync(string api, HttpContext context, FeedPool feeds)
@@ -27,7 +26,7 @@ internal static class RecordDownload
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", Session.Token(context.User));
         try
         {
-            // As it comes: it may be longer than any other answer.
+            // Streamed, because it may be larger than any other response.
             var answer = await endpoint.Http.SendAsync(
                 request, HttpCompletionOption.ResponseHeadersRead, context.RequestAborted);
             context.Response.RegisterForDispose(answer);

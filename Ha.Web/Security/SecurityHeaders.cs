@@ -1,13 +1,11 @@
 namespace Ha.Web.Security;
 
-/// <summary>
-/// Headers that keep the page what it is: nothing from other hosts, no inline code, no frames, nothing cached.
-/// </summary>
+/// <summary>Forbids content from other hosts, inline code, framing and caching.</summary>
 internal static class SecurityHeaders
 {
     /// <summary>
     /// Blazor Server with its script from a file needs neither 'unsafe-inline' nor 'unsafe-eval'; its WebSocket goes to
-    /// the page's own host, which 'self' covers. A page whose node is gone asks the others whether they answer.
+    /// the page's own host, which 'self' covers. A page whose node has failed also probes the other dashboards.
     /// </summary>
     private const string ContentSecurityPolicy =
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "

@@ -8,9 +8,9 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Ha.Web.Security;
 
 /// <summary>
-/// A signed-in person: the bearer token, inside the encrypted cookie and nowhere else. A session ends
-/// <see cref="Lifetime"/> after signing in, however busy: long enough for a shift in front of a wallboard. Signing out
-/// ends it at once and everywhere.
+/// A user's session. The bearer token is stored only in the encrypted cookie. A session expires <see cref="Lifetime"/>
+/// after sign-in regardless of activity, which covers a shift at a wallboard. Signing out ends it immediately
+/// everywhere.
 /// </summary>
 internal static class Session
 {
@@ -35,7 +35,6 @@ internal static class Session
     /// <summary>The page to open after signing in. A crafted link may point to another host.</summary>
     public static string LocalUrl(string? requested) => RedirectHttpResult.IsLocalUrl(requested) ? requested! : "/";
 
-    /// <summary>The token of a signed-in person.</summary>
     /// <exception cref="InvalidOperationException">No user is signed in.</exception>
     public static string Token(ClaimsPrincipal person) =>
         person.FindFirstValue(TokenClaim) ?? throw new InvalidOperationException("No user is signed in.");
@@ -44,11 +43,11 @@ internal static class Session
     public static string? From(ClaimsPrincipal person) =>
         person.FindFirstValue(FromClaim) is { Length: > 0 } from ? from : null;
 
-    /// <summary>True when the session has ended, also for a page that has been open since before.</summary>
+    /// <summary>Also applies to a page that was opened before the session ended.</summary>
     public static bool HasEnded(ClaimsPrincipal person, DateTimeOffset now) =>
         Ends(person) is not { } ends || now.ToUnixTimeSeconds() >= ends || EndedSessions.Contains(Id(person));
 
-    /// <summary>Ends the session of a person for every page and every copy of its cookie.</summary>
+    /// <summary>Ends the session for every page and every copy of its cookie.</summary>
     public static void End(ClaimsPrincipal person, DateTimeOffset now)
     {
         if (Ends(person) is { } ends)
@@ -57,7 +56,7 @@ internal static class Session
         }
     }
 
-    /// <summary>Each request asks whether the session still lasts.</summary>
+    /// <summary>Checks on each request that the session has not ended.</summary>
     public static async Task ValidateAsync(CookieValidatePrincipalContext cookie)
     {
         var time = cookie.HttpContext.RequestServices.GetRequiredService<TimeProvider>();

@@ -3,10 +3,7 @@ using Microsoft.AspNetCore.Components.Server.Circuits;
 
 namespace Ha.Web.Security;
 
-/// <summary>
-/// An open page is asked by nobody for its cookie again. So whatever comes from it, each press of a button, is taken
-/// only while its session lasts.
-/// </summary>
+/// <summary>An open page never resends its cookie, so each circuit event checks that the session is valid.</summary>
 internal sealed class SessionCircuit(AuthenticationStateProvider signedIn, ClusterSignOuts signOuts, TimeProvider time)
     : CircuitHandler
 {

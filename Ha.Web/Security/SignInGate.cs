@@ -4,8 +4,8 @@ using Ha.Web.Client;
 namespace Ha.Web.Security;
 
 /// <summary>
-/// Decides who comes in: a token is good when an API of the cluster accepts it. Tries are counted, but the right token
-/// is let in whatever others behind the same address have typed.
+/// Accepts a token if any API of the cluster does. Attempts are rate-limited, but a valid token is accepted despite
+/// other users' failures from the same address.
 /// </summary>
 internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
 {
@@ -21,10 +21,8 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
             address,
             _ => new FixedWindowRateLimiterOptions { PermitLimit = TriesPerMinute, Window = TimeSpan.FromMinutes(1) }));
 
-    /// <summary>Checks a token. Null: come in. Otherwise what is wrong, one line for each thing to know.</summary>
-    /// <param name="token">What was typed.</param>
-    /// <param name="address">Where the request comes from; tries are counted for each address.</param>
-    /// <param name="cancellationToken">Ends the check when the browser has gone.</param>
+    /// <summary>Returns null if the token is valid.</summary>
+    /// <param name="address">The client address, by which attempts are counted.</param>
     public async Task<SignInRefusal?> CheckAsync(string token, string address, CancellationToken cancellationToken)
     {
         if (token.Length > MaxTokenLength || token.Any(character => character is <= ' ' or > '~'))
@@ -67,7 +65,7 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
                 faults.Add(fault);
             }
 
-            // Operators sign in when their machines are in trouble, and there a first handshake takes seconds.
+            // Operators often sign in during a fault, when a first handshake can take seconds.
             if (round == MaxRounds || !faults.Exists(fault => fault.IsLate)
                 || faults.Exists(fault => fault.Kind != ApiFaultKind.Unreachable))
             {
@@ -99,7 +97,4 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
     }
 }
 
-/// <summary>Why a sign-in was rejected.</summary>
-/// <param name="Title">What is wrong.</param>
-/// <param name="Details">What more is known, one line each.</param>
 internal sealed record SignInRefusal(string Title, ImmutableArray<string> Details);

@@ -3,7 +3,6 @@ namespace Ha.Core.Model.Safety;
 /// <summary>The actions that a fence device supports safely, and so the way it is driven (docs/fencing.md).</summary>
 public sealed record FenceAbilities
 {
-    /// <summary>Whether it supports <c>off</c>.</summary>
     public bool CanSwitchOff { get; init; }
 
     /// <summary>Whether <c>on</c> restarts a node. It does not where it would lift the fence of a running node.
@@ -26,9 +25,7 @@ public sealed record FenceAbilities
     public string? Refusal { get; init; }
 
     /// <summary>Derives the abilities of a fence agent from its metadata.</summary>
-    /// <param name="agent">Name of the agent.</param>
     /// <param name="metaData">Its metadata. Without declared actions, off, on and status are assumed.</param>
-    /// <param name="parameters">Parameters of the device.</param>
     public static FenceAbilities OfAgent(
         string agent, AgentMetaData? metaData, IReadOnlyDictionary<string, string> parameters)
     {
@@ -81,7 +78,6 @@ public sealed record FenceAbilities
 /// <summary>How the result of a successful call of a fence device differs from the request.</summary>
 public enum FenceEffect
 {
-    /// <summary>The device did what was requested.</summary>
     AsRequested = 0,
 
     /// <summary>The node is stopped, and the device cannot restart it.</summary>
@@ -90,6 +86,6 @@ public enum FenceEffect
     /// <summary>The node is cut off and may still run. The device must not be switched on again.</summary>
     Isolated = 2,
 
-    /// <summary>The device could not switch the node off and reset it instead.</summary>
+    /// <summary>The device could not power the node off and reset it instead.</summary>
     Reset = 3,
 }

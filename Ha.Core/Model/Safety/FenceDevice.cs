@@ -1,6 +1,5 @@
 namespace Ha.Core.Model.Safety;
 
-/// <summary>A device that can switch nodes off, as configured.</summary>
 public sealed record FenceDevice
 {
     /// <summary>Id, unique among devices.</summary>
@@ -16,7 +15,6 @@ public sealed record FenceDevice
     /// <summary>Nodes it can fence, each with the name or number of its plug at the device.</summary>
     public required ImmutableSortedDictionary<string, string> Plugs { get; init; }
 
-    /// <summary>Longest time one call may take. Default 60 s.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <summary>How long to wait before the call, to avoid a fence race (docs/authority.md).</summary>

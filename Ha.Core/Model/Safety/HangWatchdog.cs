@@ -10,18 +10,16 @@ public static class HangWatchdog
     /// <summary>The maximum: a hung node serves no clients.</summary>
     public static readonly TimeSpan MaxTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>Shortest that a busy machine survives.</summary>
+    /// <summary>The shortest timeout that a busy machine survives.</summary>
     public static readonly TimeSpan MinTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>What is asked for where no timeout is short enough.</summary>
+    /// <summary>The timeout to request when none is short enough for deadtime.</summary>
     public static readonly TimeSpan Unprotected = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan ResetLatency = TimeSpan.FromSeconds(1);
 
-    /// <summary>The settings.</summary>
-    /// <param name="deadtime">Silence after which the others take over.</param>
-    /// <param name="keepalive">Time between two heartbeats: the last one is so old at most when a node hangs.</param>
-    /// <param name="isInTime">Whether a node that hangs is gone before the others take over.</param>
+    /// <param name="keepalive">Also the maximum age of the last heartbeat when a node hangs.</param>
+    /// <param name="isInTime">Whether a hung node is reset before the others take over.</param>
     public static WatchdogSettings Settings(TimeSpan deadtime, TimeSpan keepalive, out bool isInTime)
     {
         var longest = SelfFencing.LongestWatchdog(deadtime, keepalive, ResetLatency);

@@ -2,7 +2,6 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Model.Safety;
 
-/// <summary>What a partition without quorum does under a no-quorum-policy.</summary>
 public enum NoQuorumDemand
 {
     /// <summary>Stop everything that needs quorum.</summary>
@@ -14,30 +13,24 @@ public enum NoQuorumDemand
     /// <summary>Act as if there were quorum.</summary>
     GoOn = 2,
 
-    /// <summary>No longer pet the watchdog: every node of the partition resets itself.</summary>
+    /// <summary>Stop feeding the watchdog, so every node of the partition resets itself.</summary>
     FenceSelf = 3,
 }
 
 /// <summary>
-/// What a no-quorum-policy means in time (S1c of docs/simulation.md): by when the side without quorum is quiet (T_nq),
-/// and when the side with quorum may recover what ran there.
+/// The timing of a no-quorum-policy (S1c of docs/simulation.md): when the partition without quorum has stopped (T_nq),
+/// and when the partition with quorum may recover its resources.
 /// </summary>
-/// <param name="Demand">What the side without quorum does.</param>
 /// <param name="QuietWithin">
 /// T_nq, counted from the last proof of authority; null when nothing bounds it.
 /// </param>
-/// <param name="RecoverAfter">
-/// How long after the last packet of a lost node its resources may be recovered without fencing it; null when only
-/// fencing allows it, zero when nothing is waited for.
-/// </param>
-/// <param name="Description">The same as a part of the guarantee.</param>
+/// <param name="RecoverAfter">Time from a lost node's last packet until its resources may be recovered without fencing;
+/// null if fencing is required.</param>
+/// <param name="Description">The text for the guarantee.</param>
 public sealed record NoQuorum(
     NoQuorumDemand Demand, TimeSpan? QuietWithin, TimeSpan? RecoverAfter, Message Description)
 {
-    /// <summary>The meaning of a policy.</summary>
-    /// <param name="policy">The policy.</param>
     /// <param name="safety">Watchdog and authority; checked by <see cref="SelfFencing.Check"/>.</param>
-    /// <param name="deadtime">Silence after which a node is lost.</param>
     public static NoQuorum Of(NoQuorumPolicy policy, SafetySettings safety, TimeSpan deadtime)
     {
         TimeSpan? quiet = safety.Watchdog is null

@@ -32,24 +32,21 @@ public enum PromiseMode
 /// The split-brain guarantee of the active configuration (docs/authority.md), shown at startup, in every snapshot and
 /// on the dashboard.
 /// </summary>
-/// <param name="Mode">Its kind.</param>
 /// <param name="Guaranteed">What is guaranteed, in full sentences.</param>
 /// <param name="Limits">What is not guaranteed, as clauses; empty for one node.</param>
 public sealed record SafetyGuarantee(PromiseMode Mode, Message Guaranteed, ImmutableArray<Message> Limits)
 {
-    /// <summary>The guarantee with its limits.</summary>
     public Message Description => Guarantee(Guaranteed, Limits);
 
     // Neither fencing nor an arbiter nor a watchdog delays a takeover.
     private bool TakesOverAtDeadtime { get; init; } = Mode is PromiseMode.Classic or PromiseMode.Veto;
 
-    /// <summary>The guarantee of a configuration.</summary>
     /// <param name="nodes">Names of all nodes, in the order of ha.cf.</param>
     /// <param name="safety">Fencing, watchdog and arbiter; checked by <see cref="SelfFencing.Check"/>.</param>
-    /// <param name="noQuorum">What a side without quorum does; matters for three nodes and more.</param>
-    /// <param name="deadtime">Silence after which a node is unreachable.</param>
+    /// <param name="noQuorum">Relevant for three or more nodes.</param>
     /// <param name="hasPingNodes">Whether this node has any: without them it cannot detect that it is isolated.</param>
-    /// <param name="isolates">Whether a device leaves a fenced node running; null: judged by its agent's name.</param>
+    /// <param name="isolates">Whether a device leaves a fenced node running; null to infer it from the agent's
+    /// name.</param>
     public static SafetyGuarantee Of(ImmutableArray<string> nodes, SafetySettings safety, NoQuorumPolicy noQuorum,
         TimeSpan deadtime, bool hasPingNodes, Func<FenceDevice, bool>? isolates = null)
     {
@@ -68,7 +65,6 @@ public sealed record SafetyGuarantee(PromiseMode Mode, Message Guaranteed, Immut
     public SafetyGuarantee WithLeaseOverlap(TimeSpan overlap) => !TakesOverAtDeadtime || overlap <= TimeSpan.Zero ? this
         : WithLimit(overlap == TimeSpan.MaxValue ? GuaranteeLimitNoLease() : GuaranteeLimitShortDeadtime(overlap));
 
-    /// <summary>The text of <see cref="Description"/>.</summary>
     public override string ToString() => Description.Text;
 
     private SafetyGuarantee WithLimit(Message limit) => this with { Limits = Limits.Add(limit) };

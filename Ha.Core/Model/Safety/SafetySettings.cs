@@ -1,6 +1,6 @@
 namespace Ha.Core.Model.Safety;
 
-/// <summary>What keeps two sides of a split from acting at once (docs/authority.md).</summary>
+/// <summary>Split-brain protection settings (docs/authority.md).</summary>
 public sealed record SafetySettings
 {
     /// <summary>Fence devices; empty when nodes cannot be fenced.</summary>
@@ -12,16 +12,13 @@ public sealed record SafetySettings
     /// <summary>The watchdog of each node; null when nodes do not fence themselves.</summary>
     public WatchdogSettings? Watchdog { get; init; }
 
-    /// <summary>Whether an arbiter is asked who may act.</summary>
     public bool HasArbiter { get; init; }
 
     /// <summary>Addresses of the arbiter (etcd); empty without one.</summary>
     public ImmutableArray<string> ArbiterEndpoints { get; init; } = [];
 
-    /// <summary>How it is reached.</summary>
     public ArbiterAccess ArbiterAccess { get; init; } = new();
 
-    /// <summary>How long the arbiter's grant lasts. Default 10 s.</summary>
     public TimeSpan ArbiterLease { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
@@ -38,44 +35,42 @@ public sealed record SafetySettings
     /// <summary>Whether a cluster that boots alone waits until it has seen all nodes once.</summary>
     public bool WaitForAll { get; init; }
 
-    /// <summary>Without fencing and arbiter: what a lost peer means.</summary>
+    /// <summary>The response to a lost peer when there is neither fencing nor an arbiter.</summary>
     public UnprotectedTakeover Unprotected { get; init; } = UnprotectedTakeover.Classic;
 }
 
-/// <summary>How nodes reach the arbiter, and as whom.</summary>
+/// <summary>Connection and authentication settings for the arbiter.</summary>
 public sealed record ArbiterAccess
 {
-    /// <summary>What this cluster is called there; null: by the names of its nodes.</summary>
+    /// <summary>The cluster's name at the arbiter; null to derive it from the node names.</summary>
     public string? Name { get; init; }
 
-    /// <summary>File with the authorities that may have signed its certificate; null: those of the system.</summary>
+    /// <summary>CA file for the arbiter's certificate; null for the system trust store.</summary>
     public string? Authority { get; init; }
 
-    /// <summary>File with the nodes' own certificate; null: they show none.</summary>
+    /// <summary>Path of the client certificate, if any.</summary>
     public string? Certificate { get; init; }
 
-    /// <summary>File with the key of that certificate.</summary>
+    /// <summary>Path of the client certificate's key.</summary>
     public string? Key { get; init; }
 
-    /// <summary>How long one address may take to answer before the next one is asked; null: by the lease.</summary>
+    /// <summary>Timeout per endpoint before the next is tried; null to derive it from the lease.</summary>
     public TimeSpan? Timeout { get; init; }
 }
 
-/// <summary>One level of fencing a node.</summary>
-/// <param name="Node">The node.</param>
 /// <param name="Index">1 to 9, tried in ascending order.</param>
 /// <param name="Devices">Ids of the devices; all must succeed.</param>
 public sealed record FenceLevel(string Node, int Index, ImmutableArray<string> Devices);
 
 /// <summary>A watchdog that resets its node unless it is fed.</summary>
-/// <param name="Timeout">Time after the last petting (W in docs/authority.md).</param>
+/// <param name="Timeout">Time from the last feeding to the reset (W in docs/authority.md).</param>
 /// <param name="ResetLatency">Longest time until the reset has taken effect (epsilon). Default 1 s.</param>
 public sealed record WatchdogSettings(TimeSpan Timeout, TimeSpan ResetLatency);
 
-/// <summary>What is done about a lost peer when nothing protects against a split.</summary>
+/// <summary>The response to a lost peer when there is no split-brain protection.</summary>
 public enum UnprotectedTakeover
 {
-    /// <summary>As Heartbeat does: take over after deadtime; a split has two owners.</summary>
+    /// <summary>Take over after deadtime, as Heartbeat does; a network partition leads to two owners.</summary>
     Classic = 0,
 
     /// <summary>As Classic, but a node that reaches no ping node releases its resources and waits.</summary>

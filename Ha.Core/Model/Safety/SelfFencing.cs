@@ -3,34 +3,30 @@ using static Ha.Core.Primitives.TimeText;
 namespace Ha.Core.Model.Safety;
 
 /// <summary>
-/// The inequality that makes it safe to take over from a node that must have fenced itself (docs/authority.md):
-/// <c>D (1 - rho) &gt;= (A + J + W + epsilon) (1 + rho) + M</c>. Whole microseconds throughout; what is rounded is
-/// rounded to the safe side.
+/// The inequality that makes it safe to take over from a node that must have fenced itself (docs/authority.md): <c>D (1
+/// - rho) &gt;= (A + J + W + epsilon) (1 + rho) + M</c>. All values are whole microseconds, rounded to the safe side.
 /// </summary>
 /// <remarks>
-/// A holder acts for A after it sent the newest packet that the peer has echoed, then its watchdog is no longer petted
-/// and resets the machine within J + W + epsilon. The peer heard that packet no earlier than it was sent; if it waits D
-/// after the last one it heard, the holder is gone, whatever the network did and without a common clock.
+/// A holder acts for A after sending the newest packet that the peer has echoed. It then stops feeding its watchdog,
+/// which resets the machine within J + W + epsilon. The peer cannot have received that packet before it was sent, so D
+/// after the last packet received the holder is down, whatever the network did and without a common clock.
 /// </remarks>
 public static class SelfFencing
 {
-    /// <summary>Greatest relative error of the rate of a node's monotonic clock, in millionths (rho).</summary>
+    /// <summary>Maximum rate error of a node's monotonic clock (rho).</summary>
     public const long DriftPpm = 500;
 
     private const long Million = 1_000_000;
 
-    /// <summary>Greatest lateness with which the watchdog is petted (J).</summary>
+    /// <summary>Maximum delay in feeding the watchdog (J).</summary>
     public static readonly TimeSpan KickJitter = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>What is added for certainty (M).</summary>
+    /// <summary>Safety margin (M).</summary>
     public static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>
-    /// An arbiter's lease must leave at least that much for acting on it: time for three attempts to renew it.
-    /// </summary>
+    /// <summary>The minimum usable part of an arbiter's lease: enough for three renewal attempts.</summary>
     public static readonly TimeSpan MinLeaseValidity = TimeSpan.FromSeconds(1);
 
-    /// <summary>Whether the inequality holds.</summary>
     /// <param name="takeoverDelay">D, of the node that would take over.</param>
     /// <param name="authorityValidity">A, of the holder.</param>
     /// <param name="watchdog">W and epsilon, of the holder.</param>
@@ -72,25 +68,20 @@ public static class SelfFencing
             ? 0 : Micros(watchdog.Timeout) + Micros(watchdog.ResetLatency));
         var left = ((Int128)Micros(lease) * (Million - DriftPpm)) - ((Int128)after * (Million + DriftPpm))
             - ((Int128)Micros(Margin) * Million);
-        // Towards zero for what is left, away from zero for what is missing.
+        // Round a surplus towards zero and a deficit away from zero.
         return FromMicros(left >= 0 ? left / (Million + DriftPpm) : -DivideUp(-left, Million));
     }
 
     /// <summary>
-    /// How long a node without watchdogs waits after the arbiter has granted it, before it takes over (row 14): the
-    /// whole lease of the former holder, and a margin. No bound on two owners follows from it.
+    /// How long a node without watchdogs waits between the arbiter's grant and the takeover (row 14): the former
+    /// holder's whole lease plus a margin. This does not bound the time with two owners.
     /// </summary>
     /// <param name="lease">L.</param>
     public static TimeSpan LeaseWait(TimeSpan lease) =>
         FromMicros(DivideUp((Int128)Micros(lease) * (Million + DriftPpm), Million - DriftPpm)) + Margin;
 
-    /// <summary>
-    /// Everything that forbids to run with this configuration. To be asked when a configuration is loaded; a finding
-    /// refuses the whole document.
-    /// </summary>
-    /// <param name="safety">Settings of the cluster.</param>
-    /// <param name="deadtime">Silence after which a peer is lost; it is D where none is set.</param>
-    /// <param name="keepalive">Time between two heartbeats.</param>
+    /// <summary>Finds unsafe settings. Call it when loading a configuration, and reject that on any finding.</summary>
+    /// <param name="deadtime">Used as D if no takeover delay is set.</param>
     public static ImmutableArray<SafetyFinding> Check(SafetySettings safety, TimeSpan deadtime, TimeSpan keepalive)
     {
         var findings = ImmutableArray.CreateBuilder<SafetyFinding>();
@@ -100,12 +91,9 @@ public static class SelfFencing
     }
 
     /// <summary>
-    /// Whether this node and a peer that wants to join protect each other: each side's D against the other's A, W and
-    /// epsilon. To be asked with what the peer announces, before it is taken into a view.
+    /// Checks each side's D against the other's A, W and epsilon. Call it with the values that a peer announces, before
+    /// admitting the peer to a view.
     /// </summary>
-    /// <param name="own">What this node runs with.</param>
-    /// <param name="peer">What the peer announced.</param>
-    /// <param name="peerName">Name of the peer, for the finding.</param>
     public static PeerProtection AgainstPeer(SafetyTimes own, SafetyTimes peer, string peerName)
     {
         if (own.Watchdog is null || peer.Watchdog is null) return PeerProtection.None;
@@ -177,8 +165,6 @@ public static class SelfFencing
     }
 
     /// <summary>D: the takeover delay that is set, at least deadtime.</summary>
-    /// <param name="safety">Settings of the cluster.</param>
-    /// <param name="deadtime">Silence after which a peer is lost.</param>
     public static TimeSpan TakeoverDelayOf(SafetySettings safety, TimeSpan deadtime) =>
         safety.TakeoverDelay is { } set && set > deadtime ? set : deadtime;
 
@@ -197,7 +183,7 @@ public static class SelfFencing
         TimeSpan.FromTicks((long)micros * TimeSpan.TicksPerMicrosecond);
 }
 
-/// <summary>What a node announces to its peers so that they can check the inequality with it.</summary>
+/// <summary>The times that a node announces so that its peers can check the inequality.</summary>
 /// <param name="TakeoverDelay">D: <see cref="SelfFencing.TakeoverDelayOf"/>.</param>
 /// <param name="AuthorityValidity">A.</param>
 /// <param name="Watchdog">Its armed watchdog; null when it has none or could not arm it.</param>
@@ -208,19 +194,17 @@ public sealed record SafetyTimes(TimeSpan TakeoverDelay, TimeSpan AuthorityValid
 /// <param name="Refusal">Why the peer must not join; null when it may.</param>
 public sealed record PeerProtection(bool IsFull, Message? Refusal)
 {
-    /// <summary>Both watchdogs protect.</summary>
     public static readonly PeerProtection Full = new(IsFull: true, Refusal: null);
 
     /// <summary>A watchdog is missing: the peer may join, but no failover relies on a reset.</summary>
     public static readonly PeerProtection None = new(IsFull: false, Refusal: null);
 }
 
-/// <summary>A setting that is refused because it is not safe.</summary>
+/// <summary>A setting that is rejected as unsafe.</summary>
 /// <param name="Path">JSON pointer of the setting in the cluster configuration.</param>
-/// <param name="Problem">What is wrong, without a final stop.</param>
-/// <param name="Advice">What to set instead, without a final stop.</param>
+/// <param name="Problem">Without a final period.</param>
+/// <param name="Advice">The remedy, without a final period.</param>
 public sealed record SafetyFinding(string Path, string Problem, string Advice)
 {
-    /// <summary><c>PATH: problem; advice</c>.</summary>
     public override string ToString() => $"{Path}: {Problem}; {Advice}";
 }

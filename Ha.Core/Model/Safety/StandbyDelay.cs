@@ -7,7 +7,6 @@ namespace Ha.Core.Model.Safety;
 public static class StandbyDelay
 {
     /// <summary>The extra delay after which the peer's own call must have taken effect.</summary>
-    /// <param name="safety">Devices and levels.</param>
     /// <param name="standby">This node.</param>
     /// <param name="peer">The node to be fenced.</param>
     /// <param name="raceMargin">The greater <see cref="FenceDelay.RaceMargin"/> of the two nodes.</param>

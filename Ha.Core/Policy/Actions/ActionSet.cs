@@ -12,7 +12,7 @@ internal sealed class ActionSet(WorkingCluster cluster)
 
     public IReadOnlyList<PlannedAction> All => actions;
 
-    /// <summary>The last one added of one kind; on a node, or anywhere when that is null.</summary>
+    /// <summary>The last added action of a kind, on the given node or on any.</summary>
     public static PlannedAction? Last(
         Instance resource, ActionKind kind, NodeView? node = null, long intervalMs = 0, bool end = false)
     {
@@ -27,8 +27,10 @@ internal sealed class ActionSet(WorkingCluster cluster)
         return null;
     }
 
-    /// <summary>Adds an action, or finds the one there is; what is asked for as required stays so. What is not managed
-    /// is not asked for.</summary>
+    /// <summary>
+    /// Adds an action or returns the existing one. A required action stays required; an action of an unmanaged resource
+    /// is not made required.
+    /// </summary>
     public PlannedAction Add(ActionKind kind, Instance resource, NodeView node, bool optional, long intervalMs = 0)
     {
         var action = Last(resource, kind, node, intervalMs);
@@ -53,7 +55,7 @@ internal sealed class ActionSet(WorkingCluster cluster)
         return action;
     }
 
-    /// <summary>A point in time of a group or clone.</summary>
+    /// <summary>Adds a pseudo-action that marks the beginning or end of a group's or clone's action.</summary>
     public PlannedAction AddPoint(ActionKind kind, Instance whole, bool end, bool optional, bool runnable)
     {
         var action = new PlannedAction(actions.Count, kind, whole, null, 0)
@@ -64,7 +66,7 @@ internal sealed class ActionSet(WorkingCluster cluster)
         return action;
     }
 
-    /// <summary>Something that cannot happen in this plan: what needs it cannot happen either.</summary>
+    /// <summary>An unrunnable action, which blocks the actions that depend on it.</summary>
     public PlannedAction Impossible(ActionKind kind, Instance resource)
     {
         if (Last(resource, kind) is { } known) return known;
@@ -83,12 +85,11 @@ internal sealed class ActionSet(WorkingCluster cluster)
         return action;
     }
 
-    /// <summary>Puts one action before another. Of several orders between the same two that have an effect in common,
-    /// the first one counts.</summary>
+    /// <summary>Orders two actions. Among orderings of the same pair that share an effect, the first wins.</summary>
     public static Ordering? Order(PlannedAction first, PlannedAction then, OrderEffect effect)
     {
         if (first == then || effect == OrderEffect.None) return null;
-        // The shorter list is looked through.
+        // Search the shorter list.
         var known = first.After.Count < then.Before.Count ? first.After : then.Before;
         foreach (var one in known)
         {
@@ -115,7 +116,7 @@ internal sealed class ActionSet(WorkingCluster cluster)
         }
 
         if (found || first == then) return;
-        // What is stopped already need not be waited for; what cannot be started is waited for in vain.
+        // A stopped resource needs no waiting; one that cannot start blocks its successors.
         if (firstKind == ActionKind.Stop && !first.IsActive) return;
         OrderAll(Impossible(firstKind, first), then, thenKind, effect, thenEnd);
     }

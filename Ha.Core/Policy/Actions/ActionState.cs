@@ -3,11 +3,13 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Actions;
 
-/// <summary>Whether an action is optional and whether it can be done; for a group or clone as its parts say.</summary>
+/// <summary>The flags of an action; those of a group or clone derive from its members.</summary>
 internal readonly record struct ActionState(bool Optional, bool Runnable)
 {
-    /// <summary>The state as an order sees it: what a clone does elsewhere does not count on a node, but that it can be
-    /// done anywhere does.</summary>
+    /// <summary>
+    /// The state for an ordering: a clone's actions on other nodes are ignored, except that it is runnable if it is on
+    /// any node.
+    /// </summary>
     public static ActionState Of(PlannedAction action, NodeView? node)
     {
         if (action.Resource is not { Kind: not ResourceKind.Primitive } whole)
@@ -26,7 +28,7 @@ internal readonly record struct ActionState(bool Optional, bool Runnable)
     private static ActionState OfParts(PlannedAction action, Instance whole, NodeView? node) =>
         whole.Kind == ResourceKind.Group ? OfMembers(action, whole, node) : OfCopies(action, whole, node);
 
-    // A group must when any member must, and has started only when every member can.
+    // A group's action is required if any member's is; its end is runnable only if every member's is.
     private static ActionState OfMembers(PlannedAction action, Instance group, NodeView? node)
     {
         var state = new ActionState(true, true);
@@ -55,7 +57,7 @@ internal readonly record struct ActionState(bool Optional, bool Runnable)
         return state;
     }
 
-    // A clone must when any copy must, and can when any copy can.
+    // A clone's action is required if any instance's is, and runnable if any instance's is.
     private static ActionState OfCopies(PlannedAction action, Instance clone, NodeView? node)
     {
         var optional = true;

@@ -3,8 +3,7 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Actions;
 
-/// <summary>Finds resources that run with another agent or other parameters than configured: they are restarted, or
-/// told to reload.</summary>
+/// <summary>Restarts or reloads resources that run with an outdated agent or parameters.</summary>
 internal sealed class ChangedParameters(ActionSet actions)
 {
     private readonly WorkingCluster cluster = actions.Cluster;
@@ -23,7 +22,7 @@ internal sealed class ChangedParameters(ActionSet actions)
         }
     }
 
-    // What another agent has done tells nothing of this one: it is stopped and forgotten.
+    // History from a different agent does not apply, so the resource is stopped and its history cleared.
     private void Replace(Instance resource)
     {
         foreach (var node in resource.Reports.OtherAgentOn)
@@ -50,7 +49,7 @@ internal sealed class ChangedParameters(ActionSet actions)
     private void Check(Instance resource, NodeView node, OperationRecord record)
     {
         if (record.Name is not ("start" or "monitor" or "promote")) return;
-        // What is not watched is not watched anew.
+        // Monitors are suspended in maintenance mode, so none is rescheduled.
         if (record.IntervalMs > 0 && (resource.Settings.InMaintenance || node.Maintenance)) return;
         var configured = record.IntervalMs == 0
             || resource.Model.Operations.Any(one => one.Name == record.Name && one.IntervalMs == record.IntervalMs);
@@ -76,12 +75,12 @@ internal sealed class ChangedParameters(ActionSet actions)
         else if (record.Digest is null)
             Adapt(resource, node, record, restart is not null);
         else if (record.Digest != ParameterDigests.Of(parameters) && !DiffersInSecretsOnly(parameters, record))
-            // A reload would not hand an operation the parameters that it alone gets.
+            // A reload would not pass operation-specific parameters.
             Adapt(resource, node, record, restart is not null
                 && !(record.IntervalMs == 0 && ParameterDigests.HasOwn(cluster, resource, node, record.Name)));
     }
 
-    // Secrets are blotted out in what people hand around.
+    // Secrets are masked in configurations that users share.
     private static bool DiffersInSecretsOnly(SortedDictionary<string, string> parameters, OperationRecord record)
     {
         if (record.PublicDigest is null) return false;
@@ -93,7 +92,7 @@ internal sealed class ChangedParameters(ActionSet actions)
 
     private void Adapt(Instance resource, NodeView node, OperationRecord record, bool reloadable)
     {
-        // What has not started yet cannot reload.
+        // A resource cannot reload before it has started.
         if (record.IntervalMs == 0 && (!reloadable || resource.Reports.StartPending))
         {
             Restart(resource, node);
@@ -125,7 +124,7 @@ internal sealed class ChangedParameters(ActionSet actions)
     private static bool Ends(Instance resource, NodeView node, long intervalMs) =>
         ActionSet.Last(resource, ActionKind.Cancel, node, intervalMs) is not null;
 
-    // A monitor that is begun anew ends the old one by that.
+    // Rescheduling a monitor implicitly cancels the old one.
     private static void WatchAnew(Instance resource, NodeView node, OperationRecord record)
     {
         if (!node.Unclean && !Ends(resource, node, record.IntervalMs)

@@ -3,11 +3,11 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Actions;
 
-/// <summary>What colocations mean for actions, once everything has its place.</summary>
-/// <param name="forbid">Makes an action impossible.</param>
+/// <summary>Applies colocations to actions after placement.</summary>
+/// <param name="forbid">Marks an action as unrunnable.</param>
 internal sealed class ColocationBlocks(Action<PlannedAction> forbid)
 {
-    /// <summary>Who must be with another is not started when no part of the other can be.</summary>
+    /// <summary>Blocks the start of mandatory dependents when no part of their primary can start.</summary>
     public void Block(PlannedAction action)
     {
         if (action is not { Runnable: false, Kind: ActionKind.Start, IsEnd: false, Resource: { } resource }) return;
@@ -24,7 +24,7 @@ internal sealed class ColocationBlocks(Action<PlannedAction> forbid)
         }
     }
 
-    /// <summary>Who must be apart from another starts on a node only after the other has stopped there.</summary>
+    /// <summary>Starts an anti-colocated resource on a node only after the other has stopped there.</summary>
     public static void AddApart(ActionSet actions)
     {
         foreach (var constraint in actions.Cluster.Model.Colocations)

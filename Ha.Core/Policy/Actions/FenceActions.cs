@@ -3,10 +3,10 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Actions;
 
-/// <summary>Fences unclean nodes, and lets what needs it wait for that.</summary>
+/// <summary>Fences unclean nodes and orders dependent actions after the fencing.</summary>
 internal static class FenceActions
 {
-    /// <summary>Decides which nodes are fenced; before actions are made, because they depend on it.</summary>
+    /// <summary>Selects the nodes to fence. Call it before creating actions, which depend on the result.</summary>
     public static void Decide(WorkingCluster cluster)
     {
         // A cluster without managed resources fences no node.
@@ -38,12 +38,12 @@ internal static class FenceActions
     private static void OrderStart(PlannedAction fence, PlannedAction start, Instance resource, NodeView node)
     {
         if (resource.Settings.Requires >= Requirement.Fencing) ActionSet.Order(fence, start, OrderEffect.Order);
-        // Nobody knows whether it runs where it cannot be asked any more.
+        // The resource may be running on the unreachable node, where it cannot be probed.
         else if (resource.Settings.Requires == Requirement.Quorum && !resource.Reports.Known[node.Index])
             ActionSet.Order(fence, start, OrderEffect.Order | OrderEffect.NeedsFirst);
     }
 
-    // What runs on a fenced node has stopped by that.
+    // Fencing a node stops its resources.
     private static void ImplyStop(PlannedAction fence, PlannedAction stop, Instance resource)
     {
         stop.Implied = stop.Runnable = true;

@@ -3,8 +3,10 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Actions;
 
-/// <summary>The orders that hold without being configured: stop before start, members of groups one after the other,
-/// the points of groups and clones around what they are made of.</summary>
+/// <summary>
+/// Implicit orderings: stop before start, group members in sequence, and the beginning and end points of groups and
+/// clones around their members.
+/// </summary>
 internal sealed class InternalOrders(ActionSet actions)
 {
     public void AddAll()
@@ -39,7 +41,7 @@ internal sealed class InternalOrders(ActionSet actions)
         }
     }
 
-    // It has stopped before it starts.
+    // The stop ends before the start begins.
     private void AddPoints(Instance whole)
     {
         actions.Order(whole, ActionKind.Stop, whole, ActionKind.Start, OrderEffect.Order, firstEnd: true);
@@ -47,7 +49,7 @@ internal sealed class InternalOrders(ActionSet actions)
         actions.Order(whole, ActionKind.Stop, whole, ActionKind.Stop, OrderEffect.NeedsFirst, thenEnd: true);
     }
 
-    // What is done to a part lies between the whole's beginning and its end.
+    // A member's action lies between the beginning and end of its parent's.
     private void Around(Instance whole, Instance part, ActionKind kind, OrderEffect begin, OrderEffect end)
     {
         actions.Order(whole, kind, part, kind, begin);
@@ -62,8 +64,8 @@ internal sealed class InternalOrders(ActionSet actions)
         foreach (var member in group.Members)
         {
             Add(member);
-            // One that was started together with those before it may run while they are still being started.
-            // The last of them stands for all, and a member that has yet to start passes the order on.
+            // A member started together with its predecessors may run while they are still starting. The last of them
+            // represents all, and a member that has yet to start propagates the ordering.
             if (lastBegun is not null && previous!.IsActive)
                 actions.Order(lastBegun, ActionKind.Start, member, ActionKind.Start, OrderEffect.Order);
             if (member.Reports.StartPending && !actions.Cluster.Options.Pacemaker.TakesBegunStartForDone)
@@ -77,7 +79,7 @@ internal sealed class InternalOrders(ActionSet actions)
             if (previous is not null) AddPair(previous, member);
             if (member.IsActive)
             {
-                // Where one in between does not run, the others still stop in sequence.
+                // Members still stop in sequence if one between them is inactive.
                 if (previous is { IsActive: false } && lastActive is not null)
                     actions.Order(member, ActionKind.Stop, lastActive, ActionKind.Stop, OrderEffect.Order);
                 lastActive = member;

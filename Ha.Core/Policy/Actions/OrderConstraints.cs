@@ -37,7 +37,7 @@ internal sealed class OrderConstraints(ActionSet actions)
             return;
         }
 
-        // One of the set, or so many copies of the clone, are enough to go on.
+        // One member of the set, or the minimum number of clone instances, is enough.
         var milestone = actions.Milestone(least);
         foreach (var one in clone?.Members ?? first)
         {
@@ -48,7 +48,7 @@ internal sealed class OrderConstraints(ActionSet actions)
                 ActionSet.Order(action, milestone, OrderEffect.OneOfSeveral | OrderEffect.ShowsThen);
             }
 
-            // What is stopped already need not be waited for.
+            // A resource that is already stopped needs no waiting.
             if (!found && firstKind != ActionKind.Stop)
                 ActionSet.Order(actions.Impossible(firstKind, one), milestone, OrderEffect.OneOfSeveral);
         }

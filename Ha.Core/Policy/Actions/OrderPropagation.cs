@@ -4,8 +4,8 @@ using Ha.Core.Policy.Working;
 namespace Ha.Core.Policy.Actions;
 
 /// <summary>
-/// Lets orders decide which actions become necessary and which impossible, until nothing changes any more. Actions only
-/// ever turn from optional to required and (except milestones) from possible to impossible, so that this ends.
+/// Propagates required and unrunnable flags along orderings to a fixed point. It terminates because actions change only
+/// from optional to required and, except for milestones, from runnable to unrunnable.
 /// </summary>
 internal sealed class OrderPropagation
 {
@@ -75,7 +75,7 @@ internal sealed class OrderPropagation
         action is { Kind: ActionKind.Start, IsEnd: false, Resource: { Kind: ResourceKind.Group } group }
             ? group.Place : action.Node;
 
-    // What comes after a group or clone comes after all of it, except its own parts.
+    // Successors of a group or clone wait for its end, unless they are its own members.
     private static PlannedAction Reached(PlannedAction first, PlannedAction then)
     {
         if (first.IsEnd || first.Resource is not { Kind: not ResourceKind.Primitive } whole
@@ -94,7 +94,7 @@ internal sealed class OrderPropagation
         if (!action.Runnable) blocks.Block(action);
         Enqueue(action);
         EnqueueFollowers(action);
-        // The points of what it is part of are judged by their parts.
+        // The points of enclosing groups and clones derive their state from their members.
         for (var whole = action.Resource?.Parent; whole is not null; whole = whole.Parent)
         {
             foreach (var point in whole.Actions)

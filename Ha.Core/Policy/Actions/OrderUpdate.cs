@@ -3,8 +3,8 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Actions;
 
-/// <summary>What one order does to its two actions; for groups and clones also to what they are made of.</summary>
-/// <param name="changed">Is told every action that became required or impossible.</param>
+/// <summary>Applies one ordering to its two actions, and to the members of groups and clones.</summary>
+/// <param name="changed">Called for each action that becomes required or unrunnable.</param>
 internal sealed class OrderUpdate(Action<PlannedAction> changed)
 {
     public void Apply(PlannedAction first, PlannedAction then, ActionState state, Ordering ordering)
@@ -33,7 +33,7 @@ internal sealed class OrderUpdate(Action<PlannedAction> changed)
         if (ordering.Has(OrderEffect.ShowsThen) && first.Runnable && (!state.Optional || first.UnderWay))
             Show(then, first.UnderWay);
         if (ordering.Has(OrderEffect.ShowsFirst) && !then.Optional) Show(first);
-        // What may not be stopped keeps back everything that would need it stopped.
+        // A blocked stop blocks every action that depends on it.
         if (ordering.Has(OrderEffect.RequiresThen | OrderEffect.WaitsForFirst | OrderEffect.Restart)
             && first is { Kind: ActionKind.Stop, IsEnd: false, Runnable: false }
             && first.Resource is { Managed: false, Blocked: true })
@@ -90,7 +90,7 @@ internal sealed class OrderUpdate(Action<PlannedAction> changed)
         return then is { Kind: ActionKind.Stop, IsEnd: false } ? one.Clone!.Interleave : other.Clone!.Interleave;
     }
 
-    // Copies of interleaved clones wait only for the copy on their own node.
+    // Instances of interleaved clones wait only for the instance on their own node.
     private void Interleave(PlannedAction first, PlannedAction then, OrderEffect effect)
     {
         var stops = first is { Kind: ActionKind.Stop, IsEnd: true };
@@ -99,12 +99,12 @@ internal sealed class OrderUpdate(Action<PlannedAction> changed)
             var partner = Partner(copy, first.Resource!, stops);
             if (partner is null)
             {
-                // Without anything to go with it cannot be up.
+                // An instance without a partner cannot run.
                 if (!stops && effect is OrderEffect.NeedsFirst or OrderEffect.RequiresThen) Unassign(copy);
                 continue;
             }
 
-            // A group has started when all of it has; its beginning would be replaced by that again and again.
+            // Use a group's end point: its beginning would be replaced by the end repeatedly.
             if (ActionSet.Last(partner, first.Kind, end: partner.Kind != ResourceKind.Primitive) is not { } before
                 || ActionSet.Last(copy, then.Kind) is not { } after) continue;
             if (ActionSet.Order(before, after, effect) is not null) changed(after);
@@ -168,7 +168,7 @@ internal sealed class OrderUpdate(Action<PlannedAction> changed)
         }
     }
 
-    // What runs already does not wait for anything.
+    // A resource that is already running does not wait.
     private void Asymmetrical(PlannedAction first, PlannedAction then)
     {
         var runs = then is { Kind: ActionKind.Start, Optional: true, Resource.RunningOn: [var only] }

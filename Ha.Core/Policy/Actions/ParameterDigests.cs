@@ -8,12 +8,12 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Actions;
 
-/// <summary>Tells with which parameters something was begun, by a digest that nodes keep.</summary>
+/// <summary>Computes the digests by which nodes record the parameters of an operation.</summary>
 internal static class ParameterDigests
 {
     private const string DefaultTimeout = "20s";
 
-    /// <summary>What a resource is started, or a monitor begun, with on a node.</summary>
+    /// <summary>The effective parameters of a start or monitor on a node.</summary>
     public static SortedDictionary<string, string> Parameters(
         WorkingCluster cluster, Instance resource, NodeView node, string operation, long intervalMs)
     {
@@ -30,25 +30,24 @@ internal static class ParameterDigests
 
         foreach (var name in values.Keys.Where(name => name.StartsWith("CRM_meta_", StringComparison.Ordinal)
             || name == "crm_feature_set").ToList()) values.Remove(name);
-        // A monitor's timeout belongs to what it was begun with.
+        // A monitor's timeout is part of its digest.
         if (intervalMs > 0)
             values["CRM_meta_timeout"] = $"{Values.Duration(settings.Timeout ?? DefaultTimeout) ?? 20_000}";
         return values;
     }
 
-    /// <summary>Whether an operation gets parameters that the others do not get.</summary>
+    /// <summary>Whether an operation has operation-specific parameters.</summary>
     public static bool HasOwn(WorkingCluster cluster, Instance resource, NodeView node, string operation) =>
         Own(new OperationSettings(cluster, resource, operation, intervalMs: 0), cluster.Context(node)).Count > 0;
 
-    /// <summary>Whether the operation that failed last was run with other parameters than are configured now: its
-    /// failures do not count any more.</summary>
+    /// <summary>Whether the parameters have changed since the last failure, which clears the failures.</summary>
     public static bool HaveFailuresEnded(WorkingCluster cluster, Instance resource, NodeView node) =>
         resource.Model.Digest is null && cluster.Model.History.Any(history => history.NodeId == node.Model.Id
             && history.Resource == resource.ReportedName && history.Operations.Any(record =>
                 record is { IsLastFailure: true, Name: "start" or "monitor", Digest: { } digest }
                 && digest != Of(Parameters(cluster, resource, node, record.Name, record.IntervalMs))));
 
-    /// <summary>The digest of parameters: that of a line of XML, as nodes record it.</summary>
+    /// <summary>Hashes the parameters as a line of XML, as nodes do.</summary>
     [SuppressMessage("Security", "CA5351", Justification = "Compared with what nodes recorded; protects nothing.")]
     public static string Of(SortedDictionary<string, string> parameters)
     {

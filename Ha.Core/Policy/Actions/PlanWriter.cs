@@ -3,7 +3,6 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Actions;
 
-/// <summary>Writes down what was decided.</summary>
 internal static class PlanWriter
 {
     public static ClusterPlan Write(ActionSet actions)

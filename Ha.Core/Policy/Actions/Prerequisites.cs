@@ -31,7 +31,7 @@ internal sealed class Prerequisites(int[] numbers)
         var steps = new int[found.Count];
         found.CopyTo(steps);
         Array.Sort(steps);
-        // Clear() takes time by the largest size that the set ever had.
+        // The cost of Clear() grows with the largest size that the set ever had.
         foreach (var step in steps) found.Remove(step);
         return known[action.Number] = [.. steps];
     }

@@ -3,7 +3,7 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Actions;
 
-/// <summary>Asks nodes about resources they have not reported on.</summary>
+/// <summary>Probes resources on the nodes that have not reported their state.</summary>
 internal sealed class Probes(ActionSet actions)
 {
     private readonly WorkingCluster cluster = actions.Cluster;
@@ -18,8 +18,10 @@ internal sealed class Probes(ActionSet actions)
         }
     }
 
-    /// <summary>Until every answer is in nobody knows whether it runs somewhere already; an answer that cannot be had
-    /// keeps back what is not known to run anywhere.</summary>
+    /// <summary>
+    /// Until all probes finish, a resource may already be running somewhere. An unrunnable probe blocks a resource that
+    /// is not known to be running.
+    /// </summary>
     public static void Order(ActionSet actions)
     {
         foreach (var probe in actions.All)
@@ -36,7 +38,7 @@ internal sealed class Probes(ActionSet actions)
         if (isEmpty || (resource.Orphan && resource.Parent is null)) return;
         if (resource is { Kind: ResourceKind.Clone, Clone.Unique: false })
         {
-            // One copy asks for all of them: the one that runs or belongs there, or else the first.
+            // One instance probes for all: the one running or placed on the node, or else the first.
             var copy = resource.Members.Find(one => one.Primitives.Any(primitive => primitive.RunningOn.Contains(node)))
                 ?? resource.Members.Find(one => one.Place == node)
                 ?? resource.Members.Find(one => !one.Orphan) ?? resource.Members[0];

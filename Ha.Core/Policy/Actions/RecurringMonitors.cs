@@ -4,7 +4,7 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Actions;
 
-/// <summary>Monitors at an interval: begun where a resource runs, ended when no longer configured.</summary>
+/// <summary>Schedules recurring monitors where a resource runs, and cancels those no longer configured.</summary>
 internal sealed class RecurringMonitors(ActionSet actions)
 {
     private readonly WorkingCluster cluster = actions.Cluster;
@@ -70,7 +70,7 @@ internal sealed class RecurringMonitors(ActionSet actions)
         }
     }
 
-    // What stops for good ends its monitors by that.
+    // Stopping a resource implicitly cancels its monitors.
     private void CancelUnwanted(Instance resource)
     {
         if (resource.Target is null) return;

@@ -3,8 +3,7 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Actions;
 
-/// <summary>The actions that bring one resource from where it is to where it belongs, done or merely
-/// possible.</summary>
+/// <summary>Creates the required and optional actions that move a resource to its assigned node.</summary>
 internal sealed class ResourceActions(ActionSet actions, RecurringMonitors monitors)
 {
     private readonly WorkingCluster cluster = actions.Cluster;
@@ -32,8 +31,7 @@ internal sealed class ResourceActions(ActionSet actions, RecurringMonitors monit
         }
     }
 
-    /// <summary>What is known from the history comes first: steps that may happen in any order are told last
-    /// first.</summary>
+    /// <summary>Adds actions known from the history first, because unordered steps are listed in reverse.</summary>
     public void AddKnown(Instance resource)
     {
         foreach (var (node, record) in resource.Reports.Monitors)
@@ -61,7 +59,7 @@ internal sealed class ResourceActions(ActionSet actions, RecurringMonitors monit
         var runs = resource.RunningOn.Count > 0;
         var stays = resource.NextRole == Role.Started && resource.Target is not null;
         var several = RunsOnSeveral(resource);
-        // The copy where it belongs is not stopped, and counts as started anew, so that what depends on it is.
+        // The instance on the assigned node keeps running but counts as restarted, so its dependents restart.
         var expected = several && stays && resource.Settings.MultipleActive == MultipleActive.StopUnexpected
             && (cluster.Options.Pacemaker.TakesUnexpectedStartForDone || resource.RunningOn.Contains(resource.Target!))
                 ? resource.Target : null;
@@ -105,7 +103,7 @@ internal sealed class ResourceActions(ActionSet actions, RecurringMonitors monit
         return resource.Failures.Unanswered ? resource.Failures.AskForStop : resource.Blocked;
     }
 
-    // What has been promoted, or demoted, and is not promotable is started anew as a plain resource.
+    // A promoted or demoted resource that is not promotable restarts as a plain resource.
     private static bool MustStopToBePlain(Instance resource) =>
         resource.Role > Role.Started && resource.OfClone is not { Clone.Promotable: true };
 
@@ -122,8 +120,8 @@ internal sealed class ResourceActions(ActionSet actions, RecurringMonitors monit
     private void Start(Instance resource, NodeView? expected, bool optional)
     {
         var start = actions.Add(ActionKind.Start, resource, resource.Target!, optional: true);
-        // Only what can be started must be; even where it is not managed: what is ordered after it waits, or is started
-        // again.
+        // Only a runnable start becomes required. That includes unmanaged resources, so that their successors wait or
+        // restart.
         if (!optional && start.Runnable) start.Optional = false;
         if (start.Node == expected) start.Implied = true;
     }

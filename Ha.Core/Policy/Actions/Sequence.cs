@@ -2,7 +2,7 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Actions;
 
-/// <summary>Puts what is wanted into an order in which it can be done. Equal inputs give equal sequences.</summary>
+/// <summary>Sorts the required actions into an executable order, deterministically.</summary>
 internal sealed class Sequence
 {
     private readonly List<PlannedAction> listed = [];
@@ -30,7 +30,7 @@ internal sealed class Sequence
         for (var i = 0; i < listed.Count; i++) Wait(i);
     }
 
-    /// <summary>Everything that is done, points in time included, each after all that it waits for.</summary>
+    /// <summary>All actions to execute, including points, each after its prerequisites.</summary>
     public static List<PlannedAction> Of(ActionSet actions)
     {
         var run = new Sequence(actions);
@@ -76,7 +76,7 @@ internal sealed class Sequence
         }
     }
 
-    // What would have to be done first, and cannot be or may not be, is waited for in vain.
+    // A prerequisite that is unrunnable or not allowed never completes.
     private static bool IsInVain(Ordering ordering)
     {
         var first = ordering.First;
@@ -85,7 +85,7 @@ internal sealed class Sequence
         return first.Runnable || (ordering.IsStrong && !ordering.Has(OrderEffect.OneOfSeveral));
     }
 
-    // Each round takes, resource by resource, what is ready.
+    // Each round takes the ready actions, resource by resource.
     private List<PlannedAction> InRounds()
     {
         var sequence = new List<PlannedAction>(listed.Count);
@@ -110,7 +110,7 @@ internal sealed class Sequence
         return sequence;
     }
 
-    // What is left either waits in vain, or for itself.
+    // The remaining actions are either blocked or part of a cycle.
     private PlannedAction? HasCircle(List<PlannedAction> sequence)
     {
         var done = new bool[listed.Count];

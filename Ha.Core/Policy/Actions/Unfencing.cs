@@ -4,12 +4,12 @@ using Ha.Core.Policy.Working;
 namespace Ha.Core.Policy.Actions;
 
 /// <summary>
-/// Lets nodes use what they share: once in their membership, before the first thing that needs it happens there, and
-/// again when a fence device is defined anew. What needs it and runs there is started anew around that.
+/// Grants nodes access to shared devices: once per membership, before the first action that needs it, and again when a
+/// fence device's definition changes. Running resources that need unfencing are restarted around it.
 /// </summary>
 internal static class Unfencing
 {
-    // Operators may share what nodes have recorded; passwords are blotted out in it.
+    // These are masked in the node records that operators share.
     private static readonly string[] Secrets = ["passwd", "password", "user"];
 
     public static void AddAll(ActionSet actions)
@@ -20,7 +20,7 @@ internal static class Unfencing
         foreach (var node in cluster.Nodes)
         {
             if (!node.Online || node.Unclean || node.Pending) continue;
-            // Who is leaving is not let in for the first time any more.
+            // A node that is shutting down gets no initial unfencing.
             var isIn = node.Model.ShuttingDown || node.Attribute("#node-unfenced") is { } since && since != "0";
             var again = node.HasOtherFenceDevice || devices.Exists(device => IsDefinedAnew(cluster, device, node));
             if (!isIn || again) Add(actions, node, again);
@@ -48,7 +48,7 @@ internal static class Unfencing
         }
     }
 
-    // A node keeps digests of the devices that have let it in.
+    // A node keeps digests of the devices that have unfenced it.
     private static bool IsDefinedAnew(WorkingCluster cluster, Instance device, NodeView node)
     {
         if (node.Attribute("#digests-all") is not { } all) return false;

@@ -3,7 +3,7 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Allocation;
 
-/// <summary>Puts every resource on a node, primaries of colocations first.</summary>
+/// <summary>Assigns every resource to a node, colocation primaries first.</summary>
 internal sealed class Allocator(WorkingCluster cluster)
 {
     private readonly ColocationScores colocations = new(cluster);
@@ -14,10 +14,10 @@ internal sealed class Allocator(WorkingCluster cluster)
         foreach (var resource in cluster.Resources) Assign(resource);
     }
 
-    /// <summary>Puts a resource, and before it everything it depends on.</summary>
+    /// <summary>Assigns a resource after everything it depends on.</summary>
     public void Assign(Instance instance)
     {
-        // A member is never placed before the whole it belongs to.
+        // A member is never placed before its group or clone.
         var whole = instance.Outermost;
         if (whole != instance && whole.Assignment != Assignment.UnderWay) Assign(whole);
         if (instance.Assignment != Assignment.Open) return;
@@ -39,8 +39,8 @@ internal sealed class Allocator(WorkingCluster cluster)
         instance.Assignment = Assignment.Done;
     }
 
-    // A group is followed by way of its last member. It follows by its first; where one is not managed, it cannot lead
-    // those after it, who then follow by themselves what they must.
+    // Dependents follow a group's last member, and the group follows through its first. An unmanaged member cannot lead
+    // the later ones, so they apply the mandatory colocations themselves.
     internal static void PrepareGroup(Instance group)
     {
         if (group.Members is not [var first, ..]) return;
@@ -55,7 +55,7 @@ internal sealed class Allocator(WorkingCluster cluster)
         }
     }
 
-    /// <summary>Puts a primitive; on the preferred node when no other is better.</summary>
+    /// <summary>Chooses the preferred node unless another is better.</summary>
     public void AssignPrimitive(Instance primitive, NodeView? prefer)
     {
         foreach (var colocation in primitive.ThisWith)
@@ -96,7 +96,7 @@ internal sealed class Allocator(WorkingCluster cluster)
             && primitive.Scores[settled.Index] > -Score.Infinity ? settled : null;
     }
 
-    // What is not managed stays as it is.
+    // An unmanaged resource stays where it is.
     private static void Keep(Instance primitive)
     {
         primitive.Target = primitive.Current;
@@ -117,7 +117,7 @@ internal sealed class Allocator(WorkingCluster cluster)
         node.Assigned++;
     }
 
-    /// <summary>Greatest score; among equals where it runs now, then the node with least to do, then by name.</summary>
+    /// <summary>The highest score wins; ties go to the current node, then the least loaded, then by name.</summary>
     private NodeView? Best(Instance primitive)
     {
         NodeView? best = null;

@@ -3,7 +3,7 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Allocation;
 
-/// <summary>Spreads the copies of a clone: first those that may stay where they run, then the others.</summary>
+/// <summary>Assigns clone instances, starting with those that can stay on their node.</summary>
 internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator, ColocationWishes wishes)
 {
     private static readonly NodeReason NodeIsFull = new(NodeReasonKind.CloneNodeMax);
@@ -15,7 +15,7 @@ internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator
         foreach (var colocation in clone.ThisWith) allocator.Assign(colocation.Primary);
         wishes.HeedWithoutHarm(clone);
         var copies = Sorted(clone);
-        // Who follows the clone looks at its copies in the order in which they were placed.
+        // Dependents of the clone see its instances in placement order.
         clone.Members.Clear();
         clone.Members.AddRange(copies);
         var settings = clone.Clone!;
@@ -53,8 +53,8 @@ internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator
         if (!settings.Unique && !cluster.Options.Pacemaker.ExchangesCopies) KeepRunning(clone);
     }
 
-    // Copies that do not differ: rather than one stopped and another started on the same node, the one that is there
-    // stays. Otherwise plans could exchange them for ever.
+    // Keeps an anonymous instance instead of replacing it with another on the same node. Otherwise successive plans
+    // could swap them forever.
     private static void KeepRunning(Instance clone)
     {
         foreach (var leaving in clone.Members)
@@ -79,12 +79,12 @@ internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator
         foreach (var node in cluster.Nodes) Rule(copy, clone, node);
         var backup = copy.Scores.Copy();
         Put(copy, prefer);
-        // A group is where the first of its members is that is put anywhere.
+        // A group's node is that of its first assigned member.
         var place = copy.Primitives.Select(one => one.Target).FirstOrDefault(node => node is not null);
         if (place is not null && prefer is not null && place != prefer)
         {
-            // Better elsewhere: it is looked at again when all that stay have their place. Pacemaker forgets to take
-            // back the members of a group, and does not count them.
+            // Another node is better, so retry after the staying instances are placed. Pacemaker neither unassigns nor
+            // counts the members of a group here.
             copy.Scores = backup;
             if (copy.Kind == ResourceKind.Primitive || !cluster.Options.Pacemaker.LeavesCopiesUncounted) TakeBack(copy);
             return false;
@@ -121,7 +121,7 @@ internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator
         copy.Assignment = Assignment.Done;
     }
 
-    // Wishes to be near count for single copies only when not every node gets one.
+    // Optional positive colocations apply to instances only if not every node gets one.
     private static void Inherit(Instance copy, Instance clone, bool chosen)
     {
         foreach (var colocation in clone.ThisWith)
@@ -138,7 +138,7 @@ internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator
 
     private void Rule(Instance copy, Instance clone, NodeView node)
     {
-        // Where the clone is not wanted, no copy is, however much it would like to stay.
+        // A negative clone score bans every instance, regardless of stickiness.
         if (!node.CanRun || copy.Orphan || clone.Scores[node.Index] < 0) AddToAll(copy, node, -Score.Infinity, null);
         else if (copiesOn[node.Index] >= clone.Clone!.NodeMax)
             AddToAll(copy, node, -Score.Infinity, NodeIsFull);
@@ -157,7 +157,7 @@ internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator
     private Instance[] Sorted(Instance clone) =>
         [.. clone.Members.Order(Comparer<Instance>.Create((a, b) => Compare(clone, a, b)))];
 
-    // Those on fewer nodes first; then those that may stay, running ones, sound ones.
+    // Instances on fewer nodes come first, then those that may stay, running ones and healthy ones.
     private int Compare(Instance clone, Instance a, Instance b)
     {
         int onA = NodesOf(a), onB = NodesOf(b);
@@ -172,7 +172,7 @@ internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator
         if (nodeA is null || nodeB is null) return (nodeA is null ? 1 : 0) - (nodeB is null ? 1 : 0);
         if (nodeA.CanRun != nodeB.CanRun) return nodeA.CanRun ? -1 : 1;
         if (HasFailed(a) != HasFailed(b)) return HasFailed(a) ? 1 : -1;
-        // Where nothing can run anything, nobody wishes anything.
+        // Colocation preferences are irrelevant on a node that cannot run resources.
         var byPull = nodeA.CanRun ? wishes.Pull(clone, nodeB).CompareTo(wishes.Pull(clone, nodeA)) : 0;
         return byPull != 0 ? byPull : string.CompareOrdinal(a.Id, b.Id);
     }

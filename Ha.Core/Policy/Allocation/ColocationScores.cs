@@ -8,13 +8,12 @@ namespace Ha.Core.Policy.Allocation;
 /// </summary>
 internal sealed class ColocationScores(WorkingCluster cluster)
 {
-    /// <summary>Lets a dependent follow its placed primary.</summary>
     public void Follow(Instance dependent, Colocation colocation)
     {
         if (colocation is { Primary: { Kind: ResourceKind.Clone } clone, Whole: { Kind: ResourceKind.Clone } own }
             && own.Clone!.Interleave && own.Clone.NodeMax == clone.Clone!.NodeMax)
         {
-            // Copies of interleaved clones go in pairs.
+            // Instances of interleaved clones are placed in pairs.
             if (PartnerOnBestNode(dependent, clone) is { } partner)
                 Follow(dependent, colocation with { Primary = partner });
             else if (colocation.Score >= Score.Infinity)
@@ -42,11 +41,11 @@ internal sealed class ColocationScores(WorkingCluster cluster)
             var together = places.Exists(place => SamePlace(place, node, colocation.NodeAttribute));
             change[node.Index] = together ? Attraction(colocation, node)
                 : colocation.Score >= Score.Infinity ? -Score.Infinity
-                // Who would like to be with what runs nowhere likes every node less.
+                // A positive colocation with an unplaced primary lowers the score of every node.
                 : places.Count == 0 && colocation.Score > 0 ? -colocation.Score : 0;
         }
 
-        // A mere wish may not leave the dependent without any node.
+        // An optional colocation must not leave the dependent without a node.
         if (Math.Abs(colocation.Score) < Score.Infinity
             && !AnyAvailable(change.Length, node => Score.Add(dependent.Scores[node], change[node]))) return;
         for (var node = 0; node < change.Length; node++)
@@ -66,14 +65,14 @@ internal sealed class ColocationScores(WorkingCluster cluster)
         return new(NodeReasonKind.LacksPrimary, primary, string.Join(", ", places.Select(static place => place.Name)));
     }
 
-    // A must only rules out other nodes, so that what speaks against the primary's node is still heard. Any copy of a
-    // clone will do: the one whose node likes it best attracts most.
+    // A mandatory colocation only excludes other nodes, so scores against the primary's node still count. Any clone
+    // instance will do; the one with the highest score on its node attracts most.
     private int Attraction(Colocation colocation, NodeView node)
     {
         if (colocation.Score < Score.Infinity) return colocation.Score;
         if (cluster.Options.Pacemaker.LikesCopiesAlike) return 0;
         if (colocation.Primary.Kind != ResourceKind.Clone) return 0;
-        // What is not managed was not put there because the node is liked.
+        // The location of an unmanaged resource expresses no preference.
         return colocation.Primary.Primitives.FirstOrDefault(one => one.Target == node)
             is { Managed: true } copy ? copy.Scores[node.Index] : 0;
     }
@@ -112,7 +111,7 @@ internal sealed class ColocationScores(WorkingCluster cluster)
         return false;
     }
 
-    // Where the primary is: a group by its last member when the dependent must be with it, else by its first.
+    // A group's location is that of its last member for a mandatory colocation, else that of its first.
     private static List<NodeView> Places(Instance dependent, Colocation colocation)
     {
         var primary = colocation.Primary;

@@ -3,10 +3,10 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Allocation;
 
-/// <summary>Lets primaries hear where those that follow them would like to be.</summary>
+/// <summary>Adds the node preferences of colocation dependents to their primaries.</summary>
 internal sealed class ColocationWishes(WorkingCluster cluster)
 {
-    // A node that wishes have made impossible where they may do no harm: further wishes do not count there.
+    // Marks a node excluded by preferences that must not ban it; further preferences are ignored there.
     private const int Spoilt = -100 * Score.Infinity;
 
     // Dependents that one colocation may visit over all paths. Their number can grow exponentially with the resources.
@@ -18,7 +18,7 @@ internal sealed class ColocationWishes(WorkingCluster cluster)
     private int visitsLeft;
     private bool hasChoice;
 
-    /// <summary>Lets the wishes of dependents, and of their dependents, influence where their primary goes.</summary>
+    /// <summary>Applies the preferences of direct and indirect dependents to a primary.</summary>
     public void Heed(Instance primary)
     {
         foreach (var colocation in primary.WithThis)
@@ -64,8 +64,7 @@ internal sealed class ColocationWishes(WorkingCluster cluster)
             .FirstOrDefault(static found => found.Count > 0) ?? own;
     }
 
-    /// <summary>As <see cref="Heed"/> for a clone: wishes against a node count only as far as it stays
-    /// possible.</summary>
+    /// <summary>Like <see cref="Heed"/> for a clone, but negative preferences never exclude a node.</summary>
     public void HeedWithoutHarm(Instance clone)
     {
         foreach (var colocation in clone.WithThis)
@@ -82,7 +81,7 @@ internal sealed class ColocationWishes(WorkingCluster cluster)
         }
     }
 
-    /// <summary>What colocations of a clone, either way, make of the node where one of its copies runs.</summary>
+    /// <summary>The score that a clone's colocations, in both directions, give the node of an instance.</summary>
     public int Pull(Instance clone, NodeView node)
     {
         var pull = new int[cluster.Nodes.Length];
@@ -114,12 +113,12 @@ internal sealed class ColocationWishes(WorkingCluster cluster)
         Merge(source, scores, weight, heeds);
     }
 
-    // Dependents of dependents count as the constraint between these says, and against a node when the first does.
-    // When the wishes would leave no node at all they are not heeded.
+    // Indirect dependents are weighted by their own constraint, negatively if the first one is negative. Preferences
+    // that would exclude every node are ignored.
     private void Merge(Instance source, int[] scores, Weight weight, bool heeds)
     {
         if (!merging.Add(source)) return;
-        // A group wishes by its first member, and is followed by way of its last.
+        // A group's preferences are on its first member, and its dependents on its last.
         var isGroup = source is { Kind: ResourceKind.Group, Members.Count: > 0 };
         if (isGroup) Merge(source.Members[0], scores, weight, heeds);
         var work = isGroup ? scores : Add(source, scores, weight);
@@ -156,7 +155,7 @@ internal sealed class ColocationWishes(WorkingCluster cluster)
         {
             if (trial[node.Index] == Spoilt) continue;
             var wish = BestWish(source, node, weight.Attribute);
-            // Being unwanted where one must not be together is no reason to come.
+            // An anti-colocated dependent's negative score must not attract the primary.
             if (wish < 0 && weight.Factor < 0) continue;
             var sum = Score.Add(trial[node.Index], Weigh(wish, weight.Factor));
             if (weight.WithoutHarm && sum < 0 && trial[node.Index] >= 0) sum = trial[node.Index] > 0 ? Spoilt : 0;
@@ -185,7 +184,7 @@ internal sealed class ColocationWishes(WorkingCluster cluster)
         var product = wish * factor;
         if (product == 0) return 0;
         var weighed = decimal.Round(product, MidpointRounding.AwayFromZero);
-        // However faint, a wish counts. What rounds to nothing has the sign of the colocation, as in Pacemaker.
+        // A preference that rounds to zero still counts, with the colocation's sign, as in Pacemaker.
         if (weighed == 0) weighed = factor < 0 ? -1 : 1;
         return (int)Math.Clamp(weighed, -Score.Infinity, Score.Infinity);
     }
@@ -200,6 +199,6 @@ internal sealed class ColocationWishes(WorkingCluster cluster)
         return false;
     }
 
-    // How wishes count: where values of an attribute are equal, how much, and whether they may rule a node out.
+    // Preferences apply to nodes with equal Attribute, scaled by Factor. WithoutHarm: they exclude no node.
     private readonly record struct Weight(string Attribute, decimal Factor, bool WithoutHarm);
 }

@@ -29,8 +29,8 @@ internal static class Colocations
         foreach (var resource in cluster.Resources) Sort(resource);
     }
 
-    // Those with what matters most come first, clones before the others; what a group follows comes after what its
-    // first member follows by itself. Among equals the latest comes first, as in Pacemaker.
+    // Highest priority first, and clones before other resources. A group's colocations come after its first member's
+    // own. Among equals the latest comes first, as in Pacemaker.
     private static void Sort(Instance resource)
     {
         Sort(resource.ThisWith, one => one.Whole == one.Dependent, one => one.Primary);
@@ -63,7 +63,7 @@ internal static class Colocations
         foreach (var member in resource.Members) UnfoldGroups(member);
     }
 
-    // A group follows others by its first member, and is followed by way of its last, once it is its turn to be placed.
+    // A group follows through its first member. Its dependents attach to its last member when it is placed.
     private static void Add(Colocation colocation)
     {
         var dependent = colocation.Dependent is { Kind: ResourceKind.Group, Members: [var first, ..] }

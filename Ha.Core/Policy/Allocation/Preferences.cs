@@ -6,7 +6,7 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Allocation;
 
-/// <summary>What speaks for and against each node before resources look at each other.</summary>
+/// <summary>Computes node scores before colocations are applied.</summary>
 internal static class Preferences
 {
     private static readonly NodeReason NotExclusive = new(NodeReasonKind.NotExclusive);
@@ -21,7 +21,7 @@ internal static class Preferences
         foreach (var primitive in cluster.Primitives) Apply(cluster, primitive);
     }
 
-    // What was found in the history stays; everything else starts from "not allowed".
+    // Scores from the history are kept; all others start as "not allowed".
     private static void RequireEnabling(WorkingCluster cluster)
     {
         foreach (var instance in cluster.Resources.SelectMany(AllIn))
@@ -37,7 +37,7 @@ internal static class Preferences
     {
         if (cluster.Find(location.Resource) is not { } resource) return;
         var node = location.Node is { } name ? cluster.NodeByName(name) : null;
-        // What names a node that does not exist says nothing.
+        // A constraint on an unknown node is ignored.
         if (location.Node is not null && node is null) return;
         if (location.Discovery == ResourceDiscovery.Exclusive) resource.ProbeScope.IsExclusive = true;
         if (node is not null)
@@ -56,7 +56,7 @@ internal static class Preferences
         }
     }
 
-    // A group counts a finite preference once, by its first member; infinite ones hold for every member.
+    // A finite score counts once, on a group's first member; an infinite one applies to every member.
     private static void Prefer(Instance resource, NodeView node, int score, LocationConstraint location)
     {
         if (location.Discovery != ResourceDiscovery.Always)
@@ -114,7 +114,7 @@ internal static class Preferences
             if (failures > 0 && failures >= primitive.Settings.MigrationThreshold
                 && !ParameterDigests.HaveFailuresEnded(cluster, primitive, node))
             {
-                // Copies that do not differ all stay away.
+                // A ban applies to all instances of an anonymous clone.
                 var banned = primitive.OfClone is { Clone.Unique: false } clone ? clone : primitive;
                 banned.Ban(node, WhyBanned(cluster, primitive, node, failures));
             }
@@ -125,7 +125,7 @@ internal static class Preferences
         primitive.Failures.Operations.Exists(one => one.Node == node && one.Record.Name == "start")
             ? PossiblyRunning : Running;
 
-    // A failed start bans at once; so many other failures do.
+    // A failed start bans at once; other failures ban at the migration threshold.
     private static NodeReason WhyBanned(WorkingCluster cluster, Instance primitive, NodeView node, int failures)
     {
         if (failures < Score.Infinity)

@@ -19,20 +19,19 @@ internal static class FailureTimeouts
         }
 
         if (total == 0 || resource.Settings.FailureTimeoutMs == 0) return total;
-        // What blocks a resource waits for a person, not for a clock.
+        // A blocking failure needs an operator and never expires.
         if (Blocks(cluster, resource, node, failed)) resource.Settings.KeepFailures();
         return last is { } moment && resource.Settings.FailureTimeoutMs > 0
             && cluster.Model.Now > moment.AddMilliseconds(resource.Settings.FailureTimeoutMs) ? 0 : total;
     }
 
-    /// <summary>Whether an operation is so old that failures which are counted are about to be forgotten.</summary>
+    /// <summary>Whether an operation has expired and its fail count is about to be cleared.</summary>
     public static bool AreCleared(WorkingCluster cluster, Instance resource, NodeView node, OperationRecord record) =>
         Expired(cluster, resource, node, record) && Of(cluster, resource, node).Any(one => one.Count > 0);
 
-    /// <summary>Whether an operation's failure is so old that it does not count.</summary>
     public static bool Expired(WorkingCluster cluster, Instance resource, NodeView node, OperationRecord record) =>
         record.Status != OperationStatus.NotInstalled && resource.Settings.FailureTimeoutMs > 0
-        // Whether it runs there is no failure, however the question ended.
+        // A probe that determined the state is not a failure, whatever the state.
         && record is not { Name: "monitor", IntervalMs: 0, ExitCode: 0 or 7 or 8 }
         && record.LastChange is { } moment
         && cluster.Model.Now >= moment.AddMilliseconds(resource.Settings.FailureTimeoutMs)
@@ -56,7 +55,6 @@ internal static class FailureTimeouts
         operation.Name == record.Name && operation.IntervalMs == record.IntervalMs
         && (record.IsLastFailure || record.ExitCode != record.ExpectedExitCode);
 
-    /// <summary>What is counted for a resource on a node.</summary>
     public static IEnumerable<FailCount> Of(WorkingCluster cluster, Instance resource, NodeView node)
     {
         if (cluster.Model.FailCounts.IsEmpty) return [];

@@ -4,7 +4,7 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.History;
 
-/// <summary>Finds out from the nodes' reports what runs where, and what has failed.</summary>
+/// <summary>Derives resource locations and failures from the nodes' reports.</summary>
 internal sealed class HistoryReader(WorkingCluster cluster)
 {
     // The instances of anonymous clones, by the id that nodes report them under.
@@ -16,7 +16,7 @@ internal sealed class HistoryReader(WorkingCluster cluster)
         foreach (var history in cluster.Model.History)
         {
             if (cluster.NodeById(history.NodeId) is not { } node) continue;
-            // Without fencing nothing can be done about what an absent node may have.
+            // Without fencing, nothing can be done about resources on an offline node.
             if (!node.Online && !cluster.Options.FencingEnabled) continue;
             if (history.Operations.Length > 0) reader.Read(history, node);
         }
@@ -31,7 +31,7 @@ internal sealed class HistoryReader(WorkingCluster cluster)
         observation.Read();
         if (observation.Role <= Role.Stopped && any.OfClone is { } clone && clone.Members.Count > copies)
         {
-            // It takes no copy to run nothing.
+            // An inactive resource needs no instance.
             clone.Members.RemoveAt(clone.Members.Count - 1);
             instance = any;
         }
@@ -57,8 +57,8 @@ internal sealed class HistoryReader(WorkingCluster cluster)
     private static IEnumerable<Instance> Copies(Instance any) =>
         any.OfClone!.Primitives.Where(one => one.Model.Id == any.Model.Id);
 
-    // The copy of a cloned group that already has a member on the node, else the first one that runs nowhere. What need
-    // not be fenced does not use up a copy that could be started elsewhere.
+    // The instance of a cloned group that already has a member on the node, else the first inactive one. A resource
+    // that needs no fencing does not use up an instance that could start elsewhere.
     private Instance CopyOn(Instance any, NodeView node)
     {
         var clone = any.OfClone!;
@@ -68,7 +68,7 @@ internal sealed class HistoryReader(WorkingCluster cluster)
             var member = copy.Primitives.First(one => one.Model.Id == any.Model.Id);
             if (copy.Primitives.Any(one => one.RunningOn.Contains(node) || one.Reports.PendingOn == node))
             {
-                // A node that reports the same twice runs one more than it should.
+                // A node that reports the same resource twice runs a surplus instance.
                 found = member.RunningOn.Count == 0 ? member : null;
                 break;
             }
@@ -82,7 +82,7 @@ internal sealed class HistoryReader(WorkingCluster cluster)
         return found is null || isLost ? InstanceTree.Surplus(cluster, clone, any.Model.Id) : found;
     }
 
-    // Nodes of old numbered the copies; where they do not, nobody does.
+    // Older nodes number anonymous instances; an instance reported without a number gets none.
     private static void Name(Instance instance, string reported, bool active)
     {
         if (instance.OfClone is not { Clone.Unique: false }) return;
@@ -116,7 +116,7 @@ internal sealed class HistoryReader(WorkingCluster cluster)
         foreach (var record in observation.Monitors) instance.Reports.Monitors.Add((node, record));
         if (observation.Role <= Role.Stopped)
         {
-            // That it could be stopped there does not make the node good again.
+            // A successful stop does not undo the failure's effect on the node.
             if (!node.Unclean) ApplyOnFailToNode(observation, node);
             return;
         }
@@ -127,7 +127,7 @@ internal sealed class HistoryReader(WorkingCluster cluster)
         foreach (var record in observation.SinceStart) instance.Reports.SinceStart.Add((node, record));
         if (!node.Online && !node.Maintenance && instance.Managed && cluster.Options.FencingEnabled)
             node.MarkUnclean(NodeReasonMessages.PlacementUncleanResource(instance.Id));
-        // What is fenced needs no other answer to a failure.
+        // A node that is being fenced needs no other recovery.
         if (!node.Unclean) Fail(observation, instance, node);
         AddRunning(instance, node);
     }
@@ -184,7 +184,7 @@ internal sealed class HistoryReader(WorkingCluster cluster)
         if (!instance.RunsOnSeveral) return;
         if (instance.Settings.MultipleActive == MultipleActive.StopOnly) BanEverywhereNow(instance);
         if (instance.Settings.MultipleActive != MultipleActive.Block) return;
-        // Members of a group hang together: if one may not be touched, none is.
+        // If one member of a group is blocked, all are.
         var whole = instance.Parent is { Kind: ResourceKind.Group, Settings.MultipleActive: MultipleActive.Block } group
             ? group : instance;
         var failure = NodeReasonMessages.PlacementMultipleActive(
@@ -207,11 +207,11 @@ internal sealed class HistoryReader(WorkingCluster cluster)
         instance.Managed = false;
     }
 
-    // What one of several equal copies cannot do, none can.
+    // The failure of one anonymous instance applies to the whole clone.
     private static Instance Whole(Instance instance) =>
         instance.OfClone is { Clone.Unique: false } clone ? clone : instance;
 
-    /// <summary>The name without the number of a copy.</summary>
+    /// <summary>The name without the instance number.</summary>
     public static string PlainName(string name)
     {
         var colon = name.LastIndexOf(':');

@@ -3,7 +3,7 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.History;
 
-/// <summary>Decides which nodes take orders and which are unclean.</summary>
+/// <summary>Decides which nodes are online and which are unclean.</summary>
 internal static class NodeStates
 {
     public static void Judge(WorkingCluster cluster)

@@ -3,7 +3,7 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.History;
 
-/// <summary>Reads one node's reports of one resource, oldest first, into what they mean together.</summary>
+/// <summary>Derives a resource's state on one node from its operation history, oldest first.</summary>
 internal sealed class Observation(WorkingCluster cluster, Instance resource, NodeView node, ResourceHistory history)
 {
     private const int Running = 0;
@@ -22,41 +22,38 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
 
     public OnFail OnFail { get; private set; } = OnFail.Ignore;
 
-    /// <summary>Describes the last failure; none when nothing has failed.</summary>
     public Message Failure => LastFailure is { } record ? Describe(record, resource.Id) : Message.None;
 
-    /// <summary>What failed last; null when nothing has.</summary>
     public OperationRecord? LastFailure { get; private set; }
 
-    /// <summary>Whether the reports tell whether it runs there.</summary>
     public bool Known => Role != Role.Unknown;
 
     public bool StartPending { get; private set; }
 
-    /// <summary>Whether anything is under way with it, besides the question whether it runs.</summary>
+    /// <summary>Whether an operation other than a probe is pending.</summary>
     public bool HasPending { get; private set; }
 
     public bool FailureIgnored { get; private set; }
 
-    /// <summary>Whether its counted failures are about to be forgotten, so that they ban no node any more.</summary>
+    /// <summary>Whether the fail count is about to be cleared, so that it bans no node.</summary>
     public bool FailuresCleared { get; private set; }
 
-    /// <summary>Whether something failed after which it may run nowhere.</summary>
+    /// <summary>Whether a failure bans the resource from all nodes.</summary>
     public bool StopsForGood { get; private set; }
 
-    /// <summary>Whether it cannot be stopped, and nobody can fence it away.</summary>
+    /// <summary>Whether the resource cannot be stopped and its node cannot be fenced.</summary>
     public bool Blocks { get; private set; }
 
     public NodeReason? BanReason { get; private set; }
 
     public bool BanEverywhere { get; private set; }
 
-    /// <summary>Why it could not be stopped: what failed to stop does not come back there.</summary>
+    /// <summary>The reason for a failed stop, which bans the resource from this node.</summary>
     public NodeReason? StopFailure { get; private set; }
 
     public List<OperationRecord> Monitors { get; } = [];
 
-    /// <summary>Monitors whose failure is forgotten: they are begun anew.</summary>
+    /// <summary>Monitors whose failure has expired; they are rescheduled.</summary>
     public List<OperationRecord> Expired { get; } = [];
 
     public List<OperationRecord> SinceStart { get; } = [];
@@ -104,7 +101,7 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
         if (probe && (record.ExitCode is NotInstalled or InvalidParameter
             || record.Status == OperationStatus.NotInstalled))
         {
-            // Nothing runs where nothing is installed.
+            // A resource that is not installed cannot be running.
             Role = Role.Stopped;
             Ban(record);
             return;
@@ -155,7 +152,7 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
     {
         if (record.ExitCode == NotRunning)
         {
-            // Asked anew and found nothing: all that was before is over.
+            // A new probe found the resource stopped, which supersedes the earlier history.
             Role = Role.Stopped;
             OnFail = OnFail.Ignore;
             return;
@@ -194,7 +191,7 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
         else if (Role < Role.Started) Role = Role.Started;
     }
 
-    // Only what says "stay away" outlives the next success.
+    // Only policies that keep the resource away outlast the next success.
     private void ClearFailure()
     {
         if (OnFail is OnFail.Restart or OnFail.Block) OnFail = OnFail.Ignore;
@@ -204,12 +201,12 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
     {
         lastFailed = Key(record);
         LastFailure = record;
-        // Later successes do not take that back: it waits for a clean-up.
+        // Only a cleanup undoes this, not a later success.
         StopsForGood |= policy == OnFail.Stop;
         if (policy > OnFail) OnFail = policy;
         NoteRunning(record);
         if (record.Name == "stop") StopFailure = Why(record);
-        // The exit code only tells where whoever ran it has not said more.
+        // The exit code matters only if the executor reported no more specific status.
         var told = record.Status is OperationStatus.Done or OperationStatus.Error;
         if (record.Status is OperationStatus.HardError or OperationStatus.NotInstalled
             || (told && (record.ExitCode is InvalidParameter or NotPermitted or NotInstalled
@@ -229,7 +226,6 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
     private NodeReason Why(OperationRecord record) =>
         new(NodeReasonKind.OperationFailed, resource.Id) { Evidence = Describe(record, resource.Id) };
 
-    /// <summary>Describes a failed operation.</summary>
     public static Message Describe(OperationRecord record, string resource) =>
         NodeReasonMessages.PlacementOperationFailed(record.Name, resource, FailureOf(record), record.ExitCode);
 
@@ -242,7 +238,7 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
         _ => RecordedFailure.ExitCode,
     };
 
-    // What counts is what was done since the last start; where none is known, since the monitor that found it running.
+    // Only operations since the last start count or, without one, since the monitor that found it running.
     private void FindActiveOperations()
     {
         var (start, promoted, found, stop) = (-1, -1, -1, -1);
@@ -260,7 +256,7 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
         {
             var record = history.Operations[i];
             if (record.IsLastFailure && !cluster.Options.Pacemaker.EndsMonitorsAgain) continue;
-            // Even a failed stop ends what the running resource was started with.
+            // Even a failed stop invalidates the operations since the start.
             if (start >= stop && Role > Role.Stopped) SinceStart.Add(record);
             if (record.IntervalMs > 0 && record.Status != OperationStatus.Pending && node.Online
                 && (start >= stop || i > stop)) Monitors.Add(record);

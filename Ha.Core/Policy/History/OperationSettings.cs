@@ -4,7 +4,7 @@ using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.History;
 
-/// <summary>What happens when an operation fails; later members win over earlier ones.</summary>
+/// <summary>The response to a failed operation; later members take precedence.</summary>
 internal enum OnFail
 {
     /// <summary>Nothing: it counts as succeeded.</summary>
@@ -16,16 +16,15 @@ internal enum OnFail
     /// <summary>Move away.</summary>
     Ban,
 
-    /// <summary>Touch it no more.</summary>
+    /// <summary>Take no further action on the resource.</summary>
     Block,
 
     /// <summary>Stop it and leave it stopped.</summary>
     Stop,
 
-    /// <summary>Empty the node.</summary>
+    /// <summary>Move all resources off the node.</summary>
     Standby,
 
-    /// <summary>Fence the node.</summary>
     Fence,
 }
 
@@ -48,14 +47,13 @@ internal sealed class OperationSettings
         OnFail = FailurePolicy(cluster, operation);
     }
 
-    /// <summary>The configured operation; null when only defaults hold.</summary>
     public OperationModel? Configured { get; }
 
     public OnFail OnFail { get; }
 
     public bool Enabled => !values.TryGetValue("enabled", out var text) || Values.Boolean(text) != false;
 
-    /// <summary>For a monitor: the role the resource must have; null when not said.</summary>
+    /// <summary>The role that a monitor is restricted to, if any.</summary>
     public string? Role => values.GetValueOrDefault("role");
 
     public string? Timeout => values.GetValueOrDefault("timeout");
@@ -67,7 +65,7 @@ internal sealed class OperationSettings
             if (operation.Name == name && operation.IntervalMs == intervalMs) return operation;
         }
 
-        // What starts and stops may be configured with any interval.
+        // Start and stop may be configured with any interval.
         return intervalMs == 0 && name is "start" or "stop" ? operations.FirstOrDefault(one => one.Name == name) : null;
     }
 
@@ -83,7 +81,7 @@ internal sealed class OperationSettings
             "stop" when !stop => OnFail.Stop,
             "standby" when !stop => OnFail.Standby,
             "fence" when fencing => OnFail.Fence,
-            // What failed to stop is not told to stop again and again.
+            // Avoid repeating a failed stop endlessly.
             "fence" when !stop || cluster.Options.Pacemaker.RepeatsFailedStops => OnFail.Stop,
             "migrate" or "ban" => OnFail.Ban,
             "restart" => OnFail.Restart,

@@ -2,23 +2,19 @@ using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Policy.Model;
 
-/// <summary>Named values that hold together, perhaps only while a rule holds.</summary>
-/// <param name="Id">Id of the set.</param>
+/// <summary>Name-value pairs that apply together, optionally under a rule.</summary>
 /// <param name="Score">Sets with a greater score win.</param>
-/// <param name="Rule">When it holds; null for always.</param>
-/// <param name="Values">Names and values.</param>
+/// <param name="Rule">Null if the set always applies.</param>
 public sealed record AttributeSet(
     string Id, int Score, Rule? Rule, ImmutableArray<KeyValuePair<string, string>> Values)
 {
-    /// <summary>A set without rule.</summary>
     public static AttributeSet Of(params ReadOnlySpan<KeyValuePair<string, string>> values) =>
         new("", 0, null, [.. values]);
 }
 
-/// <summary>Finds what attribute sets say at a moment.</summary>
 public static class AttributeSets
 {
-    /// <summary>The values that hold, sorted by name; the first set (by score, then as configured) decides.</summary>
+    /// <summary>The effective values. The first set, by score and then by configured order, wins.</summary>
     public static SortedDictionary<string, string> Resolve(ImmutableArray<AttributeSet> sets, RuleContext context)
     {
         var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
@@ -31,7 +27,6 @@ public static class AttributeSets
         return values;
     }
 
-    /// <summary>One value; null when no set that holds has it.</summary>
     public static string? Find(ImmutableArray<AttributeSet> sets, string name, RuleContext context) =>
         sets.IsEmpty ? null : Resolve(sets, context).GetValueOrDefault(name);
 }

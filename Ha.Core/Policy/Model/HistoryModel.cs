@@ -2,10 +2,9 @@ using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Policy.Model;
 
-/// <summary>What one node reported of one resource.</summary>
+/// <summary>The operation history of one resource on one node.</summary>
 public sealed record ResourceHistory
 {
-    /// <summary>Id of the reporting node.</summary>
     public required string NodeId { get; init; }
 
     /// <summary>Id of the resource as reported.</summary>
@@ -18,50 +17,40 @@ public sealed record ResourceHistory
     public required ImmutableArray<OperationRecord> Operations { get; init; }
 }
 
-/// <summary>How an operation ended.</summary>
 public enum OperationStatus
 {
-    /// <summary>It runs still.</summary>
     Pending,
 
-    /// <summary>The agent answered.</summary>
+    /// <summary>The agent returned an exit code.</summary>
     Done,
 
-    /// <summary>It was called back.</summary>
     Cancelled,
 
-    /// <summary>The agent did not answer in time.</summary>
     TimedOut,
 
-    /// <summary>The agent does not know the operation.</summary>
     NotSupported,
 
-    /// <summary>It failed.</summary>
     Error,
 
-    /// <summary>It failed in a way that this node cannot mend.</summary>
+    /// <summary>Unrecoverable on this node.</summary>
     HardError,
 
-    /// <summary>It failed in a way that no node can mend.</summary>
+    /// <summary>Unrecoverable on any node.</summary>
     FatalError,
 
-    /// <summary>The agent is not installed.</summary>
     NotInstalled,
 }
 
-/// <summary>One reported operation.</summary>
 public sealed record OperationRecord
 {
     /// <summary>Start, stop, monitor, …</summary>
     public required string Name { get; init; }
 
-    /// <summary>Interval, ms; 0 for an operation that runs once.</summary>
+    /// <summary>0 for an operation that runs once.</summary>
     public required long IntervalMs { get; init; }
 
-    /// <summary>How it ended.</summary>
     public required OperationStatus Status { get; init; }
 
-    /// <summary>The agent's exit code.</summary>
     public required int ExitCode { get; init; }
 
     /// <summary>The exit code that was expected; null when not recorded.</summary>
@@ -94,7 +83,6 @@ public sealed record OperationRecord
 }
 
 /// <summary>Failures of one operation of one resource on one node.</summary>
-/// <param name="NodeId">The node.</param>
 /// <param name="Resource">The resource, as reported.</param>
 /// <param name="Operation">The operation with its interval, for example <c>monitor_10000</c>; empty when not
 /// known.</param>
@@ -102,6 +90,6 @@ public sealed record OperationRecord
 /// <param name="Last">When it failed last; null when not known.</param>
 public sealed record FailCount(string NodeId, string Resource, string Operation, int Count, DateTimeOffset? Last)
 {
-    /// <summary>What went wrong the last time, for people; empty when not known.</summary>
+    /// <summary>Describes the last failure for display; empty if unknown.</summary>
     public string Detail { get; init; } = "";
 }

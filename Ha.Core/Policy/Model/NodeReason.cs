@@ -1,7 +1,6 @@
 namespace Ha.Core.Policy.Model;
 
 /// <summary>A reason for or against running a resource on a node. It becomes text only for output.</summary>
-/// <param name="Kind">The kind of reason.</param>
 /// <param name="Subject">The resource, constraint, health check or node that it refers to; may be empty.</param>
 /// <param name="Detail">Text from a node's report, or the nodes of a colocated resource; may be empty.</param>
 public sealed record NodeReason(NodeReasonKind Kind, string Subject = "", string Detail = "")
@@ -23,7 +22,6 @@ public sealed record NodeReason(NodeReasonKind Kind, string Subject = "", string
 }
 
 /// <summary>One contribution to the score of a node.</summary>
-/// <param name="Reason">Its reason.</param>
-/// <param name="Score">Its amount; 0 for a reason that is only informative.</param>
+/// <param name="Score">0 for a reason that is only informative.</param>
 /// <param name="ShowsScore">Whether output shows the amount.</param>
 public readonly record struct ScorePart(NodeReason Reason, int Score, bool ShowsScore);

@@ -1,65 +1,63 @@
 namespace Ha.Core.Policy.Model;
 
 /// <summary>
-/// What is planned only because Pacemaker 2.1 plans it, by mistake or accident: a rule for each row of the table in
-/// docs/policy.md. It holds where a CIB is read, to tell what Pacemaker would do, and for no cluster of our own.
+/// Bugs and quirks of Pacemaker 2.1, one per row of the table in docs/policy.md. They apply only when predicting
+/// Pacemaker's behavior from a CIB, never to an HaAppliance cluster.
 /// </summary>
-/// <param name="Holds">Whether these rules hold.</param>
+/// <param name="Holds">Whether these rules apply.</param>
 public readonly record struct PacemakerRules(bool Holds)
 {
-    /// <summary>
-    /// Begins an expired monitor once more where the resource ran, even when that stops in the same plan.
-    /// </summary>
+    /// <summary>Reschedules an expired monitor even if the resource stops there in the same plan.</summary>
     public bool BeginsExpiredMonitorsAgain => Holds;
 
-    /// <summary><c>stop_unexpected</c>, found only at the wrong place: stops all, takes the start for done.</summary>
+    /// <summary><c>stop_unexpected</c>, active only on wrong nodes: stops all and treats the start as done.</summary>
     public bool TakesUnexpectedStartForDone => Holds;
 
     /// <summary>Frozen without quorum, parameters changed: stops it and starts it nowhere.</summary>
     public bool StopsFrozenWhenChanged => Holds;
 
-    /// <summary>A copy of a clone would be better elsewhere: starts another where it ran.</summary>
+    /// <summary>When a clone instance prefers another node, starts another instance in its place.</summary>
     public bool ExchangesCopies => Holds;
 
-    /// <summary>Such a copy of a cloned group stays uncounted, so a node may be given two.</summary>
+    /// <summary>Does not count such an instance of a cloned group, so a node may get two.</summary>
     public bool LeavesCopiesUncounted => Holds;
 
-    /// <summary>What is blocked and has changed parameters stops what must be together with it.</summary>
+    /// <summary>Stops the mandatory dependents of a blocked resource whose parameters have changed.</summary>
     public bool StopsWhatFollowsTheBlocked => Holds;
 
     /// <summary>Expired failures do not ban the node although <c>on-fail</c> <c>block</c> keeps them.</summary>
     public bool ClearsFailuresThatBlock => Holds;
 
-    /// <summary>A resource that must be with a clone likes all nodes of its copies alike.</summary>
+    /// <summary>Scores all nodes of a clone's instances equally for a mandatory dependent.</summary>
     public bool LikesCopiesAlike => Holds;
 
-    /// <summary>A node that knew a resource by another agent: stopped and forgotten there.</summary>
+    /// <summary>Stops a resource and clears its history on a node that ran it with another agent.</summary>
     public bool ForgetsFormerAgents => Holds;
 
-    /// <summary>Of two monitors with the same interval it begins none.</summary>
+    /// <summary>Schedules neither of two monitors with the same interval.</summary>
     public bool BeginsNeitherOfTwoMonitors => Holds;
 
-    /// <summary>A node where only a surplus copy runs is not asked for the other members.</summary>
+    /// <summary>Does not probe the other members on a node that runs only a surplus instance.</summary>
     public bool SkipsSurplusCopies => Holds;
 
-    /// <summary>With a clone in the sense of a <c>node-attribute</c>: goes to a node of its copies.</summary>
+    /// <summary>Places a resource colocated with a clone by <c>node-attribute</c> on an instance's own node.</summary>
     public bool TakesNodeForAttribute => Holds;
 
-    /// <summary>Forgets a start that is under way for longer than <c>failure-timeout</c>.</summary>
+    /// <summary>Forgets a start that is pending for longer than <c>failure-timeout</c>.</summary>
     public bool ForgetsPendingStarts => Holds;
 
-    /// <summary>Ends monitors that it was told of where nothing runs, and those of kept failures.</summary>
+    /// <summary>Cancels monitors reported for inactive resources, and those of retained failures.</summary>
     public bool EndsMonitorsAgain => Holds;
 
-    /// <summary>Does what a failed stop called for although a later one succeeded.</summary>
+    /// <summary>Recovers from a failed stop even though a later stop succeeded.</summary>
     public bool KeepsCallOfFailedStop => Holds;
 
-    /// <summary><c>on-fail</c> <c>fence</c> of a stop, without fencing: stops it again and again.</summary>
+    /// <summary>Repeats a failed stop endlessly if its <c>on-fail</c> is <c>fence</c> and fencing is off.</summary>
     public bool RepeatsFailedStops => Holds;
 
-    /// <summary>A start that is under way counts as done, and the members of a group wait for each other.</summary>
+    /// <summary>Treats a pending start as done, and makes group members wait for each other.</summary>
     public bool TakesBegunStartForDone => Holds;
 
-    /// <summary>Never thinks over what it takes for done, and begins those monitors anew in every plan.</summary>
+    /// <summary>Never re-evaluates implied actions, and reschedules their monitors in every plan.</summary>
     public bool KeepsImpliedActions => Holds;
 }

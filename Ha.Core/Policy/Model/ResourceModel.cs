@@ -2,10 +2,8 @@ using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Policy.Model;
 
-/// <summary>What a resource is made of.</summary>
 public enum ResourceKind
 {
-    /// <summary>One agent's resource.</summary>
     Primitive,
 
     /// <summary>Primitives that run together and in order.</summary>
@@ -15,40 +13,30 @@ public enum ResourceKind
     Clone,
 }
 
-/// <summary>One configured resource.</summary>
 public sealed record ResourceModel
 {
-    /// <summary>Id.</summary>
     public required string Id { get; init; }
 
-    /// <summary>Primitive, group or clone.</summary>
     public required ResourceKind Kind { get; init; }
 
     /// <summary>The agent; empty parts for groups and clones.</summary>
     public AgentName Agent { get; init; } = AgentName.None;
 
-    /// <summary>Meta attributes.</summary>
     public ImmutableArray<AttributeSet> Meta { get; init; } = [];
 
-    /// <summary>Parameters of the agent.</summary>
     public ImmutableArray<AttributeSet> Parameters { get; init; } = [];
 
-    /// <summary>
-    /// Digest of what it is, when nodes record that instead of digests of parameters; null: as Pacemaker records.
-    /// </summary>
+    /// <summary>Digest of the definition, if nodes record that; null for Pacemaker's parameter digests.</summary>
     public string? Digest { get; init; }
 
-    /// <summary>Configured operations.</summary>
     public ImmutableArray<OperationModel> Operations { get; init; } = [];
 
-    /// <summary>Members of a group in order, or the one thing that a clone repeats.</summary>
+    /// <summary>A group's members in order, or a clone's single child.</summary>
     public ImmutableArray<ResourceModel> Members { get; init; } = [];
 }
 
-/// <summary>One configured operation.</summary>
 public sealed record OperationModel
 {
-    /// <summary>Id of the operation.</summary>
     public required string Id { get; init; }
 
     /// <summary>Start, stop, monitor, …</summary>

@@ -5,7 +5,6 @@ namespace Ha.Core.Policy.Model;
 /// infinity.</summary>
 public static class Score
 {
-    /// <summary>Always.</summary>
     public const int Infinity = 1_000_000;
 
     /// <summary>Weight of the node a haresources line names.</summary>
@@ -14,7 +13,6 @@ public static class Score
     /// <summary>Weight of staying where it runs when failback is on: breaks ties, never beats a preference.</summary>
     public const int Stay = 1;
 
-    /// <summary>Adds two scores.</summary>
     public static int Add(int a, int b)
     {
         if (a <= -Infinity || b <= -Infinity) return -Infinity;
@@ -23,8 +21,7 @@ public static class Score
     }
 
     /// <summary>
-    /// What Pacemaker makes of a score that nobody has checked: <c>INFINITY</c> with a sign, or the whole number that
-    /// it begins with; else 0.
+    /// Parses leniently, as Pacemaker does: signed <c>INFINITY</c>, or the leading integer, or else 0.
     /// </summary>
     public static int Read(string text) => text switch
     {

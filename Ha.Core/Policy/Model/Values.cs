@@ -2,10 +2,9 @@ using System.Globalization;
 
 namespace Ha.Core.Policy.Model;
 
-/// <summary>Reads the words and numbers that configuration values are written with.</summary>
+/// <summary>Parses configuration values.</summary>
 public static class Values
 {
-    /// <summary>True or false; null for anything else.</summary>
     public static bool? Boolean(string text) => text.ToLowerInvariant() switch
     {
         "true" or "on" or "yes" or "y" or "1" => true,
@@ -13,7 +12,7 @@ public static class Values
         _ => null,
     };
 
-    /// <summary>The whole number that a text begins with; 0 where it begins with none, or with one too large.</summary>
+    /// <summary>0 if the text does not start with an integer, or on overflow.</summary>
     public static long LeadingNumber(string text)
     {
         text = text.TrimStart();

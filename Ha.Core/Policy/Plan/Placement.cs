@@ -60,9 +60,7 @@ public sealed record Placement(string Group, string? Node, PlacementKind Kind, I
 }
 
 /// <summary>One node, evaluated for one resource.</summary>
-/// <param name="Node">Node name.</param>
 /// <param name="Score">Score; -1,000,000 means never.</param>
-/// <param name="Parts">The contributions to the score.</param>
 /// <param name="Obstacle">The reason that excludes the node regardless of its score; null if there is none.</param>
 public sealed record Candidate(string Node, int Score, ImmutableArray<ScorePart> Parts, NodeReason? Obstacle)
 {

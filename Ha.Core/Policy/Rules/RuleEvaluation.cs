@@ -2,29 +2,23 @@ using System.Globalization;
 
 namespace Ha.Core.Policy.Rules;
 
-/// <summary>What a rule is judged against.</summary>
 public sealed record RuleContext
 {
-    /// <summary>The moment.</summary>
     public required DateTimeOffset Now { get; init; }
 
-    /// <summary>Finds a node attribute by name; null where no node is meant.</summary>
+    /// <summary>Looks up a node attribute; null if the context has no node.</summary>
     public Func<string, string?>? Attribute { get; init; }
 
-    /// <summary>The resource's agent; null where no resource is meant.</summary>
     public AgentName? Agent { get; init; }
 
-    /// <summary>The operation's name; null where no operation is meant.</summary>
     public string? Operation { get; init; }
 
-    /// <summary>The operation's interval, ms.</summary>
     public long IntervalMs { get; init; }
 }
 
-/// <summary>Judges rules. A condition about something that the context does not have never holds.</summary>
+/// <summary>Evaluates rules. A condition on something that the context lacks is false.</summary>
 public static class RuleEvaluation
 {
-    /// <summary>Whether a condition holds.</summary>
     public static bool Holds(Condition condition, RuleContext context) => condition switch
     {
         Rule { All: true } rule => rule.Conditions.All(one => Holds(one, context)),
@@ -96,7 +90,7 @@ public static class RuleEvaluation
         };
     }
 
-    // A value that is no number is compared as text, as Pacemaker does.
+    // A non-numeric value is compared as text, as in Pacemaker.
     private static int Order(NodeCondition condition, string actual)
     {
         var equality = condition.Comparison is Comparison.Equal or Comparison.NotEqual;
@@ -118,7 +112,7 @@ public static class RuleEvaluation
         }
     }
 
-    // Whole numbers may be written with a fraction, which is cut off.
+    // A fractional part is allowed and truncated.
     private static bool WholeNumber(string text, out decimal value)
     {
         if (!Number(text, out value)) return false;

@@ -2,54 +2,50 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Policy.Working;
 
-/// <summary>What a resource is, or shall be, on a node.</summary>
+/// <summary>The current or intended role of a resource on a node.</summary>
 internal enum Role
 {
     /// <summary>Not known, or not decided.</summary>
     Unknown,
 
-    /// <summary>Not running.</summary>
     Stopped,
 
-    /// <summary>Running.</summary>
     Started,
 
     /// <summary>Running, after it was demoted.</summary>
     Unpromoted,
 
-    /// <summary>Running, and promoted above its copies.</summary>
     Promoted,
 }
 
-/// <summary>How far the search for a node has come.</summary>
 internal enum Assignment
 {
-    /// <summary>Not begun, or taken back.</summary>
+    /// <summary>Not started, or undone.</summary>
     Open,
 
-    /// <summary>What it follows is being placed, or it itself.</summary>
+    /// <summary>The resource or its primaries are being placed.</summary>
     UnderWay,
 
-    /// <summary>It has its node, or has none for good.</summary>
+    /// <summary>Final, with or without a node.</summary>
     Done,
 }
 
 /// <summary>
-/// One thing that is placed: a primitive, a group, a clone, or a copy of what a clone repeats. It is filled in the
-/// order of a plan: <see cref="InstanceTree"/> sets what is configured, the history reader what runs and what failed,
-/// the allocator <see cref="Target"/> and <see cref="NextRole"/>; then its <see cref="Actions"/> are listed.
+/// A primitive, group, clone or clone instance during planning. It is filled in stages: configuration by <see
+/// cref="InstanceTree"/>, state and failures by the history reader, <see cref="Target"/> and <see cref="NextRole"/> by
+/// the allocator, and then its <see cref="Actions"/>.
 /// </summary>
 internal sealed class Instance(ResourceModel model, string id, Instance? parent, int nodes)
 {
     public ResourceModel Model { get; } = model;
 
-    /// <summary>Its id; copies of a clone have a number (<c>web:0</c>).</summary>
+    /// <summary>Clone instances are numbered (<c>web:0</c>).</summary>
     public string Id { get; } = id;
 
     /// <summary>The name nodes report it by.</summary>
     public string ReportedName { get; set; } = id;
 
-    /// <summary>The name in steps: copies that do not differ share the plain name, unless nodes number them.</summary>
+    /// <summary>Anonymous clone instances share the plain name, unless nodes number them.</summary>
     public string StepName { get; set; } = id;
 
     public Instance? Parent { get; } = parent;
@@ -76,12 +72,11 @@ internal sealed class Instance(ResourceModel model, string id, Instance? parent,
 
     public bool Orphan { get; set; }
 
-    /// <summary>What blocks it, for people; empty when nothing does.</summary>
+    /// <summary>The failure that blocks the resource, for display.</summary>
     public Message? BlockedBy { get; set; }
 
     public bool Blocked => BlockedBy is not null;
 
-    /// <summary>The node where it counts as running; null when it runs nowhere.</summary>
     public NodeView? Current
     {
         get
@@ -92,12 +87,11 @@ internal sealed class Instance(ResourceModel model, string id, Instance? parent,
         }
     }
 
-    /// <summary>Whether it counts as running on more than one node: what does not need fencing does not where the node
-    /// is lost.</summary>
+    /// <summary>For a resource that does not require fencing, lost nodes do not count.</summary>
     public bool RunsOnSeveral => RunningOn.Count > 1
         && (Settings.Requires >= Requirement.Fencing || RunningOn.Count(node => node.Online && !node.Unclean) > 1);
 
-    /// <summary>What may have to be done with it, in the order in which it was thought of.</summary>
+    /// <summary>Candidate actions, in creation order.</summary>
     public List<PlannedAction> Actions { get; } = [];
 
     public NodeScores Scores { get; set; } = new(nodes, enabled: true);
@@ -117,16 +111,14 @@ internal sealed class Instance(ResourceModel model, string id, Instance? parent,
 
     public List<Colocation> WithThis { get; } = [];
 
-    /// <summary>The outermost resource it belongs to.</summary>
     public Instance Outermost => Parent?.Outermost ?? this;
 
-    /// <summary>The clone that it is a copy, or part of a copy, of; null when none.</summary>
+    /// <summary>The enclosing clone, at any depth.</summary>
     public Instance? OfClone => Parent is null ? null : Parent.Kind == ResourceKind.Clone ? Parent : Parent.OfClone;
 
-    /// <summary>Whether it is part of another.</summary>
     public bool IsIn(Instance whole) => Parent == whole || (Parent?.IsIn(whole) ?? false);
 
-    /// <summary>Keeps it, and all in it, away from a node, or from every node.</summary>
+    /// <summary>Bans the resource and its members from a node, or from all nodes if that is null.</summary>
     public void Ban(NodeView? node, NodeReason reason)
     {
         if (node is null) Scores.BanEverywhere(reason);
@@ -138,15 +130,13 @@ internal sealed class Instance(ResourceModel model, string id, Instance? parent,
         ? RunningOn.Count > 0
         : Members.Exists(member => member.IsActive);
 
-    /// <summary>All primitives in it, in order.</summary>
     public IEnumerable<Instance> Primitives =>
         Kind == ResourceKind.Primitive ? [this] : Members.SelectMany(member => member.Primitives);
 
-    /// <summary>The node it is put on: for a group its first member's.</summary>
+    /// <summary>The assigned node; for a group, that of its first member.</summary>
     public NodeView? Place => Kind == ResourceKind.Group ? Members.FirstOrDefault()?.Target : Target;
 
-    /// <summary>The one node that all of it which is put anywhere is put on; null when there are several, or none.
-    /// </summary>
+    /// <summary>The node shared by all assigned primitives; null if there are several or none.</summary>
     public NodeView? Location
     {
         get
@@ -166,14 +156,9 @@ internal sealed class Instance(ResourceModel model, string id, Instance? parent,
     public override string ToString() => Id;
 }
 
-/// <summary>How a clone is repeated.</summary>
-/// <param name="Max">How many copies.</param>
-/// <param name="NodeMax">How many on one node.</param>
-/// <param name="Unique">Whether copies differ from each other.</param>
-/// <param name="Interleave">Whether orders hold between copies of one node only.</param>
-/// <param name="Least">How many copies must be up for what is ordered after it; 0: as the order says.</param>
-/// <param name="Promotable">Whether a copy may be promoted above the others.</param>
-/// <param name="Inherited">What its copies inherit.</param>
+/// <param name="Unique">Whether instances differ from each other.</param>
+/// <param name="Interleave">Whether orderings apply only between instances on the same node.</param>
+/// <param name="Least">Instances that must run before successors start; 0 leaves it to the constraint.</param>
 internal sealed record CloneSettings(int Max, int NodeMax, bool Unique, bool Interleave, int Least, bool Promotable,
     ImmutableArray<AttributeSet> Inherited);
 
@@ -181,10 +166,9 @@ internal sealed record CloneSettings(int Max, int NodeMax, bool Unique, bool Int
 internal sealed record Colocation(
     string Id, Instance Dependent, Instance Primary, int Score, string NodeAttribute, bool Influence)
 {
-    /// <summary>The configured dependent: the group, where its first member follows for it.</summary>
+    /// <summary>The configured dependent: the group, if its first member represents it.</summary>
     public Instance Whole { get; } = Dependent;
 
-    /// <summary>Whether the dependent's wishes count: what does not run yet goes where they are best met in any
-    /// case.</summary>
+    /// <summary>An inactive primary always takes its dependent's preferences into account.</summary>
     public bool HasInfluence => Influence || !Primary.IsActive;
 }

@@ -3,16 +3,15 @@ using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Policy.Working;
 
-/// <summary>Unfolds configured resources into instances: copies of clones, inherited meta attributes.</summary>
+/// <summary>Expands configured resources into instances, with clone instances and inherited meta attributes.</summary>
 internal static class InstanceTree
 {
-    /// <summary>Most copies of one clone that are considered; more are not made.</summary>
     private const int MaxCopies = 1024;
 
     public static Instance Build(WorkingCluster cluster, ResourceModel model) =>
         Build(cluster, model, model.Id, null, []);
 
-    /// <summary>A resource that nodes report and nobody configured.</summary>
+    /// <summary>A resource that nodes report but that is not configured.</summary>
     public static Instance Orphan(WorkingCluster cluster, string id, AgentName agent)
     {
         var model = new ResourceModel { Id = id, Kind = ResourceKind.Primitive, Agent = agent };
@@ -56,7 +55,7 @@ internal static class InstanceTree
         var max = (int)Math.Clamp(Number(meta, "clone-max", Math.Max(1, cluster.Nodes.Length)), 0, MaxCopies);
         if (!unique) nodeMax = Math.Min(nodeMax, 1);
         var least = (int)Math.Clamp(Number(meta, "clone-min", 0), 0, MaxCopies);
-        // Staying where it is is worth something to a copy, or copies would be shuffled for nothing.
+        // A default stickiness keeps clone instances from being shuffled needlessly.
         ImmutableArray<AttributeSet> inherited =
         [
             .. sets, .. ByScore(cluster.Model.ResourceDefaults),
@@ -67,12 +66,11 @@ internal static class InstanceTree
         if (clone.Model.Members is not [var repeated, ..]) return;
         for (var number = 0; number < max; number++)
             clone.Members.Add(Build(cluster, repeated, $"{repeated.Id}:{number}", clone, inherited));
-        // What nodes report is compared with a copy, also where none is wanted.
+        // Reports must be matched to an instance even if the clone has none.
         if (max == 0) Surplus(cluster, clone, null);
     }
 
-    /// <summary>One more copy than is wanted, because a node reports it; gives the primitive of that id in it, or
-    /// any.</summary>
+    /// <summary>Adds an extra instance that a node reports, and returns its primitive with that id, or any.</summary>
     public static Instance Surplus(WorkingCluster cluster, Instance clone, string? primitive)
     {
         var repeated = clone.Model.Members[0];
@@ -88,7 +86,7 @@ internal static class InstanceTree
         return copy.Primitives.First(one => primitive is null || one.Model.Id == primitive);
     }
 
-    // Scores rank the sets of one element; what is nearer wins over what is inherited.
+    // Scores rank only the sets of one element; its own sets override inherited ones.
     private static IEnumerable<AttributeSet> ByScore(ImmutableArray<AttributeSet> sets) =>
         sets.OrderByDescending(set => set.Score).Select(set => set with { Score = 0 });
 
@@ -139,7 +137,7 @@ internal static class InstanceTree
             "unfencing" => Requirement.Unfencing,
             _ => preset,
         };
-        // What cannot be had is not asked for.
+        // Fencing cannot be required while it is disabled.
         return wanted >= Requirement.Fencing && !options.FencingEnabled ? Requirement.Quorum : wanted;
     }
 

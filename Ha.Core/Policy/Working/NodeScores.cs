@@ -2,7 +2,7 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Policy.Working;
 
-/// <summary>Scores of one resource for every node, with what made them.</summary>
+/// <summary>The score of one resource on each node, with the reasons.</summary>
 internal sealed class NodeScores
 {
     private readonly int[] scores;
@@ -32,7 +32,6 @@ internal sealed class NodeScores
 
     public bool IsEnabled(int node) => enabled[node];
 
-    /// <summary>The contributions to the score of a node.</summary>
     public ImmutableArray<ScorePart> Parts(int node)
     {
         ImmutableArray<ScorePart>.Builder? parts = null;
@@ -44,7 +43,6 @@ internal sealed class NodeScores
         return parts?.DrainToImmutable() ?? [];
     }
 
-    /// <summary>The reasons against a node.</summary>
     public IEnumerable<NodeReason> Against(int node) => reasons
         .Where(entry => entry.Node == node && entry.Part.Score < 0).Select(entry => entry.Part.Reason).Distinct();
 
@@ -61,8 +59,6 @@ internal sealed class NodeScores
     }
 
     /// <summary>Adds to a node that is enabled.</summary>
-    /// <param name="node">Index of the node.</param>
-    /// <param name="score">What is added.</param>
     /// <param name="reason">The reason; null if it is not worth reporting.</param>
     /// <param name="showsScore">Whether output shows a finite score with the reason.</param>
     public void Add(int node, int score, NodeReason? reason, bool showsScore = true)

@@ -3,7 +3,7 @@ using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Policy.Working;
 
-/// <summary>One node while a plan is made.</summary>
+/// <summary>The state of a node during planning.</summary>
 internal sealed class NodeView
 {
     private readonly SortedDictionary<string, string> attributes;
@@ -27,13 +27,12 @@ internal sealed class NodeView
 
     public string Name => Model.Name;
 
-    /// <summary>Whether it takes orders.</summary>
+    /// <summary>Whether the node accepts actions.</summary>
     public bool Online { get; set; }
 
-    /// <summary>Whether it must be fenced before anything it may have can be used elsewhere.</summary>
+    /// <summary>Whether the node must be fenced before its resources can start elsewhere.</summary>
     public bool Unclean { get; private set; }
 
-    /// <summary>Why it is unclean; none when it is not.</summary>
     public Message UncleanReason { get; private set; } = Message.None;
 
     /// <summary>Whether it is about to join.</summary>
@@ -49,10 +48,10 @@ internal sealed class NodeView
     /// <summary>Whether this plan fences it.</summary>
     public bool Fenced { get; set; }
 
-    /// <summary>Whether a fence device runs there with other parameters than are configured.</summary>
+    /// <summary>Whether a fence device runs on the node with outdated parameters.</summary>
     public bool HasOtherFenceDevice { get; set; }
 
-    /// <summary>How many resources this plan has put there.</summary>
+    /// <summary>The number of resources that this plan has assigned to the node.</summary>
     public int Assigned { get; set; }
 
     public bool CanRun => Online && !Unclean && !Pending && !Standby && !Model.ShuttingDown && !Maintenance;
@@ -68,7 +67,7 @@ internal sealed class NodeView
             : Model.ShuttingDown ? NodeReasonKind.ShuttingDown
             : NodeReasonKind.Maintenance);
 
-    /// <summary>Whether what runs there is compared with what is configured.</summary>
+    /// <summary>Whether the node's resources are checked against the configuration.</summary>
     public bool IsTidied => Online && !Unclean && (Maintenance || CanRun);
 
     public void MarkUnclean(UncleanCause cause) => MarkUnclean(NodeReasonMessages.PlacementUncleanNode(cause));
@@ -80,7 +79,6 @@ internal sealed class NodeView
         UncleanReason = reason;
     }
 
-    /// <summary>A node attribute as rules see it; null when it has none.</summary>
     public string? Attribute(string name) => OwnAttribute(name) ?? attributes?.GetValueOrDefault(name);
 
     private string? OwnAttribute(string name) => name switch

@@ -2,43 +2,39 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Policy.Working;
 
-/// <summary>What an action of a plan does.</summary>
 public enum ActionKind
 {
-    /// <summary>Ask whether the resource runs.</summary>
+    /// <summary>Check whether the resource is running.</summary>
     Probe,
 
-    /// <summary>Start it.</summary>
     Start,
 
-    /// <summary>Stop it.</summary>
     Stop,
 
-    /// <summary>Begin to watch it at an interval.</summary>
+    /// <summary>Start a recurring monitor.</summary>
     Monitor,
 
-    /// <summary>Cease to watch it at an interval.</summary>
+    /// <summary>Cancel a recurring monitor.</summary>
     Cancel,
 
-    /// <summary>Tell it about changed parameters without a restart.</summary>
+    /// <summary>Apply changed parameters without a restart.</summary>
     Reload,
 
-    /// <summary>Forget what was reported of a resource that is not configured.</summary>
+    /// <summary>Clear the history of a resource that is not configured.</summary>
     Delete,
 
-    /// <summary>Fence a node.</summary>
     Fence,
 
-    /// <summary>Let a fenced node use what it shares again.</summary>
+    /// <summary>Restore a fenced node's access to shared devices.</summary>
     Unfence,
 
-    /// <summary>Nothing by itself: is reached when enough of its prerequisites have succeeded.</summary>
+    /// <summary>A pseudo-action, reached when enough of its prerequisites have succeeded.</summary>
     Milestone,
 }
 
 /// <summary>
-/// An action that may become part of a plan. Groups and clones have points in time instead of actions: they begin to
-/// start or stop, and they have (<see cref="IsEnd"/>).
+/// A candidate action of a plan. Groups and clones have points (pseudo-actions) instead, which mark the beginning and
+/// the end (<see cref="IsEnd"/>) of a start or stop.
 /// </summary>
 internal sealed class PlannedAction(int number, ActionKind kind, Instance? resource, NodeView? node, long intervalMs)
 {
@@ -55,49 +51,45 @@ internal sealed class PlannedAction(int number, ActionKind kind, Instance? resou
     /// <summary>For a group or clone: the point when all of it has started or stopped.</summary>
     public bool IsEnd { get; init; }
 
-    /// <summary>Need not be done unless something else asks for it.</summary>
+    /// <summary>Executed only if another action requires it.</summary>
     public bool Optional { get; set; } = true;
 
-    /// <summary>Is part of the plan though nothing asks for it.</summary>
+    /// <summary>Included in the plan even if optional.</summary>
     public bool Shown { get; set; }
 
-    /// <summary>
-    /// Is being done already, or is a point that something like that leads to: whatever comes after it waits.
-    /// </summary>
+    /// <summary>Already in progress, or a point that follows such an action; successors wait for it.</summary>
     public bool UnderWay { get; set; }
 
-    /// <summary>Can be done.</summary>
     public bool Runnable { get; set; } = true;
 
-    /// <summary>Has happened once its prerequisites have: the stop of what ran on a node that is fenced.</summary>
+    /// <summary>Completes with its prerequisites: a stop on a node that is fenced.</summary>
     public bool Implied { get; set; }
 
-    /// <summary>For a milestone: how many of its prerequisites must be possible.</summary>
+    /// <summary>For a milestone: the minimum number of runnable prerequisites.</summary>
     public int Least { get; init; }
 
-    /// <summary>What comes before it, and what after; both in the order in which orders were made.</summary>
+    /// <summary>Both lists of orderings are in creation order.</summary>
     public List<Ordering> Before { get; } = [];
 
     public List<Ordering> After { get; } = [];
 
-    /// <summary>Whether it is waiting to be looked at again.</summary>
+    /// <summary>Whether the action is queued for re-evaluation.</summary>
     public bool IsQueued { get; set; }
 
-    /// <summary>Nothing is done: a point in time.</summary>
+    /// <summary>Whether this is a pseudo-action, which executes nothing.</summary>
     public bool IsPoint => Kind == ActionKind.Milestone || Resource is { Kind: not ResourceKind.Primitive };
 
-    /// <summary>Whether it is required or shown, and possible, and its resource may be touched.</summary>
     public bool IsWanted => Runnable && (!Optional || Shown) && (Resource is null or { Managed: true }
         || Kind is ActionKind.Probe or ActionKind.Monitor or ActionKind.Cancel);
 
     public override string ToString() => $"{Kind}{(IsEnd ? " end" : "")} {Resource?.Id} {Node?.Name}";
 }
 
-/// <summary>What one action means for another that comes after it.</summary>
+/// <summary>The effects of an ordering between a first and a second action.</summary>
 [Flags]
 internal enum OrderEffect
 {
-    /// <summary>Nothing any more.</summary>
+    /// <summary>The ordering is disabled.</summary>
     None = 0,
 
     /// <summary>Only the order, if both are in the plan.</summary>
@@ -106,7 +98,7 @@ internal enum OrderEffect
     /// <summary>If the first is done, the second must be done (again).</summary>
     RequiresThen = 2,
 
-    /// <summary>If the first must be done, the second waits for it, in vain if need be.</summary>
+    /// <summary>If the first is required, the second waits for it, even if it can never run.</summary>
     WaitsForFirst = 4,
 
     /// <summary>If the first cannot be done, the second cannot either.</summary>
@@ -115,13 +107,13 @@ internal enum OrderEffect
     /// <summary>If the second is done (again), the first must be, and must be possible.</summary>
     Restart = 16,
 
-    /// <summary>Holds only while the second is still to be done.</summary>
+    /// <summary>Applies only while the second is still to be done.</summary>
     Asymmetrical = 32,
 
-    /// <summary>Enough of such firsts must be possible.</summary>
+    /// <summary>A minimum number of such first actions must be runnable.</summary>
     OneOfSeveral = 64,
 
-    /// <summary>Only on one node: the first leaves it before the second comes.</summary>
+    /// <summary>Applies on the same node only: the first resource stops before the second starts.</summary>
     Apart = 128,
 
     /// <summary>Like <see cref="NeedsFirst"/>, unless the resource runs already.</summary>
@@ -140,7 +132,6 @@ internal enum OrderEffect
     Serialize = 4096,
 }
 
-/// <summary>One action before another.</summary>
 internal sealed class Ordering(PlannedAction first, PlannedAction then, OrderEffect effect)
 {
     private const OrderEffect Weak = OrderEffect.Order | OrderEffect.ShowsFirst | OrderEffect.ShowsThen;
@@ -151,7 +142,7 @@ internal sealed class Ordering(PlannedAction first, PlannedAction then, OrderEff
 
     public OrderEffect Effect { get; set; } = effect;
 
-    /// <summary>Whether it is more than an order of what happens anyway.</summary>
+    /// <summary>Whether the ordering does more than sequence actions that run anyway.</summary>
     public bool IsStrong => (Effect & ~Weak) != OrderEffect.None;
 
     public bool Has(OrderEffect effect) => (Effect & effect) != OrderEffect.None;

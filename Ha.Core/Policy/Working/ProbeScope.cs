@@ -2,21 +2,18 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Policy.Working;
 
-/// <summary>
-/// Where one resource may be asked for. Location constraints narrow it before anything is placed; probes are sent to
-/// the nodes that it allows then.
-/// </summary>
+/// <summary>The nodes on which a resource may be probed. Location constraints narrow it before placement.</summary>
 internal sealed class ProbeScope(int nodes)
 {
-    // Most resources may be asked for everywhere: then there is no list.
+    // Null in the common case that a resource may be probed everywhere.
     private ResourceDiscovery[]? narrowed;
 
-    /// <summary>Whether it is asked for, and may run, only on nodes of constraints that say so.</summary>
+    /// <summary>Whether the resource is probed, and may run, only on the nodes of exclusive constraints.</summary>
     public bool IsExclusive { get; set; }
 
     public ResourceDiscovery this[int node] => narrowed?[node] ?? ResourceDiscovery.Always;
 
-    /// <summary>Narrows it on a node; what is narrower already stays.</summary>
+    /// <summary>Keeps an existing narrower setting.</summary>
     public void Narrow(int node, ResourceDiscovery discovery)
     {
         if (discovery == ResourceDiscovery.Always) return;

@@ -2,13 +2,11 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Policy.Working;
 
-/// <summary>What must be so before a resource may be started.</summary>
+/// <summary>The precondition for starting a resource.</summary>
 internal enum Requirement
 {
-    /// <summary>Nothing.</summary>
     Nothing,
 
-    /// <summary>Quorum.</summary>
     Quorum,
 
     /// <summary>Quorum, and every unclean node fenced.</summary>
@@ -18,7 +16,7 @@ internal enum Requirement
     Unfencing,
 }
 
-/// <summary>What happens when a resource is found on several nodes.</summary>
+/// <summary>The response to finding a resource active on several nodes.</summary>
 internal enum MultipleActive
 {
     /// <summary>Stop all, start one.</summary>
@@ -30,15 +28,15 @@ internal enum MultipleActive
     /// <summary>Touch none.</summary>
     Block,
 
-    /// <summary>Stop those where it should not be.</summary>
+    /// <summary>Stop it only on the nodes where it does not belong.</summary>
     StopUnexpected,
 }
 
 /// <summary>
-/// What the configuration says of one resource, with all that it inherits. <see cref="InstanceTree"/> sets it when the
-/// resource is unfolded; later steps read it, and <see cref="KeepFailures"/> is all that they change.
+/// The effective settings of a resource, including inherited ones. <see cref="InstanceTree"/> sets them; only <see
+/// cref="KeepFailures"/> changes them later.
 /// </summary>
-/// <param name="failureTimeoutMs">After which time a failure is forgotten; 0: never.</param>
+/// <param name="failureTimeoutMs">0 if failures never expire.</param>
 internal sealed class ResourceSettings(long failureTimeoutMs)
 {
     public int Priority { get; init; }
@@ -55,14 +53,13 @@ internal sealed class ResourceSettings(long failureTimeoutMs)
 
     public bool Critical { get; init; } = true;
 
-    /// <summary>Whether it starts anew with what it is optionally ordered after (the old
-    /// <c>restart-type</c>).</summary>
+    /// <summary>Whether it restarts with its optional predecessors (the legacy <c>restart-type</c>).</summary>
     public bool RestartsWithFirst { get; init; }
 
     public bool WantedStopped { get; init; }
 
     public bool InMaintenance { get; init; }
 
-    /// <summary>What blocks a resource waits for a person, not for a clock.</summary>
+    /// <summary>A blocking failure needs an operator and must not expire.</summary>
     public void KeepFailures() => FailureTimeoutMs = 0;
 }

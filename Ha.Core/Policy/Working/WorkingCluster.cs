@@ -3,7 +3,7 @@ using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Policy.Working;
 
-/// <summary>The cluster while one plan is made: the model unfolded into nodes and instances.</summary>
+/// <summary>The working state of one planning run: the model expanded into nodes and instances.</summary>
 internal sealed class WorkingCluster
 {
     private readonly Dictionary<string, Instance> instances = new(StringComparer.Ordinal);
@@ -34,13 +34,13 @@ internal sealed class WorkingCluster
     /// <summary>Outermost resources: by priority, then as configured.</summary>
     public List<Instance> Resources { get; } = [];
 
-    /// <summary>What an operator should know of this plan's input.</summary>
+    /// <summary>Warnings about the input, for the operator.</summary>
     public List<string> Remarks { get; } = [];
 
-    /// <summary>Whether there is a fence device; one that is not configured any more still counts.</summary>
+    /// <summary>A device that is no longer configured still counts.</summary>
     public bool HaveFenceDevice { get; private set; }
 
-    /// <summary>Whether nodes must be let in by a fence device before they may use what they share.</summary>
+    /// <summary>Whether nodes need unfencing before they use shared devices.</summary>
     public bool HaveUnfencing { get; }
 
     public IEnumerable<Instance> Primitives => Resources.SelectMany(resource => resource.Primitives);
@@ -54,11 +54,9 @@ internal sealed class WorkingCluster
 
     public NodeView? NodeByName(string name) => nodesByName.GetValueOrDefault(name);
 
-    /// <summary>A resource, member, clone or copy by its id; null when there is none. A group may bear the id of its
-    /// first member: it is found then.</summary>
+    /// <summary>If a group has the same id as its first member, returns the group.</summary>
     public Instance? Find(string id) => instances.GetValueOrDefault(id);
 
-    /// <summary>A primitive by its id; null when there is none.</summary>
     public Instance? FindPrimitive(string id) => primitives.GetValueOrDefault(id);
 
     public void Add(Instance resource)
@@ -67,7 +65,6 @@ internal sealed class WorkingCluster
         Register(resource);
     }
 
-    /// <summary>Brings resources into the order in which they are placed.</summary>
     public void SortByPriority()
     {
         var sorted = Resources.OrderByDescending(resource => resource.Settings.Priority).ToList();
@@ -75,25 +72,20 @@ internal sealed class WorkingCluster
         Resources.AddRange(sorted);
     }
 
-    /// <summary>Whether nodes shall be fenced, and there is nothing that could: then nothing is started, moved or
-    /// stopped.</summary>
+    /// <summary>Whether fencing is enabled but unavailable, so that nothing is started, moved or stopped.</summary>
     public bool LacksFencing =>
         Options.FencingEnabled && !HaveFenceDevice && !Options.HaveFenceDevices && !Options.HaveWatchdog;
 
-    /// <summary>Whether a node that became unclean can be fenced.</summary>
     public bool CanFence(NodeView node) =>
         Options.FencingEnabled && !LacksFencing
         && (Options.HaveQuorum || Options.NoQuorumPolicy == NoQuorumPolicy.Ignore || node.Online);
 
-    /// <summary>Whether a resource is a fence device that lets nodes in.</summary>
     public bool Unfences(ResourceModel resource) =>
         resource.Agent.IsFenceDevice
         && AttributeSets.Find(resource.Meta, "provides", Context(resource.Agent)) == "unfencing";
 
-    /// <summary>Rules without a node.</summary>
     public RuleContext Context(AgentName? agent = null) => new() { Now = Model.Now, Agent = agent };
 
-    /// <summary>Rules about one node.</summary>
     public RuleContext Context(NodeView node) => new() { Now = Model.Now, Attribute = node.Attribute };
 
     private static IEnumerable<ResourceModel> Flatten(IEnumerable<ResourceModel> resources) =>
@@ -107,7 +99,7 @@ internal sealed class WorkingCluster
         foreach (var member in instance.Members)
         {
             Register(member);
-            // Constraints may name what a clone repeats by its plain id: they mean the clone.
+            // A constraint that names a clone's child refers to the clone.
             if (member.OfClone is { } clone) instances.TryAdd(member.Model.Id, clone);
         }
     }

@@ -5,7 +5,7 @@ namespace Ha.Core.Protocol.Packets;
 /// <summary>Signature methods of authkeys. Stronger methods have greater values.</summary>
 public enum AuthenticationMethod
 {
-    /// <summary>CRC-32, no secret: notices accidents, not attackers.</summary>
+    /// <summary>CRC-32 without a secret: detects corruption, not attacks.</summary>
     Crc = 0,
 
     /// <summary>HMAC-MD5.</summary>
@@ -14,26 +14,22 @@ public enum AuthenticationMethod
     /// <summary>HMAC-SHA1.</summary>
     Sha1 = 2,
 
-    /// <summary>HMAC-SHA256: our own addition, the default of new clusters. Heartbeat does not know it.</summary>
+    /// <summary>HMAC-SHA256, the default for new clusters. Heartbeat does not support it.</summary>
     Sha256 = 3,
 }
 
 /// <summary>One key of authkeys. The secret never appears in text.</summary>
-/// <param name="id">Key id, 0 to 15.</param>
-/// <param name="method">Signature method.</param>
-/// <param name="secret">Secret; empty for crc.</param>
 public sealed class AuthenticationKey(int id, AuthenticationMethod method, ReadOnlyMemory<byte> secret)
 {
     /// <summary>Key id, 0 to 15.</summary>
     public int Id { get; } = id;
 
-    /// <summary>Signature method.</summary>
     public AuthenticationMethod Method { get; } = method;
 
     /// <summary>Secret; empty for crc.</summary>
     internal ReadOnlyMemory<byte> Secret { get; } = secret;
 
-    /// <summary>Tells it from any other key: its signature of a text that never changes.</summary>
+    /// <summary>Identifies the key by its signature of a fixed text.</summary>
     public string Fingerprint
     {
         get
@@ -48,15 +44,14 @@ public sealed class AuthenticationKey(int id, AuthenticationMethod method, ReadO
 }
 
 /// <summary>
-/// The keys a node signs with and accepts. A packet names its key id; it is accepted when that key is no weaker than
-/// the active one. A weaker one with a secret is accepted too while the nodes change to a stronger key, one after the
-/// other; a left-over <c>crc</c> line never switches authentication off.
+/// The keys that a node signs with and accepts. A packet's key must be no weaker than the active one, except that a
+/// weaker key with a secret is accepted during a rolling key change. A leftover <c>crc</c> line never disables
+/// authentication.
 /// </summary>
 public sealed class AuthenticationKeys
 {
     private readonly AuthenticationKey?[] byId = new AuthenticationKey?[16];
 
-    /// <summary>Takes the keys of one authkeys file.</summary>
     /// <param name="activeId">The id that <c>auth</c> names.</param>
     /// <param name="keys">All keys; a later one of the same id replaces an earlier one.</param>
     /// <exception cref="ArgumentException">The active id is not among the keys, or an id is out of range.</exception>
@@ -76,18 +71,16 @@ public sealed class AuthenticationKeys
     /// <summary>The key that outgoing packets are signed with.</summary>
     public AuthenticationKey Active { get; }
 
-    /// <summary>All of them.</summary>
     public IEnumerable<AuthenticationKey> All => byId.OfType<AuthenticationKey>();
 
     /// <summary>Whether there is a key of this id, strong enough or not.</summary>
     public bool Knows(int id) => id is >= 0 and <= 15 && byId[id] is not null;
 
-    /// <summary>Whether a weaker key than the active one is listed that has a secret.</summary>
+    /// <summary>Whether a key with a secret is weaker than the active one.</summary>
     public bool HasWeaker => byId.Any(IsWeakerSecret);
 
-    /// <summary>The key of an id that may be accepted; null when there is none or it is too weak.</summary>
-    /// <param name="id">The id that a packet names.</param>
-    /// <param name="weaker">Whether the key is being changed: weaker ones with a secret are accepted as well.</param>
+    /// <summary>Returns null if the key is unknown or too weak.</summary>
+    /// <param name="weaker">True during a key change, to accept weaker keys that have a secret.</param>
     public AuthenticationKey? Acceptable(int id, bool weaker) =>
         id is >= 0 and <= 15 && byId[id] is { } key && (key.Method >= Active.Method || (weaker && IsWeakerSecret(key)))
             ? key : null;

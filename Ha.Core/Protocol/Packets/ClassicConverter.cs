@@ -1,20 +1,17 @@
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
-/// Writes datagrams of this node again in the classic form, newly signed: what goes over a serial line
-/// (docs/wire-format.md). Allocates nothing once its buffers have grown. Not for use by two callers at a time.
+/// Converts this node's datagrams to the classic form for serial lines, and signs them again (docs/wire-format.md).
+/// Allocation-free once its buffers have grown. Not thread-safe.
 /// </summary>
-/// <param name="keys">This node's keys.</param>
 public sealed class ClassicConverter(AuthenticationKeys keys)
 {
     private readonly MessageEncoder encoder = new(keys, innerAuth: false);
 
-    /// <summary>Converts one datagram.</summary>
     /// <param name="datagram">A datagram in the netstring form, as this node wrote it.</param>
-    /// <param name="isStatus">Whether it is a heartbeat.</param>
-    /// <param name="sequence">Its number; 0 when it has none.</param>
-    /// <returns>The message from <c>&gt;&gt;&gt;</c> to <c>&lt;&lt;&lt;</c>, valid until the next call; empty when the
-    /// datagram is no message.</returns>
+    /// <param name="sequence">0 for an unsequenced message.</param>
+    /// <returns>The message from <c>&gt;&gt;&gt;</c> to <c>&lt;&lt;&lt;</c>, valid until the next call; empty if the
+    /// datagram is invalid.</returns>
     public ReadOnlySpan<byte> Convert(ReadOnlySpan<byte> datagram, out bool isStatus, out ulong sequence)
     {
         isStatus = false;
@@ -35,7 +32,7 @@ public sealed class ClassicConverter(AuthenticationKeys keys)
             encoder.Add(field);
         }
 
-        // A NUL follows where messages are datagrams; on a line it would stand between two of them.
+        // Only datagrams end with a NUL; on a serial line it would be a stray byte between messages.
         return encoder.FinishClassic()[..^1];
     }
 

@@ -9,7 +9,7 @@ namespace Ha.Core.Protocol.Packets;
 /// </summary>
 internal static class ClassicForm
 {
-    /// <summary>How deep messages may lie in messages: Heartbeat has 16 stand-ins for nested line ends.</summary>
+    /// <summary>Heartbeat has 16 substitute characters for the line ends of nested messages.</summary>
     public const int MaxDepth = 16;
 
     private const byte LineEnd = (byte)'\n';
@@ -19,16 +19,14 @@ internal static class ClassicForm
 
     public static ReadOnlySpan<byte> End => "<<<\n"u8;
 
-    // What ends the lines of a message nested that many levels deep.
+    // Indexed by nesting depth.
     private static ReadOnlySpan<byte> NestedLineEnds =>
         [20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 15, 16, 17, 18];
 
-    /// <summary>Writes one field as a line.</summary>
-    /// <param name="output">Where to.</param>
     /// <param name="at">Where the line begins; on success where the next begins.</param>
     /// <param name="field">The field; a nested value is in netstring form.</param>
     /// <param name="depth">0 for the fields of a message, 1 for those of a message in it, and so on.</param>
-    /// <returns>False when the room does not suffice or a nested message is not well formed.</returns>
+    /// <returns>False if the output is too small or a nested message is malformed.</returns>
     public static bool TryWriteLine(Span<byte> output, ref int at, HeartbeatField field, int depth)
     {
         var start = field.Type == FieldType.Text ? 0 : Netstring.TypeLength;
@@ -49,16 +47,12 @@ internal static class ClassicForm
         return true;
     }
 
-    /// <summary>
-    /// Reads one line and writes the field as a netstring's content, <c>(TYPE)NAME=VALUE</c>, with its value as it
-    /// is in that form.
-    /// </summary>
+    /// <summary>Converts one line to a netstring's content, <c>(TYPE)NAME=VALUE</c>.</summary>
     /// <param name="line">The line without its end.</param>
-    /// <param name="output">Where to.</param>
     /// <param name="at">Where the content begins; on success where it ends.</param>
     /// <param name="depth">As for <see cref="TryWriteLine"/>.</param>
     /// <param name="field">Where name and value lie in <paramref name="output"/>.</param>
-    /// <returns>False when the line is not a field or the room does not suffice.</returns>
+    /// <returns>False if the line is not a field or the output is too small.</returns>
     public static bool TryReadLine(
         ReadOnlySpan<byte> line, Span<byte> output, ref int at, int depth, out FieldPosition field)
     {
@@ -165,7 +159,7 @@ internal static class ClassicForm
         return true;
     }
 
-    // The length stands in front of what it counts: the content is written further on, then moved up to its prefix.
+    // The length prefix is not known yet, so the content is written further on and then moved back.
     private static bool TryReadNestedLine(ReadOnlySpan<byte> line, Span<byte> output, ref int at, int depth)
     {
         var contentAt = at + Netstring.MaxPrefixLength;

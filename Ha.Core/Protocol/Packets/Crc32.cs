@@ -13,18 +13,17 @@ internal static class Crc32
 
     private const int Row = 256;
 
-    // Row n: what a byte becomes when n more bytes follow it. All rows in one array of constant length: no bounds are
-    // checked and no row is looked up within the loop.
+    // Row n is the contribution of a byte that n more follow. One array of constant length avoids bounds checks and row
+    // lookups in the loop.
     private static readonly uint[] Table = CreateTable();
 
-    /// <summary>The checksum of some bytes.</summary>
     public static uint Of(ReadOnlySpan<byte> data)
     {
         var table = Table;
         var crc = 0u;
         for (; data.Length >= Stride; data = data[Stride..])
         {
-            // What does not wait for the last round comes first.
+            // Start with the bytes that do not depend on the previous iteration.
             var late = BinaryPrimitives.ReadUInt32BigEndian(data[4..]);
             var ready = table[(3 * Row) + (byte)(late >> 24)] ^ table[(2 * Row) + (byte)(late >> 16)]
                 ^ table[Row + (byte)(late >> 8)] ^ table[(byte)late];

@@ -1,6 +1,6 @@
 namespace Ha.Core.Protocol.Packets;
 
-/// <summary>What became of a datagram. Everything but <see cref="Ok"/> is dropped and is no sign of life.</summary>
+/// <summary>A datagram with any result but <see cref="Ok"/> is dropped and does not prove liveness.</summary>
 public enum DecodeResult
 {
     /// <summary>Authentic and well formed.</summary>
@@ -9,13 +9,12 @@ public enum DecodeResult
     /// <summary>Longer than any UDP datagram can be.</summary>
     TooLarge,
 
-    /// <summary>No bytes.</summary>
     Empty,
 
     /// <summary>Does not begin like a message of either form.</summary>
     NotAMessage,
 
-    /// <summary>Begins like a message but is not one, or is a compressed one.</summary>
+    /// <summary>Has a start marker, but is invalid or compressed.</summary>
     Malformed,
 
     /// <summary>Signed with a key id that authkeys does not have.</summary>

@@ -3,28 +3,23 @@ namespace Ha.Core.Protocol.Packets;
 /// <summary>Names of the fields of Heartbeat's messages (docs/wire-format.md), as bytes.</summary>
 public static class FieldNames
 {
-    /// <summary>Message type.</summary>
     public static ReadOnlySpan<byte> Type => "t"u8;
 
-    /// <summary>Status of the sender.</summary>
     public static ReadOnlySpan<byte> Status => "st"u8;
 
-    /// <summary>Deadtime that the receiver shall apply to the sender: hexadecimal milliseconds.</summary>
+    /// <summary>The deadtime for the receiver to apply to the sender, in hexadecimal milliseconds.</summary>
     public static ReadOnlySpan<byte> Deadtime => "dt"u8;
 
     /// <summary>Flow-control protocol version.</summary>
     public static ReadOnlySpan<byte> Protocol => "protocol"u8;
 
-    /// <summary>Name of the sender.</summary>
     public static ReadOnlySpan<byte> Source => "src"u8;
 
-    /// <summary>UUID of the sender.</summary>
     public static ReadOnlySpan<byte> SourceUuid => "srcuuid"u8;
 
-    /// <summary>Name of the only node that is meant.</summary>
+    /// <summary>Name of the sole recipient.</summary>
     public static ReadOnlySpan<byte> Destination => "dest"u8;
 
-    /// <summary>UUID of the only node that is meant.</summary>
     public static ReadOnlySpan<byte> DestinationUuid => "destuuid"u8;
 
     /// <summary>Sequence number, hexadecimal.</summary>
@@ -48,10 +43,10 @@ public static class FieldNames
     /// <summary>Highest number received without a gap, hexadecimal.</summary>
     public static ReadOnlySpan<byte> AcknowledgedSequence => "ackseq"u8;
 
-    /// <summary>First number meant: decimal in NS_rexmit, hexadecimal in NS_nak_rexmit.</summary>
+    /// <summary>Start of a range: decimal in NS_rexmit, hexadecimal in NS_nak_rexmit.</summary>
     public static ReadOnlySpan<byte> FirstSequence => "firstseq"u8;
 
-    /// <summary>Last number meant, written as <see cref="FirstSequence"/>.</summary>
+    /// <summary>End of the range, formatted like <see cref="FirstSequence"/>.</summary>
     public static ReadOnlySpan<byte> LastSequence => "lastseq"u8;
 
     /// <summary>Names of the nodes, each followed by one blank.</summary>
@@ -69,7 +64,7 @@ public static class FieldNames
     /// <summary>1 when the sender will take nothing more, else 0.</summary>
     public static ReadOnlySpan<byte> IsStable => "isstable"u8;
 
-    /// <summary>Comment; steers resource and ask_resources.</summary>
+    /// <summary>A comment, which is significant in resource and ask_resources messages.</summary>
     public static ReadOnlySpan<byte> Info => "info"u8;
 
     /// <summary>The node a stonith message is about.</summary>
@@ -78,24 +73,22 @@ public static class FieldNames
     /// <summary>How a stonith operation ended.</summary>
     public static ReadOnlySpan<byte> Result => "result"u8;
 
-    /// <summary>Interface name.</summary>
     public static ReadOnlySpan<byte> Interface => "ifname"u8;
 
-    /// <summary>Group key of ip-request and its answer.</summary>
+    /// <summary>Group key of ip-request and its response.</summary>
     public static ReadOnlySpan<byte> IpAddress => "ipaddr"u8;
 
     /// <summary>Outcome of ip-request.</summary>
     public static ReadOnlySpan<byte> Ok => "ok"u8;
 
-    /// <summary>Whether the asker may take the group: yes or no.</summary>
+    /// <summary>Whether the requester may take the group: yes or no.</summary>
     public static ReadOnlySpan<byte> WeOwn => "weown"u8;
 
     /// <summary>API client that sent the message.</summary>
     public static ReadOnlySpan<byte> FromId => "from_id"u8;
 
-    /// <summary>API client that is meant.</summary>
+    /// <summary>The receiving API client.</summary>
     public static ReadOnlySpan<byte> ToId => "to_id"u8;
 
-    /// <summary>Payload of a compressed message.</summary>
     public static ReadOnlySpan<byte> CompressedPayload => "_compressed_payload"u8;
 }

@@ -22,7 +22,6 @@ public enum FieldType
 /// <summary>One field of a received message. The spans point into the datagram or into the decoder's buffer.</summary>
 public readonly ref struct HeartbeatField
 {
-    /// <summary>How the value is to be read.</summary>
     public required FieldType Type { get; init; }
 
     /// <summary>Name, never empty.</summary>
@@ -33,8 +32,6 @@ public readonly ref struct HeartbeatField
 }
 
 /// <summary>Where a field lies in the bytes that hold its message.</summary>
-/// <param name="Type">How the value is to be read.</param>
-/// <param name="NameAt">Offset of the name.</param>
 /// <param name="NameLength">Length of the name; one byte <c>=</c> follows it.</param>
 /// <param name="ValueLength">Length of the value after the <c>=</c>.</param>
 internal readonly record struct FieldPosition(FieldType Type, int NameAt, int NameLength, int ValueLength)

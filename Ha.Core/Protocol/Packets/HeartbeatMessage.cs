@@ -26,16 +26,12 @@ public readonly ref struct HeartbeatMessage
     /// <summary>The value of <c>t</c>; empty when there is none.</summary>
     public ReadOnlySpan<byte> Type => TryGet(FieldNames.Type, out var type) ? type : default;
 
-    /// <summary>A field, in the order of the message.</summary>
-    /// <param name="index">0 up to <see cref="FieldCount"/> - 1.</param>
     public HeartbeatField this[int index] => new()
     {
         Type = fields[index].Type, Name = fields[index].Name(data), Value = fields[index].Value(data),
     };
 
     /// <summary>The value of a field of any type, as it is in the netstring form.</summary>
-    /// <param name="name">Name of the field.</param>
-    /// <param name="value">Its value; empty when there is no such field.</param>
     public bool TryGet(ReadOnlySpan<byte> name, out ReadOnlySpan<byte> value)
     {
         var index = IndexOf(name);
@@ -69,13 +65,11 @@ public readonly ref struct HeartbeatMessage
         return true;
     }
 
-    /// <summary>The fields in order: <c>foreach (var field in message)</c>.</summary>
     public Enumerator GetEnumerator() => new(this);
 
     /// <summary>Reads the start mark and fields of a message that came inside other, authentic messages.</summary>
     /// <param name="text">As <see cref="MessageEncoder.Written"/>.</param>
     /// <param name="positions">Receives the positions of the fields; more fields than fit are an error.</param>
-    /// <param name="message">The message.</param>
     internal static bool TryReadFields(byte[] text, FieldPosition[] positions, out HeartbeatMessage message)
     {
         message = default;
@@ -100,7 +94,7 @@ public readonly ref struct HeartbeatMessage
 
     private int IndexOf(ReadOnlySpan<byte> name)
     {
-        // A step looks for twenty names: most fields are told apart by length and first letter.
+        // A step looks up about twenty names, and length and first letter rule out most fields.
         if (name.IsEmpty) return -1;
         var first = name[0];
         for (var index = 0; index < fields.Length; index++)
@@ -113,7 +107,6 @@ public readonly ref struct HeartbeatMessage
         return -1;
     }
 
-    /// <summary>Walks over the fields of a message.</summary>
     public ref struct Enumerator
     {
         private readonly HeartbeatMessage message;
@@ -125,10 +118,8 @@ public readonly ref struct HeartbeatMessage
             index = -1;
         }
 
-        /// <summary>The field the walk has come to.</summary>
         public readonly HeartbeatField Current => message[index];
 
-        /// <summary>Goes on to the next field.</summary>
         public bool MoveNext() => ++index < message.FieldCount;
     }
 }

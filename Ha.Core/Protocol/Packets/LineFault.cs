@@ -5,11 +5,11 @@ namespace Ha.Core.Protocol.Packets;
 /// only while the peer is reachable over another link, because a failed peer is silent too.
 /// </summary>
 /// <remarks>Call <see cref="Heard"/> for each message; it clears the fault.</remarks>
-/// <param name="baud">The line's speed, for the operator.</param>
-/// <param name="timeout">How long no heartbeat may come in.</param>
+/// <param name="baud">Used only in messages.</param>
+/// <param name="timeout">The longest tolerated time without a heartbeat.</param>
 public sealed class LineFault(int baud, TimeSpan timeout)
 {
-    // Less may be a burst on the wire.
+    // Fewer bytes may be just a burst of noise.
     private const int Evidence = 16;
 
     private bool begun;
@@ -18,10 +18,9 @@ public sealed class LineFault(int baud, TimeSpan timeout)
     /// <summary>The fault and its remedy; null if no fault is known.</summary>
     public Message? Problem { get; private set; }
 
-    /// <summary>The text of <see cref="Problem"/>.</summary>
     public string? Text => Problem?.Text;
 
-    /// <summary>A message came in, or the line was opened.</summary>
+    /// <summary>Call when a message arrives or the line is opened.</summary>
     public void Heard(MonotonicTime now)
     {
         begun = true;
@@ -29,12 +28,9 @@ public sealed class LineFault(int baud, TimeSpan timeout)
         Problem = null;
     }
 
-    /// <summary>Checks the line for a fault.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="isHeardElsewhere">Whether the node at the other end is heard over another medium.</param>
-    /// <param name="reader">What came in.</param>
+    /// <param name="isHeardElsewhere">Whether the peer is reachable over another medium.</param>
     /// <param name="isEcho">Whether messages of this node came back.</param>
-    /// <param name="isStuck">Whether nothing can leave.</param>
+    /// <param name="isStuck">Whether output is blocked.</param>
     public void Judge(MonotonicTime now, bool isHeardElsewhere, LineReader reader, bool isEcho, bool isStuck)
     {
         if (!begun) Heard(now);

@@ -1,13 +1,13 @@
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
-/// What waits to leave over a line that carries little: 19,200 baud are 1,920 bytes a second. Messages leave at the
-/// line's pace, so that none is old when it arrives. A heartbeat is never late for others; of several only the newest
-/// waits. What finds no room is dropped: it goes over the network, or is asked for again.
+/// The send queue of a slow serial line (19,200 baud is 1,920 bytes a second). Messages are paced so that none arrives
+/// stale. Other messages never make a heartbeat late, and only the newest heartbeat is kept. A message that does not
+/// fit is dropped: it goes over the network or is requested again.
 /// </summary>
 /// <remarks>
-/// <see cref="Offer"/> each message, and write what <see cref="TryTake"/> gives when <see cref="NextTake"/> has come.
-/// Allocates nothing after its creation.
+/// <see cref="Offer"/> each message, and write the result of <see cref="TryTake"/> at <see cref="NextTake"/>.
+/// Allocation-free after construction.
 /// </remarks>
 public sealed class LineQueue
 {
@@ -20,7 +20,7 @@ public sealed class LineQueue
     private const int MaxWaiting = 64;
     private const int Remembered = 32;
 
-    // A repetition that was asked for before the first one can have arrived is none.
+    // Suppresses retransmissions requested before the original can have arrived.
     private static readonly TimeSpan OnTheWay = TimeSpan.FromSeconds(1);
 
     private readonly int bytesPerSecond;
@@ -40,9 +40,7 @@ public sealed class LineQueue
     private MonotonicTime statusTaken;
     private MonotonicTime freeAt;
 
-    /// <summary>Creates the queue of a line on which nothing waits.</summary>
-    /// <param name="baud">Bits a second.</param>
-    /// <param name="statusWithin">A heartbeat leaves before everything else when the last one is that old.</param>
+    /// <param name="statusWithin">A heartbeat takes priority once the last one is this old.</param>
     public LineQueue(int baud, TimeSpan statusWithin)
     {
         bytesPerSecond = baud / BitsPerByte;
@@ -54,20 +52,17 @@ public sealed class LineQueue
         others = new byte[Math.Min(4 * MaxLength, bytesPerSecond * SecondsWaiting)];
     }
 
-    /// <summary>Longest message that this line takes, bytes.</summary>
+    /// <summary>The maximum message size on this line, in bytes.</summary>
     public int Longest { get; }
 
-    /// <summary>When the next message can leave; never while none waits.</summary>
+    /// <summary>When the next message can be sent; <c>Never</c> if the queue is empty.</summary>
     public MonotonicTime NextTake => statusLength + requestLength + count == 0 ? MonotonicTime.Never : freeAt;
 
     /// <summary>How long a number of bytes takes on the line.</summary>
     public TimeSpan TimeOf(int bytes) => TimeSpan.FromMicroseconds(bytes * 1_000_000L / bytesPerSecond);
 
-    /// <summary>Puts a message into the queue.</summary>
-    /// <param name="message">Its bytes; they are copied.</param>
-    /// <param name="isStatus">Whether it is a heartbeat.</param>
-    /// <param name="sequence">Its number; 0 when it has none.</param>
-    /// <param name="now">The time.</param>
+    /// <param name="message">The bytes are copied.</param>
+    /// <param name="sequence">0 for an unsequenced message.</param>
     /// <returns>False when there is no room for it.</returns>
     public bool Offer(ReadOnlySpan<byte> message, bool isStatus, ulong sequence, MonotonicTime now)
     {
@@ -95,10 +90,8 @@ public sealed class LineQueue
         return true;
     }
 
-    /// <summary>Takes the message that leaves now.</summary>
-    /// <param name="now">The time.</param>
     /// <param name="message">Its bytes, valid until the next call.</param>
-    /// <returns>False when the line is busy or nothing waits.</returns>
+    /// <returns>False if the line is busy or the queue is empty.</returns>
     public bool TryTake(MonotonicTime now, out ReadOnlySpan<byte> message)
     {
         message = default;

@@ -1,15 +1,15 @@
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
-/// Finds the messages in what comes in over a serial line: from a line <c>&gt;&gt;&gt;</c> to the next
-/// <c>&lt;&lt;&lt;</c>; everything else is passed over, and counted. Allocates nothing after its creation.
+/// Extracts messages, from a <c>&gt;&gt;&gt;</c> line to the next <c>&lt;&lt;&lt;</c>, from serial input. Other bytes
+/// are skipped and counted. Allocation-free after construction.
 /// </summary>
-/// <remarks>Fill <see cref="Free"/>, say how much with <see cref="Filled"/>, then take all messages.</remarks>
+/// <remarks>Write to <see cref="Free"/>, pass the count to <see cref="Filled"/>, then take all messages.</remarks>
 public sealed class LineReader
 {
     private const int Capacity = 32 * 1024;
 
-    // May be the beginning of a message.
+    // Bytes kept when a full buffer is discarded, because they may begin a message.
     private const int Kept = 8;
 
     private readonly byte[] buffer = new byte[Capacity];
@@ -17,20 +17,19 @@ public sealed class LineReader
     private int end;
     private int searched;
 
-    /// <summary>Room for what comes in; never empty.</summary>
+    /// <summary>Never empty.</summary>
     public Span<byte> Free => buffer.AsSpan(end);
 
     /// <summary>Bytes that have come in since the last message.</summary>
     public int Strange { get; private set; }
 
-    /// <summary>How many of them no text has.</summary>
+    /// <summary>How many of those bytes are not text.</summary>
     public int Unreadable { get; private set; }
 
     /// <summary>Whether they look like those of a login console.</summary>
     public bool HasPrompt => buffer.AsSpan(begin, end - begin).IndexOf("ogin:"u8) >= 0
         || buffer.AsSpan(begin, end - begin).IndexOf("assword:"u8) >= 0;
 
-    /// <summary>Bytes were written to <see cref="Free"/>.</summary>
     public void Filled(int count)
     {
         foreach (var one in buffer.AsSpan(end, count))
@@ -39,8 +38,7 @@ public sealed class LineReader
         end += count;
     }
 
-    /// <summary>Takes the next message.</summary>
-    /// <param name="message">From its first to its last mark; valid until the next call of anything here.</param>
+    /// <param name="message">Includes both markers; valid until the next call of any method.</param>
     public bool TryTake(out ReadOnlySpan<byte> message)
     {
         while (TryFind(ClassicForm.End, searched, out var last))
@@ -60,10 +58,10 @@ public sealed class LineReader
         return false;
     }
 
-    /// <summary>The line was opened anew: what came before is no beginning of what comes.</summary>
+    /// <summary>Call after reopening the line, because new input does not continue the old.</summary>
     public void Clear() => begin = end = searched = Strange = Unreadable = 0;
 
-    // Where one was cut off, the last beginning is that of the message.
+    // Uses the last start marker, in case the previous message was truncated.
     private bool TryFindStart(int before, out int first)
     {
         first = before;

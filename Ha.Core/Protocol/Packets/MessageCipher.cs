@@ -35,8 +35,6 @@ internal sealed class MessageCipher
     /// <summary>The cipher of a key; null for crc, which has no secret.</summary>
     public static MessageCipher? Of(AuthenticationKey key) => key.Secret.IsEmpty ? null : new(key.Secret.Span);
 
-    /// <summary>Encrypts a message.</summary>
-    /// <param name="plain">The message.</param>
     /// <param name="associated">Clear text that the receiver must present unchanged.</param>
     /// <param name="occasion">Any bytes that differ between messages, so that equal ones are not recognized.</param>
     /// <returns>Id, ciphertext and tag.</returns>

@@ -1,17 +1,15 @@
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
-/// Turns datagrams into messages, both forms of docs/wire-format.md. A datagram is authenticated before any of its
-/// fields is looked at: the signature is found from the end of the datagram, without believing a length, and checked in
-/// constant time. Nothing is allocated, whatever comes in, but one buffer at the first authentic message in the
-/// classic form. Not for use by two callers at a time.
+/// Decodes datagrams in both forms of docs/wire-format.md. A datagram is authenticated before any field is parsed: the
+/// signature is located from the end, without trusting any length, and compared in constant time. The only allocation,
+/// for any input, is one buffer at the first authentic classic message. Not thread-safe.
 /// </summary>
 /// <remarks>
 /// In the netstring form only the outer signature is checked and the inner <c>auth</c> field is ignored, as Heartbeat
 /// does. In the classic form the <c>auth</c> line must be the last, where every sender puts it. Compressed
 /// messages, which haresources clusters never send, are refused.
 /// </remarks>
-/// <param name="keys">The keys to accept.</param>
 public sealed class MessageDecoder(AuthenticationKeys keys)
 {
     /// <summary>Longest datagram, bytes: what UDP over IPv4 can carry.</summary>
@@ -20,13 +18,13 @@ public sealed class MessageDecoder(AuthenticationKeys keys)
     /// <summary>How many fields a message has at most, the inner <c>auth</c> field included.</summary>
     public const int MaxFields = 128;
 
-    // Longest datagram whose copy is recognized.
+    // The longest datagram whose duplicate is recognized.
     private const int RememberedLength = 2048;
 
     private readonly FieldPosition[] fields = new FieldPosition[MaxFields];
 
-    // The last netstring datagram that was accepted, whose fields are still those above: over several media each one
-    // comes in as often, and what is equal to the last byte was authenticated with it.
+    // The last accepted netstring datagram, which the fields above still describe. It arrives once per medium, and an
+    // identical copy needs no second authentication.
     private readonly byte[] last = new byte[RememberedLength];
     private int lastLength;
     private int lastCount;
@@ -34,8 +32,7 @@ public sealed class MessageDecoder(AuthenticationKeys keys)
     private AuthenticationKey lastKey = keys.Active;
     private byte[] classicFields = [];
 
-    /// <summary>Whether keys that are weaker than the active one are accepted still: see <see cref="RefuseWeaker"/>.
-    /// </summary>
+    /// <summary>Keys weaker than the active one are accepted until <see cref="RefuseWeaker"/> is called.</summary>
     public bool AcceptsWeaker { get; private set; } = keys.HasWeaker;
 
     /// <summary>Whether the last message was signed with a weaker key than the active one.</summary>
@@ -44,15 +41,13 @@ public sealed class MessageDecoder(AuthenticationKeys keys)
     /// <summary>The key that the last message was signed with.</summary>
     public AuthenticationKey Key { get; private set; } = keys.Active;
 
-    /// <summary>Every node signs with a key as strong as the active one: a weaker one is accepted no longer.</summary>
+    /// <summary>Call once every node signs with a key as strong as the active one.</summary>
     public void RefuseWeaker()
     {
         AcceptsWeaker = false;
         lastLength = 0;
     }
 
-    /// <summary>Decodes a datagram.</summary>
-    /// <param name="datagram">Any bytes.</param>
     /// <param name="message">The message; without fields unless the result is <see cref="DecodeResult.Ok"/>.</param>
     public DecodeResult TryDecode(ReadOnlySpan<byte> datagram, out HeartbeatMessage message)
     {

@@ -5,9 +5,9 @@ using System.Text;
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
-/// Writes and signs messages: <see cref="Begin"/>, the fields in order, then <see cref="Finish"/> or
-/// <see cref="FinishClassic"/> (or both). One is used for all messages of a node; it owns its buffers and allocates
-/// nothing once they have grown. Not for use by two callers at a time.
+/// Writes and signs messages: <see cref="Begin"/>, the fields in order, then <see cref="Finish"/> or <see
+/// cref="FinishClassic"/> (or both). A node reuses one encoder, which owns its buffers and is allocation-free once they
+/// have grown. Not thread-safe.
 /// </summary>
 public sealed class MessageEncoder
 {
@@ -32,8 +32,6 @@ public sealed class MessageEncoder
 
     private static ReadOnlySpan<byte> AfterSignature => "\n<<<\n\0"u8;
 
-    /// <summary>Creates the encoder of one node.</summary>
-    /// <param name="keys">Its keys; the active one signs.</param>
     /// <param name="innerAuth">Whether the netstring form has the inner signature too (<c>msgfmt classic</c>).</param>
     public MessageEncoder(AuthenticationKeys keys, bool innerAuth)
     {
@@ -42,10 +40,10 @@ public sealed class MessageEncoder
         Begin();
     }
 
-    /// <summary>What is written of the message so far: its start mark and its fields.</summary>
+    /// <summary>The start marker and the fields written so far.</summary>
     public ReadOnlySpan<byte> Written => buffer.AsSpan(0, fieldsEnd);
 
-    /// <summary>How long the datagram is at most when <see cref="Finish"/> follows now.</summary>
+    /// <summary>An upper bound on the datagram's length if <see cref="Finish"/> is called next.</summary>
     public int FinishedLength => fieldsEnd + Netstring.End.Length + SignatureLength
         + (innerAuth ? SignatureLength + Netstring.TypeLength + FieldNames.Authentication.Length + 1 : 0);
 
@@ -60,7 +58,7 @@ public sealed class MessageEncoder
     }
 
     /// <summary>Adds text. An empty value becomes one blank, as Heartbeat does: the wire has no empty text.</summary>
-    /// <exception cref="ArgumentException">The name is none, or the value contains NUL.</exception>
+    /// <exception cref="ArgumentException">The name is invalid, or the value contains NUL.</exception>
     /// <exception cref="InvalidOperationException">The message is full (also for the methods below).</exception>
     public void Add(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
     {
@@ -87,7 +85,6 @@ public sealed class MessageEncoder
         for (var at = digits - 1; at >= 0; at--, value >>= 4) field[at] = "0123456789abcdef"u8[(int)(value & 15)];
     }
 
-    /// <summary>Adds a decimal number.</summary>
     public void AddDecimal(ReadOnlySpan<byte> name, long value)
     {
         Span<byte> text = stackalloc byte[20];
@@ -99,11 +96,9 @@ public sealed class MessageEncoder
     public void AddUuid(ReadOnlySpan<byte> name, Guid value) =>
         value.TryWriteBytes(AddField(FieldType.Binary, name, 16), bigEndian: true, out _);
 
-    /// <summary>Adds bytes.</summary>
     public void AddBinary(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value) =>
         value.CopyTo(AddField(FieldType.Binary, name, value.Length));
 
-    /// <summary>Adds a list of strings.</summary>
     /// <exception cref="ArgumentException">An item is too long, or contains a line end or NUL.</exception>
     public void AddList(ReadOnlySpan<byte> name, IEnumerable<string> items)
     {
@@ -122,9 +117,7 @@ public sealed class MessageEncoder
         packed.ToArray().CopyTo(AddField(FieldType.List, name, packed.Count));
     }
 
-    /// <summary>Adds a message within the message.</summary>
-    /// <param name="name">Name of the field.</param>
-    /// <param name="message">What another encoder's <see cref="FinishUnsigned"/> returned.</param>
+    /// <param name="message">The result of another encoder's <see cref="FinishUnsigned"/>.</param>
     public void AddNested(ReadOnlySpan<byte> name, ReadOnlySpan<byte> message) =>
         message.CopyTo(AddField(FieldType.Nested, name, message.Length));
 
@@ -213,14 +206,14 @@ public sealed class MessageEncoder
         length += bytes.Length;
     }
 
-    // Room after what is written; a failure leaves the message as it was.
+    // A failure leaves the message unchanged.
     private Span<byte> Reserve(int count)
     {
         if (buffer.Length - length < count) Grow(ref buffer, length + count, MaxLength);
         return buffer.AsSpan(length);
     }
 
-    // The fields in the classic form after its start mark; where they end.
+    // Writes the start marker and the fields in the classic form, and returns the end offset.
     private int WriteLines()
     {
         var at = 0;

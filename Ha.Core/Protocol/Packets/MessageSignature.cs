@@ -16,9 +16,6 @@ internal static class MessageSignature
     private const int MaxDigestLength = 64;
     private const int MaxKeyIdLength = 2;
 
-    /// <summary>Writes the signature of some bytes.</summary>
-    /// <param name="key">The key.</param>
-    /// <param name="data">What is signed.</param>
     /// <param name="text">Receives the text; at least <see cref="MaxLength"/> bytes.</param>
     /// <returns>How many bytes were written.</returns>
     public static int Write(AuthenticationKey key, ReadOnlySpan<byte> data, Span<byte> text)
@@ -28,7 +25,7 @@ internal static class MessageSignature
         return length + WriteDigest(key, data, text[length..]);
     }
 
-    /// <summary>Whether a digest is that of some bytes. Takes the same time wherever the two differ.</summary>
+    /// <summary>Compares in constant time.</summary>
     public static bool Verify(AuthenticationKey key, ReadOnlySpan<byte> data, ReadOnlySpan<byte> digest)
     {
         Span<byte> expected = stackalloc byte[MaxDigestLength];
@@ -36,14 +33,12 @@ internal static class MessageSignature
     }
 
     /// <summary>
-    /// Finds the signature that ends a text: <c>KEYID SP DIGEST</c>, read backwards, so that nothing in front of it
-    /// has to be understood or believed.
+    /// Parses the trailing <c>KEYID SP DIGEST</c> backwards, so that no unauthenticated data before it is parsed.
     /// </summary>
     /// <param name="text">Bytes that end with the last digit of the digest.</param>
     /// <param name="keyId">The key id, 0 to 99.</param>
-    /// <param name="digest">The digest, 1 to 64 lower-case digits; comparing shows whether it is long enough.</param>
+    /// <param name="digest">1 to 64 lower-case digits; the later comparison checks the length.</param>
     /// <param name="start">Where the key id begins.</param>
-    /// <returns>False when the text does not end so.</returns>
     public static bool TryFindLast(
         ReadOnlySpan<byte> text, out int keyId, out ReadOnlySpan<byte> digest, out int start)
     {

@@ -1,12 +1,12 @@
 namespace Ha.Core.Protocol.Packets;
 
-/// <summary>The numbers that a peer has sent and we have not got, ascending, each with when to ask for it.</summary>
+/// <summary>A peer's missing sequence numbers, ascending, each with the time of its next request.</summary>
 internal sealed class MissingSequences
 {
-    /// <summary>How many there are at most; Heartbeat gives up beyond.</summary>
+    /// <summary>Heartbeat's limit.</summary>
     public const int Capacity = 250;
 
-    // What does not come although it was asked for so often is asked for ever more rarely, up to 32 times.
+    // After this many requests the interval backs off exponentially, up to a factor of 32.
     private const int AskedEvenly = 4;
     private const int MaxDoublings = 5;
 
@@ -16,7 +16,6 @@ internal sealed class MissingSequences
 
     public int Count { get; private set; }
 
-    /// <summary>When the next request is due.</summary>
     public MonotonicTime NextRequest { get; private set; } = MonotonicTime.Never;
 
     /// <summary>Adds a number greater than all others. There must be room.</summary>
@@ -36,7 +35,6 @@ internal sealed class MissingSequences
         return true;
     }
 
-    /// <summary>Forgets all numbers below one.</summary>
     public void RemoveBelow(ulong sequence)
     {
         var count = 0;
@@ -51,8 +49,8 @@ internal sealed class MissingSequences
     }
 
     /// <summary>
-    /// The number whose request is due longest. It is due again at <paramref name="again"/>, and after some requests in
-    /// vain later and later: what the path does not let through shall not fill it.
+    /// Takes the most overdue number and reschedules it for <paramref name="again"/>. Repeated requests back off, so
+    /// that a message that cannot get through does not flood the path.
     /// </summary>
     public bool TryTakeDue(MonotonicTime now, MonotonicTime again, out ulong sequence)
     {

@@ -3,9 +3,9 @@ using System.Buffers.Text;
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
-/// The pieces of the netstring form (docs/wire-format.md): <c>LENGTH:CONTENT,</c> and, as a field's content,
-/// <c>(TYPE)NAME=VALUE</c>. Values hold any byte, so everything is found by its length and nothing by searching; and a
-/// length is believed only as far as there are bytes.
+/// Primitives of the netstring form (docs/wire-format.md): <c>LENGTH:CONTENT,</c> and, as a field's content,
+/// <c>(TYPE)NAME=VALUE</c>. Values may contain any byte, so parsing uses lengths instead of searching, and checks each
+/// length against the available data.
 /// </summary>
 internal static class Netstring
 {
@@ -23,10 +23,7 @@ internal static class Netstring
     public static ReadOnlySpan<byte> End => "%%%\n"u8;
 
     /// <summary>Reads one netstring and moves past it.</summary>
-    /// <param name="data">All bytes.</param>
     /// <param name="at">Where it begins; on success where the next begins.</param>
-    /// <param name="contentAt">Where its content begins.</param>
-    /// <param name="contentLength">How long its content is.</param>
     /// <returns>False when there is no complete, canonical netstring.</returns>
     public static bool TryRead(ReadOnlySpan<byte> data, ref int at, out int contentAt, out int contentLength)
     {
@@ -62,7 +59,7 @@ internal static class Netstring
         return type != FieldType.Text || !field.Value(data).Contains((byte)0);
     }
 
-    /// <summary>Whether a field may bear this name: not empty, no <c>=</c>, no control character.</summary>
+    /// <summary>A valid name is not empty and has no <c>=</c> or control character.</summary>
     public static bool IsName(ReadOnlySpan<byte> name)
     {
         foreach (var value in name)

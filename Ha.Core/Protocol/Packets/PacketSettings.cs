@@ -1,6 +1,5 @@
 namespace Ha.Core.Protocol.Packets;
 
-/// <summary>How packets are made, and when a lost one is asked for.</summary>
 public sealed record PacketSettings
 {
     /// <summary>Whether the inner <c>auth</c> field is added: not with <c>msgfmt netstring</c>. Default true.</summary>

@@ -1,6 +1,6 @@
 namespace Ha.Core.Protocol.Packets;
 
-/// <summary>Whether a message that a peer asks for can be sent again (docs/wire-format.md).</summary>
+/// <summary>The response to a retransmit request (docs/wire-format.md).</summary>
 public enum RetransmitAnswer
 {
     /// <summary>Send it again, unchanged, over all media.</summary>
@@ -20,21 +20,18 @@ public enum RetransmitAnswer
 }
 
 /// <summary>
-/// The sequenced datagrams a node sent last, to be sent again when a peer missed one, and how far each peer has
-/// acknowledged them. At most 500 messages and 4 MiB; the oldest go first.
+/// Keeps the most recent sequenced datagrams for retransmission, and tracks each peer's acknowledgements. Limited to
+/// 500 messages and 4 MiB; the oldest are dropped first.
 /// </summary>
 public sealed class SentHistory
 {
-    /// <summary>How many messages are kept at most.</summary>
     public const int Capacity = 500;
 
-    /// <summary>Bytes kept at most.</summary>
     public const int MaxBytes = 4 * 1024 * 1024;
 
-    /// <summary>How many messages one request may ask for; what is beyond is not answered.</summary>
+    /// <summary>The rest of a larger request is ignored.</summary>
     public const int MaxMessagesPerRequest = 50;
 
-    /// <summary>How many peers are told apart.</summary>
     public const int MaxPeers = 64;
 
     private const int BufferUnit = 128;
@@ -79,10 +76,8 @@ public sealed class SentHistory
         while (bytes > MaxBytes) DropOldest();
     }
 
-    /// <summary>Finds a message that a peer asks for, and notes that it is sent again.</summary>
-    /// <param name="sequence">Its number.</param>
-    /// <param name="now">The time.</param>
-    /// <param name="datagram">Its bytes when the answer is Send; valid until it is dropped for newer ones.</param>
+    /// <summary>Finds a requested message and records its retransmission.</summary>
+    /// <param name="datagram">Set if the result is Send; valid until the message is evicted.</param>
     public RetransmitAnswer Find(ulong sequence, MonotonicTime now, out ReadOnlyMemory<byte> datagram)
     {
         datagram = default;
@@ -101,7 +96,7 @@ public sealed class SentHistory
     public int RepeatsOf(ulong sequence) =>
         entries[sequence % Capacity] is var entry && entry.Sequence == sequence ? entry.Repeats : 0;
 
-    /// <summary>A peer has everything up to a number. Older news, and numbers never sent, are ignored.</summary>
+    /// <summary>Records a cumulative acknowledgement. Outdated ones and numbers never sent are ignored.</summary>
     /// <param name="peerIndex">0 up to <see cref="MaxPeers"/> - 1.</param>
     /// <param name="sequence">Its <c>ackseq</c>.</param>
     public void Acknowledged(int peerIndex, ulong sequence)
@@ -109,7 +104,7 @@ public sealed class SentHistory
         if (sequence <= Highest) acknowledged[peerIndex] = Math.Max(acknowledged[peerIndex], sequence);
     }
 
-    /// <summary>Up to where a peer has acknowledged; its requests for these are ignored. 0 when it never did.</summary>
+    /// <summary>The highest acknowledged number, or 0. The peer's requests up to it are ignored.</summary>
     public ulong AcknowledgedBy(int peerIndex) => acknowledged[peerIndex];
 
     /// <summary>How many messages the slowest of some peers has not acknowledged; 0 without peers.</summary>

@@ -1,26 +1,25 @@
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
-/// What has been received from one peer: decides for each of its sequenced messages whether it is new, asks for what
-/// is missing and says what to acknowledge (docs/wire-format.md, sequence numbers).
+/// Tracks one peer's sequence numbers: detects new messages, requests missing ones and schedules acknowledgements
+/// (docs/wire-format.md, sequence numbers).
 /// </summary>
 /// <remarks>
-/// Stricter than Heartbeat where Heartbeat can be fooled by replayed packets (S6 of docs/simulation.md). A life of a
-/// peer is known only once a <c>status</c> of it was accepted: until then, and after <see cref="Reset"/>, its other
-/// messages are <see cref="SequenceVerdict.Stale"/> (Heartbeat handles them). Nothing is lost by it: a peer sends a
-/// status first and then one per keepalive, and repeats or is asked again for what it says while joining.
-/// And a dead node comes back within its generation only by a status newer than everything it ever sent, not only
-/// newer than its last status.
+/// Stricter than Heartbeat against replayed packets (S6 of docs/simulation.md). Until a <c>status</c> of a generation
+/// is accepted, and after <see cref="Reset"/>, its other messages are <see cref="SequenceVerdict.Stale"/> (Heartbeat
+/// handles them). Nothing is lost: a peer sends a status first and then one per keepalive, and its join messages are
+/// repeated or requested again. A dead node returns within its generation only with a status newer than all its
+/// messages, not just its last status.
 /// </remarks>
 public sealed class SequenceTracker
 {
     /// <summary>One message in that many is acknowledged.</summary>
     public const int AcknowledgeEvery = 10;
 
-    /// <summary>How many requests there are within one <c>max_rexmit_delay</c>; the others wait for the next.</summary>
+    /// <summary>Limit per <c>max_rexmit_delay</c>; further requests wait for the next period.</summary>
     public const int MaxRequestsPerDelay = 50;
 
-    // A duplicate is no older than that; a sender keeps no more messages than twice as many.
+    // An older message is stale rather than a duplicate. A sender keeps at most twice this many.
     private const ulong Window = MissingSequences.Capacity;
     private const ulong SenderHistory = 2 * Window;
 
@@ -39,7 +38,6 @@ public sealed class SequenceTracker
     private MonotonicTime budgetEnds;
     private int budgetLeft;
 
-    /// <summary>Creates the tracker of a peer that was never heard.</summary>
     /// <param name="maxRetransmitDelay"><c>max_rexmit_delay</c>; below 10 ms counts as 10 ms.</param>
     /// <param name="seed">Spreads requests and acknowledgements; different on every node.</param>
     public SequenceTracker(TimeSpan maxRetransmitDelay, ulong seed)
@@ -49,9 +47,7 @@ public sealed class SequenceTracker
         acknowledgeAt = (ulong)random.Next(0, AcknowledgeEvery);
     }
 
-    /// <summary>
-    /// Generation of the peer's life; 0 when it was never heard. It decreases only by <see cref="Return"/>.
-    /// </summary>
+    /// <summary>0 until the peer is first seen. Only <see cref="Return"/> decreases it.</summary>
     public uint Generation { get; private set; }
 
     /// <summary>Highest number accepted since the last <see cref="Reset"/>, restart or heal; 0 when none.</summary>
@@ -63,20 +59,17 @@ public sealed class SequenceTracker
     /// <summary>How many numbers below <see cref="LastSequence"/> are missing, at most 250.</summary>
     public int MissingCount => missing.Count;
 
-    /// <summary>When <see cref="TryTakeRequest"/> has something, or may have.</summary>
+    /// <summary>The earliest time at which <see cref="TryTakeRequest"/> may succeed.</summary>
     public MonotonicTime NextRequest => missing.Count > 0 && budgetLeft == 0
         ? MonotonicTime.Max(missing.NextRequest, budgetEnds)
         : missing.NextRequest;
 
     /// <summary>
-    /// Judges a sequenced, authenticated message. A verdict that is not accepted has changed nothing here, and must
-    /// change nothing elsewhere.
+    /// Classifies a sequenced, authenticated message. A rejected one changes no state here, and must change none in the
+    /// caller.
     /// </summary>
     /// <param name="generation">Its <c>hg</c>.</param>
-    /// <param name="sequence">Its <c>seq</c>; 0 is none and Stale.</param>
-    /// <param name="isStatus">Whether it is of type <c>status</c>.</param>
-    /// <param name="senderIsDead">Whether the peer is held for dead now.</param>
-    /// <param name="now">The time.</param>
+    /// <param name="sequence">Its <c>seq</c>; 0 is always Stale.</param>
     /// <param name="newlyLost">How many numbers it shows to be missing.</param>
     public SequenceVerdict Judge(
         uint generation, ulong sequence, bool isStatus, bool senderIsDead, MonotonicTime now, out int newlyLost)
@@ -106,8 +99,8 @@ public sealed class SequenceTracker
     }
 
     /// <summary>
-    /// A life with a number that was passed already goes on: a machine that was set back. The caller has proof that it
-    /// lives now; all other lives up to the newest stay replays. Its next status is the first that counts.
+    /// Resumes an earlier generation, as on a machine that was rolled back. The caller must have proof that it is live.
+    /// All other generations up to the newest remain replays. Tracking starts with its next status.
     /// </summary>
     /// <param name="generation">Its <c>hg</c>.</param>
     public void Return(uint generation)
@@ -117,16 +110,16 @@ public sealed class SequenceTracker
         highest = 0;
     }
 
-    /// <summary>Whether an unsequenced message is of the life that is known: all that can be checked of it.</summary>
+    /// <summary>The generation is all that can be checked for an unsequenced message.</summary>
     /// <param name="generation">Its <c>hg</c>.</param>
     public bool IsCurrent(uint generation) => isFollowing && generation == Generation;
 
-    /// <summary>The peer cannot send a number again (NS_nak_rexmit): it is not asked for any more.</summary>
+    /// <summary>Stops requesting a number that the peer cannot retransmit (NS_nak_rexmit).</summary>
     public void GiveUp(ulong sequence) => missing.Remove(sequence);
 
     /// <summary>
-    /// The peer is held for dead: what is missing is forgotten. Its generation and highest number are kept, so that
-    /// nothing it sent before can be replayed.
+    /// Forgets the missing numbers of a peer declared dead. Its generation and highest number are kept to prevent
+    /// replays.
     /// </summary>
     public void Reset()
     {
@@ -139,7 +132,6 @@ public sealed class SequenceTracker
     /// <summary>
     /// Whether an acknowledgement is due. It is cumulative, once in ten numbers, and waits while a number is missing.
     /// </summary>
-    /// <param name="sequence">What to acknowledge.</param>
     public bool TryTakeAck(out ulong sequence)
     {
         sequence = LastSequence;
@@ -148,9 +140,7 @@ public sealed class SequenceTracker
         return true;
     }
 
-    /// <summary>Takes one number to ask the peer for. Call it until it is false: that comes soon.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="sequence">The number to request.</param>
+    /// <summary>Takes one number to request. Call it until it returns false; the count is bounded.</summary>
     public bool TryTakeRequest(MonotonicTime now, out ulong sequence)
     {
         sequence = 0;
@@ -198,7 +188,7 @@ public sealed class SequenceTracker
         return LastSequence - sequence < Window ? SequenceVerdict.Duplicate : SequenceVerdict.Stale;
     }
 
-    // A life of the peer begins, or is taken up again, with this status.
+    // Starts or resumes tracking a generation at this status.
     private void Follow(ulong sequence)
     {
         Reset();

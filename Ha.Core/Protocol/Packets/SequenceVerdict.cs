@@ -1,18 +1,18 @@
 namespace Ha.Core.Protocol.Packets;
 
-/// <summary>What a message's generation and sequence number say about it (docs/wire-format.md).</summary>
+/// <summary>Classifies a message by generation and sequence number (docs/wire-format.md).</summary>
 public enum SequenceVerdict
 {
-    /// <summary>New: the next number, the first one heard of this node, or one behind a gap.</summary>
+    /// <summary>New: the next number, the first from this node, or one after a gap.</summary>
     Accept,
 
-    /// <summary>A number that was missing: late, swapped on the way, or sent again. It is handled now.</summary>
+    /// <summary>A missing number that was delayed, reordered or retransmitted.</summary>
     Recovered,
 
-    /// <summary>Had lately: over another medium, or sent again. Says that a link works, and nothing more.</summary>
+    /// <summary>Received recently, over another medium or as a retransmission. Proves only that a link works.</summary>
     Duplicate,
 
-    /// <summary>Of an older generation than the node has shown: never a sign of life.</summary>
+    /// <summary>From an older generation; never proves liveness.</summary>
     Replay,
 
     /// <summary>Too old to be an accident, or of a node whose state must first be known from a status.</summary>
@@ -21,14 +21,13 @@ public enum SequenceVerdict
     /// <summary>A status of a higher generation: the node has restarted.</summary>
     Restart,
 
-    /// <summary>A newer status of the same life of a node that was held for dead.</summary>
+    /// <summary>A newer status, in the same generation, from a node that was declared dead.</summary>
     HealedPartition,
 
-    /// <summary>New, but so many numbers before it are missing that they are given up.</summary>
+    /// <summary>New, but the gap before it is too large to recover.</summary>
     TooManyLost,
 }
 
-/// <summary>Reads <see cref="SequenceVerdict"/>.</summary>
 public static class SequenceVerdicts
 {
     /// <summary>Whether a message with this verdict is handled. All others change no state.</summary>

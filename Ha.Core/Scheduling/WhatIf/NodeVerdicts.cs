@@ -4,12 +4,9 @@ using Ha.Core.Policy.Plan;
 
 namespace Ha.Core.Scheduling.WhatIf;
 
-/// <summary>Evaluates nodes for a group.</summary>
 public static class NodeVerdicts
 {
-    /// <summary>Evaluates every node for a group as a whole: what one member cannot, the group cannot.</summary>
-    /// <param name="group">The group.</param>
-    /// <param name="plan">The decision.</param>
+    /// <summary>A node that is ineligible for one member is ineligible for the whole group.</summary>
     public static ImmutableArray<NodeVerdict> Of(ResourceGroup group, ClusterPlan plan)
     {
         var members = plan.Placements.Where(one => group.Resources.Any(resource =>
@@ -29,7 +26,7 @@ public static class NodeVerdicts
         // A missing colocated resource only follows from the reason that keeps that resource away.
         var reasons = against.SelectMany(one => one.Against).Distinct().ToList();
         var causes = reasons.FindAll(static reason => reason.Kind != NodeReasonKind.LacksPrimary);
-        // Only that its fellows go elsewhere keeps it away: they could all go there.
+        // Only the placement of the other members excludes the node, so the whole group could run there.
         if (causes.Count == 0 && own[0].Candidate.Score >= 0)
             return new NodeVerdict(node, IsChosen: false, CanRun: true, own[0].Candidate.Reasons);
         return new NodeVerdict(node, IsChosen: false, CanRun: false,

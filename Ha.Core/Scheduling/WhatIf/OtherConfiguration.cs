@@ -3,16 +3,11 @@ using Ha.Core.Configuration;
 namespace Ha.Core.Scheduling.WhatIf;
 
 /// <summary>
-/// Another configuration is supposed to hold: what nodes report then, as their
-/// <c>Executor.LocalResourceSet</c> takes it on. What only gets another id runs on under that, what is
-/// gone is stopped in the order of its group, and what has failed has failed with the parameters that it had.
+/// Simulates the nodes' reports after their <c>Executor.LocalResourceSet</c> adopts another configuration. Renamed
+/// resources keep running, removed ones stop in group order, and failures keep their old parameters.
 /// </summary>
 public static class OtherConfiguration
 {
-    /// <summary>The state as soon as it holds.</summary>
-    /// <param name="present">The configuration that holds.</param>
-    /// <param name="next">The one that is to take its place.</param>
-    /// <param name="state">What runs where.</param>
     public static ClusterState Adopt(ActiveConfiguration present, ActiveConfiguration next, ClusterState state) =>
         ReferenceEquals(present, next) ? state : state with
         {

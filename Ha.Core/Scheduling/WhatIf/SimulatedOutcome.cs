@@ -4,13 +4,9 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Scheduling.WhatIf;
 
-/// <summary>What the nodes would report once an action of a transition has succeeded.</summary>
+/// <summary>Simulates the nodes' reports after an action has succeeded.</summary>
 public static class SimulatedOutcome
 {
-    /// <summary>The state after the action.</summary>
-    /// <param name="configuration">What is configured.</param>
-    /// <param name="state">The state before.</param>
-    /// <param name="action">The action.</param>
     public static ClusterState Apply(ActiveConfiguration configuration, ClusterState state, TransitionAction action)
     {
         if (action.Kind == OperationKind.Announce) return state;
@@ -20,7 +16,7 @@ public static class SimulatedOutcome
         var digest = configuration.Find(action.Resource)?.Digest ?? "";
         var after = action.Kind switch
         {
-            // Only what nobody has looked at yet is asked for: it is supposed not to run.
+            // Only resources of unknown state are probed, and they are assumed to be stopped.
             OperationKind.Probe => Once(before, OperationKind.Probe, OperationOutcome.NotRunning, digest) with
             {
                 State = before.State == ResourceState.Unknown ? ResourceState.Stopped : before.State,
@@ -54,7 +50,7 @@ public static class SimulatedOutcome
         })],
     };
 
-    // Start and stop end the monitors; of what failed one copy is kept.
+    // Start and stop cancel the monitors; one failure record is kept.
     private static ResourceReport Once(
         ResourceReport before, OperationKind kind, OperationOutcome outcome, string digest)
     {

@@ -4,16 +4,14 @@ using Ha.Core.Model;
 namespace Ha.Core.Scheduling.WhatIf;
 
 /// <summary>
-/// When clients of a group notice something: not only when the group stops, but also when what it must be together with
-/// does. An address whose HAProxy is started again beside it answers nobody meanwhile.
+/// Detects service interruptions: a stop of the group or of a resource that it must be colocated with. A virtual IP
+/// serves no clients while its HAProxy restarts.
 /// </summary>
 internal sealed class SimulatedService
 {
     private readonly List<(ResourceGroup Group, ImmutableArray<string> Before, List<ResourceGroup> Behind)> groups;
 
-    /// <summary>Prepares a walk.</summary>
-    /// <param name="configuration">What is configured.</param>
-    /// <param name="before">What was before anything was supposed.</param>
+    /// <param name="before">The state before the simulated changes.</param>
     public SimulatedService(ActiveConfiguration configuration, ClusterState before)
     {
         var known = before.Nodes.SelectMany(static node => node.Resources).Select(static one => one.Id)
@@ -26,7 +24,7 @@ internal sealed class SimulatedService
                 Behind(configuration, group).Select(Served).ToList());
         })];
 
-        // What comes new into the configuration had no clients yet.
+        // Newly configured resources have no clients yet.
         ResourceGroup Served(ResourceGroup group) =>
             group with { Resources = [.. group.Resources.Where(one => known.Contains(one.Id))] };
     }
@@ -34,10 +32,10 @@ internal sealed class SimulatedService
     private readonly HashSet<string> interrupted = new(StringComparer.Ordinal);
     private readonly HashSet<(string Group, string Node)> paused = [];
 
-    /// <summary>Nodes that served a group before anything was supposed.</summary>
+    /// <summary>The nodes that served a group before the simulated changes.</summary>
     public ImmutableArray<string> Before(ResourceGroup group) => groups.Find(one => one.Group.Id == group.Id).Before;
 
-    /// <summary>Looks at a state on the way.</summary>
+    /// <summary>Records an intermediate state.</summary>
     public void Pass(ClusterState state)
     {
         foreach (var (group, before, behind) in groups)
@@ -49,9 +47,8 @@ internal sealed class SimulatedService
         }
     }
 
-    /// <summary>Whether its clients noticed a break.</summary>
-    /// <param name="group">The group.</param>
-    /// <param name="after">The nodes that serve at the end: a copy that ran before and runs again was away.</param>
+    /// <param name="after">The nodes that serve at the end. A restarted clone instance counts as an
+    /// interruption.</param>
     public bool IsInterrupted(ResourceGroup group, ImmutableArray<string> after) => interrupted.Contains(group.Id)
         || (group.IsClone && after.Any(node => paused.Contains((group.Id, node))));
 

@@ -3,46 +3,37 @@ using Ha.Core.Model;
 
 namespace Ha.Core.Scheduling.WhatIf;
 
-/// <summary>One transition of a simulated walk.</summary>
-/// <param name="Decided">The decision and what is ordered.</param>
-/// <param name="Placements">Where each group belongs, as events would tell it.</param>
-/// <param name="Waves">Numbers of the actions that are ordered together; every one succeeds.</param>
+/// <param name="Waves">Batches of action numbers that are dispatched together; every action succeeds.</param>
 public sealed record SimulatedTransition(
     TransitionPlan Decided, ImmutableArray<GroupPlacement> Placements, ImmutableArray<ImmutableArray<int>> Waves);
 
-/// <summary>One group from the begin to the end of a walk.</summary>
-/// <param name="Group">Group id.</param>
+/// <summary>The outcome of a simulation for one group.</summary>
 /// <param name="Before">Nodes that ran all of it before anything happened.</param>
 /// <param name="After">Nodes that run all of it at the end.</param>
-/// <param name="Effect">What becomes of its service.</param>
 public sealed record SimulatedGroup(
     string Group, ImmutableArray<string> Before, ImmutableArray<string> After, ServiceEffect Effect);
 
 /// <summary>
-/// A what-if: the real planner and the real transition engine on a supposed state, with every action succeeding in its
-/// turn, until nothing is left to do.
+/// Runs the real planner and transition engine on a simulated state until it converges. Every action succeeds.
 /// </summary>
 public sealed record SimulatedWalk
 {
-    /// <summary>More transitions than this in a row mean that the plan does not come to rest.</summary>
+    /// <summary>More transitions than this mean that planning does not converge.</summary>
     public const int MaxTransitions = 12;
 
-    /// <summary>The transitions, in order. The last one may have nothing to do: it only decides.</summary>
+    /// <summary>The last transition may contain only a decision and no actions.</summary>
     public required ImmutableArray<SimulatedTransition> Transitions { get; init; }
 
     /// <summary>The groups, in configured order.</summary>
     public required ImmutableArray<SimulatedGroup> Groups { get; init; }
 
-    /// <summary>The state at the end.</summary>
     public required ClusterState End { get; init; }
 
-    /// <summary>False when it did not come to rest.</summary>
+    /// <summary>False if planning did not converge.</summary>
     public required bool Settles { get; init; }
 
-    /// <summary>Walks.</summary>
-    /// <param name="configuration">What is configured.</param>
-    /// <param name="before">What was before anything was supposed.</param>
-    /// <param name="supposed">What is supposed.</param>
+    /// <param name="before">The state before the simulated changes.</param>
+    /// <param name="supposed">The state with the simulated changes.</param>
     public static SimulatedWalk Run(ActiveConfiguration configuration, ClusterState before, ClusterState supposed)
     {
         var transitions = ImmutableArray.CreateBuilder<SimulatedTransition>();

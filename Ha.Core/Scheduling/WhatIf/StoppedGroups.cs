@@ -6,25 +6,18 @@ using Ha.Core.Model;
 namespace Ha.Core.Scheduling.WhatIf;
 
 /// <summary>
-/// What runs now and would stop for good because another document does not have it any more: mostly a document that was
-/// written as if it were added to the present one.
+/// Finds running groups that a new configuration omits and would stop. The usual cause is a document written as an
+/// addition to the active one.
 /// </summary>
 public static class StoppedGroups
 {
-    /// <summary>Finds them; empty when all that runs goes on, be it in another group or under another id.</summary>
-    /// <param name="present">The configuration that holds.</param>
-    /// <param name="next">The one that is to take its place.</param>
-    /// <param name="state">What runs where.</param>
+    /// <summary>Resources that continue in another group or under another id do not count.</summary>
     public static ImmutableArray<string> Find(
         ActiveConfiguration present, ActiveConfiguration next, ClusterState state) =>
         [.. present.Groups.Where(group => Runs(group, state) && !GoesOn(group, next)).Select(group => group.Id)];
 
-    /// <summary>Why a document is not taken unless it is forced; null when it may be.</summary>
-    /// <param name="present">The configuration that holds.</param>
-    /// <param name="next">The one that is to take its place.</param>
-    /// <param name="state">What runs where.</param>
-    /// <param name="history">Earlier documents: going back to one may stop what came after it, but never everything.
-    /// </param>
+    /// <summary>Why a configuration is rejected unless forced; null if it is acceptable.</summary>
+    /// <param name="history">A rollback to one of these may stop groups added later, but never all groups.</param>
     public static CommandRejection? Refuse(
         ActiveConfiguration present, ConfigurationDocument next, ClusterState state, ConfigurationHistory history)
     {

@@ -5,15 +5,12 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Scheduling.WhatIf;
 
-/// <summary>A state in which something is supposed to have happened, or why that cannot be supposed.</summary>
-/// <param name="State">The state; null when it cannot be.</param>
+/// <summary>The state after a simulated change, or the reason why it cannot be simulated.</summary>
+/// <param name="State">Null if the change cannot be simulated.</param>
 /// <param name="Text">The simulated change as a clause, or the reason why it cannot be simulated.</param>
 public sealed record Supposition(ClusterState? State, string Text)
 {
     /// <summary>A node fails without a graceful shutdown.</summary>
-    /// <param name="configuration">What is configured.</param>
-    /// <param name="state">What is.</param>
-    /// <param name="node">The node.</param>
     public static Supposition NodeFails(ActiveConfiguration configuration, ClusterState state, string node)
     {
         if (UnknownNode(state, node) is { } unknown) return unknown;
@@ -35,11 +32,8 @@ public sealed record Supposition(ClusterState? State, string Text)
         return new Supposition(changed, $"{node} fails");
     }
 
-    /// <summary>A monitor finds that a resource does not run any more.</summary>
-    /// <param name="configuration">What is configured.</param>
-    /// <param name="state">What is.</param>
-    /// <param name="resource">The resource.</param>
-    /// <param name="node">Where; null: where it runs.</param>
+    /// <summary>A monitor finds that a resource has stopped.</summary>
+    /// <param name="node">Null selects the node that runs the resource.</param>
     public static Supposition ResourceFails(
         ActiveConfiguration configuration, ClusterState state, string resource, string? node)
     {
@@ -68,9 +62,6 @@ public sealed record Supposition(ClusterState? State, string Text)
             $"{resource} fails on {where}");
     }
 
-    /// <summary>An operator puts a node in standby.</summary>
-    /// <param name="state">What is.</param>
-    /// <param name="node">The node.</param>
     public static Supposition NodeInStandby(ClusterState state, string node)
     {
         if (UnknownNode(state, node) is { } unknown) return unknown;
@@ -89,10 +80,6 @@ public sealed record Supposition(ClusterState? State, string Text)
         }, $"{node} is put in standby");
     }
 
-    /// <summary>An operator ends the standby of a node.</summary>
-    /// <param name="configuration">What is configured.</param>
-    /// <param name="state">What is.</param>
-    /// <param name="node">The node.</param>
     public static Supposition NodeOnline(ActiveConfiguration configuration, ClusterState state, string node)
     {
         if (UnknownNode(state, node) is { } unknown) return unknown;

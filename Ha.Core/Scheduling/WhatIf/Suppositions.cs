@@ -2,14 +2,11 @@ using Ha.Core.Configuration;
 
 namespace Ha.Core.Scheduling.WhatIf;
 
-/// <summary>Several things that are supposed to happen together.</summary>
+/// <summary>Combines several simulated changes.</summary>
 public static class Suppositions
 {
-    /// <summary>Supposes one after the other: nodes that die, standby, its end, resources that fail.</summary>
-    /// <param name="configuration">What is configured.</param>
-    /// <param name="state">What is.</param>
-    /// <param name="wanted">What is supposed.</param>
-    /// <returns>The state then with all that is supposed in words; or why one of them cannot be.</returns>
+    /// <summary>Applies, in this order: node failures, standby, end of standby, resource failures.</summary>
+    /// <returns>The resulting state and a description of each change, or the reason for a rejection.</returns>
     public static (ClusterState? State, ImmutableArray<string> Words, string? Refusal) Apply(
         ActiveConfiguration configuration, ClusterState state, SimulationRequest wanted)
     {

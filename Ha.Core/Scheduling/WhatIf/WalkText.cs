@@ -6,15 +6,11 @@ using Ha.Core.Policy.Plan;
 
 namespace Ha.Core.Scheduling.WhatIf;
 
-/// <summary>A simulated walk for operators: what becomes of the service first, then why, then how.</summary>
+/// <summary>Formats a simulation for operators: the effect on service, then the reasons, then the steps.</summary>
 public static class WalkText
 {
-    /// <summary>Writes a walk.</summary>
-    /// <param name="configuration">What is configured.</param>
-    /// <param name="walk">The walk.</param>
-    /// <param name="suppositions">What is supposed, in sentences; none: what is now.</param>
+    /// <param name="suppositions">Descriptions of the simulated changes; empty for the current state.</param>
     /// <param name="origin">Where the state is from, as a sentence.</param>
-    /// <param name="scores">Whether every score of every resource is told.</param>
     public static string Of(ActiveConfiguration configuration, SimulatedWalk walk, IReadOnlyList<string> suppositions,
         string origin, bool scores)
     {

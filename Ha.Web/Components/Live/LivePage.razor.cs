@@ -35,11 +35,11 @@ public sealed partial class LivePage
     private (string OperationId, CommandPlan Plan)? followed;
     private (Appearance Look, string Text)? outcome;
 
-    /// <summary>What the page is called; null: the overview.</summary>
+    /// <summary>Null for the overview.</summary>
     [Parameter]
     public string? Name { get; set; }
 
-    /// <summary>What it shows below the verdict.</summary>
+    /// <summary>The content below the cluster health.</summary>
     [Parameter, EditorRequired]
     public RenderFragment<LivePicture> ChildContent { get; set; } = default!;
 
@@ -146,7 +146,7 @@ public sealed partial class LivePage
         }
         catch (Exception error)
         {
-            await DispatchExceptionAsync(error); // a page that no longer follows must say so
+            await DispatchExceptionAsync(error); // a page must not stop updating silently
         }
     }
 
@@ -214,7 +214,7 @@ public sealed partial class LivePage
                 this.plan = null;
                 followed = (operation.Id, plan);
                 outcome = (ProgressAppearance.Of(CommandState.Running), $"In progress: {operation.Title}.");
-                nextFocus = "outcome"; // the button that was pressed is about to make room for the steps
+                nextFocus = "outcome"; // the steps are about to replace the pressed button
                 break;
             case CommandOutcome.Done { Answer: { } answer } when plan.Secret is { } field:
                 done++;
@@ -236,7 +236,7 @@ public sealed partial class LivePage
 
     private Task<CommandOutcome> SendAsync(ClusterCommand command)
     {
-        var key = Guid.NewGuid().ToString("N"); // one press, one key: a refused request may be changed and sent again
+        var key = Guid.NewGuid().ToString("N"); // one key per click: a rejected request may be edited and resent
         var current = lease.Feed.Current;
         var apis = Feeds.Apis.Where(api => api != current).Prepend(current)
             .Where(api => (command.Api is null || api.Name == command.Api) && api.Name != command.ExceptApi);

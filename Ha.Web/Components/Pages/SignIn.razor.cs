@@ -60,7 +60,6 @@ public sealed partial class SignIn
     [SupplyParameterFromQuery]
     private string? Failure { get; set; }
 
-    /// <summary>The page that the user requested.</summary>
     [SupplyParameterFromQuery]
     private string? ReturnUrl { get; set; }
 
