@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Ha.Agent.Interop;
+using static Ha.Agent.Netlink.IcmpEcho;
 
 namespace Ha.Agent.Connectivity;
 
@@ -11,7 +12,6 @@ namespace Ha.Agent.Connectivity;
 /// </summary>
 internal sealed unsafe class EchoSocket : IDisposable
 {
-    private const int HeaderLength = 8;
     private const int MarkLength = 8;
     private const int RequestLength = HeaderLength + MarkLength;
     private const int MaxDatagramLength = 256;
@@ -19,10 +19,6 @@ internal sealed unsafe class EchoSocket : IDisposable
     private const int Icmp6 = 58;
     private const int RawLevel = 255;
     private const int Filter = 1;
-    private const byte AnswerV4 = 0;
-    private const byte RequestV4 = 8;
-    private const byte RequestV6 = 128;
-    private const byte AnswerV6 = 129;
 
     private readonly byte[] request = new byte[RequestLength];
     private readonly byte[] buffer = new byte[MaxDatagramLength];
@@ -32,7 +28,6 @@ internal sealed unsafe class EchoSocket : IDisposable
     {
         Descriptor = descriptor;
         this.isV6 = isV6;
-        request[0] = isV6 ? RequestV6 : RequestV4;
         // A random payload keeps other processes and hosts from forging a reply.
         RandomNumberGenerator.Fill(request.AsSpan(HeaderLength));
     }
@@ -49,7 +44,7 @@ internal sealed unsafe class EchoSocket : IDisposable
         // A set bit blocks that ICMP type.
         Span<byte> filter = stackalloc byte[isV6 ? 32 : 4];
         filter.Fill(0xFF);
-        var answer = isV6 ? AnswerV6 : AnswerV4;
+        var answer = ReplyType(!isV6);
         filter[answer / 8] &= (byte)~(1 << (answer % 8));
         // Optional: without the filter, more packets are read and discarded.
         _ = Libc.SetOption(descriptor, isV6 ? Icmp6 : RawLevel, Filter, filter);
@@ -64,9 +59,7 @@ internal sealed unsafe class EchoSocket : IDisposable
     {
         BinaryPrimitives.WriteUInt16BigEndian(request.AsSpan(4), node);
         BinaryPrimitives.WriteUInt16BigEndian(request.AsSpan(6), round);
-        request.AsSpan(2, 2).Clear();
-        // The kernel computes the ICMPv6 checksum, which covers the addresses.
-        if (!isV6) BinaryPrimitives.WriteUInt16BigEndian(request.AsSpan(2), Checksum(request));
+        FinishRequest(request, !isV6);
         fixed (byte* data = request, to = address)
             _ = Libc.SendTo(Descriptor, data, RequestLength, Libc.MessageDontWait, to, (uint)address.Length);
     }
@@ -81,16 +74,10 @@ internal sealed unsafe class EchoSocket : IDisposable
         nint length;
         fixed (byte* at = buffer) length = Libc.Receive(Descriptor, at, (nuint)buffer.Length, Libc.MessageDontWait);
         if (length < 0) return false;
-        var answer = buffer.AsSpan(0, (int)length);
-        if (!isV6)
-        {
-            // IPv4 packets include their header, whose length is in the first byte.
-            var header = answer.Length > 0 ? (answer[0] & 0x0F) * 4 : 0;
-            if (header < 20 || header > answer.Length) return true;
-            answer = answer[header..];
-        }
+        ReadOnlySpan<byte> answer = buffer.AsSpan(0, (int)length);
+        if (!isV6 && !TrySkipHeader(ref answer)) return true;
 
-        if (answer.Length != RequestLength || answer[0] != (isV6 ? AnswerV6 : AnswerV4)
+        if (answer.Length != RequestLength || answer[0] != ReplyType(!isV6)
             || !answer[HeaderLength..].SequenceEqual(request.AsSpan(HeaderLength))) return true;
         node = BinaryPrimitives.ReadUInt16BigEndian(answer[4..]);
         round = BinaryPrimitives.ReadUInt16BigEndian(answer[6..]);
@@ -98,12 +85,4 @@ internal sealed unsafe class EchoSocket : IDisposable
     }
 
     public void Dispose() => _ = Libc.Close(Descriptor);
-
-    private static ushort Checksum(ReadOnlySpan<byte> message)
-    {
-        var sum = 0u;
-        for (var i = 0; i < message.Length; i += 2) sum += BinaryPrimitives.ReadUInt16BigEndian(message[i..]);
-        while (sum >> 16 != 0) sum = (sum & 0xFFFF) + (sum >> 16);
-        return (ushort)~sum;
-    }
 }

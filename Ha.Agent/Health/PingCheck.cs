@@ -1,7 +1,7 @@
-using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
+using static Ha.Agent.Netlink.IcmpEcho;
 
 namespace Ha.Agent.Health;
 
@@ -9,14 +9,9 @@ namespace Ha.Agent.Health;
 internal sealed class PingCheck : ICheckKind
 {
     private const int Requests = 3;
-    private const int HeaderLength = 8;
     private const int MarkLength = 16;
     private const int MaxDatagramLength = 2048;
-    private const byte EchoRequestV4 = 8;
-    private const byte EchoReplyV4 = 0;
     private const byte UnreachableV4 = 3;
-    private const byte EchoRequestV6 = 128;
-    private const byte EchoReplyV6 = 129;
 
     public CheckFinding Look(CheckAttempt look)
     {
@@ -46,9 +41,7 @@ internal sealed class PingCheck : ICheckKind
     {
         var request = new byte[HeaderLength + MarkLength];
         RandomNumberGenerator.Fill(request.AsSpan(4));
-        request[0] = isV4 ? EchoRequestV4 : EchoRequestV6;
-        // The kernel computes the ICMPv6 checksum, which covers the addresses.
-        if (isV4) BinaryPrimitives.WriteUInt16BigEndian(request.AsSpan(2), Checksum(request));
+        FinishRequest(request, isV4);
         return request;
     }
 
@@ -58,32 +51,15 @@ internal sealed class PingCheck : ICheckKind
         if (isV4 && !TrySkipHeader(ref datagram)) return null;
         if (datagram.Length < HeaderLength) return null;
         var type = datagram[0];
-        if (type == (isV4 ? EchoReplyV4 : EchoReplyV6))
+        if (type == ReplyType(isV4))
             return datagram[4..].SequenceEqual(request[4..])
                 ? CheckFinding.Good(CheckResultMessages.PingCheckReplied()) : null;
         if (!isV4 || type != UnreachableV4) return null;
         var code = datagram[1];
         var about = datagram[HeaderLength..];
         // An ICMP error quotes at least the first eight bytes of the request: type to sequence number.
-        return TrySkipHeader(ref about) && about.Length >= HeaderLength && about[0] == EchoRequestV4
+        return TrySkipHeader(ref about) && about.Length >= HeaderLength && about[0] == RequestType(isV4)
             && about[4..HeaderLength].SequenceEqual(request[4..HeaderLength])
             ? CheckFinding.Bad(CheckResultMessages.PingCheckUnreachable(code)) : null;
-    }
-
-    private static bool TrySkipHeader(ref ReadOnlySpan<byte> datagram)
-    {
-        if (datagram.Length < 20 || datagram[0] >> 4 != 4) return false;
-        var length = (datagram[0] & 0x0F) * 4;
-        if (length < 20 || datagram.Length < length) return false;
-        datagram = datagram[length..];
-        return true;
-    }
-
-    private static ushort Checksum(ReadOnlySpan<byte> message)
-    {
-        var sum = 0u;
-        for (var i = 0; i < message.Length; i += 2) sum += BinaryPrimitives.ReadUInt16BigEndian(message[i..]);
-        while (sum >> 16 != 0) sum = (sum & 0xFFFF) + (sum >> 16);
-        return (ushort)~sum;
     }
 }

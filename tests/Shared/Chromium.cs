@@ -22,7 +22,7 @@ internal static class Chromium
     /// <summary>Polls, because <c>WaitForURLAsync</c> can miss a navigation that happens while it subscribes.</summary>
     public static async Task AssertUrlAsync(this IPage page, string pattern)
     {
-        await Assertions.Expect(page).ToHaveURLAsync(new Regex(pattern));
+        await Assertions.Expect(page).ToHaveURLAsync(new Regex(pattern, RegexOptions.None, Regex.InfiniteMatchTimeout));
         await page.WaitForLoadStateAsync();
     }
 }

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
+using Json.Schema;
 
 namespace Ha.Core.Tests.ClusterConfiguration;
 
@@ -56,7 +57,7 @@ public class SchemaTests
         {
             using var json = JsonDocument.Parse(document);
             Assert.NotNull(Documents.Good(document));
-            Assert.True(new SchemaCheck(Schema).IsValid(json.RootElement));
+            Assert.True(Validator().Evaluate(json.RootElement).IsValid);
         }
 
         var both = Documents.Full + Services;
@@ -81,7 +82,7 @@ public class SchemaTests
         {
             Assert.Empty(Documents.Read(example).Findings);
             using var json = JsonDocument.Parse(example);
-            Assert.True(new SchemaCheck(Schema).IsValid(json.RootElement));
+            Assert.True(Validator().Evaluate(json.RootElement).IsValid);
         }
     }
 
@@ -104,7 +105,7 @@ public class SchemaTests
     [InlineData("{\"unknown\":1}")]
     public void OneValueReplaced_SchemaAndReaderAgree(string replacement)
     {
-        var check = new SchemaCheck(Schema);
+        var validator = Validator();
         var count = 0;
         foreach (var path in Paths(JsonNode.Parse(Documents.Full)!, []))
         {
@@ -118,14 +119,19 @@ public class SchemaTests
             new StructureCheck(findings).Check("", json.RootElement, DocumentShapes.Document);
             var refused = findings.ToImmutable().Any(
                 finding => !finding.Advice.Contains("duration from", StringComparison.Ordinal));
-            Assert.True(check.IsValid(json.RootElement) == !refused,
-                $"{string.Join('/', path)}: schema {check.IsValid(json.RootElement)}, reader "
+            Assert.True(validator.Evaluate(json.RootElement).IsValid == !refused,
+                $"{string.Join('/', path)}: the schema disagrees with the reader: "
                     + string.Join("; ", findings.ToImmutable()));
             count++;
         }
 
         Assert.InRange(count, 200, 1000);
     }
+
+    [Fact]
+    public void Schema_IsValidJsonSchema() => Assert.True(MetaSchemas.Draft202012.Evaluate(Schema).IsValid);
+
+    private static JsonSchema Validator() => JsonSchema.FromText(Schema.GetRawText());
 
     private static void Compare(JsonTypeInfo type, JsonElement schema, HashSet<Type> compared)
     {
