@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace Ha.Lab.Benchmarks;
 
 /// <summary>What some processes hold, and have used so far; without the programs that they have run.</summary>
@@ -9,7 +11,7 @@ internal sealed record ProcessCost(long At, double ResidentMegabytes, long Proce
     /// <summary>Asks the kernel.</summary>
     internal static ProcessCost Of(IReadOnlyList<int> processes) => new(LabClock.Now,
         processes.Sum(pid => Number($"/proc/{pid}/statm", 1)) * (double)Environment.SystemPageSize / (1 << 20),
-        processes.SelectMany(Threads).Sum(thread => Number(thread + "/schedstat", 0)));
+        processes.Sum(ProcessorTime));
 
     /// <summary>Per cent of one core between an earlier look and this one.</summary>
     internal double PercentSince(ProcessCost earlier) =>
@@ -17,6 +19,21 @@ internal sealed record ProcessCost(long At, double ResidentMegabytes, long Proce
 
     /// <summary>The folder of each thread in /proc.</summary>
     internal static string[] Threads(int pid) => UnlessEnded(() => Directory.GetDirectories($"/proc/{pid}/task"), []);
+
+    // The process's clock includes the threads that have ended, and is finer than the ticks in /proc.
+    private static long ProcessorTime(int pid)
+    {
+        var time = new long[2];
+        return clock_getcpuclockid(pid, out var clock) == 0 && clock_gettime(clock, time) == 0
+            ? (time[0] * 1_000_000_000) + time[1]
+            : 0;
+    }
+
+    [DllImport("libc")]
+    private static extern int clock_getcpuclockid(int pid, out int clock);
+
+    [DllImport("libc")]
+    private static extern int clock_gettime(int clock, [Out] long[] time);
 
     private static long Number(string file, int place) =>
         UnlessEnded(() => long.Parse(File.ReadAllText(file).Split(' ')[place]), 0);
