@@ -1,4 +1,3 @@
-using Ha.Api.Hosting;
 using Ha.Api.Security;
 using Ha.Api.Tokens;
 using Ha.Hosting;

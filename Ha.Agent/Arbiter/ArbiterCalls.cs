@@ -1,4 +1,3 @@
-using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Core.Model.Safety;
 using Microsoft.Win32.SafeHandles;

@@ -1,7 +1,5 @@
 using System.Runtime.InteropServices;
-using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Arbiter;
 

@@ -1,6 +1,4 @@
 using System.Runtime.InteropServices;
-using System.Text.Json;
-using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 
 namespace Ha.Agent.Arbiter;

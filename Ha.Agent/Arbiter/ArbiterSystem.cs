@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Arbiter;
 

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ha.Agent.Loop;
 
 namespace Ha.Agent.Arbiter;

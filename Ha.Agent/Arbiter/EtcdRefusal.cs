@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Ha.Agent.Arbiter;
 
 /// <summary>Turns an error response of etcd's gateway into a message with the cause and the remedy.</summary>

@@ -1,8 +1,6 @@
 using System.Formats.Tar;
 using System.IO.Compression;
 using System.Security.Cryptography;
-using System.Text.Json;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Backups;
 

@@ -1,6 +1,4 @@
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
-using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 
 namespace Ha.Agent.Backups;

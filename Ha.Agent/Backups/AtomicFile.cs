@@ -1,5 +1,3 @@
-using Ha.Agent.Interop;
-
 namespace Ha.Agent.Backups;
 
 /// <summary>Replaces a file of any size, so that a crash leaves either the old or the new one.</summary>

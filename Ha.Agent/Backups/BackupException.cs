@@ -1,5 +1,3 @@
-using Ha.Agent.Hosting;
-
 namespace Ha.Agent.Backups;
 
 /// <summary>A backup, restore or support bundle failed. The message states the cause and the remedy.</summary>

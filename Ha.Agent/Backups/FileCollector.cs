@@ -1,6 +1,4 @@
-using Ha.Agent.Hosting;
 using Ha.Agent.Incidents;
-using Ha.Agent.Interop;
 using Ha.Agent.Rollouts;
 
 namespace Ha.Agent.Backups;

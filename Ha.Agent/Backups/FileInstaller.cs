@@ -1,6 +1,4 @@
 using System.Security.Cryptography;
-using Ha.Agent.Hosting;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Backups;
 

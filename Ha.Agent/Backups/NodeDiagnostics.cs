@@ -1,8 +1,6 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
-using Ha.Agent.Interop;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Core.Configuration.Documents;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Ha.Agent.Backups;
 
 /// <summary>Requests one chunk of an archive. The first request with an id starts writing it.</summary>

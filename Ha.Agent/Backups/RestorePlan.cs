@@ -1,4 +1,3 @@
-using System.Net;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 

@@ -1,5 +1,4 @@
 using Ha.Agent.Files;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Certificates;
 

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net;
-using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
 using Ha.Agent.Vips;

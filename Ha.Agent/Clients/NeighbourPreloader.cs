@@ -1,4 +1,3 @@
-using System.Net;
 using Ha.Agent.Netlink;
 
 namespace Ha.Agent.Clients;

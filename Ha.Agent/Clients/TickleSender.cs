@@ -1,4 +1,3 @@
-using Ha.Agent.Interop;
 using Ha.Agent.Netlink;
 
 namespace Ha.Agent.Clients;

@@ -1,6 +1,4 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using Ha.Agent.Hosting;
 using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Agent.Validation;

@@ -1,5 +1,3 @@
-using Ha.Agent.Hosting;
-
 namespace Ha.Agent.Commands;
 
 internal static class ChecksText

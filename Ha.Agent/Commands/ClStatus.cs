@@ -1,5 +1,4 @@
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 

@@ -1,5 +1,3 @@
-using Ha.Agent.Hosting;
-
 namespace Ha.Agent.Commands;
 
 /// <summary>Reads what is too long or too secret for an argument.</summary>

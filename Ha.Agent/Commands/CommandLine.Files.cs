@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using Ha.Agent.Arbiter;
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 using Ha.Agent.Validation;
 
 namespace Ha.Agent.Commands;

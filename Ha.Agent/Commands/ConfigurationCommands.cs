@@ -1,9 +1,7 @@
-using System.Text.Json;
 using Ha.Agent.Arbiter;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.Fencing;
-using Ha.Agent.Hosting;
 using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Agent.State;

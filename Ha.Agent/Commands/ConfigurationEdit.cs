@@ -1,4 +1,3 @@
-using Ha.Agent.Hosting;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
 

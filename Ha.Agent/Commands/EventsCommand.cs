@@ -1,7 +1,5 @@
 using System.Diagnostics;
-using System.Text.Json;
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 

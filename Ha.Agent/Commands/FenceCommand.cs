@@ -1,6 +1,4 @@
-using System.Text.Json;
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 

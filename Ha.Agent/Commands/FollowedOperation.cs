@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 using Ha.Agent.Logging;
 
 namespace Ha.Agent.Commands;

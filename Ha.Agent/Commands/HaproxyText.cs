@@ -1,5 +1,4 @@
 using Ha.Agent.Haproxy;
-using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 

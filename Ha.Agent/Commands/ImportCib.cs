@@ -1,5 +1,4 @@
 using Ha.Agent.Fencing;
-using Ha.Agent.Hosting;
 using Ha.Core.Compatibility.Pacemaker;
 using Ha.Core.Compatibility.Pacemaker.Import;
 using Ha.Core.Configuration.Documents;

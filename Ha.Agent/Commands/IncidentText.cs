@@ -1,4 +1,3 @@
-using Ha.Agent.Hosting;
 using Ha.Agent.Logging;
 
 namespace Ha.Agent.Commands;

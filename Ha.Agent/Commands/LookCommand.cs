@@ -1,6 +1,5 @@
 using System.Net.Sockets;
 using Ha.Agent.Health;
-using Ha.Agent.Hosting;
 using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands;

@@ -1,7 +1,5 @@
 using System.Diagnostics;
-using System.Text.Json;
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.Validation;
 

@@ -1,8 +1,6 @@
 using System.Diagnostics;
-using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands;
 

@@ -1,7 +1,6 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.Daemon;
-using Ha.Agent.Hosting;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
 using Ha.Agent.State;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using Ha.Agent.Hosting;
 using Ha.Core.Compatibility.Pacemaker;
 using Ha.Core.Policy;
 using Ha.Core.Policy.Plan;

@@ -1,6 +1,4 @@
-using System.Text.Json;
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Scheduling.WhatIf;

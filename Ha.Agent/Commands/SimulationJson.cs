@@ -1,6 +1,4 @@
 using System.Text.Encodings.Web;
-using System.Text.Json;
-using Ha.Agent.Hosting;
 using Ha.Core.Configuration;
 using Ha.Core.Policy.Plan;
 using Ha.Core.Scheduling.WhatIf;

@@ -1,4 +1,3 @@
-using Ha.Agent.Hosting;
 using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Commands;

@@ -1,5 +1,4 @@
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands;

@@ -1,4 +1,3 @@
-using Ha.Agent.Hosting;
 using Ha.Agent.Logging;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;

@@ -2,7 +2,6 @@ using Ha.Agent.Clients;
 using Ha.Agent.Configuration;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Health;
-using Ha.Agent.Interop;
 using Ha.Agent.LocalInstall;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;

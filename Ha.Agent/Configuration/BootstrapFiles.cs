@@ -1,4 +1,3 @@
-using Ha.Agent.Interop;
 using Ha.Agent.State;
 using Ha.Core.Compatibility.HeartbeatFiles;
 

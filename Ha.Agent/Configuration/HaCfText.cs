@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Ha.Agent.Configuration;
 
 /// <summary>A peer's address in ha.cf, and the interface by which this host reaches it.</summary>

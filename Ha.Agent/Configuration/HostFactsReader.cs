@@ -1,7 +1,5 @@
-using System.Net;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
 using Ha.Agent.Netlink;
 using Ha.Core.Compatibility.HeartbeatFiles;
 

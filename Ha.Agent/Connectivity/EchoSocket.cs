@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using Ha.Agent.Interop;
 using static Ha.Agent.Netlink.IcmpEcho;
 
 namespace Ha.Agent.Connectivity;

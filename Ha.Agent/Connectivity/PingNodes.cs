@@ -1,6 +1,4 @@
-using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
 using Ha.Core.Compatibility.HeartbeatFiles;

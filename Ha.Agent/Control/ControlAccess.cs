@@ -1,6 +1,5 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Control;
 

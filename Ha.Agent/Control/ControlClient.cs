@@ -1,6 +1,4 @@
 using System.Net.Sockets;
-using System.Text.Json;
-using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Control;
 

@@ -1,5 +1,4 @@
 using System.Net.Sockets;
-using Ha.Agent.Hosting;
 using Ha.Agent.State;
 
 namespace Ha.Agent.Control;

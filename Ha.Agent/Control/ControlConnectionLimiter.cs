@@ -1,5 +1,3 @@
-using Ha.Agent.Interop;
-
 namespace Ha.Agent.Control;
 
 /// <summary>Limits control connections per user, so that other users cannot lock root out. Thread-safe.</summary>

@@ -1,6 +1,4 @@
 using System.Net.Sockets;
-using Ha.Agent.Hosting;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Control;
 

@@ -1,6 +1,4 @@
 using System.Runtime.InteropServices;
-using Ha.Agent.Hosting;
-using Ha.Agent.Interop;
 using Ha.Agent.Logging;
 using Ha.Agent.Loop;
 using Ha.Agent.Validation;

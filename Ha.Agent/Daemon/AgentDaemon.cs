@@ -1,4 +1,3 @@
-using System.Net;
 using System.Runtime.InteropServices;
 using Ha.Agent.Arbiter;
 using Ha.Agent.Backups;
@@ -9,9 +8,7 @@ using Ha.Agent.Control;
 using Ha.Agent.Drills;
 using Ha.Agent.Fencing;
 using Ha.Agent.Hooks;
-using Ha.Agent.Hosting;
 using Ha.Agent.Incidents;
-using Ha.Agent.Interop;
 using Ha.Agent.Journal;
 using Ha.Agent.Logging;
 using Ha.Agent.Loop;

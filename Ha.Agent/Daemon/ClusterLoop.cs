@@ -1,4 +1,3 @@
-using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Core.Monitoring.Jitter;
 

@@ -1,9 +1,7 @@
-using System.Net;
 using Ha.Agent.Certificates;
 using Ha.Agent.Composition;
 using Ha.Agent.Control;
 using Ha.Agent.Files;
-using Ha.Agent.Interop;
 using Ha.Agent.LoadBalancer;
 using Ha.Agent.LocalInstall;
 using Ha.Agent.Netlink;

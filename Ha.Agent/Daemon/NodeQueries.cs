@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ha.Agent.Composition;
 using Ha.Agent.Control;
 using Ha.Agent.Drills;

@@ -1,5 +1,4 @@
 using Ha.Agent.Composition;
-using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
 

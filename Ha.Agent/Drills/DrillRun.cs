@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Net;
 using Ha.Core.Monitoring.Drills;
 
 namespace Ha.Agent.Drills;

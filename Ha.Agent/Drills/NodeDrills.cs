@@ -1,5 +1,3 @@
-using System.Net;
-using System.Text.Json;
 using Ha.Agent.Composition;
 using Ha.Agent.Control;
 using Ha.Agent.Service;

@@ -1,4 +1,3 @@
-using Ha.Agent.Interop;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Model.Safety;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 using Ha.Core.Model.Safety;
 

@@ -1,5 +1,3 @@
-using Ha.Agent.Interop;
-
 namespace Ha.Agent.Fencing;
 
 /// <summary>The ioctl requests of <c>linux/watchdog.h</c> that the agent uses.</summary>

@@ -1,5 +1,3 @@
-using Ha.Agent.Interop;
-
 namespace Ha.Agent.Files;
 
 /// <summary>Keeps the paths of a file set inside its directories, also where they pass symbolic links.</summary>

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Files;
 

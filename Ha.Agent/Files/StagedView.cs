@@ -1,5 +1,4 @@
 using System.Runtime.ExceptionServices;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Files;
 

@@ -1,6 +1,4 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using Ha.Agent.Interop;
 using Ha.Agent.State;
 
 namespace Ha.Agent.Files;

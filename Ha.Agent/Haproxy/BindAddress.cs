@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>One TCP address of a <c>bind</c> line.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Haproxy;
 

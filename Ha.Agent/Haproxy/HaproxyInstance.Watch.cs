@@ -1,4 +1,3 @@
-using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 
 namespace Ha.Agent.Haproxy;

@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>Finds the TCP listeners of a process in <c>/proc</c>.</summary>

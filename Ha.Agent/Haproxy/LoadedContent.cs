@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Haproxy;
 

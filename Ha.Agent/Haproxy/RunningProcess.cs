@@ -1,6 +1,5 @@
 using System.Buffers.Text;
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Haproxy;
 

@@ -1,5 +1,3 @@
-using Ha.Agent.Interop;
-
 namespace Ha.Agent.Health;
 
 /// <summary>Finds, without running it, why the program of an <c>exec</c> check would fail on this node.</summary>

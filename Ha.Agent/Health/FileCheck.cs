@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Health;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net.Sockets;
-using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 
 namespace Ha.Agent.Health;

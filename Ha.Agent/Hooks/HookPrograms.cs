@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ha.Agent.Programs;
 
 namespace Ha.Agent.Hooks;

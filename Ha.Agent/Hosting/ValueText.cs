@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Ha.Agent.Hosting;
 
 /// <summary>Values as the command line writes them.</summary>

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ha.Agent.State;
 using Ha.Core.Monitoring.Incidents;
 

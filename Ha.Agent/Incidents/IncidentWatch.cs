@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Text.Json;
 using Ha.Agent.Connectivity;
 using Ha.Agent.Loop;
 using Ha.Core.Monitoring.Incidents;

@@ -14,7 +14,6 @@ internal static class Errno
     public const int NoDeviceAddress = 6;
     public const int NotExecutable = 8;
     public const int BadDescriptor = 9;
-    public const int NoChild = 10;
     public const int TryAgain = 11;
     public const int NoMemory = 12;
     public const int AccessDenied = 13;
@@ -24,9 +23,6 @@ internal static class Errno
     public const int TooManyOpenFilesOnMachine = 23;
     public const int TooManyOpenFiles = 24;
     public const int TextFileBusy = 26;
-    public const int NoSpace = 28;
-    public const int ReadOnlyFileSystem = 30;
-    public const int NotSupported = 95;
     public const int AddressInUse = 98;
     public const int AddressNotAvailable = 99;
     public const int NetworkDown = 100;

@@ -4,7 +4,6 @@ namespace Ha.Agent.Interop;
 
 internal static unsafe partial class Libc
 {
-    public const int Unspecified = 0;
     public const int InterNetwork = 2;
     public const int InterNetwork6 = 10;
     public const int Netlink = 16;

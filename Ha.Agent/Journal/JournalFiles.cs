@@ -1,7 +1,5 @@
 using System.Buffers;
 using System.Buffers.Text;
-using System.Text.Json;
-using Ha.Agent.Interop;
 using Ha.Agent.State;
 
 namespace Ha.Agent.Journal;

@@ -1,4 +1,3 @@
-using System.Net;
 using Ha.Agent.Netlink;
 using Ha.Core.Compatibility.HeartbeatFiles;
 

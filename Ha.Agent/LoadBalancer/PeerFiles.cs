@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text.Json;
 using Ha.Agent.Files;
 using Ha.Core.Configuration.LoadBalancer;
 

@@ -1,4 +1,3 @@
-using System.Net;
 using Ha.Agent.Files;
 using Ha.Agent.Rollouts;
 using Ha.Core.Configuration.Documents;

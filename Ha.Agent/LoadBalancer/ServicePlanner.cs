@@ -1,4 +1,3 @@
-using System.Net;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;

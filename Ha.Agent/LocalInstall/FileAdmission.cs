@@ -1,6 +1,5 @@
 using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
-using Ha.Agent.Interop;
 using Ha.Core.Configuration;
 
 namespace Ha.Agent.LocalInstall;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
 using Ha.Agent.State;

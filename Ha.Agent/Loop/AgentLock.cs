@@ -1,7 +1,5 @@
 using System.Diagnostics;
-using System.Net;
 using System.Security.Cryptography;
-using Ha.Agent.Interop;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Loop;

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Loop;

@@ -1,4 +1,3 @@
-using Ha.Agent.Interop;
 using Ha.Agent.Media;
 using Ha.Agent.Netlink;
 using Ha.Core.Compatibility.HeartbeatFiles;

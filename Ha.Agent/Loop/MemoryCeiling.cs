@@ -1,6 +1,3 @@
-using Ha.Agent.Hosting;
-using Ha.Agent.Interop;
-
 namespace Ha.Agent.Loop;
 
 /// <summary>

@@ -1,4 +1,3 @@
-using Ha.Agent.Interop;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Loop;

@@ -1,5 +1,3 @@
-using System.Net;
-using Ha.Agent.Interop;
 using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Media;

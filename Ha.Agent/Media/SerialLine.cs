@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Protocol.Packets;
 

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
 using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Media;

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
 using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Media;

@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Net;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Netlink;
 

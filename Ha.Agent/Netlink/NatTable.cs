@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Netlink;
 

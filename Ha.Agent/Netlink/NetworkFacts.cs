@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Ha.Agent.Netlink;
 
 /// <param name="IsUp">IFF_UP.</param>

@@ -1,4 +1,3 @@
-using System.Net;
 using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Netlink;

@@ -1,6 +1,4 @@
-using System.Net;
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Netlink;
 

@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Programs;
 

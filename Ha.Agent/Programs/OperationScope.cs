@@ -1,5 +1,3 @@
-using Ha.Agent.Interop;
-
 namespace Ha.Agent.Programs;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using Ha.Agent.Interop;
-
 namespace Ha.Agent.Programs;
 
 /// <param name="Started">Its start time in clock ticks, which distinguishes processes with the same id.</param>

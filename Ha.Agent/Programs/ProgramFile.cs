@@ -1,5 +1,3 @@
-using Ha.Agent.Interop;
-
 namespace Ha.Agent.Programs;
 
 /// <summary>Decides whether the agent, which runs as root, may run an executable from the configuration.</summary>

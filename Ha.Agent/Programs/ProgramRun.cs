@@ -1,5 +1,3 @@
-using Ha.Agent.Interop;
-
 namespace Ha.Agent.Programs;
 
 /// <param name="Command">The command in short form, for messages.</param>

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Ha.Agent.Hosting;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration;
 

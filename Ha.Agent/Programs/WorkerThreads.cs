@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Programs;
 

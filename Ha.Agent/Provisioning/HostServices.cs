@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Provisioning;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net.Sockets;
-using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 using Ha.Agent.Vips;
 

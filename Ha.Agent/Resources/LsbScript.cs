@@ -1,4 +1,3 @@
-using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 
 namespace Ha.Agent.Resources;

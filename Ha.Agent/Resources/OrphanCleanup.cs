@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Ha.Agent.Interop;
 using Ha.Agent.Programs;
 
 namespace Ha.Agent.Resources;

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Resources;
 

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
 using Ha.Agent.Systemd;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ha.Agent.Files;
 using Ha.Agent.Loop;
 using Ha.Core.Configuration.Documents;

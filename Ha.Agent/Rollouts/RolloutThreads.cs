@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Microsoft.Win32.SafeHandles;
 

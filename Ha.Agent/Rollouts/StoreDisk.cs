@@ -1,5 +1,4 @@
 using Ha.Agent.Files;
-using Ha.Agent.Interop;
 using Ha.Agent.State;
 
 namespace Ha.Agent.Rollouts;

@@ -1,6 +1,4 @@
-using System.Net;
 using Ha.Agent.Haproxy;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Service;
 

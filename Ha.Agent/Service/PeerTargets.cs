@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Ha.Agent.Service;
 
 /// <summary>

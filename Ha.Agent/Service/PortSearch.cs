@@ -1,4 +1,3 @@
-using System.Net;
 using Ha.Agent.Haproxy;
 using Ha.Core.Configuration;
 

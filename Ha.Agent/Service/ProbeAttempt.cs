@@ -1,7 +1,5 @@
-using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Haproxy;
-using Ha.Agent.Interop;
 
 namespace Ha.Agent.Service;
 

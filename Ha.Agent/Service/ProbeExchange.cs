@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Service;

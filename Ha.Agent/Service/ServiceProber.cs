@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using Ha.Agent.Interop;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;
 

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Ha.Agent.Haproxy;
-using Ha.Agent.Interop;
 using Ha.Agent.Logging;
 using Ha.Agent.Loop;
 using Ha.Agent.Programs;

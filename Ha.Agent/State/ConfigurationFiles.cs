@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;

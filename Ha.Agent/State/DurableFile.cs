@@ -1,5 +1,3 @@
-using Ha.Agent.Interop;
-
 namespace Ha.Agent.State;
 
 /// <summary>Small files that are replaced atomically, even across a crash or power loss.</summary>

@@ -1,4 +1,3 @@
-using Ha.Agent.Hosting;
 using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.State;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ha.Agent.Arbiter;
 using Ha.Agent.Configuration;

@@ -1,5 +1,4 @@
 using Ha.Agent.Configuration;
-using Ha.Agent.Hosting;
 using Ha.Agent.State;
 
 namespace Ha.Agent.Validation;

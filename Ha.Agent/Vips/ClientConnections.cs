@@ -1,5 +1,3 @@
-using System.Net;
-using Ha.Agent.Interop;
 using Ha.Agent.Netlink;
 
 namespace Ha.Agent.Vips;

@@ -1,4 +1,3 @@
-using Ha.Agent.Interop;
 using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
 

@@ -1,4 +1,3 @@
-using System.Net;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
 

@@ -1,5 +1,4 @@
 using System.Net.Sockets;
-using Ha.Agent.Interop;
 using Ha.Agent.Netlink;
 using Ha.Agent.Programs;
 

@@ -1,4 +1,3 @@
-using System.Net;
 using Ha.Agent.Programs;
 using Ha.Core.Scheduling;
 

@@ -1,5 +1,4 @@
 using System.Net.Sockets;
-using Ha.Api.Hosting;
 
 namespace Ha.Api.Agent;
 

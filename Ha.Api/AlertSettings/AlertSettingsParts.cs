@@ -1,5 +1,3 @@
-using Ha.Api.Hosting;
-
 namespace Ha.Api.AlertSettings;
 
 internal static class AlertSettingsParts

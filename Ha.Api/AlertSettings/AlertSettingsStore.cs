@@ -1,7 +1,4 @@
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 using static Ha.Api.AlertSettings.SettingRecord;
 
 namespace Ha.Api.AlertSettings;

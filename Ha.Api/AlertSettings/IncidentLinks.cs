@@ -1,5 +1,3 @@
-using Ha.Api.Agent;
-
 namespace Ha.Api.AlertSettings;
 
 /// <summary>Builds the links from alerts to the dashboard.</summary>

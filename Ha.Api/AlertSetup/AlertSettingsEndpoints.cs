@@ -1,8 +1,6 @@
-using Ha.Api.Agent;
 using Ha.Api.AlertSettings;
 using Ha.Api.Audit;
 using Ha.Api.CheckIns;
-using Ha.Api.Problems;
 using Ha.Api.Users;
 using Ha.Api.Webhooks;
 using Microsoft.AspNetCore.Http.HttpResults;

@@ -1,5 +1,4 @@
 using Ha.Api.CheckIns;
-using Ha.Api.Hosting;
 
 namespace Ha.Api.AlertSetup;
 

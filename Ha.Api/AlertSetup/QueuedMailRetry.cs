@@ -1,5 +1,4 @@
 using Ha.Api.AlertSettings;
-using Ha.Api.Storage;
 using Ha.Api.Webhooks;
 
 namespace Ha.Api.AlertSetup;

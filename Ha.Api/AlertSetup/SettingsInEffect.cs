@@ -1,7 +1,5 @@
-using Ha.Api.Agent;
 using Ha.Api.AlertSettings;
 using Ha.Api.CheckIns;
-using Ha.Api.Hosting;
 
 namespace Ha.Api.AlertSetup;
 

@@ -1,4 +1,3 @@
-using Ha.Api.Agent;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 

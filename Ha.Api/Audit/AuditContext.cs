@@ -1,4 +1,3 @@
-using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Audit;

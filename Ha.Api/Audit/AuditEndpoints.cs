@@ -1,9 +1,6 @@
 using System.Text;
-using Ha.Api.Agent;
 using Ha.Api.Masking;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
-using Ha.Api.Storage;
 using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;
 

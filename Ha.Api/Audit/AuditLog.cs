@@ -1,8 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
-using Ha.Api.Problems;
-using Ha.Api.Storage;
 using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.Metadata;
 

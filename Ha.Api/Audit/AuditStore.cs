@@ -1,5 +1,3 @@
-using Ha.Api.Hosting;
-using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Audit;

@@ -1,4 +1,3 @@
-using Ha.Api.Agent;
 using Ha.Api.Requests;
 using Ha.Api.Users;
 

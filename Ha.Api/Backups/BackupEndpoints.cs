@@ -1,5 +1,3 @@
-using Ha.Api.Agent;
-using Ha.Api.Problems;
 using Ha.Api.Users;
 
 namespace Ha.Api.Backups;

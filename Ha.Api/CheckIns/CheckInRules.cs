@@ -1,4 +1,3 @@
-using Ha.Api.Agent;
 using Ha.Api.Cluster;
 using Ha.Api.Webhooks;
 

@@ -1,4 +1,3 @@
-using Ha.Api.Agent;
 using Ha.Api.AlertSettings;
 
 namespace Ha.Api.CheckIns;

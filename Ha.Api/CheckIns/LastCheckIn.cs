@@ -1,7 +1,5 @@
-using Ha.Api.Agent;
 using Ha.Api.AlertSettings;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 
 namespace Ha.Api.CheckIns;
 

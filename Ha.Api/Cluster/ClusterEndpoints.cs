@@ -1,5 +1,3 @@
-using Ha.Api.Agent;
-using Ha.Api.Problems;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Cluster;

@@ -1,6 +1,3 @@
-using Ha.Api.Agent;
-using Ha.Api.Problems;
-
 namespace Ha.Api.Cluster;
 
 internal static class StateReading

@@ -1,7 +1,5 @@
-using Ha.Api.Agent;
 using Ha.Api.Documentation;
 using Ha.Api.Operations;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Core.Monitoring.Health;
 using Microsoft.AspNetCore.Http.HttpResults;

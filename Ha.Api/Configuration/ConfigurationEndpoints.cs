@@ -1,7 +1,5 @@
 using System.Security.Cryptography;
-using Ha.Api.Agent;
 using Ha.Api.Operations;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Users;
 using Ha.Core.Configuration.Documents;

@@ -1,5 +1,3 @@
-using Ha.Api.Problems;
-
 namespace Ha.Api.Configuration;
 
 /// <summary>

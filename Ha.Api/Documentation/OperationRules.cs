@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Ha.Api.Operations;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.OpenApi;

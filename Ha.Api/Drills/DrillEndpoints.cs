@@ -1,9 +1,6 @@
-using Ha.Api.Agent;
 using Ha.Api.Audit;
 using Ha.Api.History;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
-using Ha.Api.Storage;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 

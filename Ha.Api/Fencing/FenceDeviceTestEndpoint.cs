@@ -1,7 +1,5 @@
-using Ha.Api.Agent;
 using Ha.Api.Audit;
 using Ha.Api.LoadBalancer;
-using Ha.Api.Problems;
 using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;
 

@@ -1,7 +1,5 @@
-using Ha.Api.Agent;
 using Ha.Api.Cluster;
 using Ha.Api.Operations;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Microsoft.AspNetCore.Http.HttpResults;
 

@@ -1,7 +1,4 @@
-using Ha.Api.Agent;
 using Ha.Api.Cluster;
-using Ha.Api.Hosting;
-using Ha.Api.Problems;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Haproxy;

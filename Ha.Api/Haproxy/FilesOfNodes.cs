@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.IO.Compression;
-using Ha.Api.Agent;
 
 namespace Ha.Api.Haproxy;
 

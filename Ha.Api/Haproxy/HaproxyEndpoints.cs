@@ -1,8 +1,6 @@
-using Ha.Api.Agent;
 using Ha.Api.Audit;
 using Ha.Api.Cluster;
 using Ha.Api.Operations;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;

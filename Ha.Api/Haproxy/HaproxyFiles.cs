@@ -1,5 +1,3 @@
-using Ha.Api.Agent;
-
 namespace Ha.Api.Haproxy;
 
 /// <summary>The configuration files of the HAProxies of this node, as they are on its disk.</summary>

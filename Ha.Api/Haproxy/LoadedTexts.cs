@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Ha.Api.Agent;
 
 namespace Ha.Api.Haproxy;
 

@@ -1,5 +1,3 @@
-using Ha.Api.Agent;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Microsoft.AspNetCore.Http.HttpResults;
 

@@ -1,8 +1,5 @@
-using Ha.Api.Hosting;
 using Ha.Api.Masking;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
-using Ha.Api.Storage;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 

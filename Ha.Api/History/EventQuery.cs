@@ -1,5 +1,4 @@
 using Ha.Api.Requests;
-using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.History;

@@ -1,7 +1,4 @@
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
 using Ha.Api.Journal;
-using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.History;

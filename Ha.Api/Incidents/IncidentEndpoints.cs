@@ -1,5 +1,4 @@
 using Ha.Api.Cluster;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Microsoft.AspNetCore.Http.HttpResults;
 

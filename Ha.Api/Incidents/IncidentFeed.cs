@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using Ha.Api.Agent;
 
 namespace Ha.Api.Incidents;
 

@@ -1,6 +1,3 @@
-using Ha.Api.Hosting;
-using Ha.Api.Storage;
-
 namespace Ha.Api.Incidents;
 
 internal static class IncidentParts

@@ -1,4 +1,3 @@
-using Ha.Api.Agent;
 using Ha.Api.Sharing;
 
 namespace Ha.Api.Incidents;

@@ -1,7 +1,3 @@
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
-using Ha.Api.Storage;
-
 namespace Ha.Api.Journal;
 
 /// <summary>Consumes the agent's journal in order. Called by a single follower.</summary>

@@ -1,8 +1,5 @@
 using System.Collections.Concurrent;
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
 using Ha.Api.Masking;
-using Ha.Api.Problems;
 using Ha.Api.Security;
 using Microsoft.AspNetCore.Http.Connections;
 using Microsoft.AspNetCore.SignalR;

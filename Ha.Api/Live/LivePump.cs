@@ -1,4 +1,3 @@
-using Ha.Api.Agent;
 using Ha.Api.Masking;
 
 namespace Ha.Api.Live;

@@ -1,6 +1,4 @@
 using System.Threading.RateLimiting;
-using Ha.Api.Agent;
-using Ha.Api.Problems;
 
 namespace Ha.Api.LoadBalancer;
 

@@ -1,9 +1,7 @@
 using System.Security.Cryptography;
-using Ha.Api.Agent;
 using Ha.Api.Audit;
 using Ha.Api.Masking;
 using Ha.Api.Operations;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 
 namespace Ha.Api.LoadBalancer;

@@ -1,4 +1,3 @@
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Microsoft.Extensions.Primitives;
 using Microsoft.Net.Http.Headers;

@@ -1,7 +1,6 @@
 using Ha.Api.Audit;
 using Ha.Api.Configuration;
 using Ha.Api.Documentation;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Ha.Api.Agent;
 
 namespace Ha.Api.Masking;
 

@@ -1,4 +1,3 @@
-using Ha.Api.Agent;
 using Ha.Api.LoadBalancer;
 
 namespace Ha.Api.Metrics;

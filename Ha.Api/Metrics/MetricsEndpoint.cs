@@ -1,7 +1,5 @@
-using Ha.Api.Agent;
 using Ha.Api.Cluster;
 using Ha.Api.Masking;
-using Ha.Api.Problems;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Metrics;

@@ -1,9 +1,6 @@
 using System.Reflection;
-using Ha.Api.Agent;
 using Ha.Api.Audit;
-using Ha.Api.Hosting;
 using Ha.Api.Masking;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Microsoft.AspNetCore.Http.Metadata;
 

@@ -1,7 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Ha.Api.Hosting;
-using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Operations;

@@ -1,6 +1,4 @@
-using Ha.Api.Problems;
 using Ha.Api.Requests;
-using Ha.Api.Storage;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Operations;

@@ -1,6 +1,3 @@
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
-using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Operations;

@@ -1,6 +1,3 @@
-using Ha.Api.Agent;
-using Ha.Api.Storage;
-
 namespace Ha.Api.Problems;
 
 internal static class ProblemMapping

@@ -1,5 +1,3 @@
-using Ha.Api.Problems;
-
 namespace Ha.Api.Requests;
 
 /// <summary>Endpoint metadata: the query parameters that an endpoint knows.</summary>

@@ -1,4 +1,3 @@
-using Ha.Api.Problems;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace Ha.Api.Requests;

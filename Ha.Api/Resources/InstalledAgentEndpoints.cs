@@ -1,6 +1,4 @@
-using Ha.Api.Agent;
 using Ha.Api.LoadBalancer;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;

@@ -1,6 +1,4 @@
-using Ha.Api.Agent;
 using Ha.Api.Cluster;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Microsoft.AspNetCore.Http.HttpResults;
 

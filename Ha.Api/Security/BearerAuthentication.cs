@@ -1,7 +1,5 @@
 using System.Security.Claims;
 using System.Text.Encodings.Web;
-using Ha.Api.Hosting;
-using Ha.Api.Problems;
 using Ha.Api.Tokens;
 using Ha.Api.Users;
 using Microsoft.AspNetCore.Authentication;

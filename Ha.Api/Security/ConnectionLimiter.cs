@@ -1,5 +1,4 @@
 using System.Net;
-using Ha.Api.Hosting;
 using Microsoft.AspNetCore.Connections;
 
 namespace Ha.Api.Security;

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Threading.RateLimiting;
-using Ha.Api.Hosting;
 
 namespace Ha.Api.Security;
 

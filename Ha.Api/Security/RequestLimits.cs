@@ -1,6 +1,4 @@
 using System.Threading.RateLimiting;
-using Ha.Api.Hosting;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Microsoft.AspNetCore.Authorization;
 

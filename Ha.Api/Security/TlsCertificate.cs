@@ -2,8 +2,6 @@ using System.Net;
 using System.Net.NetworkInformation;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Ha.Api.Hosting;
-using Ha.Api.Storage;
 using Ha.Hosting;
 
 namespace Ha.Api.Security;

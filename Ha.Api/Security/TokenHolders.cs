@@ -1,4 +1,3 @@
-using Ha.Api.Storage;
 using Ha.Api.Tokens;
 using Ha.Api.Users;
 

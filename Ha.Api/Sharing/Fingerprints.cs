@@ -1,5 +1,3 @@
-using Ha.Api.Storage;
-
 namespace Ha.Api.Sharing;
 
 /// <summary>

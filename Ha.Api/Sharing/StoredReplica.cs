@@ -1,7 +1,4 @@
 using System.Text.Json.Serialization.Metadata;
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
-using Ha.Api.Storage;
 
 namespace Ha.Api.Sharing;
 

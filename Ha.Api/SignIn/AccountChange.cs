@@ -1,4 +1,3 @@
-using Ha.Api.Hosting;
 using Ha.Api.Users;
 
 namespace Ha.Api.SignIn;

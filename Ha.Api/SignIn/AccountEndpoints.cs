@@ -1,5 +1,4 @@
 using Ha.Api.Audit;
-using Ha.Api.Problems;
 using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;
 

@@ -1,8 +1,6 @@
 using System.Net;
 using Ha.Api.Audit;
-using Ha.Api.Problems;
 using Ha.Api.Security;
-using Ha.Api.Storage;
 using Ha.Api.Users;
 
 namespace Ha.Api.SignIn;

@@ -1,5 +1,4 @@
 using System.Threading.RateLimiting;
-using Ha.Api.Problems;
 using Ha.Api.Users;
 
 namespace Ha.Api.SignIn;

@@ -1,5 +1,4 @@
 using Ha.Api.Audit;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Sharing;
 using Ha.Api.Users;

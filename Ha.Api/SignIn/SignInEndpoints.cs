@@ -1,6 +1,4 @@
 using Ha.Api.Audit;
-using Ha.Api.Hosting;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Security;
 using Ha.Api.Users;

@@ -1,4 +1,3 @@
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;

@@ -1,9 +1,6 @@
 using System.Text;
-using Ha.Api.Agent;
 using Ha.Api.Audit;
-using Ha.Api.Hosting;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 using Ha.Api.Tokens;
 using Ha.Api.Users;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,7 +1,4 @@
-using Ha.Api.Agent;
 using Ha.Api.Documentation;
-using Ha.Api.Problems;
-using Ha.Api.Storage;
 using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;
 

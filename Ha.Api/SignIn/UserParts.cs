@@ -1,6 +1,4 @@
 using Ha.Api.Audit;
-using Ha.Api.Hosting;
-using Ha.Api.Storage;
 using Ha.Api.Users;
 
 namespace Ha.Api.SignIn;

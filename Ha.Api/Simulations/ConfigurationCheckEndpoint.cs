@@ -1,7 +1,5 @@
-using Ha.Api.Agent;
 using Ha.Api.Configuration;
 using Ha.Api.Masking;
-using Ha.Api.Problems;
 using Ha.Api.Users;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;

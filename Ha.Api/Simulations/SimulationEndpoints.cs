@@ -1,6 +1,4 @@
-using Ha.Api.Agent;
 using Ha.Api.Configuration;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
 using Ha.Api.Users;
 using Ha.Core.Scheduling.WhatIf;

@@ -1,6 +1,3 @@
-using Ha.Api.Agent;
-using Ha.Api.Storage;
-
 namespace Ha.Api.Statistics;
 
 /// <summary>Runs the <see cref="FrameExchange"/> over the heartbeat links, at a limited rate.</summary>

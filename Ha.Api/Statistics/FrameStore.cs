@@ -1,6 +1,4 @@
 using System.Numerics;
-using Ha.Api.Hosting;
-using Ha.Api.Storage;
 using Microsoft.Data.Sqlite;
 
 namespace Ha.Api.Statistics;

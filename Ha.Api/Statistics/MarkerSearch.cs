@@ -1,7 +1,5 @@
-using Ha.Api.Agent;
 using Ha.Api.History;
 using Ha.Api.Incidents;
-using Ha.Api.Storage;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,5 +1,3 @@
-using Ha.Api.Agent;
-
 namespace Ha.Api.Statistics;
 
 /// <summary>Stores a sample of the local node at the end of each step.</summary>

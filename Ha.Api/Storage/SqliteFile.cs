@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Ha.Api.Hosting;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 

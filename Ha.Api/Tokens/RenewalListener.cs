@@ -1,5 +1,3 @@
-using Ha.Api.Agent;
-
 namespace Ha.Api.Tokens;
 
 /// <summary>

@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.Tokens;

@@ -1,7 +1,3 @@
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
-using Ha.Api.Storage;
-
 namespace Ha.Api.Tokens;
 
 /// <summary><c>ha-api token --new</c>: the token goes to standard output, the outcome to standard error.</summary>

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json.Serialization;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 
 namespace Ha.Api.Users;
 

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 
 namespace Ha.Api.Users;
 

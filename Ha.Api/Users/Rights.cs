@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using Ha.Api.Problems;
 using Microsoft.AspNetCore.Authorization;
 
 namespace Ha.Api.Users;

@@ -1,7 +1,4 @@
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 
 namespace Ha.Api.Users;
 

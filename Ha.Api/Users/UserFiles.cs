@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization.Metadata;
-using Ha.Api.Hosting;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 
 namespace Ha.Api.Users;
 

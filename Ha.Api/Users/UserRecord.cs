@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 
 namespace Ha.Api.Users;
 

@@ -1,5 +1,3 @@
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
 using Ha.Api.Sharing;
 
 namespace Ha.Api.Users;

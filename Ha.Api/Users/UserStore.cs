@@ -1,7 +1,5 @@
 using System.Security.Cryptography;
-using Ha.Api.Hosting;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 
 namespace Ha.Api.Users;
 

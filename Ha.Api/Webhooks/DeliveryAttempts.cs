@@ -1,5 +1,3 @@
-using Ha.Api.Hosting;
-
 namespace Ha.Api.Webhooks;
 
 /// <summary>Makes one attempt to deliver a message, within a time limit.</summary>

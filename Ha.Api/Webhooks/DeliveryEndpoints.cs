@@ -1,7 +1,4 @@
-using Ha.Api.Hosting;
-using Ha.Api.Problems;
 using Ha.Api.Requests;
-using Ha.Api.Storage;
 using Ha.Api.Users;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;

@@ -1,8 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 
 namespace Ha.Api.Webhooks;
 

@@ -1,8 +1,6 @@
-using Ha.Api.Agent;
 using Ha.Api.AlertSettings;
 using Ha.Api.Incidents;
 using Ha.Api.Masking;
-using Ha.Api.Storage;
 
 namespace Ha.Api.Webhooks;
 

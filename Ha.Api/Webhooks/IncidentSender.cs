@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
-using Ha.Api.Hosting;
 using Ha.Api.Incidents;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Webhooks;

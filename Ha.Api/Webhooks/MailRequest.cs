@@ -4,7 +4,6 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Ha.Api.AlertSettings;
-using Ha.Api.Hosting;
 using Ha.Core.Model;
 using MailKit;
 using MailKit.Net.Smtp;

@@ -1,9 +1,6 @@
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
 using Ha.Api.Journal;
 using Ha.Api.Masking;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Webhooks;

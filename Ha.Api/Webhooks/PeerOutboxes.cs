@@ -1,7 +1,3 @@
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
-using Ha.Api.Storage;
-
 namespace Ha.Api.Webhooks;
 
 /// <summary>Requests the outbox summaries of the other nodes through the agents, and answers their requests.</summary>

@@ -1,5 +1,3 @@
-using Ha.Api.Hosting;
-
 namespace Ha.Api.Webhooks;
 
 /// <summary>This node's failed attempts to deliver incident alerts to one receiver. Immutable.</summary>

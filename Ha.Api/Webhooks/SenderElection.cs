@@ -1,5 +1,4 @@
 using System.Text;
-using Ha.Api.Agent;
 
 namespace Ha.Api.Webhooks;
 

@@ -1,6 +1,3 @@
-using Ha.Api.Agent;
-using Ha.Api.Storage;
-
 namespace Ha.Api.Webhooks;
 
 /// <summary>Reports to the agent that this ha-api is running, and to which receivers it fails to deliver.</summary>

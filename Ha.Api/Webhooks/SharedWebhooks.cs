@@ -1,7 +1,4 @@
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
 using Ha.Api.Sharing;
-using Ha.Api.Storage;
 using Ha.Api.Webhooks.Services;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,5 +1,3 @@
-using Ha.Api.Agent;
-using Ha.Api.Storage;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 

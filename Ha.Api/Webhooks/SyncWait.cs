@@ -1,6 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
 
 namespace Ha.Api.Webhooks;
 

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
-using Ha.Api.Hosting;
 
 namespace Ha.Api.Webhooks;
 

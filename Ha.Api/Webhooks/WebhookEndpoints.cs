@@ -1,7 +1,4 @@
-using Ha.Api.Agent;
 using Ha.Api.Operations;
-using Ha.Api.Problems;
-using Ha.Api.Storage;
 using Ha.Api.Users;
 using Ha.Api.Webhooks.Services;
 using Microsoft.AspNetCore.Http.HttpResults;

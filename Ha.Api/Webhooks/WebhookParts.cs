@@ -1,9 +1,6 @@
-using Ha.Api.Agent;
 using Ha.Api.AlertSettings;
 using Ha.Api.Audit;
-using Ha.Api.Hosting;
 using Ha.Api.Journal;
-using Ha.Api.Storage;
 
 namespace Ha.Api.Webhooks;
 

@@ -122,14 +122,11 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
         }
     }
 
-    private ServerChange? Resolve(ServerChange? change) =>
-        change is null ? null : ServerIntentRules.Resolve(change, configuration.Active.Groups);
-
     private CommandAnswer Accept(OperatorCommand command, ProposedConfiguration? proposed)
     {
         command = OneLine.Of(command) with
         {
-            Node = command.Node ?? nodes.LocalName, Server = Resolve(command.Server),
+            Node = command.Node ?? nodes.LocalName, Server = controller.Placement.Resolve(command.Server),
         };
         if (book.All.FirstOrDefault(one => one.Command?.Id == command.Id) is { } known)
             return new CommandAnswer(known.Id, null);

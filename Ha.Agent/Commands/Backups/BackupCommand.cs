@@ -1,6 +1,5 @@
 using Ha.Agent.Backups;
 using Ha.Agent.Configuration;
-using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Core.Configuration;

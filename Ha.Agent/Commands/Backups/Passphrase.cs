@@ -1,5 +1,4 @@
 using Ha.Agent.Backups;
-using Ha.Agent.Hosting;
 
 namespace Ha.Agent.Commands.Backups;
 

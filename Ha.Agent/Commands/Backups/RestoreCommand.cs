@@ -3,7 +3,6 @@ using Ha.Agent.Backups;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Core.Configuration;

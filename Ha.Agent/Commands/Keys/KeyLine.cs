@@ -1,6 +1,5 @@
 using System.Net.Security;
 using System.Security.Cryptography;
-using System.Text.Json;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Provisioning;
 

@@ -1,8 +1,6 @@
-using System.Net;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.Validation;
 using Ha.Core.Compatibility.HeartbeatFiles;

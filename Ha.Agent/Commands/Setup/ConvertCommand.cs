@@ -1,5 +1,4 @@
 using Ha.Agent.Control;
-using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Core.Configuration.Documents;
 

@@ -1,6 +1,4 @@
-using System.Net;
 using System.Net.NetworkInformation;
-using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Core.Configuration.Versions;
 

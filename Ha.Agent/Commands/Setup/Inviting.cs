@@ -1,8 +1,6 @@
-using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Configuration;
 using Ha.Agent.Files;
-using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.Rollouts;
 using Ha.Agent.State;

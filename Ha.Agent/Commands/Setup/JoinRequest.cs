@@ -2,7 +2,6 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
-using System.Text.Json;
 using Ha.Agent.Provisioning;
 
 namespace Ha.Agent.Commands.Setup;

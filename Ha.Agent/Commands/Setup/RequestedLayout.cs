@@ -1,5 +1,4 @@
 using Ha.Agent.Configuration;
-using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration;

@@ -1,6 +1,4 @@
-using System.Net;
 using Ha.Agent.Configuration;
-using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Core.Configuration.Versions;

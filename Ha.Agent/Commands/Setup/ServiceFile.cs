@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Ha.Agent.Haproxy;
-using Ha.Agent.Interop;
 using Ha.Agent.Provisioning;
 
 namespace Ha.Agent.Commands.Setup;

@@ -1,4 +1,3 @@
-using System.Net;
 using Ha.Agent.Configuration;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Provisioning;

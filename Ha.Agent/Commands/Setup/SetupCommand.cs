@@ -1,4 +1,3 @@
-using Ha.Agent.Hosting;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
 using Ha.Agent.Validation;

@@ -94,8 +94,6 @@ public sealed class ConfigurationTransfer
         return new ConfigurationRequest(version, hash, assembly.Missing());
     }
 
-    public void Abandon(string peer) => assemblies.Remove(peer);
-
     public bool IsFetching(string peer) => assemblies.ContainsKey(peer);
 
     /// <summary>Accepts only chunks of a download that <see cref="Fetch"/> started.</summary>

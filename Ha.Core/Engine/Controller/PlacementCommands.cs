@@ -22,6 +22,9 @@ internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, Runnin
             : CommandRules.Apply(command, intents.Current, running.Active.Groups, drift.OtherNodeFor));
     }
 
+    public ServerChange? Resolve(ServerChange? change) =>
+        change is null ? null : ServerIntentRules.Resolve(change, running.Active.Groups);
+
     private CommandRejection? RefuseInState(OperatorCommand command)
     {
         if (moves.PeerFor(command) is { } heartbeat) return moves.Refuse(command, heartbeat);

@@ -55,16 +55,10 @@ internal sealed class Retransmission(EngineOptions options, EngineStep step, Nod
         }
     }
 
-    /// <summary>Handles an acknowledgement, a retransmission request or its refusal.</summary>
+    /// <summary>Acknowledgements are ignored, because the history of sent messages has a fixed size.</summary>
     public void Receive(Peer peer, in HeartbeatMessage message)
     {
-        if (message.Type.SequenceEqual(MessageTypes.Acknowledgement))
-        {
-            if (message.TryGetHex(FieldNames.AcknowledgedSequence, out var acknowledged)
-                && acknowledged <= sender.LastSequence)
-                sender.History.Acknowledged(peer.Index, acknowledged);
-        }
-        else if (message.Type.SequenceEqual(MessageTypes.RetransmitRequest))
+        if (message.Type.SequenceEqual(MessageTypes.RetransmitRequest))
         {
             Answer(peer, message);
         }

@@ -70,9 +70,6 @@ public static class FieldNames
     /// <summary>The node a stonith message is about.</summary>
     public static ReadOnlySpan<byte> Node => "node"u8;
 
-    /// <summary>How a stonith operation ended.</summary>
-    public static ReadOnlySpan<byte> Result => "result"u8;
-
     public static ReadOnlySpan<byte> Interface => "ifname"u8;
 
     /// <summary>Group key of ip-request and its response.</summary>
@@ -83,12 +80,6 @@ public static class FieldNames
 
     /// <summary>Whether the requester may take the group: yes or no.</summary>
     public static ReadOnlySpan<byte> WeOwn => "weown"u8;
-
-    /// <summary>API client that sent the message.</summary>
-    public static ReadOnlySpan<byte> FromId => "from_id"u8;
-
-    /// <summary>The receiving API client.</summary>
-    public static ReadOnlySpan<byte> ToId => "to_id"u8;
 
     public static ReadOnlySpan<byte> CompressedPayload => "_compressed_payload"u8;
 }

@@ -43,9 +43,5 @@ public static class MessageTypes
     /// <summary>Requests that the peer go standby.</summary>
     public static ReadOnlySpan<byte> Takeover => "hb_takeover"u8;
 
-    public static ReadOnlySpan<byte> ClientStatusRequest => "query-cstatus"u8;
-
-    public static ReadOnlySpan<byte> ClientStatusAnswer => "respond-cstatus"u8;
-
     public static bool IsUnsequenced(ReadOnlySpan<byte> type) => type.StartsWith("NS_"u8);
 }

@@ -32,14 +32,11 @@ public sealed class SentHistory
     /// <summary>The rest of a larger request is ignored.</summary>
     public const int MaxMessagesPerRequest = 50;
 
-    public const int MaxPeers = 64;
-
     private const int BufferUnit = 128;
     private const int WastefulFactor = 8;
     private static readonly TimeSpan Spacing = TimeSpan.FromMilliseconds(240);
 
     private readonly Entry[] entries = new Entry[Capacity];
-    private readonly ulong[] acknowledged = new ulong[MaxPeers];
     private int bytes;
 
     /// <summary>Number of the newest message; 0 when there is none.</summary>
@@ -95,30 +92,6 @@ public sealed class SentHistory
     /// <summary>How often a message was sent again; 0 when it is not kept.</summary>
     public int RepeatsOf(ulong sequence) =>
         entries[sequence % Capacity] is var entry && entry.Sequence == sequence ? entry.Repeats : 0;
-
-    /// <summary>Records a cumulative acknowledgement. Outdated ones and numbers never sent are ignored.</summary>
-    /// <param name="peerIndex">0 up to <see cref="MaxPeers"/> - 1.</param>
-    /// <param name="sequence">Its <c>ackseq</c>.</param>
-    public void Acknowledged(int peerIndex, ulong sequence)
-    {
-        if (sequence <= Highest) acknowledged[peerIndex] = Math.Max(acknowledged[peerIndex], sequence);
-    }
-
-    /// <summary>The highest acknowledged number, or 0. The peer's requests up to it are ignored.</summary>
-    public ulong AcknowledgedBy(int peerIndex) => acknowledged[peerIndex];
-
-    /// <summary>How many messages the slowest of some peers has not acknowledged; 0 without peers.</summary>
-    /// <param name="peers">Bit i set: peer i counts (it is not dead).</param>
-    public ulong Unacknowledged(ulong peers)
-    {
-        var most = 0ul;
-        for (var peer = 0; peer < MaxPeers; peer++)
-        {
-            if ((peers & (1ul << peer)) != 0) most = Math.Max(most, Highest - acknowledged[peer]);
-        }
-
-        return most;
-    }
 
     // Never the newest: one datagram is far smaller than the limit. A slot whose number was skipped may still hold the
     // buffer of an older message, which goes as well.

@@ -110,10 +110,6 @@ public sealed class SequenceTracker
         highest = 0;
     }
 
-    /// <summary>The generation is all that can be checked for an unsequenced message.</summary>
-    /// <param name="generation">Its <c>hg</c>.</param>
-    public bool IsCurrent(uint generation) => isFollowing && generation == Generation;
-
     /// <summary>Stops requesting a number that the peer cannot retransmit (NS_nak_rexmit).</summary>
     public void GiveUp(ulong sequence) => missing.Remove(sequence);
 

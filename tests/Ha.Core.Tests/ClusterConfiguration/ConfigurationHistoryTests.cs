@@ -115,11 +115,8 @@ public class ConfigurationHistoryTests
 
         Assert.Equal(ConfigurationRelation.Conflict, ours.Compare(theirs.Offer()!));
         Assert.Equal(ConfigurationRelation.Conflict, theirs.Compare(ours.Offer()!));
-        var conflict = ConfigurationConflict.Between(ours, "s1", "s2", theirs.Offer()!, theirs.Current!.Document);
+        var conflict = ConflictOf(ours, theirs);
         Assert.Equal(VersionConflictMessages.VersionConflictInContent("s1", "s2", "2.0", []), conflict.Message);
-        Assert.Equal("1.0", conflict.Predecessor.ToString());
-        Assert.Contains("ours", Assert.Single(conflict.OwnChanges).New, StringComparison.Ordinal);
-        Assert.Contains("theirs", Assert.Single(conflict.OtherChanges).New, StringComparison.Ordinal);
     }
 
     /// <summary>Edited twice while offline, so that its version is greater.</summary>
@@ -131,9 +128,8 @@ public class ConfigurationHistoryTests
 
         Assert.Equal(ConfigurationRelation.Conflict, ours.Compare(theirs.Offer()!));
         Assert.Equal(ConfigurationRelation.Conflict, theirs.Compare(ours.Offer()!));
-        var conflict = ConfigurationConflict.Between(ours, "s1", "s2", theirs.Offer()!, document: null);
+        var conflict = ConflictOf(ours, theirs);
         Assert.Equal(VersionConflictMessages.VersionConflictInHistory("s1", "2.0", "s2", "3.0", []), conflict.Message);
-        Assert.Empty(conflict.OtherChanges);
 
         var picked = ours.Next(ours.Current!.Document, theirs.Current!.Version);
         Assert.Equal("4.0", picked.Version.ToString());
@@ -153,4 +149,12 @@ public class ConfigurationHistoryTests
 
     private static ConfigurationHistory Edited(ConfigurationHistory history, string resources) => history.Adopt(
         history.Next(Documents.Good(Documents.With(resources))), "anna", Documents.Now, "");
+
+    private static ConfigurationConflict ConflictOf(ConfigurationHistory ours, ConfigurationHistory theirs) => new()
+    {
+        Node = "s1",
+        Own = new(ours.Current!.Version, ours.Current.Hash),
+        Peer = "s2",
+        Other = new(theirs.Current!.Version, theirs.Current.Hash),
+    };
 }

@@ -133,8 +133,6 @@ public class ConfigurationTransferTests
         transfer.Fetch("s2", new ConfigurationVersion(4, 0), Hash);
 
         Assert.Equal(ChunkOutcome.Refused, transfer.Receive("s2", old).Outcome);
-        transfer.Abandon("s2");
-        Assert.False(transfer.IsFetching("s2"));
     }
 
     [Fact]

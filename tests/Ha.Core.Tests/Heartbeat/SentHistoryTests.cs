@@ -90,23 +90,6 @@ public sealed class SentHistoryTests
         Assert.Throws<ArgumentException>(() => history.Record(6, new byte[65508]));
     }
 
-    [Fact]
-    public void SlowestPeer_DecidesHowMuchIsUnacknowledged()
-    {
-        for (var sequence = 1ul; sequence <= 300; sequence++) history.Record(sequence, "x"u8);
-        history.Acknowledged(0, 290);
-        history.Acknowledged(0, 250);
-        history.Acknowledged(1, 40);
-        history.Acknowledged(2, 301);
-
-        Assert.Equal(290ul, history.AcknowledgedBy(0));
-        Assert.Equal(0ul, history.AcknowledgedBy(2));
-        Assert.Equal(10ul, history.Unacknowledged(0b001));
-        Assert.Equal(260ul, history.Unacknowledged(0b011));
-        Assert.Equal(300ul, history.Unacknowledged(0b100));
-        Assert.Equal(0ul, history.Unacknowledged(0));
-    }
-
     private static byte[] Datagram(ulong sequence, int length)
     {
         var datagram = new byte[length];

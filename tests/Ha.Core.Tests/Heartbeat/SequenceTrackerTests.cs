@@ -199,18 +199,6 @@ public sealed class SequenceTrackerTests
         Assert.Equal(3ul, tracker.LastStatusSequence);
     }
 
-    [Fact]
-    public void UnsequencedMessage_IsCurrentOnlyInTheGenerationThatIsFollowed()
-    {
-        Assert.False(tracker.IsCurrent(Life));
-        Judge(1);
-        Assert.True(tracker.IsCurrent(Life));
-        Assert.False(tracker.IsCurrent(Life - 1));
-        Assert.False(tracker.IsCurrent(Life + 1));
-        tracker.Reset();
-        Assert.False(tracker.IsCurrent(Life));
-    }
-
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
