@@ -68,7 +68,7 @@ internal static class Program
         app.UseOpenApiDocument();
         app.UseAuthentication();
         app.Use(AuditLog.NoteAsync);
-        app.Use(ConnectionPlace.NoteAsync);
+        app.Use(ConnectionSlot.NoteAsync);
         app.UseRateLimiter();
         app.UseAuthorization();
         app.UseLargeRequests();

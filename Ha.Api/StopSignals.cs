@@ -9,17 +9,17 @@ namespace Ha.Hosting;
 internal sealed class StopSignals(IHostApplicationLifetime program) : IHostLifetime, IDisposable
 {
     private static readonly PosixSignal[] Known = [PosixSignal.SIGTERM, PosixSignal.SIGINT, PosixSignal.SIGQUIT];
-    private PosixSignalRegistration[] heard = [];
+    private PosixSignalRegistration[] registrations = [];
 
     public Task WaitForStartAsync(CancellationToken cancellationToken)
     {
-        heard = [.. Known.Select(signal => PosixSignalRegistration.Create(signal, Stop))];
+        registrations = [.. Known.Select(signal => PosixSignalRegistration.Create(signal, Stop))];
         return Task.CompletedTask;
     }
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public void Dispose() => Array.ForEach(heard, static one => one.Dispose());
+    public void Dispose() => Array.ForEach(registrations, static one => one.Dispose());
 
     private void Stop(PosixSignalContext asked)
     {

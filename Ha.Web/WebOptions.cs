@@ -62,7 +62,7 @@ internal sealed record WebOptions
 
     private static ImmutableArray<Uri> ReadApis(string? text, ImmutableArray<string>.Builder errors)
     {
-        var words = Words(text);
+        var words = SplitList(text);
         if (words.Length == 0)
         {
             errors.Add("--api: missing; list each node's API, for example --api https://s1:8443,https://s2:8443");
@@ -105,7 +105,7 @@ internal sealed record WebOptions
     private static ImmutableArray<string> ReadFingerprints(string? text, ImmutableArray<string>.Builder errors)
     {
         var fingerprints = ImmutableArray.CreateBuilder<string>();
-        foreach (var word in Words(text))
+        foreach (var word in SplitList(text))
         {
             var hex = word.Replace(":", "", StringComparison.Ordinal).ToUpperInvariant();
             if (hex.StartsWith("SHA256", StringComparison.Ordinal))
@@ -127,6 +127,6 @@ internal sealed record WebOptions
         return fingerprints.ToImmutable();
     }
 
-    private static string[] Words(string? text) =>
+    private static string[] SplitList(string? text) =>
         (text ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 }

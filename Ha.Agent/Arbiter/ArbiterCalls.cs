@@ -22,7 +22,7 @@ internal sealed class ArbiterCalls : IDisposable
     private static readonly TimeSpan MaxEnd = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Idle = TimeSpan.FromMinutes(1);
 
-    private readonly ArbiterPlace place;
+    private readonly ArbiterIdentity place;
     private readonly ArbiterProgram program;
     private readonly Func<ClusterInput, bool> post;
     private readonly SafeFileHandle wake = LoopCalls.NewEvent();
@@ -30,14 +30,14 @@ internal sealed class ArbiterCalls : IDisposable
 
     // Handed over from other threads.
     private volatile SafetySettings? wanted;
-    private AskArbiter? next;
+    private QueryArbiter? next;
     private volatile bool closing;
 
     // Used only by the worker thread.
     private SafetySettings? configured;
     private ArbiterSettings? settings;
     private ArbiterProcess? client;
-    private AskArbiter? asked;
+    private QueryArbiter? asked;
     private MonotonicTime deadline = MonotonicTime.Never;
     private MonotonicTime startAt;
     private TimeSpan pause = FirstPause;
@@ -47,7 +47,7 @@ internal sealed class ArbiterCalls : IDisposable
 
     /// <summary>Sends no request before <see cref="Configure"/>.</summary>
     /// <param name="post">Receives the replies, on any thread.</param>
-    public ArbiterCalls(ArbiterPlace place, ArbiterProgram program, Func<ClusterInput, bool> post)
+    public ArbiterCalls(ArbiterIdentity place, ArbiterProgram program, Func<ClusterInput, bool> post)
     {
         this.place = place;
         this.program = program;
@@ -64,7 +64,7 @@ internal sealed class ArbiterCalls : IDisposable
     }
 
     /// <summary>Does not block, because the heartbeat loop calls it.</summary>
-    public void Ask(AskArbiter question)
+    public void Submit(QueryArbiter question)
     {
         // The engine has one request at a time, so it no longer waits for one that is still queued.
         Interlocked.Exchange(ref next, question);
@@ -91,9 +91,9 @@ internal sealed class ArbiterCalls : IDisposable
             LoopCalls.Poll(waits, UntilNext(ends));
             if (waits[0].Returned != 0) LoopCalls.Clear(wake);
             if (closing && ends == MonotonicTime.Never) ends = LoopClocks.Monotonic + (MaxEnd / 2);
-            if (waits[1].Returned != 0) Hear();
+            if (waits[1].Returned != 0) ReceiveReply();
             if (LoopClocks.Monotonic >= deadline) Miss();
-            Obey();
+            ApplySettings();
             StartWhenDue();
             if (asked is null && Interlocked.Exchange(ref next, null) is { } question) Put(question);
         }
@@ -110,7 +110,7 @@ internal sealed class ArbiterCalls : IDisposable
     }
 
     // Most configuration changes keep the arbiter, so its client keeps running.
-    private void Obey()
+    private void ApplySettings()
     {
         if (ReferenceEquals(wanted, configured)) return;
         configured = wanted;
@@ -136,7 +136,7 @@ internal sealed class ArbiterCalls : IDisposable
         if (client is null) Restart(refused);
     }
 
-    private void Put(AskArbiter question)
+    private void Put(QueryArbiter question)
     {
         asked = question;
         if (client is null)
@@ -153,7 +153,7 @@ internal sealed class ArbiterCalls : IDisposable
             ArbiterJson.Default.ArbiterQuestion);
     }
 
-    private void Hear()
+    private void ReceiveReply()
     {
         if (client!.Dialog.Receive(ArbiterJson.Default.ArbiterReply) is not { } reply)
         {
@@ -165,7 +165,7 @@ internal sealed class ArbiterCalls : IDisposable
         pause = FirstPause;
         if (asked is null || reply.Number != asked.Number) return;
         if ((reply.Epoch, reply.Revision).CompareTo(seen) > 0) seen = (reply.Epoch, reply.Revision);
-        Answer(new ArbiterAnswered
+        Answer(new ArbiterResponded
         {
             Number = reply.Number, Grant = reply.Grant, Epoch = reply.Epoch, Revision = reply.Revision,
             Holder = reply.Holder, Problem = reply.Problem,
@@ -191,10 +191,10 @@ internal sealed class ArbiterCalls : IDisposable
         Answer(Unknown(problem));
     }
 
-    private ArbiterAnswered Unknown(string why) =>
+    private ArbiterResponded Unknown(string why) =>
         new() { Number = asked?.Number ?? 0, Grant = ArbiterGrant.Unknown, Problem = why };
 
-    private void Answer(ArbiterAnswered answer)
+    private void Answer(ArbiterResponded answer)
     {
         if (asked is null) return;
         asked = null;

@@ -8,7 +8,7 @@ namespace Ha.Agent.Arbiter;
 /// Probes the arbiter, read-only, before a configuration is activated. A client that cannot run on this node is an
 /// error; an unreachable arbiter is a warning.
 /// </summary>
-internal sealed class ArbiterCheck(ArbiterPlace place, ArbiterProgram program)
+internal sealed class ArbiterCheck(ArbiterIdentity place, ArbiterProgram program)
 {
     private const string At = "/fencing/arbiter";
 

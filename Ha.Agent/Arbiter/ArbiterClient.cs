@@ -19,7 +19,7 @@ internal static class ArbiterClient
     /// <summary>Serves requests until the agent exits, and returns the exit code.</summary>
     public static int Run(TextWriter errors)
     {
-        ArbiterSystem.GiveUpPrivileges();
+        ArbiterSystem.DropPrivileges();
         if (ReadSettings() is not { } settings)
         {
             errors.WriteLine($"ha-agent {Verb}: internal command; the agent runs it with settings on standard input");
@@ -29,7 +29,7 @@ internal static class ArbiterClient
         using var gateway = new EtcdGateway(settings);
         var grant = new EtcdGrant(gateway, settings.Place);
         var register = new GrantRegister(settings, Guid.NewGuid().ToString("N"));
-        using var dialog = new ArbiterDialog(ArbiterDialog.ClientEnd);
+        using var dialog = new ArbiterChannel(ArbiterChannel.ClientEnd);
         while (dialog.Receive(ArbiterJson.Default.ArbiterQuestion) is { } question)
         {
             var until = LoopClocks.Monotonic + TimeSpan.FromMilliseconds(question.WithinMs);

@@ -13,7 +13,7 @@ internal sealed record ArbiterProgram(string Path, params string[] Arguments)
 internal sealed unsafe class ArbiterProcess : IDisposable
 {
     /// <summary>Ten times what the client needs. A leaking client dies at this limit.</summary>
-    private const long MostMemory = 512L * 1024 * 1024;
+    private const long MaxMemoryBytes = 512L * 1024 * 1024;
 
     private const int MaxComplaintLength = 500;
 
@@ -26,10 +26,10 @@ internal sealed unsafe class ArbiterProcess : IDisposable
     {
         this.process = process;
         this.errors = errors;
-        Dialog = new ArbiterDialog(dialog);
+        Dialog = new ArbiterChannel(dialog);
     }
 
-    public ArbiterDialog Dialog { get; }
+    public ArbiterChannel Dialog { get; }
 
     /// <summary>Returns null and sets <c>problem</c> if the client cannot start.</summary>
     public static ArbiterProcess? Start(ArbiterProgram program, ArbiterSettings settings, out string problem)
@@ -58,7 +58,7 @@ internal sealed unsafe class ArbiterProcess : IDisposable
         problem = errno == Errno.None ? "" : $"{program.Path} could not be started: {Errno.Text(errno)}";
         if (errno != Errno.None) return null;
         RealTime.RemoveShield(started);
-        ArbiterSystem.LimitMemory(started, MostMemory);
+        ArbiterSystem.LimitMemory(started, MaxMemoryBytes);
         return new ArbiterProcess(started, own, words[0]);
     }
 

@@ -36,7 +36,7 @@ internal static unsafe partial class ArbiterSystem
     /// Ties this process to its parent's lifetime and drops root's capabilities, which also covers the threads that it
     /// creates to read from the network. Afterwards it can read only its own user's files.
     /// </summary>
-    public static void GiveUpPrivileges()
+    public static void DropPrivileges()
     {
         _ = prctl(DieWithParent, Libc.SignalKill, 0, 0, 0);
         _ = prctl(NoNewPrivileges, 1, 0, 0, 0);

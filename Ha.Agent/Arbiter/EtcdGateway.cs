@@ -27,7 +27,7 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
     /// <summary>Tries the endpoints in turn until one responds.</summary>
     /// <param name="until">The deadline for all attempts.</param>
     /// <exception cref="EtcdException">No endpoint responded.</exception>
-    public TAnswer Ask<TQuestion, TAnswer>(string path, TQuestion question, JsonTypeInfo<TQuestion> shape,
+    public TAnswer Request<TQuestion, TAnswer>(string path, TQuestion question, JsonTypeInfo<TQuestion> shape,
         JsonTypeInfo<TAnswer> answer, MonotonicTime until)
     {
         var body = JsonSerializer.SerializeToUtf8Bytes(question, shape);

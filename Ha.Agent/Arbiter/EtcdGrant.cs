@@ -23,7 +23,7 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
 
     public GrantRecord? Read(MonotonicTime until)
     {
-        var answer = gateway.Ask("/v3/kv/range", new EtcdRange(key), EtcdJson.Default.EtcdRange,
+        var answer = gateway.Request("/v3/kv/range", new EtcdRange(key), EtcdJson.Default.EtcdRange,
             EtcdJson.Default.EtcdRangeAnswer, until);
         return Take(answer.Kvs is [{ Value: { } value }, ..] ? value : null);
     }
@@ -38,7 +38,7 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
     public bool Replace(GrantRecord next, MonotonicTime until)
     {
         var value = JsonSerializer.SerializeToUtf8Bytes(next, ArbiterJson.Default.GrantRecord);
-        var answer = gateway.Ask("/v3/kv/txn", new EtcdTransaction(
+        var answer = gateway.Request("/v3/kv/txn", new EtcdTransaction(
             [text is null ? new(key, "VERSION") { Version = 0 } : new(key, "VALUE") { Value = text }],
             [new() { RequestPut = new(key, value) }], [new() { RequestRange = new(key) }]),
             EtcdJson.Default.EtcdTransaction, EtcdJson.Default.EtcdTransactionAnswer, until);
@@ -73,12 +73,12 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
         var folder = Encoding.UTF8.GetBytes(Folder);
         byte[] end = [.. folder[..^1], (byte)(folder[^1] + 1)];
         if (all.Count != Count(folder, end, until).Count || all.Header is not { Revision: > 0 } header) return false;
-        gateway.Ask("/v3/kv/compaction", new EtcdCompaction(header.Revision), EtcdJson.Default.EtcdCompaction,
+        gateway.Request("/v3/kv/compaction", new EtcdCompaction(header.Revision), EtcdJson.Default.EtcdCompaction,
             EtcdJson.Default.EtcdCompactionAnswer, until);
         return true;
     }
 
-    private EtcdRangeAnswer Count(byte[] from, byte[] to, MonotonicTime until) => gateway.Ask("/v3/kv/range",
+    private EtcdRangeAnswer Count(byte[] from, byte[] to, MonotonicTime until) => gateway.Request("/v3/kv/range",
         new EtcdRange(from) { RangeEnd = to, CountOnly = true }, EtcdJson.Default.EtcdRange,
         EtcdJson.Default.EtcdRangeAnswer, until);
 

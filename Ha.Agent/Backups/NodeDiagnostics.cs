@@ -110,7 +110,7 @@ internal sealed class NodeDiagnostics
     private string Query(ControlMethod method)
     {
         using var agent = ControlClient.Connect(layout.Paths.RuntimeDirectory);
-        var reply = agent.Ask(new ControlRequest
+        var reply = agent.Request(new ControlRequest
         {
             Id = 0, Method = method,
             Files = method == ControlMethod.Files ? new() { Action = FileAction.List } : null,

@@ -77,8 +77,8 @@ internal sealed class Lego : IAcmeClient, IDisposable
     {
         var call = new LegoCall(order, directory);
         // The script of the provider "exec" also runs as root.
-        var refusal = ProgramFile.Refusal(program)
-            ?? (call.Credential("EXEC_PATH") is { } script ? ProgramFile.Refusal(script) : null);
+        var refusal = ProgramFile.Check(program)
+            ?? (call.Credential("EXEC_PATH") is { } script ? ProgramFile.Check(script) : null);
         if (refusal is { } refused) return Failed(refused.Output);
 
         call.Prepare();

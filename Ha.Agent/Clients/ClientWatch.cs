@@ -17,10 +17,10 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
 
     // Followed by an address: the sender cannot forward its packets. Older versions ignore the message.
     private const string Abandoned = "abandoned ";
-    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ScanInterval = TimeSpan.FromSeconds(1);
 
     // A new connection is reported at its second listing: within 250 ms, including the pause between messages.
-    private static readonly TimeSpan QuickLookInterval = TimeSpan.FromMilliseconds(70);
+    private static readonly TimeSpan QuickScanInterval = TimeSpan.FromMilliseconds(70);
 
     // Quick scans continue this long after a SYN, to catch the handshake.
     private static readonly TimeSpan HandshakeTime = TimeSpan.FromMilliseconds(300);
@@ -30,20 +30,20 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private static readonly TimeSpan MaxSleep = TimeSpan.FromMinutes(1);
 
     // Paces the messages, so that no heartbeat queues behind a burst.
-    private static readonly TimeSpan SayPause = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan SendInterval = TimeSpan.FromMilliseconds(5);
 
     // The node failure that moved an address here appears in the next snapshot.
     private static readonly TimeSpan NewsPause = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan UpdateTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly ConcurrentQueue<SideMessageReceived> heard = new();
+    private readonly ConcurrentQueue<SideMessageReceived> received = new();
     private readonly ConcurrentQueue<(UInt128 Address, int InterfaceIndex)> expected = new();
     private readonly ConcurrentQueue<(string Peer, IPAddress Address)> abandoned = new();
     private readonly Microsoft.Win32.SafeHandles.SafeFileHandle wake = LoopCalls.NewEvent();
     private readonly ConnectionPublisher own = new();
     private readonly PeersClients peers = new();
-    private readonly Arrivals arrivals = new();
-    private readonly Queue<string> sayings = new();
+    private readonly NewConnectionDetector arrivals = new();
+    private readonly Queue<string> outgoing = new();
     private readonly HashSet<ClientConnection> open = [];
     private Dictionary<UInt128, HeldAddress> held = [];
 
@@ -59,16 +59,16 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private ConnectionTable? table;
     private TickleSender? tickling;
     private Thread? thread;
-    private string toldIn = "";
+    private string publishedIn = "";
     private string problem = "";
     private uint series;
-    private MonotonicTime lookAt = MonotonicTime.Never;
-    private MonotonicTime quickLookAt = MonotonicTime.Never;
-    private MonotonicTime quickLooksUntil;
+    private MonotonicTime scanAt = MonotonicTime.Never;
+    private MonotonicTime quickScanAt = MonotonicTime.Never;
+    private MonotonicTime quickScansUntil;
     private MonotonicTime readUntil;
     private SynAlarm? alarm;
     private bool anyArrived;
-    private MonotonicTime sayAt;
+    private MonotonicTime sendAt;
     private MonotonicTime newsUntil;
     private volatile bool closed;
 
@@ -81,10 +81,10 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     }
 
     /// <summary>Called by the loop with a peer's connection update.</summary>
-    public void Hear(SideMessageReceived told)
+    public void Receive(SideMessageReceived told)
     {
-        if (heard.Count >= MaxWaiting) return;
-        heard.Enqueue(told);
+        if (received.Count >= MaxWaiting) return;
+        received.Enqueue(told);
         Changed();
     }
 
@@ -127,57 +127,57 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         {
             var now = LoopClocks.Monotonic;
             waits[0] = new PollEntry { Descriptor = (int)wake.DangerousGetHandle(), Events = Libc.PollIn };
-            var isAsleep = quickLookAt == MonotonicTime.Never && served.Count > 0;
+            var isAsleep = quickScanAt == MonotonicTime.Never && served.Count > 0;
             waits[1] = new PollEntry { Descriptor = isAsleep ? alarm!.Four : -1, Events = Libc.PollIn };
             waits[2] = new PollEntry { Descriptor = isAsleep ? alarm!.Six : -1, Events = Libc.PollIn };
             var due = MonotonicTime.Min(Next(now), now + MaxSleep);
-            LoopCalls.Poll(waits, MonotonicTime.Min(due, quickLookAt) - now);
+            LoopCalls.Poll(waits, MonotonicTime.Min(due, quickScanAt) - now);
             if (waits[0].Returned != 0) LoopCalls.Clear(wake);
             now = LoopClocks.Monotonic;
-            if (waits[1].Returned != 0 || waits[2].Returned != 0) quickLookAt = now + QuickLookInterval;
-            var isQuickLook = IsQuickLookDue(now);
+            if (waits[1].Returned != 0 || waits[2].Returned != 0) quickScanAt = now + QuickScanInterval;
+            var isQuickLook = IsQuickScanDue(now);
             if (!closed && (isQuickLook || waits[0].Returned != 0 || now >= due)) Turn(now, isQuickLook);
         }
     }
 
     // Without new clients this reads two counters and allocates nothing.
-    private bool IsQuickLookDue(MonotonicTime now)
+    private bool IsQuickScanDue(MonotonicTime now)
     {
-        if (now < quickLookAt) return false;
-        if (alarm!.Reset()) quickLooksUntil = now + HandshakeTime;
+        if (now < quickScanAt) return false;
+        if (alarm!.Reset()) quickScansUntil = now + HandshakeTime;
         var isDue = (anyArrived |= arrivals.AnyNew()) || own.HasUntold;
-        quickLookAt = served.Count > 0 && (isDue || now < quickLooksUntil) ? now + QuickLookInterval
+        quickScanAt = served.Count > 0 && (isDue || now < quickScansUntil) ? now + QuickScanInterval
             : MonotonicTime.Never;
         return isDue;
     }
 
     private MonotonicTime Next(MonotonicTime now)
     {
-        var next = lookAt;
-        if (sayings.Count > 0) next = MonotonicTime.Min(next, sayAt);
+        var next = scanAt;
+        if (outgoing.Count > 0) next = MonotonicTime.Min(next, sendAt);
         if (tickling is not null) next = MonotonicTime.Min(next, tickling.Next);
         return now < newsUntil ? MonotonicTime.Min(next, now + NewsPause) : next;
     }
 
     private void Turn(MonotonicTime now, bool isQuickLook)
     {
-        while (heard.TryDequeue(out var told))
+        while (received.TryDequeue(out var told))
         {
-            if (ConnectionUpdate.Read(told.Text) is { } news) peers.Hear(told.Peer, news, now);
+            if (ConnectionUpdate.Read(told.Text) is { } news) peers.Receive(told.Peer, news, now);
             else if (told.Text.StartsWith(Abandoned, StringComparison.Ordinal)) EndDrain(told);
         }
 
         while (abandoned.TryDequeue(out var drain))
         {
             peers.Abandon(drain.Peer, RawSocketAddress.AddressOf(drain.Address), now);
-            sayings.Enqueue(Abandoned + drain.Address);
+            outgoing.Enqueue(Abandoned + drain.Address);
         }
 
         while (expected.TryDequeue(out var next))
             NeighbourPreloader.Prepare(peers.ClientsOf(next.Address).Select(ClientConnection.AddressOf),
                 next.InterfaceIndex);
 
-        NoteAddresses(now);
+        UpdateAddresses(now);
         if (publication.Current?.Snapshot is { View: { } view } cluster)
         {
             foreach (var (peer, connections) in peers.Take(held.ContainsKey, peer => IsGone(cluster, view, peer), now))
@@ -189,16 +189,16 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
             }
 
             Tickle(now);
-            if (now >= lookAt || isQuickLook) Look(cluster, view, now, isQuick: now < lookAt);
+            if (now >= scanAt || isQuickLook) Scan(cluster, view, now, isQuick: now < scanAt);
         }
         else
         {
             Tickle(now);
             // There is no view yet, but peers will need updates once there is one.
-            if (now >= lookAt) lookAt = now + LookInterval;
+            if (now >= scanAt) scanAt = now + ScanInterval;
         }
 
-        Say(now);
+        SendQueued(now);
         ForgetEarlyAttempts();
     }
 
@@ -221,7 +221,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
             vip.IsDrainAbandoned |= vip.Left?.To == told.Peer && vip.Settings.Address.Equals(address);
     }
 
-    private void NoteAddresses(MonotonicTime now)
+    private void UpdateAddresses(MonotonicTime now)
     {
         var (heldBefore, servedBefore) = (held, served);
         held = Held();
@@ -231,12 +231,12 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         servedBefore.ExceptWith(served);
         departed.UnionWith(servedBefore);
         departed.ExceptWith(served);
-        if (servedBefore.Count > 0 || heldBefore.Keys.Any(address => !held.ContainsKey(address))) lookAt = now;
+        if (servedBefore.Count > 0 || heldBefore.Keys.Any(address => !held.ContainsKey(address))) scanAt = now;
         HashSet<UInt128> arrived = [.. held.Keys.Where(address => !heldBefore.ContainsKey(address))];
         if (arrived.Count == 0) return;
         newsUntil = now + UpdateTimeout;
-        lookAt = MonotonicTime.Min(lookAt, now + LookInterval);
-        quickLookAt = MonotonicTime.Min(quickLookAt, now + QuickLookInterval);
+        scanAt = MonotonicTime.Min(scanAt, now + ScanInterval);
+        quickScanAt = MonotonicTime.Min(quickScanAt, now + QuickScanInterval);
         // For programs on this node the address is local from here on: the former owner's packets are dropped.
         var local = new HashSet<ClientConnection>();
         if (TryQuery(connections => connections.AbortLocalClients(arrived, local, ConnectionPublisher.MaxConnections))
@@ -258,11 +258,11 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         return found;
     }
 
-    private void Look(ClusterSnapshot cluster, ViewSnapshot view, MonotonicTime now, bool isQuick)
+    private void Scan(ClusterSnapshot cluster, ViewSnapshot view, MonotonicTime now, bool isQuick)
     {
-        if (!isQuick) lookAt = now + SayPause;
+        if (!isQuick) scanAt = now + SendInterval;
         // The updates from the last scan are still being sent.
-        if (sayings.Count > 0) return;
+        if (outgoing.Count > 0) return;
         var others = addresses().Select(static vip => RawSocketAddress.AddressOf(vip.Settings.Address))
             .Where(one => !served.Contains(one));
         var wanted = own.Wanted(served, others);
@@ -271,12 +271,12 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         if (!isListened) own.Forget();
         else if (TryRead(wanted, now))
         {
-            if (view.Id != toldIn) own.BeginAnew(((ulong)cluster.Generation << 32) | ++series);
-            toldIn = view.Id;
-            Send(cluster.Node, own.Look(open, isQuick), now);
+            if (view.Id != publishedIn) own.StartSeries(((ulong)cluster.Generation << 32) | ++series);
+            publishedIn = view.Id;
+            Send(cluster.Node, own.CollectUpdates(open, isQuick), now);
             // Listing very many connections takes long; it gets a fifth of one CPU at most.
-            quickLookAt = MonotonicTime.Max(quickLookAt, now + ((LoopCalls.ThreadCpuTime() - cpuBefore) * 5));
-            if (own.HasUntold && quickLookAt == MonotonicTime.Never) quickLookAt = now + QuickLookInterval;
+            quickScanAt = MonotonicTime.Max(quickScanAt, now + ((LoopCalls.ThreadCpuTime() - cpuBefore) * 5));
+            if (own.HasUntold && quickScanAt == MonotonicTime.Never) quickScanAt = now + QuickScanInterval;
             if (own.IsLeaving) return;
         }
 
@@ -284,7 +284,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         if (!isListened) unused = [];
         if (isQuick) return;
         ForgetDeparted();
-        lookAt = served.Count + departed.Count > 0 ? now + LookInterval : MonotonicTime.Never;
+        scanAt = served.Count + departed.Count > 0 ? now + ScanInterval : MonotonicTime.Never;
     }
 
     // This node remembers the clients that it has cut off too: the address may return before another node resets them.
@@ -292,8 +292,8 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     {
         foreach (var news in changes)
         {
-            sayings.Enqueue(news.ToText());
-            if (news.Change == ClientChange.Cut) peers.Hear(node, news, now);
+            outgoing.Enqueue(news.ToText());
+            if (news.Change == ClientChange.Cut) peers.Receive(node, news, now);
         }
     }
 
@@ -305,7 +305,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
             .ToLookup(static vip => RawSocketAddress.AddressOf(vip.Settings.Address));
         departed.RemoveWhere(address => !absent.Contains(address));
         HashSet<UInt128> taken = [.. departed.Where(address =>
-            absent[address].All(static vip => vip.Told is { IsOwn: false, Hardware.Length: > 0 }))];
+            absent[address].All(static vip => vip.Reported is { IsOwn: false, Hardware.Length: > 0 }))];
         departed.ExceptWith(taken);
         if (taken.Count > 0) TryQuery(connections => connections.Forget(taken, PeersClients.MaxConnections));
     }
@@ -345,11 +345,11 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         && node.Links.Any(static link => link.State is LinkState.Up or LinkState.Late
             && !link.Medium.StartsWith("serial", StringComparison.Ordinal)));
 
-    private void Say(MonotonicTime now)
+    private void SendQueued(MonotonicTime now)
     {
-        if (now < sayAt || !sayings.TryPeek(out var text)) return;
-        if (post(new SendSideMessage(peer: null, ConnectionUpdate.Topic, text))) sayings.Dequeue();
-        sayAt = now + SayPause;
+        if (now < sendAt || !outgoing.TryPeek(out var text)) return;
+        if (post(new SendSideMessage(peer: null, ConnectionUpdate.Topic, text))) outgoing.Dequeue();
+        sendAt = now + SendInterval;
     }
 
     // A node that shut down gracefully has already reported the connections that it could not close.
@@ -359,7 +359,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private void Tickle(MonotonicTime now)
     {
         if (tickling is null) return;
-        foreach (var news in own.Cut(tickling.Advance(held, now))) sayings.Enqueue(news.ToText());
+        foreach (var news in own.Cut(tickling.Advance(held, now))) outgoing.Enqueue(news.ToText());
         if (!tickling.IsOver(now)) return;
         foreach (var (peer, isBlocked, message) in tickling.Result())
             Report(isBlocked ? EventSeverity.Warning : EventSeverity.Info, peer, message);

@@ -8,7 +8,8 @@ namespace Ha.Agent.Clients;
 /// survive a scan are published, so short-lived ones do not load the heartbeat links.
 /// </summary>
 /// <remarks>
-/// Call <see cref="Wanted"/> before each scan, and <see cref="BeginAnew"/> when a peer may have missed earlier updates.
+/// Call <see cref="Wanted"/> before each scan, and <see cref="StartSeries"/> when a peer may have missed earlier
+/// updates.
 /// </remarks>
 internal sealed class ConnectionPublisher
 {
@@ -35,7 +36,7 @@ internal sealed class ConnectionPublisher
 
     /// <summary>Starts a new series, in which all connections are republished.</summary>
     /// <param name="next">Must exceed every earlier series, also those of earlier generations.</param>
-    public void BeginAnew(ulong next)
+    public void StartSeries(ulong next)
     {
         series = next;
         foreach (var one in known.Keys.ToArray()) known[one] = false;
@@ -65,7 +66,7 @@ internal sealed class ConnectionPublisher
     /// <summary>Returns the difference between the open and the published connections.</summary>
     /// <param name="isQuick">True between regular scans: publishes only connections seen in two consecutive scans.
     /// Closes can wait, because a needless tickle is harmless.</param>
-    public List<ConnectionUpdate> Look(IReadOnlySet<ClientConnection> open, bool isQuick = false)
+    public List<ConnectionUpdate> CollectUpdates(IReadOnlySet<ClientConnection> open, bool isQuick = false)
     {
         var news = new List<ConnectionUpdate>();
         var ended = known.Keys.Where(one => !open.Contains(one)).ToList();
@@ -99,9 +100,9 @@ internal sealed class ConnectionPublisher
     private void Say(List<ConnectionUpdate> news, ClientChange change, IEnumerable<ClientConnection> all,
         Action<ClientConnection> told)
     {
-        foreach (var family in all.GroupBy(static one => ClientConnection.IsFour(one.Own)))
+        foreach (var family in all.GroupBy(static one => ClientConnection.IsIPv4(one.Own)))
         {
-            foreach (var some in family.Chunk(ConnectionUpdate.Most(family.Key)))
+            foreach (var some in family.Chunk(ConnectionUpdate.MaxConnections(family.Key)))
             {
                 if (news.Count == MaxMessages) return;
                 news.Add(new ConnectionUpdate(change, series, some));

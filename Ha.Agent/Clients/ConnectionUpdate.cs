@@ -32,11 +32,11 @@ internal sealed record ConnectionUpdate(ClientChange Change, ulong Series, IRead
     private const int SixBytes = 36;
 
     /// <summary>The maximum number of connections in one message.</summary>
-    public static int Most(bool isFour) => MaxBytes / (isFour ? FourBytes : SixBytes);
+    public static int MaxConnections(bool isFour) => MaxBytes / (isFour ? FourBytes : SixBytes);
 
     public string ToText()
     {
-        var isFour = Connections.Count == 0 || ClientConnection.IsFour(Connections[0].Own);
+        var isFour = Connections.Count == 0 || ClientConnection.IsIPv4(Connections[0].Own);
         var size = isFour ? FourBytes : SixBytes;
         var bytes = new byte[Connections.Count * size];
         for (var i = 0; i < Connections.Count; i++) Write(bytes.AsSpan(i * size, size), Connections[i]);

@@ -18,7 +18,7 @@ internal static class NeighbourPreloader
             using var routes = new RouteSocket();
             var hops = clients.Distinct().Take(MaxClients)
                 .Select(client => routes.FindNextHop(client, interfaceIndex)?.Neighbour).OfType<IPAddress>();
-            foreach (var hop in hops.Distinct()) routes.LookFor(hop, interfaceIndex);
+            foreach (var hop in hops.Distinct()) routes.ResolveNeighbour(hop, interfaceIndex);
         }
         catch (NetlinkException)
         {

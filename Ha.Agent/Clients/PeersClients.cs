@@ -11,12 +11,12 @@ internal sealed class PeersClients
     public const int MaxConnections = 2 * ConnectionPublisher.MaxConnections;
 
     /// <summary>How long a lost node's connections and dropped ones are kept if no node takes their address.</summary>
-    public static readonly TimeSpan Memory = TimeSpan.FromMinutes(10);
+    public static readonly TimeSpan Retention = TimeSpan.FromMinutes(10);
 
     private readonly Dictionary<string, Known> peers = new(StringComparer.Ordinal);
     private int count;
 
-    public void Hear(string peer, ConnectionUpdate news, MonotonicTime now)
+    public void Receive(string peer, ConnectionUpdate news, MonotonicTime now)
     {
         if (!peers.TryGetValue(peer, out var known)) peers.Add(peer, known = new Known());
         if (news.Series < known.Series) return;
@@ -70,7 +70,7 @@ internal sealed class PeersClients
             var gone = isGone(peer);
             if (gone && !known.IsGone) known.EndedAt = now;
             known.IsGone = gone;
-            var isOld = now - known.EndedAt > Memory;
+            var isOld = now - known.EndedAt > Retention;
             var taken = new List<ClientConnection>();
             foreach (var (one, isCut) in known.Connections)
             {

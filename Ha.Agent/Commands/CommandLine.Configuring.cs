@@ -19,11 +19,11 @@ internal static partial class CommandLine
         yield return maintenance;
 
         var config = new Command("config", "Show, validate or change the cluster configuration");
-        foreach (var verb in LookingAtConfiguration().Concat(ChangingConfiguration())) config.Subcommands.Add(verb);
+        foreach (var verb in ConfigurationQueries().Concat(ChangingConfiguration())) config.Subcommands.Add(verb);
         yield return config;
     }
 
-    private static IEnumerable<Command> LookingAtConfiguration()
+    private static IEnumerable<Command> ConfigurationQueries()
     {
         var version = new Option<string?>("--version")
         {

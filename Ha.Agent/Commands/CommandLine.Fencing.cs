@@ -18,7 +18,7 @@ internal static partial class CommandLine
             (paths, line) =>
             {
                 var node = line.GetValue(lost)!;
-                if ((line.GetValue(generation) ?? FenceCommand.AskWhetherOff(paths, node)) is not { } life)
+                if ((line.GetValue(generation) ?? FenceCommand.ConfirmPoweredOff(paths, node)) is not { } life)
                     return ExitCode.Refused;
                 return OperatorCommands.Run(paths, OperatorCommands.New(CommandKind.ConfirmOff) with
                 {

@@ -4,7 +4,7 @@ namespace Ha.Agent.Commands;
 
 internal static partial class CommandLine
 {
-    private static IEnumerable<Command> Looking()
+    private static IEnumerable<Command> ReadOnlyCommands()
     {
         var verbose = Flag("--verbose", "Also show links, placement reasons, the guarantee and configuration warnings");
         yield return Verb("status", "Show cluster health, nodes, resources and active problems",
@@ -99,7 +99,7 @@ internal static partial class CommandLine
         };
         AtLeast(within, 1);
         return Verb("look", "Run an HTTP or HTTPS health check once", (_, line) =>
-            LookCommand.Run(line.GetValue(set)!, TimeSpan.FromMilliseconds(line.GetValue(within)), Console.Out,
+            ProbeCommand.Run(line.GetValue(set)!, TimeSpan.FromMilliseconds(line.GetValue(within)), Console.Out,
                 Console.Error), set, within);
     }
 

@@ -61,7 +61,7 @@ internal static partial class CommandLine
     public static int Run(string[] arguments)
     {
         var parsed = Tree().Parse(arguments);
-        if (parsed.Errors.Count > 0) return UsageErrors.Tell(parsed, Console.Error);
+        if (parsed.Errors.Count > 0) return UsageErrors.Report(parsed, Console.Error);
 
         var code = parsed.Invoke(new InvocationConfiguration
         {
@@ -80,7 +80,8 @@ internal static partial class CommandLine
             root.Options.Add(option);
         Command[] commands =
         [
-            .. SettingUp(), .. Running(), .. Looking(), .. Acting(), .. Fencing(), .. Configuring(), .. Tending(),
+            .. SettingUp(), .. Running(), .. ReadOnlyCommands(), .. Acting(), .. Fencing(), .. Configuring(),
+                .. Tending(),
             ServiceCommands(), CertificateCommands(), FileCommands(), .. Archiving(),
         ];
         foreach (var command in commands)

@@ -18,7 +18,7 @@ internal static class ConfigurationCommands
     public static int Show(AgentPaths paths, string? version, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var shown = Ask(agent, version);
+        var shown = ReadVersion(agent, version);
         if (json)
         {
             Console.Out.WriteLine(JsonSerializer.Serialize(shown, HaJson.Default.ConfigurationView));
@@ -34,13 +34,14 @@ internal static class ConfigurationCommands
     public static byte[] Present(AgentPaths paths)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        return Ask(agent, version: null).Document!.Value.ToArray();
+        return ReadVersion(agent, version: null).Document!.Value.ToArray();
     }
 
     public static int History(AgentPaths paths, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var history = agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.ConfigurationHistory }).History ??
+        var history =
+            agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.ConfigurationHistory }).History ??
             throw new RequestFailedException("the agent's response has no history");
         if (json)
         {
@@ -58,7 +59,7 @@ internal static class ConfigurationCommands
     public static int Diff(AgentPaths paths, string from, string? to, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var reply = agent.Ask(new ControlRequest
+        var reply = agent.Request(new ControlRequest
         {
             Id = 0, Method = ControlMethod.ConfigurationDifferences, Version = from, ToVersion = to,
         });
@@ -119,7 +120,8 @@ internal static class ConfigurationCommands
         AgentPaths paths, BootstrapReading bootstrap, ConfigurationDocument document, TextWriter errors)
     {
         var own = AgentFindings(paths, bootstrap, document);
-        var others = new OtherNodes(silence => errors.WriteLine($"ha-agent: {silence}")).Ask(paths, document);
+        var others =
+            new OtherNodes(silence => errors.WriteLine($"ha-agent: {silence}")).CollectFindings(paths, document);
         return own.Select(finding => (Node: bootstrap.LocalNode, Finding: finding)).Concat(others)
             .GroupBy(static one => (one.Finding.Pointer, one.Finding.Problem))
             .Select(same =>
@@ -184,8 +186,8 @@ internal static class ConfigurationCommands
         }, wait);
 
     /// <summary>One version with its text; null selects the active one.</summary>
-    public static ConfigurationView Ask(ControlClient agent, string? version) =>
-        agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Configuration, Version = version })
+    public static ConfigurationView ReadVersion(ControlClient agent, string? version) =>
+        agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Configuration, Version = version })
             .Configuration ?? throw new RequestFailedException("the agent's response has no configuration");
 
     private static byte[]? ReadFile(string file, TextWriter errors)

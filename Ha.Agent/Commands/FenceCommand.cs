@@ -10,7 +10,7 @@ internal static class FenceCommand
     public static int Status(AgentPaths paths, string node, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var reply = agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Power, Node = node });
+        var reply = agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Power, Node = node });
         if (reply.Power is not { } devices)
             throw new RequestFailedException("the agent's response has no fence devices");
         if (json)
@@ -34,10 +34,10 @@ internal static class FenceCommand
 
     /// <summary>Shows the state of a lost node, and prompts the operator to confirm that it is off.</summary>
     /// <returns>The confirmed generation; null without confirmation.</returns>
-    public static uint? AskWhetherOff(AgentPaths paths, string node)
+    public static uint? ConfirmPoweredOff(AgentPaths paths, string node)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var snapshot = agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Snapshot }).Snapshot
+        var snapshot = agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Snapshot }).Snapshot
             ?? throw new RequestFailedException("the agent's response has no snapshot");
         if (snapshot.Nodes.FirstOrDefault(one => one.Name == node) is not { } lost)
         {

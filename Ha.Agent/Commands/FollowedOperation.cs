@@ -18,7 +18,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset a
 
     public int Run(ControlClient agent, TimeSpan limit)
     {
-        agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe, After = newest });
+        agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe, After = newest });
         var clock = Stopwatch.StartNew();
         while (limit - clock.Elapsed is { Ticks: > 0 } left)
         {

@@ -111,7 +111,7 @@ internal static class ImportCib
         return $"{place}: {outcome}: {line.Element}: {line.Message}";
     }
 
-    private static string Summary(CibImporting importing, string target)
+    private static string Summary(CibImportResult importing, string target)
     {
         int Count(CibImportOutcome outcome) => importing.Lines.Count(line => line.Outcome == outcome);
         return $"{target}: {importing.Document!.Resources.Length} resources for nodes "

@@ -16,7 +16,8 @@ internal static class JitterText
         if (report.Gaps.IsEmpty) text.AppendLine("No heartbeats have been received yet");
         text.AppendLine($"Smallest safe deadtime so far: {report.SafeDeadtimeMs} ms");
         text.AppendLine(report.FalseFailoversPerYear is { } often
-            ? $"With {report.DeadtimeMs} ms a false failover is expected {JitterReader.Often(often)}; for once a year: "
+            ? $"With {report.DeadtimeMs} ms a false failover is expected {JitterReader.FormatFrequency(often)}; "
+                + "for once a year: "
                 + $"{report.AdvisedDeadtimeMs} ms"
             : "The rate of false failovers can be estimated after a few minutes");
         if (report.Warning is { } warning) text.AppendLine($"WARNING: {warning}");

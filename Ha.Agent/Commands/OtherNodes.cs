@@ -12,14 +12,15 @@ internal sealed class OtherNodes(Action<string> tell)
     /// <summary>A node gives its agents three seconds to answer.</summary>
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(5);
 
-    public ImmutableArray<(string Node, DocumentFinding Finding)> Ask(AgentPaths paths, ConfigurationDocument document)
+    public ImmutableArray<(string Node, DocumentFinding Finding)> CollectFindings(
+        AgentPaths paths, ConfigurationDocument document)
     {
         try
         {
             using var agent = ControlClient.Connect(paths.RuntimeDirectory);
             var (heard, silent) = Split(agent.ReadSnapshot());
             foreach (var node in silent) tell($"prerequisites on {node.Name} were not checked: {WhyNot(node)}");
-            return heard.Count == 0 ? [] : Ask(paths, agent, heard, ConfigurationText.Write(document));
+            return heard.Count == 0 ? [] : CollectFindings(paths, agent, heard, ConfigurationText.Write(document));
         }
         catch (NotRunningException)
         {
@@ -33,21 +34,21 @@ internal sealed class OtherNodes(Action<string> tell)
         return [];
     }
 
-    private ImmutableArray<(string Node, DocumentFinding Finding)> Ask(
+    private ImmutableArray<(string Node, DocumentFinding Finding)> CollectFindings(
         AgentPaths paths, ControlClient agent, List<string> nodes, byte[] text)
     {
         var (hash, clock) = (ConfigurationText.Hash(text), Stopwatch.StartNew());
         var findings = ImmutableArray.CreateBuilder<(string, DocumentFinding)>();
-        agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe });
+        agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe });
         using (var asking = ControlClient.Connect(paths.RuntimeDirectory))
         {
-            var question = new PeerMessage(DocumentQuestions.Topic, Encoding.UTF8.GetString(text));
-            asking.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Tell, Message = question });
+            var question = new PeerMessage(PeerValidationResponder.Topic, Encoding.UTF8.GetString(text));
+            asking.Request(new ControlRequest { Id = 0, Method = ControlMethod.Tell, Message = question });
         }
 
         while (nodes.Count > 0 && WaitTimeout - clock.Elapsed is { Ticks: > 0 } left)
         {
-            if (agent.Next(left)?.Message is not { Topic: DocumentQuestions.AnswerTopic, Node: { } node } message
+            if (agent.Next(left)?.Message is not { Topic: PeerValidationResponder.AnswerTopic, Node: { } node } message
                 || JsonSerializer.Deserialize(message.Text, DocumentAnswerJson.Default.DocumentAnswer) is not { } answer
                 || answer.Hash != hash || !nodes.Remove(node)) continue;
             findings.AddRange(answer.Findings.Select(finding => (node, finding)));

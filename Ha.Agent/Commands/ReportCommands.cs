@@ -51,7 +51,8 @@ internal static class ReportCommands
 
     /// <summary>Events after a position, oldest first.</summary>
     public static IReadOnlyList<JournalEntry> Events(ControlClient agent, long after, int limit) =>
-        agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Events, After = after, Limit = limit }).Entries ??
+        agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Events, After = after, Limit = limit })
+            .Entries ??
         throw new RequestFailedException("the agent's response has no events");
 
     private static int Json(ClusterSnapshot snapshot)

@@ -28,12 +28,13 @@ internal static class RestartCommand
         if (reading.Configuration is not { } configuration)
         {
             CheckConfig.WriteFindings(reading.Findings, Console.Error);
-            Console.Error.WriteLine($"{CheckConfig.Refusal(reading)}; the agent was not restarted");
+            Console.Error.WriteLine($"{CheckConfig.FailureSummary(reading)}; the agent was not restarted");
             return ExitCode.Configuration;
         }
 
         // Also after an upgrade: resources of the running agent would be left unmanaged.
-        if (CheckConfig.Foreign(reading.LocalNode, paths.ConfigDirectory, paths.StateDirectory, configuration)
+        if (CheckConfig.FindInsecurePrograms(
+            reading.LocalNode, paths.ConfigDirectory, paths.StateDirectory, configuration)
             is { IsEmpty: false } foreign)
         {
             CheckConfig.WriteFindings(foreign, Console.Error);
@@ -99,7 +100,7 @@ internal static class RestartCommand
         try
         {
             using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-            agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.PrepareRestart });
+            agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.PrepareRestart });
         }
         catch (Exception e) when (e is NotRunningException or RequestFailedException)
         {

@@ -11,7 +11,7 @@ internal static class ResultsCommand
     public static int Run(AgentPaths paths, string? resource, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var results = agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Results, Resource = resource })
+        var results = agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Results, Resource = resource })
             .Results ?? throw new RequestFailedException("the agent's response has no results");
         if (results.IsEmpty && resource is not null && !IsConfigured(agent, resource))
         {
@@ -22,7 +22,7 @@ internal static class ResultsCommand
 
         Console.Out.Write(json ? JsonSerializer.Serialize(results, HaJson.Default.ImmutableArrayResourceResults) + "\n"
             : results.IsEmpty ? "No operation has finished on this node since the agent started\n"
-            : resource is null ? Table(results) : Story(results[0]));
+            : resource is null ? Table(results) : Timeline(results[0]));
         return ExitCode.Done;
     }
 
@@ -38,7 +38,7 @@ internal static class ResultsCommand
         return text.ToString();
     }
 
-    private static string Story(ResourceResults known)
+    private static string Timeline(ResourceResults known)
     {
         var text = new StringBuilder().AppendLine($"{known.Resource} on {known.Node}, newest first");
         foreach (var result in known.Results)

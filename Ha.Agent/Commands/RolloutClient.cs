@@ -73,7 +73,7 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
     private ControlReply Exchange(ControlRequest request)
     {
         using var agent = ControlClient.Connect(RuntimeDirectory);
-        return agent.Ask(request);
+        return agent.Request(request);
     }
 
     private ControlReply Send(ControlRequest request)

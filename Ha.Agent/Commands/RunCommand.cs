@@ -21,7 +21,7 @@ internal static class RunCommand
         CheckConfig.WriteFindings(reading.Findings, errors);
         if (reading.Configuration is not { } configuration)
         {
-            errors.WriteLine(CheckConfig.Refusal(reading));
+            errors.WriteLine(CheckConfig.FailureSummary(reading));
             return ExitCode.Configuration;
         }
 
@@ -32,7 +32,7 @@ internal static class RunCommand
             CheckConfig.WriteFindings(start.Findings, errors);
             if (start.Active is null)
             {
-                errors.WriteLine(CheckConfig.Refusal(
+                errors.WriteLine(CheckConfig.FailureSummary(
                     reading with { Findings = [.. reading.Findings, .. start.Findings] }));
                 return ExitCode.Configuration;
             }
@@ -48,7 +48,7 @@ internal static class RunCommand
             if (stateLock is null) return Refuse(holder!);
             if (runtimeLock.Warning is { } unsigned) problems.Add(unsigned);
             if (stateLock.Warning is { } unlocked) problems.Add(unlocked);
-            ActiveMediaFile.Note(paths.RuntimeDirectory, configuration);
+            ActiveMediaFile.Record(paths.RuntimeDirectory, configuration);
             return AgentDaemon.Run(paths, reading.LocalNode, configuration, start, access, problems, foreground);
         }
         catch (Exception e) when (e is StateException or NetlinkException or IOException or UnauthorizedAccessException)

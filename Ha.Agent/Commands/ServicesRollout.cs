@@ -28,7 +28,7 @@ internal static class ServicesRollout
         using var agent = ControlClient.Connect(runtimeDirectory);
         // The newest version may already be the one that reverts a failed rollout.
         var history =
-            agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.ConfigurationHistory }).History ?? [];
+            agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.ConfigurationHistory }).History ?? [];
         var index = history.Select(static entry => entry.Version).ToList().IndexOf(before);
         if (index < 1) return null;
         var (previous, next) = (Read(before), Read(history[index - 1].Version));
@@ -36,6 +36,6 @@ internal static class ServicesRollout
             ? null : next;
 
         ConfigurationDocument Read(string version) =>
-            ConfigurationText.Read(ConfigurationCommands.Ask(agent, version).Document!.Value.ToArray());
+            ConfigurationText.Read(ConfigurationCommands.ReadVersion(agent, version).Document!.Value.ToArray());
     }
 }

@@ -56,7 +56,7 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
 
         var suppositions = new List<string>();
         if (options.Configuration is not null) suppositions.Add($"{options.Configuration} is the configuration");
-        var state = OtherConfiguration.Adopt(active, configuration, situation.State);
+        var state = SimulatedReconfiguration.Adopt(active, configuration, situation.State);
         if (Suppose(configuration, state, suppositions) is not { } supposed) return ExitCode.Usage;
         var walk = SimulatedWalk.Run(configuration, state, supposed);
         if (options.Json) SimulationJson.Write(configuration, walk, suppositions, situation, output);
@@ -77,7 +77,7 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
     {
         if (options.State is { } file) return ReadState(file);
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        return agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Situation }).Situation ??
+        return agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Situation }).Situation ??
             throw new RequestFailedException("the agent's response has no state; it may be too old");
     }
 

@@ -49,7 +49,7 @@ internal static class SwitchoverCommand
     private static List<string> Clones(AgentPaths paths)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var situation = agent.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Situation }).Situation
+        var situation = agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Situation }).Situation
             ?? throw new RequestFailedException("the agent's response has no state");
         var configuration = ConfigurationText.Read(Encoding.UTF8.GetBytes(situation.Configuration.GetRawText()));
         return [.. configuration.Clones.Select(static clone => clone.Id)];

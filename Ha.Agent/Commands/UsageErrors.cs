@@ -8,10 +8,10 @@ namespace Ha.Agent.Commands;
 internal static partial class UsageErrors
 {
     /// <summary>Prints each error and a pointer to the help.</summary>
-    public static int Tell(ParseResult parsed, TextWriter errors)
+    public static int Report(ParseResult parsed, TextWriter errors)
     {
         foreach (var error in parsed.Errors) errors.WriteLine($"ha-agent: {Plain(error.Message)}");
-        if (Meant(parsed) is { } meant) errors.WriteLine($"did you mean '{meant}'?");
+        if (Suggest(parsed) is { } meant) errors.WriteLine($"did you mean '{meant}'?");
         errors.WriteLine($"'ha-agent{Verb(parsed.CommandResult)} --help' shows the usage");
         return ExitCode.Usage;
     }
@@ -26,7 +26,7 @@ internal static partial class UsageErrors
         });
 
     // Suggests a valid alternative for the first unknown token.
-    private static string? Meant(ParseResult parsed)
+    private static string? Suggest(ParseResult parsed)
     {
         if (parsed.UnmatchedTokens is not [var word, ..]) return null;
         var command = parsed.CommandResult.Command;

@@ -24,7 +24,7 @@ internal sealed class NodeServices : IDisposable
 {
     private static readonly TimeSpan ConfigurePause = TimeSpan.FromSeconds(1);
 
-    private readonly AgentSurroundings agent;
+    private readonly AgentContext agent;
     private readonly ArpAnnouncer announcer;
     private readonly BootUnitWatch bootUnits;
     private readonly StartedScripts started;
@@ -33,7 +33,7 @@ internal sealed class NodeServices : IDisposable
     private Timer? configureAgain;
 
     /// <param name="execute">Submits a command to the cluster; returns whether it was accepted.</param>
-    public NodeServices(AgentSurroundings agent, ActiveConfiguration configured, Action<OperationCompleted> completed,
+    public NodeServices(AgentContext agent, ActiveConfiguration configured, Action<OperationCompleted> completed,
         Func<OperatorCommand, bool> execute)
     {
         (this.agent, this.configured) = (agent, configured);
@@ -43,7 +43,7 @@ internal sealed class NodeServices : IDisposable
         paths.RemoveLeftOvers(agent.Routes);
         Clients = new ClientWatch(agent.Publication, agent.Inputs.TryPost);
         Addresses = new VirtualIpKeeper(announcer, agent.Settings.Media.Select(medium => medium.Interface),
-            new KeeperOutlets(MayClaim, input => agent.Inputs.TryPost(input))
+            new KeeperCallbacks(MayClaim, input => agent.Inputs.TryPost(input))
             {
                 NodeOf = NodeWith, Changed = Clients.Changed, Paths = paths, IsLeaving = IsLeaving,
                 HardwareOf = node => Node(node)?.Hardware ?? [], HasClients = HasClients,
@@ -58,7 +58,7 @@ internal sealed class NodeServices : IDisposable
         // Without a control group for each call: clients wait for the query that follows the end of an HAProxy.
         var systemd = new SystemdUnit(environment, new ProgramRun(null, null, agent.Shortages));
         units = new WatchedUnits(new SystemdUnit(environment, programs), ReportUnlessInMaintenance);
-        Haproxies = new HaproxyInstances(new HaproxySurroundings(agent.Node,
+        Haproxies = new HaproxyInstances(new HaproxyContext(agent.Node,
             Path.Combine(agent.Paths.RuntimeDirectory, "haproxy"), programs, environment.Variables,
             input => agent.Inputs.TryPost(input))
         {
@@ -74,7 +74,7 @@ internal sealed class NodeServices : IDisposable
             new AgentClasses(environment, programs, Haproxies, new HeartbeatService(
                 new HeartbeatScript(environment, programs), environment, started, Warn), Warn, units),
             completed, agent.Shortages);
-        bootUnits = new BootUnitWatch(() => this.configured, reports.OfResource, reports.OfMended);
+        bootUnits = new BootUnitWatch(() => this.configured, reports.OfResource, reports.OfResolved);
         Haproxies.Configure(Resources(configured));
         Checks = new HealthChecks(
             new CheckKinds(environment, programs, Environment.ProcessPath!, Haproxies.FindBusy,
@@ -176,7 +176,7 @@ internal sealed class NodeServices : IDisposable
             agent.Inputs.TryPost(disturbed);
     }
 
-    private bool MayClaim() => agent.Authority.Holds(LoopClocks.Monotonic);
+    private bool MayClaim() => agent.Authority.IsValid(LoopClocks.Monotonic);
 
     private string? NodeWith(string hardware) => agent.Publication.Current?.Snapshot.Nodes
         .FirstOrDefault(node => !node.IsLocal && node.Hardware.Contains(hardware))?.Name;

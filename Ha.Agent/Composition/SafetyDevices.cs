@@ -13,7 +13,7 @@ internal sealed class SafetyDevices : IDisposable
     private readonly Watchdog? watchdog;
 
     /// <param name="safety">The initial settings, with which the watchdog was opened.</param>
-    public SafetyDevices(AgentSurroundings agent, ArbiterPlace place, Watchdog? watchdog, SafetySettings safety)
+    public SafetyDevices(AgentContext agent, ArbiterIdentity place, Watchdog? watchdog, SafetySettings safety)
     {
         this.watchdog = watchdog;
         Fences = new FenceDevices(
@@ -23,7 +23,7 @@ internal sealed class SafetyDevices : IDisposable
         Arbiter.Configure(safety);
         if (watchdog is null) return;
         agent.Reports.Log(LogLevel.Info, watchdog.Description);
-        watchdog.Obey(() => agent.Authority.Holds(LoopClocks.Monotonic),
+        watchdog.RequireAuthority(() => agent.Authority.IsValid(LoopClocks.Monotonic),
             problem => agent.Reports.OfWatchdog(WatchdogMessages.WatchdogAlarm(agent.Node, problem)));
     }
 

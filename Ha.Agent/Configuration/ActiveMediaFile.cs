@@ -13,7 +13,7 @@ internal static class ActiveMediaFile
     private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>Called at startup. Without the record, the check is skipped.</summary>
-    public static void Note(string runtimeDirectory, BootstrapConfiguration files)
+    public static void Record(string runtimeDirectory, BootstrapConfiguration files)
     {
         var path = Path.Combine(runtimeDirectory, FileName);
         try

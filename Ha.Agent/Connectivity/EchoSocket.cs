@@ -54,7 +54,7 @@ internal sealed unsafe class EchoSocket : IDisposable
     /// <param name="address">A <c>sockaddr</c>.</param>
     /// <param name="node">Echoed in the reply.</param>
     /// <param name="round">Echoed in the reply.</param>
-    public void Ask(ReadOnlySpan<byte> address, ushort node, ushort round)
+    public void SendRequest(ReadOnlySpan<byte> address, ushort node, ushort round)
     {
         BinaryPrimitives.WriteUInt16BigEndian(request.AsSpan(4), node);
         BinaryPrimitives.WriteUInt16BigEndian(request.AsSpan(6), round);

@@ -21,7 +21,7 @@ internal sealed class PingNodes : IDisposable
     /// A silent node is pinged this many times as often until its state is certain, because a link may lose a third of
     /// its packets.
     /// </summary>
-    private const int Haste = 4;
+    private const int RetryRateFactor = 4;
     private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan CalmPause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan AddressesEvery = TimeSpan.FromSeconds(5);
@@ -75,7 +75,7 @@ internal sealed class PingNodes : IDisposable
     {
         foreach (var target in targets)
         {
-            if (target.Misses is > 0 and < RoundsPerDeadping * Haste) return true;
+            if (target.Misses is > 0 and < RoundsPerDeadping * RetryRateFactor) return true;
         }
 
         return false;
@@ -95,10 +95,10 @@ internal sealed class PingNodes : IDisposable
     {
         while (!isEnding)
         {
-            var next = LoopClocks.Monotonic + (IsInDoubt() ? Shortest(pause / Haste) : pause);
+            var next = LoopClocks.Monotonic + (IsInDoubt() ? Shortest(pause / RetryRateFactor) : pause);
             round++;
             ReadOwnAddresses();
-            foreach (var target in targets) Ask(target);
+            foreach (var target in targets) SendPings(target);
             while (!isEnding && LoopClocks.Monotonic is var now && now < next) WaitForAnswers(next - now);
             // Replies that arrived while this thread was delayed count as on time.
             ReadAnswers();
@@ -106,7 +106,7 @@ internal sealed class PingNodes : IDisposable
         }
     }
 
-    private void Ask(Target target)
+    private void SendPings(Target target)
     {
         target.IsAsked = false;
         target.HasAnswered = false;
@@ -125,7 +125,7 @@ internal sealed class PingNodes : IDisposable
             // A missing socket says nothing about the network.
             if (SocketFor(place.Address) is not { } socket) continue;
             target.IsAsked = true;
-            socket.Ask(place.Raw, (ushort)target.Index, round);
+            socket.SendRequest(place.Raw, (ushort)target.Index, round);
         }
     }
 
@@ -203,11 +203,11 @@ internal sealed class PingNodes : IDisposable
 
         public ImmutableArray<Place> Places { get; } = [.. node.Addresses.Select(static one => new Place(one))];
 
-        public PingHeard Answered { get; } = new(index, PingSight.Answered);
+        public PingCompleted Answered { get; } = new(index, PingOutcome.Answered);
 
-        public PingHeard Missed { get; } = new(index, PingSight.Missed);
+        public PingCompleted Missed { get; } = new(index, PingOutcome.Missed);
 
-        public PingHeard Own { get; } = new(index, PingSight.Own);
+        public PingCompleted Own { get; } = new(index, PingOutcome.Own);
 
         public bool IsAsked { get; set; }
 

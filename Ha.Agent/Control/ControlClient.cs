@@ -46,7 +46,7 @@ internal sealed class ControlClient : IDisposable
 
     /// <exception cref="RequestFailedException">The agent rejects the request.</exception>
     /// <exception cref="NotRunningException">The agent has disconnected.</exception>
-    public ControlReply Ask(ControlRequest request)
+    public ControlReply Request(ControlRequest request)
     {
         var id = ++lastId;
         Send(ControlLine.Of(request with { Id = id }));
@@ -59,7 +59,7 @@ internal sealed class ControlClient : IDisposable
         return reply;
     }
 
-    public ClusterSnapshot ReadSnapshot() => Ask(new() { Id = 0, Method = ControlMethod.Snapshot }).Snapshot
+    public ClusterSnapshot ReadSnapshot() => Request(new() { Id = 0, Method = ControlMethod.Snapshot }).Snapshot
         ?? throw new RequestFailedException("the agent's response has no snapshot");
 
     /// <summary>The next push of a subscription; null when none came within the limit.</summary>

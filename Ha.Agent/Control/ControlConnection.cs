@@ -231,7 +231,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
         try
         {
             // The kernel identifies the actor; the name that the client supplies (the API's user) is appended.
-            var answer = await sources.Commands.AskAsync(
+            var answer = await sources.Commands.SubmitAsync(
                 command with { Actor = Actor(command.Actor) }, proposed, cancellation);
             if (answer.Rejection is null) DocumentReplies.Warn(findings, sources.Node.WarnOfDocument);
             return new ControlReply { Id = request.Id, Answer = answer };

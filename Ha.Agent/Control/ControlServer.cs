@@ -117,7 +117,7 @@ internal sealed class ControlServer : IAsyncDisposable
             catch (SocketException e)
             {
                 // Out of descriptors, or the client aborted; the next accept may succeed.
-                if (Shortage.Of(e) == Shortage.OfDescriptors && DescriptorReserve.GiveUp()) continue;
+                if (Shortage.Of(e) == Shortage.OfDescriptors && DescriptorReserve.Release()) continue;
                 sources.Node.Log($"control socket: cannot accept a connection: {e.Message}");
                 await Task.Delay(TimeSpan.FromSeconds(1), CancellationToken.None);
             }

@@ -14,7 +14,7 @@ internal sealed class PendingCommands(InputQueue inputs)
     private long lastTicket;
 
     /// <exception cref="TimeoutException">The heartbeat loop did not answer in time.</exception>
-    public async Task<CommandAnswer> AskAsync(
+    public async Task<CommandAnswer> SubmitAsync(
         OperatorCommand command, ProposedConfiguration? proposed, CancellationToken cancellation)
     {
         var ticket = Interlocked.Increment(ref lastTicket);

@@ -15,9 +15,9 @@ internal static class RestartGrace
     /// <summary>Returns when the agent may be killed. Without a kill, the usual times return by themselves.</summary>
     public static void Begin(InputQueue inputs, VirtualIpKeeper addresses)
     {
-        if (!inputs.TryPost(PauseExpected.Restart)) return;
+        if (!inputs.TryPost(StallExpected.Restart)) return;
         Thread.Sleep(AnnouncementTime);
         // Usual renewals resume well before the announcement ends.
-        addresses.ExtendLeases(PauseExpected.RestartGrace, PauseExpected.RestartWindow / 2);
+        addresses.ExtendLeases(StallExpected.RestartGrace, StallExpected.RestartWindow / 2);
     }
 }

@@ -39,7 +39,7 @@ internal sealed class StopRequests(
 
     private void Restart()
     {
-        if (Reload.Refusal(paths, node, out var isUnnoticed) is { } refusal)
+        if (Reload.FindObstacle(paths, node, out var isUnnoticed) is { } refusal)
         {
             reports.Log(LogLevel.Warning, $"SIGHUP: {refusal}");
             return;

@@ -55,7 +55,7 @@ internal sealed class AgentDaemon : IDisposable
     private readonly SafetyDevices safety;
     private readonly DocumentCheck documents;
     private readonly DocumentReader reader;
-    private readonly DocumentQuestions questions;
+    private readonly PeerValidationResponder questions;
     private readonly AgentRequests agents;
     private readonly ArchiveProcess archives;
     private readonly PingNodes pings;
@@ -75,7 +75,7 @@ internal sealed class AgentDaemon : IDisposable
         (this.paths, settings) = (paths, configuration.HaCf);
         reports = new AgentReports(node, settings, inputs, foreground);
         warnings = new DocumentWarnings(configuration, start, ConfigurationFiles.DocumentPath(paths.StateDirectory),
-            () => store!.Current.Current?.Document, reports.OfResource, reports.OfMended);
+            () => store!.Current.Current?.Document, reports.OfResource, reports.OfResolved);
         var identity = new NodeIdentity(paths, node, settings);
         var fullView = FullViewFile.Of(paths.RuntimeDirectory);
         options = configuration.ToEngineOptions(node, identity.Uuid, identity.Generation, identity.Seed) with
@@ -98,7 +98,7 @@ internal sealed class AgentDaemon : IDisposable
         foreach (var passing in configuration.Findings.Where(one => one.IsPassing)) reports.Warn(passing.ToString());
         files = new BackgroundFileWriter(
             paths.StateDirectory, reports.OfStorage, () => access.CreateDirectory(paths.StateDirectory));
-        identity.Keep(files);
+        identity.Persist(files);
         Thread.Sleep(identity.Pause);
         store = new ConfigurationStore(paths.StateDirectory, start.History, reports.OfStorage) { FullView = fullView };
         journal = new EventJournal(
@@ -107,17 +107,17 @@ internal sealed class AgentDaemon : IDisposable
         names = new PeerNames(settings.Media);
         media = new LoopMedia(settings.Media, new PeerSolicitor(settings.Media, settings.Keepalive, routes), names.Find,
             line => new SerialLine(line, configuration.Keys, settings.Deadtime,
-                medium => SerialWitness.IsHeardElsewhere(publication.Current?.Snapshot, medium)));
+                medium => SerialWitness.IsReachableElsewhere(publication.Current?.Snapshot, medium)));
         scripts = new RunningScripts(Path.Combine(paths.RuntimeDirectory, "running-scripts"));
         foreach (var leftOver in scripts.EndLeftOvers())
             reports.Warn($"Killed {leftOver}, left over from the previous agent, before probing the resources.");
 
-        var surroundings = new AgentSurroundings
+        var surroundings = new AgentContext
         {
             Paths = paths, Node = node, Settings = settings, Inputs = inputs, Publication = publication,
             Reports = reports, Shortages = new Shortages(node, inputs.TryPost), Routes = routes, Scripts = scripts,
             Environment = ScriptEnvironment.Create(paths, node, settings), Groups = ControlGroup.Open(),
-            Authority = new LoopAuthority(lateness, LoopAuthority.LongestSilence(settings.Keepalive)),
+            Authority = new LoopAuthority(lateness, LoopAuthority.MaxSilence(settings.Keepalive)),
         };
         var (environment, groups) = (surroundings.Environment, surroundings.Groups);
         hooks = new EventHooks(
@@ -126,7 +126,7 @@ internal sealed class AgentDaemon : IDisposable
         services = new NodeServices(surroundings, options.Configuration, result => loop!.Completed(result), Execute);
         publication.FurtherWarnings = () =>
             services.Warnings.Concat(warnings.Findings.Select(static one => one.ToString()));
-        var place = new ArbiterPlace(node, identity.Uuid.ToString(), settings.Nodes);
+        var place = new ArbiterIdentity(node, identity.Uuid.ToString(), settings.Nodes);
         safety = new SafetyDevices(surroundings, place, watchdog.Open, options.Configuration.Safety);
         var facts = new ClusterFacts(settings.Nodes, settings.Deadtime, settings.Keepalive, options.HasWatchdog);
         reader = new DocumentReader(facts, () => store.Current.Current?.Document);
@@ -139,7 +139,7 @@ internal sealed class AgentDaemon : IDisposable
             Node = node,
             Arbiter = new ArbiterCheck(place, ArbiterProgram.Own),
         };
-        questions = new DocumentQuestions(reader, documents, inputs.Tell);
+        questions = new PeerValidationResponder(reader, documents, inputs.SendToPeers);
         archives = new ArchiveProcess(paths with { Node = node });
         commands = new PendingCommands(inputs);
         publication.WakeLoop = inputs.Wake;
@@ -155,15 +155,16 @@ internal sealed class AgentDaemon : IDisposable
         services.Watch.AddSource(managed.FindProblems);
         var engine = new ClusterEngine(options);
         loop = new ClusterLoop(LoopEngine.Of(engine), LoopClocks.System, media, inputs,
-            new LoopOutlets(services, safety, surroundings.Authority, inputs, store, warnings, documents, questions,
+            new EffectDispatcher(
+                services, safety, surroundings.Authority, inputs, store, warnings, documents, questions,
                 journal, missed, hooks, messages, commands, reports, publication, drills,
-                new PeerArchiveServer(archives.Part, inputs.Tell), roles, incidents, managed),
+                new PeerArchiveServer(archives.Part, inputs.SendToPeers), roles, incidents, managed),
             publication, lateness, settings.Keepalive, settings.Deadtime);
         jitter = new JitterReader(options, engine.Gaps, loop.Pauses, LoopClocks.Monotonic);
         pings = new PingNodes(settings.PingNodes, settings.Keepalive, settings.Deadping, inputs.TryPost, reports.Warn);
         traffic = new ClientTrafficWatch(HeldDuringPartition, inputs.TryPost, reports.Warn);
         stops = new StopRequests(paths, node, inputs, reports, PrepareRestart);
-        respawned = new RespawnedPrograms(settings.Programs, new RespawnOutlets(
+        respawned = new RespawnedPrograms(settings.Programs, new RespawnContext(
             () => publication.Current?.Snapshot.View is not null, scripts, environment.Variables, reports.OfProgram,
             () => stops.Take(PosixSignal.SIGTERM)));
     }
@@ -303,7 +304,7 @@ internal sealed class AgentDaemon : IDisposable
             : [];
 
     private bool Execute(OperatorCommand command) =>
-        commands.AskAsync(command, null, CancellationToken.None).GetAwaiter().GetResult().Rejection is null;
+        commands.SubmitAsync(command, null, CancellationToken.None).GetAwaiter().GetResult().Rejection is null;
 
     private void PrepareRestart() => RestartGrace.Begin(inputs, services.Addresses);
 

@@ -60,7 +60,7 @@ internal sealed partial class ClusterLoop
             case FenceNode fence:
                 outlets.Fence(fence);
                 break;
-            case AskArbiter ask:
+            case QueryArbiter ask:
                 outlets.Ask(ask);
                 break;
             case ReadDocument document:

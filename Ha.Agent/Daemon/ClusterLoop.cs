@@ -30,7 +30,7 @@ internal sealed partial class ClusterLoop
     private readonly LoopClocks clocks;
     private readonly LoopMedia media;
     private readonly InputQueue inputs;
-    private readonly ILoopOutlets outlets;
+    private readonly IEffectSink outlets;
     private readonly SnapshotScheduler snapshots;
     private readonly Lateness lateness;
     private readonly StallWatch stall;
@@ -49,7 +49,7 @@ internal sealed partial class ClusterLoop
 
     /// <summary>From here on, all arguments belong to the thread that calls <see cref="Run"/>.</summary>
     public ClusterLoop(
-        LoopEngine engine, LoopClocks clocks, LoopMedia media, InputQueue inputs, ILoopOutlets outlets,
+        LoopEngine engine, LoopClocks clocks, LoopMedia media, InputQueue inputs, IEffectSink outlets,
         Publication publication, Lateness lateness, TimeSpan keepalive, TimeSpan deadtime)
     {
         this.engine = engine;
@@ -60,7 +60,7 @@ internal sealed partial class ClusterLoop
         snapshots = new SnapshotScheduler(engine, clocks, publication);
         this.lateness = lateness;
         stall = new StallWatch(keepalive, deadtime, engine.IsExcused);
-        announcesPauses = deadtime < PauseExpected.MaxDuration;
+        announcesPauses = deadtime < StallExpected.MaxDuration;
         // Waking four times per heartbeat times a stall precisely enough (docs/architecture.md).
         maxSleep = TimeSpan.FromTicks(Math.Max(keepalive.Ticks / 4, TimeSpan.FromMilliseconds(10).Ticks));
         waits = new PollEntry[media.Count + 1];
@@ -111,8 +111,8 @@ internal sealed partial class ClusterLoop
     private void CollectGarbage()
     {
         if (!garbage.IsDue(clocks.Now().Monotonic, engine.NextDeadline(), engine.SnapshotVersion())) return;
-        if (announcesPauses) Step(Ready(), PauseExpected.Instance);
-        garbage.Take();
+        if (announcesPauses) Step(Ready(), StallExpected.Instance);
+        garbage.Collect();
     }
 
     // The postponement is bounded: snapshot readers wait, and an overdue collection stops all threads.
@@ -235,7 +235,7 @@ internal sealed partial class ClusterLoop
     {
         var now = clocks.Now().Monotonic;
         media.Advance(now);
-        media.AskForSilentPeers(now);
+        media.SolicitSilentPeers(now);
         while (media.TryTakeChange(out var change)) Step(clocks.Now(), change);
     }
 

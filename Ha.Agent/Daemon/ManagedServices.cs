@@ -21,7 +21,7 @@ internal sealed class ManagedServices : IDisposable
     private readonly ConfigurationEditor editor;
     private readonly PeerWatch peerWatch;
 
-    public ManagedServices(AgentSurroundings agent, LocalServices local, ConfigurationStore store,
+    public ManagedServices(AgentContext agent, LocalServices local, ConfigurationStore store,
         PendingCommands commands, ClusterFacts facts, bool canEncrypt)
     {
         this.local = local;
@@ -30,7 +30,7 @@ internal sealed class ManagedServices : IDisposable
         Files = new FileSets(new(agent.Node, state, canEncrypt), blobs,
             new LocalFiles(local, blobs, Path.Combine(state, StoreDisk.Journal)),
             () => store.Current.Current?.Document, agent.Inputs.TryPost, agent.Reports.Warn);
-        editor = new ConfigurationEditor(() => store.Current, commands.AskAsync, FindFailure);
+        editor = new ConfigurationEditor(() => store.Current, commands.SubmitAsync, FindFailure);
         Certificates = new ManagedCertificates(new()
         {
             Node = agent.Node, RuntimeDirectory = agent.Paths.RuntimeDirectory, Blobs = blobs,
@@ -47,7 +47,8 @@ internal sealed class ManagedServices : IDisposable
             Unavailable = Files.Unavailable, RolloutOf = Files.OfConfiguration, Listeners = ReadListeners,
             CheckNewAddress = addresses.CheckNew,
         };
-        Peers = new PeerDirectory(agent.Node, agent.Settings.Nodes, DescribePeer, note => agent.Inputs.Tell(note));
+        Peers =
+            new PeerDirectory(agent.Node, agent.Settings.Nodes, DescribePeer, note => agent.Inputs.SendToPeers(note));
         Generator = new ServiceGenerator(host, (id, known) => Peers.Collect(id, Files.Overview.Cluster.Members, known));
         var planner = new ServicePlanner(host, Generator, facts);
         var rollback = new ServiceRollback(editor, planner, agent.Reports.OfDocument);

@@ -21,7 +21,7 @@ internal sealed class NodeQueries(EngineOptions options, NodeServices services, 
 {
     private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(4);
 
-    private readonly StoppingDocuments stopping = new(publication, () => store.Current);
+    private readonly ResourceStopGuard stopping = new(publication, () => store.Current);
 
     public long NewestEvent => journal.LastPosition;
 
@@ -44,9 +44,9 @@ internal sealed class NodeQueries(EngineOptions options, NodeServices services, 
     public string? ReloadHaproxy(string resource, string actor) => services.ReloadHaproxy(resource, actor);
 
     public ImmutableArray<ResourceResults> ResultsOf(string? resource) =>
-        services.Operations.Results.Tell(resource, options.LocalNode);
+        services.Operations.Results.Read(resource, options.LocalNode);
 
-    public ImmutableArray<FenceDeviceState> AskFenceDevices(string node) => safety.Fences.Ask(node);
+    public ImmutableArray<FenceDeviceState> AskFenceDevices(string node) => safety.Fences.QueryStatus(node);
 
     public JitterReport ReadJitter() => jitter.Read(LoopClocks.System.Now()) with
     {
@@ -68,7 +68,8 @@ internal sealed class NodeQueries(EngineOptions options, NodeServices services, 
         stopping.RefuseAsync(command, document, cancellation);
 
     public string? Tell(PeerMessage message) =>
-        message.Topic == FileSets.Topic ? $"the topic {message.Topic} is reserved for agents" : inputs.Tell(message);
+        message.Topic == FileSets.Topic ? $"the topic {message.Topic} is reserved for agents"
+            : inputs.SendToPeers(message);
 
     public void WarnOfDocument(Message message) => reports.OfDocument(message);
 

@@ -6,7 +6,7 @@ namespace Ha.Agent.Drills;
 
 /// <summary>Injects a drill's fault into this node.</summary>
 /// <param name="hasWatchdog">Whether a watchdog resets this node when it has no authority.</param>
-internal sealed class DrillActions(AgentSurroundings agent, NodeServices services, bool hasWatchdog)
+internal sealed class DrillActions(AgentContext agent, NodeServices services, bool hasWatchdog)
 {
     private static readonly TimeSpan MinCut = TimeSpan.FromSeconds(10);
 

@@ -6,14 +6,14 @@ namespace Ha.Agent.Drills;
 /// <summary>A drill's callbacks into the agent that leads it.</summary>
 /// <param name="Ask">Submits a command.</param>
 /// <param name="Tell">Sends a step to the active node.</param>
-internal sealed record DrillOutlets(
+internal sealed record DrillCallbacks(
     Func<ClusterSnapshot> Cluster, Func<OperatorCommand, Task<CommandAnswer>> Ask, Action<DrillStep> Tell);
 
 /// <summary>
 /// Runs one drill on the node that would take over: measures client connections, triggers the fault, waits for recovery
 /// and restores the placement.
 /// </summary>
-internal sealed class DrillRun(DrillRequest request, DrillParts parts, DrillReport begun, DrillOutlets outlets)
+internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillReport begun, DrillCallbacks outlets)
 {
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(1);
@@ -33,9 +33,9 @@ internal sealed class DrillRun(DrillRequest request, DrillParts parts, DrillRepo
     /// <param name="least">The minimum duration of the fault.</param>
     /// <param name="end">Cancelled when the agent stops.</param>
     /// <returns>The complete report, also after a failure.</returns>
-    public async Task<DrillReport> GoAsync(TimeSpan least, CancellationToken end)
+    public async Task<DrillReport> RunAsync(TimeSpan least, CancellationToken end)
     {
-        using var clients = new NewClients(IPEndPoint.Parse(begun.Address));
+        using var clients = new ConnectionProber(IPEndPoint.Parse(begun.Address));
         string? problem;
         try
         {
@@ -56,7 +56,7 @@ internal sealed class DrillRun(DrillRequest request, DrillParts parts, DrillRepo
         };
     }
 
-    private async Task<string?> WatchAsync(NewClients clients, TimeSpan least, CancellationToken end)
+    private async Task<string?> WatchAsync(ConnectionProber clients, TimeSpan least, CancellationToken end)
     {
         await Task.Delay(Calm, end);
         if (clients.Take().LetIn == 0) return DrillMessages.DrillPortClosed(begun.Address).Text;

@@ -17,7 +17,7 @@ internal sealed class NodeDrills : IDisposable
     private const int HttpPort = 80;
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(5);
 
-    private readonly AgentSurroundings agent;
+    private readonly AgentContext agent;
     private readonly PendingCommands commands;
     private readonly ClientRequests entrances;
     private readonly DrillActions deeds;
@@ -26,7 +26,7 @@ internal sealed class NodeDrills : IDisposable
     private DrillRun? leading;
     private string? accepted;
 
-    public NodeDrills(AgentSurroundings agent, NodeServices services, PendingCommands commands, bool hasWatchdog)
+    public NodeDrills(AgentContext agent, NodeServices services, PendingCommands commands, bool hasWatchdog)
     {
         (this.agent, this.commands) = (agent, commands);
         entrances = services.NewClientRequests();
@@ -41,7 +41,7 @@ internal sealed class NodeDrills : IDisposable
         Begin(request, actor, $"{agent.Node}-{Guid.NewGuid():N}", out refusal);
 
     /// <summary>Called by the loop, so the message is handled on the thread pool.</summary>
-    public void Hear(SideMessageReceived told) => ThreadPool.UnsafeQueueUserWorkItem(
+    public void Receive(SideMessageReceived told) => ThreadPool.UnsafeQueueUserWorkItem(
         static heard => heard.Drills.Take(heard.Told), (Drills: this, Told: told), preferLocal: false);
 
     public void Dispose() => end.Cancel();
@@ -65,7 +65,7 @@ internal sealed class NodeDrills : IDisposable
         };
         if (parts.From != agent.Node)
         {
-            Tell(parts.From, new DrillMessage(id, DrillStep.Begin, request, actor, null));
+            Send(parts.From, new DrillMessage(id, DrillStep.Begin, request, actor, null));
             return begun;
         }
 
@@ -77,9 +77,9 @@ internal sealed class NodeDrills : IDisposable
                 return null;
             }
 
-            leading = new DrillRun(request, parts, begun, new DrillOutlets(
-                () => agent.Publication.Current!.Snapshot, command => commands.AskAsync(command, null, end.Token),
-                step => Tell(parts.On, new DrillMessage(id, step, request, actor, null))));
+            leading = new DrillRun(request, parts, begun, new DrillCallbacks(
+                () => agent.Publication.Current!.Snapshot, command => commands.SubmitAsync(command, null, end.Token),
+                step => Send(parts.On, new DrillMessage(id, step, request, actor, null))));
         }
 
         agent.Reports.OfDrill(EventKind.DrillBegan, begun, DrillMessages.DrillStarted(
@@ -92,7 +92,7 @@ internal sealed class NodeDrills : IDisposable
     {
         var least = MinDuration
             + (begun.Kind == DrillKind.Cut ? DrillActions.CutTime(agent.Settings.Deadtime) : TimeSpan.Zero);
-        var report = await run.GoAsync(least, end.Token);
+        var report = await run.RunAsync(least, end.Token);
         // A client may request the next drill as soon as it sees the end.
         lock (gate) leading = null;
         ReportEnd(report, run.HasActed);
@@ -120,7 +120,7 @@ internal sealed class NodeDrills : IDisposable
             case DrillStep.Ask:
                 var against = deeds.Refusal(message.Request);
                 accepted = against is null ? message.Id : null;
-                Tell(told.Peer, message with { Step = DrillStep.Answer, Refusal = against?.Text });
+                Send(told.Peer, message with { Step = DrillStep.Answer, Refusal = against?.Text });
                 break;
             case DrillStep.Answer:
                 lock (gate)
@@ -141,7 +141,7 @@ internal sealed class NodeDrills : IDisposable
         On = "", From = agent.Node, Actor = message.Actor, StartedAt = DateTimeOffset.UtcNow, Problem = why,
     };
 
-    private void Tell(string node, DrillMessage message) => agent.Reports.Warn(agent.Inputs.Tell(
+    private void Send(string node, DrillMessage message) => agent.Reports.Warn(agent.Inputs.SendToPeers(
         new PeerMessage(Topic, JsonSerializer.Serialize(message, HaJson.Default.DrillMessage)) { Node = node }));
 
     private void ReportEnd(DrillReport drill, bool hasActed)

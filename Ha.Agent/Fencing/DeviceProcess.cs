@@ -4,7 +4,7 @@ namespace Ha.Agent.Fencing;
 
 /// <param name="Failure">Why there is no exit code; null when there is one.</param>
 /// <param name="Output">The beginning and end of its output.</param>
-internal readonly record struct DeviceProcessEnd(DeviceAnswer? Failure, int Code, string Output);
+internal readonly record struct DeviceProcessEnd(DeviceResponse? Failure, int Code, string Output);
 
 /// <summary>
 /// Runs fence programs with secrets on standard input only and bounded output. A timeout kills the whole process tree.
@@ -42,12 +42,12 @@ internal sealed class DeviceProcess(ControlGroup? groups)
         }
     }
 
-    private static DeviceAnswer NotStarted(string path, int errno) => new(
+    private static DeviceResponse NotStarted(string path, int errno) => new(
         errno is Errno.NoEntry or Errno.NotExecutable or Errno.AccessDenied
             ? FenceOutcome.NotInstalled : FenceOutcome.Failed,
         $"{path} could not be started: {Errno.Text(errno)}");
 
-    private static DeviceAnswer? Failure(string path, ChildExit exit, TimeSpan limit) => exit.End switch
+    private static DeviceResponse? Failure(string path, ChildExit exit, TimeSpan limit) => exit.End switch
     {
         ChildEnd.Exited => null,
         ChildEnd.TimedOut => new(FenceOutcome.TimedOut, With(

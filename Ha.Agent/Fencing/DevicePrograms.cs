@@ -10,7 +10,7 @@ internal sealed class DevicePrograms(IDeviceProgram agents, IDeviceProgram stoni
 
     /// <summary>Checks a device without touching a node: by <c>status</c>, or by <c>monitor</c> without it.</summary>
     /// <param name="node">A node that it has a plug for.</param>
-    public DeviceAnswer Check(FenceDevice device, FenceAbilities abilities, string node, TimeSpan limit) =>
+    public DeviceResponse Check(FenceDevice device, FenceAbilities abilities, string node, TimeSpan limit) =>
         abilities switch
         {
             { Refusal: { } refusal } => new(FenceOutcome.Failed, refusal),

@@ -30,7 +30,7 @@ internal sealed class DeviceWatch : IDisposable
     /// <summary>
     /// Powering off takes this many response times: the fence agent queries before and after, and this node once more.
     /// </summary>
-    private const int AnswersOfAnOff = 5;
+    private const int QueriesPerPowerOff = 5;
 
     private readonly string node;
     private readonly DevicePrograms programs;
@@ -50,7 +50,7 @@ internal sealed class DeviceWatch : IDisposable
         this.node = node;
         this.programs = programs;
         this.post = post;
-        thread = new WorkerThreads("fence devices", 1, AskAll);
+        thread = new WorkerThreads("fence devices", 1, QueryAll);
         timer = new Timer(_ => thread.Offer(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
@@ -71,13 +71,13 @@ internal sealed class DeviceWatch : IDisposable
     }
 
     /// <summary>Queries all devices of a node in parallel, and waits for a short time.</summary>
-    public ImmutableArray<FenceDeviceState> Ask(string target)
+    public ImmutableArray<FenceDeviceState> Query(string target)
     {
         SafetySettings? safety;
         lock (gate) safety = wanted;
         if (safety is null) return [];
         var asking = safety.Devices.Where(device => device.Plugs.ContainsKey(target))
-            .Select(device => Task.Run(() => Ask(safety, device, target, LimitNow))).ToArray();
+            .Select(device => Task.Run(() => Query(safety, device, target, LimitNow))).ToArray();
         return [.. Task.WhenAll(asking).GetAwaiter().GetResult()];
     }
 
@@ -92,13 +92,14 @@ internal sealed class DeviceWatch : IDisposable
         thread.Dispose();
     }
 
-    private void AskAll()
+    private void QueryAll()
     {
         SafetySettings? safety;
         lock (gate) safety = wanted;
         if (safety is null || (safety.Devices.IsEmpty && !hasReported)) return;
-        var found = AskAll(safety);
-        if (!hasReported && !found.All(static one => one.Answers) && !closing.Wait(FirstPause)) found = AskAll(safety);
+        var found = QueryAll(safety);
+        if (!hasReported && !found.All(static one => one.Answers) && !closing.Wait(FirstPause))
+            found = QueryAll(safety);
         hasReported = true;
         post(new FenceDevicesSeen(found)
         {
@@ -112,7 +113,7 @@ internal sealed class DeviceWatch : IDisposable
         }
     }
 
-    private ImmutableArray<FenceDeviceState> AskAll(SafetySettings safety) =>
+    private ImmutableArray<FenceDeviceState> QueryAll(SafetySettings safety) =>
     [
         .. safety.Devices.SelectMany(device => device.Plugs.Keys
             .Where(target => target != node).Select(target => CheckInBackground(safety, device, target))),
@@ -122,7 +123,7 @@ internal sealed class DeviceWatch : IDisposable
     private FenceDeviceState CheckInBackground(SafetySettings safety, FenceDevice device, string target)
     {
         var began = Stopwatch.GetTimestamp();
-        var state = Ask(safety, device, target, Limit);
+        var state = Query(safety, device, target, Limit);
         return state.Answers && TooSlow(device, Stopwatch.GetElapsedTime(began)) is { } problem
             ? state with { Answers = false, Detail = problem } : state;
     }
@@ -131,7 +132,7 @@ internal sealed class DeviceWatch : IDisposable
     /// <param name="took">The duration of its status query.</param>
     internal static string? TooSlow(FenceDevice device, TimeSpan took)
     {
-        var needed = took * AnswersOfAnOff;
+        var needed = took * QueriesPerPowerOff;
         if (needed <= device.Timeout) return null;
         var cipher = device.Agent == "fence_ipmilan" && !device.Parameters.ContainsKey("cipher")
             ? ", or set `\"cipher\": \"3\"` if the BMC cannot list its cipher suites"
@@ -154,7 +155,7 @@ internal sealed class DeviceWatch : IDisposable
         }
     }
 
-    private FenceDeviceState Ask(SafetySettings safety, FenceDevice device, string target, TimeSpan limit)
+    private FenceDeviceState Query(SafetySettings safety, FenceDevice device, string target, TimeSpan limit)
     {
         FenceDeviceState State(bool answers, string detail) =>
             new(node, device.Id, target, answers, detail, DateTimeOffset.UtcNow);

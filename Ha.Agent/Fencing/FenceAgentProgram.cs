@@ -17,7 +17,7 @@ internal sealed class FenceAgentProgram(FenceAgents agents, DeviceProcess proces
     public FenceAbilities AbilitiesOf(FenceDevice device, TimeSpan limit) =>
         agents.AbilitiesOf(device.Agent, device.Parameters, limit);
 
-    public DeviceAnswer Ask(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit)
+    public DeviceResponse Ask(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit)
     {
         if (agents.Locate(device.Agent, out var problem) is not { } path)
             return new(FenceOutcome.NotInstalled, problem);

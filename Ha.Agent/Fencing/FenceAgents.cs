@@ -41,7 +41,7 @@ internal sealed class FenceAgents(ImmutableArray<string> directories, DeviceProc
         {
             var path = Path.Combine(directory, agent);
             if (!File.Exists(path)) continue;
-            if (ProgramFile.Refusal(path) is not { } refusal) return path;
+            if (ProgramFile.Check(path) is not { } refusal) return path;
             problem = refusal.Output.TrimEnd('.');
             return null;
         }

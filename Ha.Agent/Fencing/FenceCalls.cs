@@ -110,7 +110,7 @@ internal sealed class FenceCalls : IDisposable
     }
 
     // Resource exhaustion must not leave a call without a result.
-    private static DeviceAnswer Guarded(Func<DeviceAnswer> ask)
+    private static DeviceResponse Guarded(Func<DeviceResponse> ask)
     {
         try
         {

@@ -37,7 +37,7 @@ internal sealed class FenceDevices : IDisposable
     public void Configure(SafetySettings safety) => watch.Configure(safety);
 
     /// <summary>Queries a node's power state; blocks until its devices respond.</summary>
-    public ImmutableArray<FenceDeviceState> Ask(string node) => watch.Ask(node);
+    public ImmutableArray<FenceDeviceState> QueryStatus(string node) => watch.Query(node);
 
     public void Dispose()
     {

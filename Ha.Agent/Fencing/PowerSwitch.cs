@@ -18,7 +18,7 @@ internal sealed class PowerSwitch(DevicePrograms programs, Func<TimeSpan, bool> 
     /// <summary>Fences a node. After a reboot request to a device that does not reset, the node is off.</summary>
     /// <param name="call">A request for a reboot or for off.</param>
     /// <param name="limit">The total timeout.</param>
-    public DeviceAnswer Fence(FenceNode call, FenceAbilities abilities, TimeSpan limit)
+    public DeviceResponse Fence(FenceNode call, FenceAbilities abilities, TimeSpan limit)
     {
         if (abilities.Refusal is { } refusal) return new(FenceOutcome.Failed, refusal);
         var began = Stopwatch.GetTimestamp();
@@ -43,11 +43,11 @@ internal sealed class PowerSwitch(DevicePrograms programs, Func<TimeSpan, bool> 
     }
 
     /// <summary>Switches a node on. This is the only sender of <c>on</c>, and it never lifts a fence.</summary>
-    public DeviceAnswer On(FenceNode call, FenceAbilities abilities) => abilities.CanSwitchOn
+    public DeviceResponse On(FenceNode call, FenceAbilities abilities) => abilities.CanSwitchOn
         ? programs.Of(call.Device).Ask(call.Device, DeviceVerb.On, call.Target, call.Timeout)
         : new(FenceOutcome.Failed, $"`on` was not sent: this device is not known to restart {call.Target} with it");
 
-    private DeviceAnswer Off(FenceDevice device, FenceAbilities abilities, string node, TimeSpan limit)
+    private DeviceResponse Off(FenceDevice device, FenceAbilities abilities, string node, TimeSpan limit)
     {
         var began = Stopwatch.GetTimestamp();
         var program = programs.Of(device);

@@ -21,7 +21,7 @@ internal sealed class StonithProgram(DeviceProcess process, string path = Stonit
     public static FenceAbilities AbilitiesOf(IReadOnlyDictionary<string, string> parameters) =>
         FenceAbilities.OfStonithPlugin(parameters.GetValueOrDefault(StonithDevices.Plugin, ""));
 
-    public DeviceAnswer Ask(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit)
+    public DeviceResponse Ask(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit)
     {
         if (!File.Exists(path))
             return new(FenceOutcome.NotInstalled, $"{path} is missing on this node: install the package cluster-glue");
@@ -56,7 +56,7 @@ internal sealed class StonithProgram(DeviceProcess process, string path = Stonit
         ],
         device.Parameters.GetValueOrDefault(StonithDevices.Values, "") + "\n", limit);
 
-    private static DeviceAnswer? Failure(FenceDevice device, string plug, DeviceProcessEnd end)
+    private static DeviceResponse? Failure(FenceDevice device, string plug, DeviceProcessEnd end)
     {
         if (end is { Failure: null, Code: 0 }) return null;
         var said = Hide(OutputText.OneLine(end.Failure?.Said ?? end.Output), device, plug);

@@ -10,7 +10,7 @@ namespace Ha.Agent.Fencing;
 /// own thread, because a driver may block.
 /// </summary>
 /// <remarks>
-/// Call <see cref="Open"/>, <see cref="Obey"/> once the loop exists, and <see cref="Configure"/> for each
+/// Call <see cref="Open"/>, <see cref="RequireAuthority"/> once the loop exists, and <see cref="Configure"/> for each
 /// configuration. Call <see cref="Stop"/> when no resource is left running; otherwise the machine resets.
 /// </remarks>
 internal sealed class Watchdog : IDisposable
@@ -73,7 +73,7 @@ internal sealed class Watchdog : IDisposable
     /// <summary>Ends the startup period: feeding then requires authority.</summary>
     /// <param name="authority">Polled several times per timeout, on the watchdog's thread.</param>
     /// <param name="report">Takes a message when feeding stops, resumes or fails.</param>
-    public void Obey(Func<bool> authority, Action<Message> report)
+    public void RequireAuthority(Func<bool> authority, Action<Message> report)
     {
         alarm = report;
         hasAuthority = authority;

@@ -7,7 +7,7 @@ namespace Ha.Agent.Haproxy;
 /// <param name="Result">As the engine judges it.</param>
 /// <param name="Master">Process id of the master; 0 when there is none.</param>
 /// <param name="Worker">Process id of the worker that serves; 0 when it does not answer.</param>
-internal readonly record struct HaproxyLook(OperationResult Result, int Master, int Worker)
+internal readonly record struct HaproxyProbeResult(OperationResult Result, int Master, int Worker)
 {
     /// <summary>Whether all is well.</summary>
     public bool IsHealthy => Result.Outcome == OperationOutcome.Succeeded;
@@ -44,7 +44,7 @@ internal sealed partial class HaproxyControl
     /// <summary>Processes, runtime socket, and when wanted a request through it.</summary>
     /// <param name="limit">How long it may take to answer.</param>
     /// <param name="through">Whether the request belongs to it.</param>
-    public HaproxyLook Look(TimeSpan limit, bool through)
+    public HaproxyProbeResult Probe(TimeSpan limit, bool through)
     {
         var begin = Stopwatch.GetTimestamp();
         while (true)
@@ -52,8 +52,8 @@ internal sealed partial class HaproxyControl
             using var found = HaproxyProcesses.Find(settings);
             if (found.All.IsEmpty)
             {
-                return new(new(OperationOutcome.NotRunning, found.Stranger == 0 ? "HAProxy is not running."
-                    : DescribeUnmanaged(found.Stranger)), 0, 0);
+                return new(new(OperationOutcome.NotRunning, found.ForeignPid == 0 ? "HAProxy is not running."
+                    : DescribeUnmanaged(found.ForeignPid)), 0, 0);
             }
 
             if (found.Master is { } master) return Question(master, found.All, limit, through);
@@ -70,7 +70,7 @@ internal sealed partial class HaproxyControl
     /// <param name="all">It and its workers.</param>
     /// <param name="limit">How long each answer may take.</param>
     /// <param name="through">Whether the request belongs to it.</param>
-    public HaproxyLook Question(
+    public HaproxyProbeResult Question(
         RunningProcess master, IReadOnlyList<RunningProcess> all, TimeSpan limit, bool through)
     {
         var begin = Stopwatch.GetTimestamp();
@@ -80,7 +80,7 @@ internal sealed partial class HaproxyControl
         while (true)
         {
             var stopped = all.FirstOrDefault(static one => one.IsStopped);
-            var look = QuestionOnce(master.Id, stopped is null ? limit : Least(limit, StoppedLimit), through);
+            var look = QuestionOnce(master.Id, stopped is null ? limit : Min(limit, StoppedLimit), through);
             if (look.IsHealthy) return look;
             if (stopped is { IsStopped: true, Id: var id })
                 return Bad(HaproxyMessages.HaproxyProcessStopped(id).Text, master.Id) with { Stopped = id };
@@ -92,7 +92,7 @@ internal sealed partial class HaproxyControl
                 return look with { IsLate = look.IsLate && all.Where((one, i) => one.IsBusySince(work[i])).Any() };
             }
 
-            pause = Least(pause * 2, MaxPause);
+            pause = Min(pause * 2, MaxPause);
         }
     }
 
@@ -103,7 +103,7 @@ internal sealed partial class HaproxyControl
         return answer.Problem is null ? HaproxyLoad.UsedUp(answer.Text) : null;
     }
 
-    private HaproxyLook QuestionOnce(int master, TimeSpan limit, bool through)
+    private HaproxyProbeResult QuestionOnce(int master, TimeSpan limit, bool through)
     {
         var answer = line.Ask(settings.Socket, limit, "show info");
         var (worker, unreachable) = CurrentWorker(answer);

@@ -23,20 +23,20 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
     /// <summary>Starts it. A daemon that runs is kept; a unit that runs is restarted with the current files.</summary>
     /// <param name="call">The operation.</param>
     /// <param name="check">What is known of the configuration; it is checked when that is not enough.</param>
-    public HaproxyLook Start(ProgramCall call, HaproxyFilesCheck? check)
+    public HaproxyProbeResult Start(ProgramCall call, HaproxyFilesCheck? check)
     {
         using (var found = HaproxyProcesses.Find(settings))
         {
             if (!found.All.IsEmpty)
             {
-                var present = Look(settings.CheckTimeout, through: false);
+                var present = Probe(settings.CheckTimeout, through: false);
                 if (present.IsHealthy && unit is null) return present;
                 if (!present.IsHealthy && HaproxyProcesses.Kill(settings, call.Left) is { } left) return Bad(left, 0);
             }
-            else if (found.Stranger != 0)
+            else if (found.ForeignPid != 0)
             {
-                return new(OperationResult.Waiting(HaproxyMessages.HaproxyUnmanagedCondition(found.Stranger),
-                    DescribeUnmanaged(found.Stranger)), 0, 0);
+                return new(OperationResult.Waiting(HaproxyMessages.HaproxyUnmanagedCondition(found.ForeignPid),
+                    DescribeUnmanaged(found.ForeignPid)), 0, 0);
             }
         }
 
@@ -75,7 +75,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
             if (hears && settings.StopGrace > TimeSpan.Zero && found.Master is { } master)
             {
                 master.Signal(Libc.SignalUser1);
-                found.AwaitEnd(Least(settings.StopGrace, Left() - MaxOrderlyStop));
+                found.AwaitEnd(Min(settings.StopGrace, Left() - MaxOrderlyStop));
             }
 
             if (hears)
@@ -83,7 +83,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
                 // The master tells its workers; those that have lost theirs are told here.
                 foreach (var one in found.All.Where(one => one.Parent != found.Master?.Id))
                     one.Signal(Libc.SignalTerminate);
-                found.AwaitEnd(Least(MaxOrderlyStop, Left() / 2));
+                found.AwaitEnd(Min(MaxOrderlyStop, Left() / 2));
             }
         }
 
@@ -98,16 +98,16 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
     /// </summary>
     /// <param name="call">The operation.</param>
     /// <param name="check">Gets the check of the configuration.</param>
-    public HaproxyLook Reload(ProgramCall call, out HaproxyFilesCheck check)
+    public HaproxyProbeResult Reload(ProgramCall call, out HaproxyFilesCheck check)
     {
         check = Check(call);
         return Reload(call, check);
     }
 
     /// <summary>The same with a configuration that was checked already.</summary>
-    public HaproxyLook Reload(ProgramCall call, HaproxyFilesCheck check)
+    public HaproxyProbeResult Reload(ProgramCall call, HaproxyFilesCheck check)
     {
-        var before = Look(settings.CheckTimeout, through: false);
+        var before = Probe(settings.CheckTimeout, through: false);
         if (!before.IsHealthy)
             return before with { Result = OperationResult.Failed($"HAProxy was not reloaded: {before.Result.Output}") };
         if (check.Problem is { } problem) return before with { Result = NotReloaded(problem.Output) };
@@ -152,23 +152,23 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
     private static OperationResult ReloadFailed(string why) =>
         OperationResult.Failed(HaproxyFileMessages.HaproxyReloadFailed(why).Text);
 
-    private static HaproxyLook Bad(string problem, int master, int worker = 0) =>
+    private static HaproxyProbeResult Bad(string problem, int master, int worker = 0) =>
         new(OperationResult.Failed(problem + "."), master, worker);
 
-    private static TimeSpan Least(TimeSpan left, TimeSpan right) => left < right ? left : right;
+    private static TimeSpan Min(TimeSpan left, TimeSpan right) => left < right ? left : right;
 
     private string DescribeUnmanaged(int process) =>
         $"HAProxy is running with {settings.Config} as process {process}, outside the cluster's control: stop it "
         + (unit is null ? "(systemctl disable --now haproxy)." : $"(kill {process}).");
 
     /// <summary>Waits until another worker answers than before.</summary>
-    private HaproxyLook AwaitAnswer(ProgramCall call, int workerBefore, string what)
+    private HaproxyProbeResult AwaitAnswer(ProgramCall call, int workerBefore, string what)
     {
         long? unchangedSince = null;
         var pause = MinPause;
         while (true)
         {
-            var answer = line.Ask(settings.Socket, Least(settings.CheckTimeout, call.Left), "show info");
+            var answer = line.Ask(settings.Socket, Min(settings.CheckTimeout, call.Left), "show info");
             var (worker, unreachable) = CurrentWorker(answer);
             if (worker != 0 && worker != workerBefore)
             {
@@ -194,7 +194,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
             if (call.Left <= TimeSpan.Zero)
                 return Bad($"{what}, but {answer.Problem ?? $"no new worker replaced worker {workerBefore}"}", 0);
             Thread.Sleep(pause);
-            pause = Least(pause * 2, MaxPause);
+            pause = Min(pause * 2, MaxPause);
         }
     }
 

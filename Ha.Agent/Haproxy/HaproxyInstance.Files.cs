@@ -16,7 +16,7 @@ internal sealed partial class HaproxyInstance
     private bool warnedOfDirectory, warnedOfUnread;
 
     // A virtual IP may arrive at any moment, and its clients must get the configuration that is on disk.
-    private void LookAtUnread()
+    private void CheckPendingReload()
     {
         HaproxyFilesCheck? known;
         string? loaded;
@@ -74,7 +74,7 @@ internal sealed partial class HaproxyInstance
     }
 
     // With each check: time goes on though no file changes.
-    private void LookAtCertificates()
+    private void CheckCertificates()
     {
         HaproxyFilesCheck? known;
         lock (gate) known = configuration;

@@ -32,8 +32,8 @@ internal sealed partial class HaproxyInstance
             switch (call.Kind)
             {
                 case OperationKind.Probe:
-                    return Looked(
-                        call, asked, Forgive(control.Look(Least(asked.CheckTimeout, call.Limit), through: false)));
+                    return ApplyProbe(
+                        call, asked, TolerateDelay(control.Probe(Min(asked.CheckTimeout, call.Limit), through: false)));
                 case OperationKind.Monitor:
                     return Monitor(call, asked);
                 case OperationKind.Start:
@@ -67,7 +67,7 @@ internal sealed partial class HaproxyInstance
     }
 
     // By whoever holds the operations. What was checked as it is now need not be checked again.
-    private HaproxyLook ReloadNow(HaproxyFilesCheck? check)
+    private HaproxyProbeResult ReloadNow(HaproxyFilesCheck? check)
     {
         var now = settings;
         var control = Control(now);
@@ -99,7 +99,7 @@ internal sealed partial class HaproxyInstance
         if (closed) child.Kill();
     });
 
-    private static TimeSpan Least(TimeSpan left, TimeSpan right) => left < right ? left : right;
+    private static TimeSpan Min(TimeSpan left, TimeSpan right) => left < right ? left : right;
 
     private OperationResult Stop(ProgramCall call, HaproxySettings of)
     {
@@ -130,7 +130,7 @@ internal sealed partial class HaproxyInstance
     }
 
     // What an earlier life of the agent has started is watched from its probe on.
-    private OperationResult Looked(ProgramCall call, HaproxySettings asked, HaproxyLook look)
+    private OperationResult ApplyProbe(ProgramCall call, HaproxySettings asked, HaproxyProbeResult look)
     {
         ProcessRun known;
         lock (gate) known = run;
@@ -148,7 +148,7 @@ internal sealed partial class HaproxyInstance
     }
 
     // A busy process answers late: nothing is wrong with it until that lasts.
-    private HaproxyLook Forgive(HaproxyLook look)
+    private HaproxyProbeResult TolerateDelay(HaproxyProbeResult look)
     {
         lock (gate)
         {
@@ -171,7 +171,7 @@ internal sealed partial class HaproxyInstance
     /// <param name="now">With these settings.</param>
     /// <param name="look">What was found; nothing when it was stopped.</param>
     /// <param name="check">What it was had to read, when this agent has done that.</param>
-    private void Enter(HaproxySettings now, HaproxyLook look, HaproxyFilesCheck? check = null)
+    private void Enter(HaproxySettings now, HaproxyProbeResult look, HaproxyFilesCheck? check = null)
     {
         var runs = look.IsHealthy && look.Master != 0;
         var loaded = runs ? Loaded(now, look, check) : null;
@@ -189,7 +189,7 @@ internal sealed partial class HaproxyInstance
         Wake();
     }
 
-    private string? Loaded(HaproxySettings now, HaproxyLook look, HaproxyFilesCheck? check)
+    private string? Loaded(HaproxySettings now, HaproxyProbeResult look, HaproxyFilesCheck? check)
     {
         var loaded = look.HasJustRead && check is { Hash: { } hash, Files.HaveChanged: false } ? hash
             : LoadedContent.Find(now, now.EnvironmentWith(surroundings.Environment), look.Worker,

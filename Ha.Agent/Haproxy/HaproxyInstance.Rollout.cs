@@ -121,7 +121,7 @@ internal sealed partial class HaproxyInstance : IFileService
         var of = RefreshCommand(Settings) ?? Settings;
         using var found = HaproxyProcesses.Find(of);
         if (found.All.IsEmpty) return null;
-        var result = Looked(OwnCall(MaxCheck), of, Control(of).Look(of.CheckTimeout, through: false));
+        var result = ApplyProbe(OwnCall(MaxCheck), of, Control(of).Probe(of.CheckTimeout, through: false));
         return IsRunning ? null : result.Output;
     }
 
@@ -147,7 +147,7 @@ internal sealed partial class HaproxyInstance : IFileService
     private ImmutableArray<FileError> Verify(OperationResult loaded)
     {
         var result = loaded.Outcome != OperationOutcome.Succeeded ? loaded
-            : Forgive(Control(Settings).Look(Settings.CheckTimeout, through: true)).Result;
+            : TolerateDelay(Control(Settings).Probe(Settings.CheckTimeout, through: true)).Result;
         return ErrorsOf(result.Outcome == OperationOutcome.Succeeded ? null : result.Output);
     }
 

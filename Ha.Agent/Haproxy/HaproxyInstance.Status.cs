@@ -26,7 +26,7 @@ internal sealed partial class HaproxyInstance
             At = DateTimeOffset.UtcNow,
             IsRunning = master is not null,
             // Until the unit has been read, its files are unknown.
-            ForeignPid = found.Stranger == 0 || of is { Unit: not null, Command: null } ? null : found.Stranger,
+            ForeignPid = found.ForeignPid == 0 || of is { Unit: not null, Command: null } ? null : found.ForeignPid,
             IsProgramReplaced = master is not null && RunningProcess.RunsReplacedProgram(worker),
             Configuration = new HaproxyConfiguration(of.Config, check?.Hash, check?.Problem?.Output, check?.At,
                 master is null || loaded is null || check?.Hash is null ? null : loaded == check.Hash)

@@ -97,7 +97,7 @@ internal sealed partial class HaproxyInstance
         while (!closed && IsCurrent(now) && FindRestart(OwnCall(MaxRestart), of) is { } state)
         {
             if (state.IsRunning && ReadUnit(OwnCall(MaxRestart), of, out _) is { } next
-                && Control(next).Look(next.CheckTimeout, through: false) is { IsHealthy: true } look)
+                && Control(next).Probe(next.CheckTimeout, through: false) is { IsHealthy: true } look)
             {
                 Renew(now, next, look);
                 return true;
@@ -125,13 +125,13 @@ internal sealed partial class HaproxyInstance
     {
         ProcessRun before;
         lock (gate) before = run;
-        var look = Forgive(Control(of).Look(Least(of.CheckTimeout, call.Limit), through: true));
+        var look = TolerateDelay(Control(of).Probe(Min(of.CheckTimeout, call.Limit), through: true));
         lock (gate)
         {
             if (look.IsHealthy) restartDeadline = MonotonicTime.Never;
         }
 
-        if (look.IsHealthy || of.Unit is null) return Looked(call, of, look);
+        if (look.IsHealthy || of.Unit is null) return ApplyProbe(call, of, look);
         return FindRestart(call, of) is not null || (!IsCurrent(before) && IsRunning)
             ? OperationResult.Succeeded($"systemd is restarting {of.Unit}.") : look.Result;
     }

@@ -98,13 +98,13 @@ internal sealed partial class HaproxyInstance
         if (now.IsRunning && time >= nextLook)
         {
             nextLook = time + of.CheckInterval;
-            LookAtIt(now, of);
+            ProbeProcesses(now, of);
         }
 
         if (time >= nextFiles)
         {
-            LookAtFiles(of);
-            LookAtCertificates();
+            CheckFiles(of);
+            CheckCertificates();
             WarnOfUnreadDirectory(of);
             bool isBad;
             int files;
@@ -113,7 +113,7 @@ internal sealed partial class HaproxyInstance
             nextFiles = LoopClocks.Monotonic + (files * ForEachFile > pause ? files * ForEachFile : pause);
         }
 
-        if (now.IsRunning && time >= nextUnread) LookAtUnread();
+        if (now.IsRunning && time >= nextUnread) CheckPendingReload();
     }
 
     /// <summary>
@@ -139,7 +139,7 @@ internal sealed partial class HaproxyInstance
     /// The worker after a reload by hand; null: there is none. The old one may end moments before the new one begins,
     /// while a master whose worker was killed ends itself.
     /// </summary>
-    private HaproxyLook? FindSuccessor(RunningProcess master, ProcessRun now, HaproxySettings of)
+    private HaproxyProbeResult? FindSuccessor(RunningProcess master, ProcessRun now, HaproxySettings of)
     {
         var until = LoopClocks.Monotonic + of.CheckTimeout;
         var latest = until + MaxReloadByHand;
@@ -154,10 +154,10 @@ internal sealed partial class HaproxyInstance
         return null;
     }
 
-    private void LookAtIt(ProcessRun now, HaproxySettings of)
+    private void ProbeProcesses(ProcessRun now, HaproxySettings of)
     {
         if (held.Master is not { } master || held.Worker is not { } worker) return;
-        var look = Forgive(Control(of).Question(master, [master, worker], of.CheckTimeout, through: true));
+        var look = TolerateDelay(Control(of).Question(master, [master, worker], of.CheckTimeout, through: true));
         // Its end is heard otherwise, and what is reloaded right now is looked at by whoever reloads it.
         if (reloading || master.HasEnded) return;
         if (busy.Update(look.Busy is not null, LoopClocks.Monotonic)) ReportBusy(look.Busy);
@@ -182,7 +182,7 @@ internal sealed partial class HaproxyInstance
         }
     }
 
-    private void Renew(ProcessRun now, HaproxySettings of, HaproxyLook look)
+    private void Renew(ProcessRun now, HaproxySettings of, HaproxyProbeResult look)
     {
         lock (gate)
         {
@@ -205,7 +205,7 @@ internal sealed partial class HaproxyInstance
     }
 
     // A file that is being written is checked when it is at rest.
-    private void LookAtFiles(HaproxySettings of)
+    private void CheckFiles(HaproxySettings of)
     {
         HaproxyFilesCheck? known;
         bool runs;

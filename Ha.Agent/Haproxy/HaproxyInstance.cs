@@ -10,7 +10,7 @@ namespace Ha.Agent.Haproxy;
 /// <param name="Programs">Runs <c>haproxy</c>.</param>
 /// <param name="Environment">NAME=value entries that it gets.</param>
 /// <param name="Post">Gets what the engine shall know; must not wait.</param>
-internal sealed record HaproxySurroundings(string Node, string SocketDirectory, ProgramRun Programs,
+internal sealed record HaproxyContext(string Node, string SocketDirectory, ProgramRun Programs,
     IReadOnlyList<string> Environment, Action<ClusterInput> Post)
 {
     /// <summary>Whether clients come through a resource here.</summary>
@@ -31,7 +31,7 @@ internal sealed record HaproxySurroundings(string Node, string SocketDirectory, 
 internal sealed partial class HaproxyInstance : IDisposable
 {
     private readonly string id;
-    private readonly HaproxySurroundings surroundings;
+    private readonly HaproxyContext surroundings;
     private readonly Microsoft.Win32.SafeHandles.SafeFileHandle wake = LoopCalls.NewEvent();
     private readonly Thread thread;
     private readonly WorkerLine line = new();
@@ -56,7 +56,7 @@ internal sealed partial class HaproxyInstance : IDisposable
     private volatile bool closed;
 
     /// <summary>Starts its thread, on the calling thread's network.</summary>
-    public HaproxyInstance(string id, HaproxySettings settings, HaproxySurroundings surroundings)
+    public HaproxyInstance(string id, HaproxySettings settings, HaproxyContext surroundings)
     {
         this.id = id;
         this.settings = settings;

@@ -7,7 +7,7 @@ namespace Ha.Agent.Haproxy;
 /// on, also where it only could run.
 /// </summary>
 /// <param name="surroundings">What they share.</param>
-internal sealed class HaproxyInstances(HaproxySurroundings surroundings) : IAgentClass, IDisposable
+internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClass, IDisposable
 {
     private readonly Lock gate = new();
     private readonly SortedDictionary<string, HaproxyInstance> byId = new(StringComparer.Ordinal);

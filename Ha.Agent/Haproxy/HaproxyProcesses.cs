@@ -20,7 +20,7 @@ internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int s
     public ImmutableArray<RunningProcess> All { get; } = all;
 
     /// <summary>Number of an HAProxy with the same configuration that was not started by an agent; 0: none.</summary>
-    public int Stranger { get; } = stranger;
+    public int ForeignPid { get; } = stranger;
 
     /// <summary>The master: the parent of others, or the only process; null when there is none.</summary>
     public RunningProcess? Master =>

@@ -124,8 +124,8 @@ internal sealed record HaproxySettings
         {
             if (Text(number.Name) is not { } text) return number.Preset;
             if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
-                && value >= number.Least && value <= number.Most) return value;
-            wrong = $"{number.Name} '{text}' is not an integer from {number.Least} to {number.Most}";
+                && value >= number.Min && value <= number.Max) return value;
+            wrong = $"{number.Name} '{text}' is not an integer from {number.Min} to {number.Max}";
             return number.Preset;
         }
     }

@@ -188,7 +188,7 @@ internal sealed unsafe class RunningProcess : IDisposable
     {
         var errno = Marshal.GetLastPInvokeError();
         if (Shortage.Of(errno) is null) return false;
-        return isFirst && DescriptorReserve.GiveUp() ? true : throw new IOException(Errno.Text(errno), errno);
+        return isFirst && DescriptorReserve.Release() ? true : throw new IOException(Errno.Text(errno), errno);
     }
 
     // Some hundred files for each search: without the ways of .NET, which cost more than the kernel's.

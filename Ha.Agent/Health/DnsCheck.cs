@@ -32,7 +32,7 @@ internal sealed class DnsCheck : ICheckKind
             {
                 var length = socket.Receive(buffer);
                 if (DnsMessage.Read(buffer.AsSpan(0, length), question) is not { } answer) continue;
-                var whole = answer.IsTruncated ? AskWhole(look, new IPEndPoint(server, port), question) : null;
+                var whole = answer.IsTruncated ? QueryOverTcp(look, new IPEndPoint(server, port), question) : null;
                 return Evaluate(look, whole ?? answer, type);
             }
         }
@@ -41,7 +41,7 @@ internal sealed class DnsCheck : ICheckKind
     }
 
     // Null if TCP fails; the truncated response is then evaluated.
-    private static DnsAnswer? AskWhole(CheckAttempt look, IPEndPoint server, byte[] question)
+    private static DnsAnswer? QueryOverTcp(CheckAttempt look, IPEndPoint server, byte[] question)
     {
         try
         {

@@ -32,7 +32,7 @@ internal sealed class HealthChecks : IDisposable
         this.shortages = shortages;
         this.kinds = kinds;
         this.completed = completed;
-        threads = new WorkerThreads("check", MaxLooks, LookNext);
+        threads = new WorkerThreads("check", MaxLooks, ProbeNext);
     }
 
     /// <summary>Queues one probe without blocking.</summary>
@@ -55,12 +55,12 @@ internal sealed class HealthChecks : IDisposable
         threads.Dispose();
     }
 
-    private void LookNext()
+    private void ProbeNext()
     {
-        if (waiting.TryDequeue(out var asked)) Look(asked);
+        if (waiting.TryDequeue(out var asked)) Probe(asked);
     }
 
-    private void Look(RunCheck asked)
+    private void Probe(RunCheck asked)
     {
         var begin = Stopwatch.GetTimestamp();
         ChildProcess? child = null;
@@ -73,7 +73,7 @@ internal sealed class HealthChecks : IDisposable
         CheckFinding finding;
         try
         {
-            finding = Look(look);
+            finding = Probe(look);
         }
         catch (Exception thrown) when (!closed && (thrown is ProbeNotRunException || Shortage.Of(thrown) is not null))
         {
@@ -95,7 +95,7 @@ internal sealed class HealthChecks : IDisposable
         });
     }
 
-    private CheckFinding Look(CheckAttempt look)
+    private CheckFinding Probe(CheckAttempt look)
     {
         try
         {

@@ -12,7 +12,7 @@ internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun progra
     public CheckFinding Look(CheckAttempt look)
     {
         var url = new Uri(look.Parameter(CheckParameters.Url));
-        return url.Scheme == Uri.UriSchemeHttps ? LookApart(look)
+        return url.Scheme == Uri.UriSchemeHttps ? ProbeInChildProcess(look)
             : Look(look, url, static socket => new HttpPipe(socket.Send, socket.Receive));
     }
 
@@ -40,7 +40,7 @@ internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun progra
         return url.IsDefaultPort ? host : $"{host}:{url.Port.ToString(CultureInfo.InvariantCulture)}";
     }
 
-    private CheckFinding LookApart(CheckAttempt look)
+    private CheckFinding ProbeInChildProcess(CheckAttempt look)
     {
         string[] parameters =
             [.. look.Check.Parameters.SelectMany(static one => (string[])["--set", $"{one.Key}={one.Value}"])];

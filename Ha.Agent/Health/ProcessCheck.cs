@@ -31,7 +31,7 @@ internal sealed class ProcessCheck : ICheckKind
     private static CheckFinding ByName(CheckAttempt look)
     {
         var name = look.Parameter(CheckParameters.Name);
-        var least = int.Parse(look.Parameter(CheckParameters.LeastProcesses, "1"), CultureInfo.InvariantCulture);
+        var least = int.Parse(look.Parameter(CheckParameters.MinProcesses, "1"), CultureInfo.InvariantCulture);
         var found = 0;
         var zombies = 0;
         foreach (var directory in Directory.EnumerateDirectories("/proc"))

@@ -8,7 +8,7 @@ internal sealed class SystemdCheck(SystemdUnit units) : ICheckKind
 {
     public CheckFinding Look(CheckAttempt look)
     {
-        var result = units.Ask(
+        var result = units.QueryStatus(
             new ProgramCall(OperationKind.Monitor, look.Left, look.Started), look.Parameter(CheckParameters.Unit));
         ProbeNotRunException.ThrowIfWaiting(result.WaitsFor);
         return new CheckFinding(result.Outcome == OperationOutcome.Succeeded, result.Output);

@@ -13,7 +13,7 @@ internal sealed class TlsProbe(CheckAttempt look, DateTimeOffset now)
 {
     private Message problem = Message.None;
 
-    public CheckFinding Look()
+    public CheckFinding Probe()
     {
         var url = new Uri(look.Parameter(CheckParameters.Url));
         try

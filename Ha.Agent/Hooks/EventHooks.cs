@@ -95,7 +95,7 @@ internal sealed class EventHooks : IDisposable
         {
             queue.Wait(MaxWait);
             while (queue.TryTake(out var happened)) Schedule(happened);
-            if (queue.TakeLeftOut() is var left and > 0)
+            if (queue.TakeDroppedCount() is var left and > 0)
             {
                 Report(EventKind.HooksLeftOut, EventSeverity.Warning, "hooks",
                     HookMessages.HooksSkipped(left, HookQueue.Capacity));
@@ -200,14 +200,14 @@ internal sealed class EventHooks : IDisposable
     /// <summary>Returns the error, or null.</summary>
     private string? RunOne(string path, ClusterEvent happened, IReadOnlyList<string> environment)
     {
-        if (ProgramFile.Refusal(path) is { } refusal) return refusal.Output;
+        if (ProgramFile.Check(path) is { } refusal) return refusal.Output;
         using var scope = new OperationScope(groups);
         string[] arguments = [HookPrograms.Word(happened.Kind), happened.Subject];
         ChildProcess? child;
         int errno;
         string[] variables = [.. environment, scope.Entry];
         while ((errno = ChildProcess.Start(path, arguments, variables, out child, scope)) != Errno.None
-            && ProgramFile.Lack(path, errno) is not null && !IsClosed)
+            && ProgramFile.TransientCondition(path, errno) is not null && !IsClosed)
         {
             // It is called late rather than never.
             if (Shortage.Of(errno) is { } lack) shortages?.Refused(lack, HookMessages.HookStartDelayed(path));

@@ -48,7 +48,7 @@ internal sealed class HookQueue : IDisposable
     public void Done() => Interlocked.Decrement(ref open);
 
     /// <summary>Returns and resets the number of dropped events.</summary>
-    public int TakeLeftOut() => Interlocked.Exchange(ref left, 0);
+    public int TakeDroppedCount() => Interlocked.Exchange(ref left, 0);
 
     public void Wake() => LoopCalls.Signal(wake);
 

@@ -24,7 +24,7 @@ internal static class DescriptorReserve
     }
 
     /// <summary>Releases the reserve; true if that freed any descriptor, so a retry may succeed.</summary>
-    public static bool GiveUp()
+    public static bool Release()
     {
         lock (Gate)
         {

@@ -36,11 +36,12 @@ internal readonly record struct FileStatus(
     {
         if (Of(path) is not { } end) return 0;
         return Math.Max(end.Changed,
-            Way(path).Where(static step => step.Status.IsLink).Max(static step => (long?)step.Status.Changed) ?? 0);
+            WalkPath(path).Where(static step => step.Status.IsLink).Max(static step => (long?)step.Status.Changed)
+            ?? 0);
     }
 
     /// <summary>Each directory, link and link target from the root to the file. Stops at a missing component.</summary>
-    public static IEnumerable<(string Path, FileStatus Status)> Way(string path)
+    public static IEnumerable<(string Path, FileStatus Status)> WalkPath(string path)
     {
         if (Of("/") is { } root) yield return ("/", root);
         var links = 0;

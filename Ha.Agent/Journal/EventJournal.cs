@@ -59,7 +59,7 @@ internal sealed class EventJournal : IDisposable
             last++;
             ring[last % ring.Length] = new JournalEntry(last, happened) { WasMissed = wasMissed };
             firstInMemory = Math.Max(firstInMemory, last - ring.Length + 1);
-            foreach (var subscription in subscriptions) subscription.Tell(last);
+            foreach (var subscription in subscriptions) subscription.Notify(last);
         }
 
         if (!closed) work.Set();

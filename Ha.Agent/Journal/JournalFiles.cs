@@ -18,7 +18,7 @@ internal sealed class JournalFiles : IDisposable
     private readonly ArrayBufferWriter<byte> lines = new();
     private FileStream? current;
     private long goodLength;
-    private bool mended;
+    private bool repaired;
 
     public JournalFiles(JournalOptions options) => this.options = options;
 
@@ -57,7 +57,7 @@ internal sealed class JournalFiles : IDisposable
             lines.Write([LineEnd]);
         }
 
-        if (!mended) Mend();
+        if (!repaired) RepairTail();
         if (current is null || goodLength + lines.WrittenCount > options.MaxFileBytes) BeginFile(entries[0].Position);
         try
         {
@@ -110,7 +110,7 @@ internal sealed class JournalFiles : IDisposable
             .OrderBy(FirstPosition)];
 
     /// <summary>Resumes the newest file, and truncates a line that a crash left unfinished.</summary>
-    private void Mend()
+    private void RepairTail()
     {
         Directory.CreateDirectory(options.Directory);
         if (Paths() is [.., var path])
@@ -123,7 +123,7 @@ internal sealed class JournalFiles : IDisposable
             goodLength = whole;
         }
 
-        mended = true;
+        repaired = true;
     }
 
     private void BeginFile(long firstPosition)

@@ -17,7 +17,7 @@ internal sealed class JournalSubscription : IDisposable
     /// <summary>The last position, whenever it has grown; completed when the journal is closed.</summary>
     public ChannelReader<long> News => channel.Reader;
 
-    internal void Tell(long position) => channel.Writer.TryWrite(position);
+    internal void Notify(long position) => channel.Writer.TryWrite(position);
 
     internal void End() => channel.Writer.TryComplete();
 

@@ -31,7 +31,7 @@ internal sealed class MissedEvents(
 
     // Cached, so that the disk is not read for each page while groups move.
     private readonly List<JournalEntry> newest = [];
-    private readonly ConcurrentQueue<SideMessageReceived> heard = new();
+    private readonly ConcurrentQueue<SideMessageReceived> received = new();
     private readonly AutoResetEvent work = new(initialState: false);
     private readonly ConcurrentDictionary<string, bool> fetched = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> pages = new(StringComparer.Ordinal);
@@ -58,10 +58,10 @@ internal sealed class MissedEvents(
     }
 
     /// <summary>Called by the loop with a peer's request or response.</summary>
-    public void Hear(SideMessageReceived told)
+    public void Receive(SideMessageReceived told)
     {
-        if (heard.Count >= MaxWaiting) return;
-        heard.Enqueue(told);
+        if (received.Count >= MaxWaiting) return;
+        received.Enqueue(told);
         work.Set();
     }
 
@@ -85,10 +85,10 @@ internal sealed class MissedEvents(
                     wanted = false;
                     fetched.Clear();
                     pages.Clear();
-                    foreach (var other in others()) Ask(other);
+                    foreach (var other in others()) Request(other);
                 }
 
-                while (!closed && heard.TryDequeue(out var told)) Take(told);
+                while (!closed && received.TryDequeue(out var told)) Take(told);
             }
             catch (StateException)
             {
@@ -114,10 +114,10 @@ internal sealed class MissedEvents(
         else if (message?.Events is { IsDefault: false } events) Keep(told.Peer, events);
     }
 
-    private void Ask(string peer)
+    private void Request(string peer)
     {
-        var (known, since) = Look();
-        Say(peer, new MissedEventsMessage { Known = known.Describe(), Since = since });
+        var (known, since) = ReadKnown();
+        Send(peer, new MissedEventsMessage { Known = known.Describe(), Since = since });
     }
 
     private void Answer(string peer, IReadOnlyDictionary<string, string> known, DateTimeOffset? since)
@@ -125,12 +125,12 @@ internal sealed class MissedEvents(
         ImmutableArray<ClusterEvent> missing = [.. Newest().Select(static entry => entry.Event)
             .Where(one => one.Node != peer && (since is null || one.At >= since) && !KnownEvents.Has(known, one))
             .Take(Page)];
-        if (!missing.IsEmpty) Say(peer, new MissedEventsMessage { Events = missing });
+        if (!missing.IsEmpty) Send(peer, new MissedEventsMessage { Events = missing });
     }
 
     private void Keep(string peer, ImmutableArray<ClusterEvent> events)
     {
-        var (known, _) = Look();
+        var (known, _) = ReadKnown();
         var kept = 0;
         foreach (var one in events)
         {
@@ -142,11 +142,11 @@ internal sealed class MissedEvents(
 
         var asked = pages.GetValueOrDefault(peer) + 1;
         pages[peer] = asked;
-        if (kept > 0 && asked < MaxPages) Ask(peer);
+        if (kept > 0 && asked < MaxPages) Request(peer);
     }
 
     // Events older than the compared window may be present already, so they are not requested.
-    private (KnownEvents Known, DateTimeOffset? Since) Look()
+    private (KnownEvents Known, DateTimeOffset? Since) ReadKnown()
     {
         var known = new KnownEvents();
         foreach (var entry in Newest()) known.Add(entry.Event);
@@ -162,7 +162,7 @@ internal sealed class MissedEvents(
         return newest;
     }
 
-    private void Say(string peer, MissedEventsMessage message) => post(new SendSideMessage(peer, Topic,
+    private void Send(string peer, MissedEventsMessage message) => post(new SendSideMessage(peer, Topic,
         JsonSerializer.Serialize(message, MissedEventsJson.Default.MissedEventsMessage)));
 }
 

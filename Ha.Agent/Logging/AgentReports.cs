@@ -46,7 +46,7 @@ internal sealed class AgentReports : IDisposable
         Post(EventKind.ConfigurationWarning, EventSeverity.Warning, resource, message);
 
     /// <summary>A configuration warning no longer applies.</summary>
-    public void OfMended(string subject, Message message) =>
+    public void OfResolved(string subject, Message message) =>
         Post(EventKind.ConfigurationMended, EventSeverity.Info, subject, message);
 
     public void OfDocument(Message message) => OfResource(Document, message);

@@ -13,11 +13,11 @@ internal sealed class CollectionScheduler
 
     // Takeovers and moves create the garbage, and must not wait for a collection. Deferring it is cheap, because its
     // cost depends on live objects and stacks.
-    private static readonly TimeSpan Calm = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan QuietPeriod = TimeSpan.FromMilliseconds(500);
 
     private long collectedAt;
     private long knownVersion;
-    private MonotonicTime calmAt;
+    private MonotonicTime quietAt;
 
     private static long Allocated => GC.GetTotalAllocatedBytes(precise: false);
 
@@ -26,11 +26,11 @@ internal sealed class CollectionScheduler
     /// <param name="version">Changes when something happens in the cluster.</param>
     public bool IsDue(MonotonicTime now, MonotonicTime busyAt, long version)
     {
-        if (version != knownVersion) (knownVersion, calmAt) = (version, now + Calm);
-        return Allocated - collectedAt >= (busyAt - now > MaxDuration && now >= calmAt ? Enough : TooMuch);
+        if (version != knownVersion) (knownVersion, quietAt) = (version, now + QuietPeriod);
+        return Allocated - collectedAt >= (busyAt - now > MaxDuration && now >= quietAt ? Enough : TooMuch);
     }
 
-    public void Take()
+    public void Collect()
     {
         collectedAt = Allocated;
         GC.Collect(0, GCCollectionMode.Forced, blocking: true);

@@ -22,7 +22,7 @@ internal sealed class InputQueue : IDisposable
     private int reports;
     private int loads;
     private int pings;
-    private int tellings;
+    private int peerMessages;
 
     /// <summary>Readable while something waits or <see cref="Wake"/> was called.</summary>
     public int Descriptor => (int)wake.DangerousGetHandle();
@@ -37,7 +37,7 @@ internal sealed class InputQueue : IDisposable
     }
 
     /// <summary>Sends a message to other nodes. Returns the error, or null.</summary>
-    public string? Tell(PeerMessage message) =>
+    public string? SendToPeers(PeerMessage message) =>
         message.Text.Length > SendSideMessage.MaxTextLength
             ? $"the message exceeds {SendSideMessage.MaxTextLength} characters"
             : TryPost(new SendSideMessage(message.Node, message.Topic, message.Text)) ? null
@@ -58,8 +58,8 @@ internal sealed class InputQueue : IDisposable
             case OperatorCommanded: Interlocked.Decrement(ref commands); break;
             case ShellReported: Interlocked.Decrement(ref reports); break;
             case LoadSampled: Interlocked.Decrement(ref loads); break;
-            case PingHeard: Interlocked.Decrement(ref pings); break;
-            case SendSideMessage: Interlocked.Decrement(ref tellings); break;
+            case PingCompleted: Interlocked.Decrement(ref pings); break;
+            case SendSideMessage: Interlocked.Decrement(ref peerMessages); break;
         }
 
         return true;
@@ -72,8 +72,8 @@ internal sealed class InputQueue : IDisposable
         OperatorCommanded => Admit(ref commands, MaxCommands),
         ShellReported => Admit(ref reports, MaxReports),
         LoadSampled => Admit(ref loads, 1),
-        PingHeard => Admit(ref pings, MaxPings),
-        SendSideMessage => Admit(ref tellings, MaxReports),
+        PingCompleted => Admit(ref pings, MaxPings),
+        SendSideMessage => Admit(ref peerMessages, MaxReports),
         _ => true,
     };
 

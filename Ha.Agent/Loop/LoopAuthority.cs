@@ -11,11 +11,11 @@ internal sealed class LoopAuthority(Lateness lateness, TimeSpan longestSilence)
     private long until = MonotonicTime.Never.Microseconds;
 
     /// <summary>How long the loop may be silent, from the time between two heartbeats.</summary>
-    public static TimeSpan LongestSilence(TimeSpan keepalive) =>
+    public static TimeSpan MaxSilence(TimeSpan keepalive) =>
         TimeSpan.FromTicks(Math.Max(keepalive.Ticks / 2, TimeSpan.FromMilliseconds(500).Ticks));
 
     public void Extend(MonotonicTime end) => Volatile.Write(ref until, end.Microseconds);
 
-    public bool Holds(MonotonicTime now) =>
+    public bool IsValid(MonotonicTime now) =>
         now.Microseconds < Volatile.Read(ref until) && lateness.SinceLastRun(now) <= longestSilence;
 }

@@ -96,7 +96,7 @@ internal sealed class LoopMedia : IDisposable
             case ReceiveStatus.Oversized:
                 var medium = map.MediumOf(socket, reception);
                 if (medium < 0) return true;
-                solicitor?.Heard(medium, now);
+                solicitor?.OnReceived(medium, now);
                 packet.Medium = medium;
                 packet.Datagram = buffer.AsMemory(0, reception.Length);
                 packet.Source = reception.Source;
@@ -139,7 +139,7 @@ internal sealed class LoopMedia : IDisposable
     }
 
     /// <summary>Call in each iteration of the loop.</summary>
-    public void AskForSilentPeers(MonotonicTime now) => solicitor?.AskForSilent(now);
+    public void SolicitSilentPeers(MonotonicTime now) => solicitor?.SolicitSilentPeers(now);
 
     /// <summary>The next medium that has failed or come back since the last call.</summary>
     public bool TryTakeChange(out ClusterInput change) => changes.TryDequeue(out change!);

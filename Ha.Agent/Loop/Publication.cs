@@ -14,7 +14,7 @@ internal sealed class Publication : IDisposable
     private readonly TimeSpan freshLimit;
     private readonly SafeFileHandle news = LoopCalls.NewEvent();
     private readonly Lock gate = new();
-    private readonly List<NewsSignal> subscribers = [];
+    private readonly List<ChangeSignal> subscribers = [];
     private readonly Thread thread;
     private volatile PublishedSnapshot? current;
     private volatile bool ended;
@@ -115,9 +115,9 @@ internal sealed class Publication : IDisposable
     }
 
     /// <summary>A signal that is set with each announcement; ends with its disposal.</summary>
-    public NewsSignal Subscribe()
+    public ChangeSignal Subscribe()
     {
-        var signal = new NewsSignal(this);
+        var signal = new ChangeSignal(this);
         lock (gate) subscribers.Add(signal);
         return signal;
     }
@@ -130,7 +130,7 @@ internal sealed class Publication : IDisposable
         news.Dispose();
     }
 
-    internal void Remove(NewsSignal signal)
+    internal void Remove(ChangeSignal signal)
     {
         lock (gate) subscribers.Remove(signal);
     }
@@ -166,7 +166,7 @@ internal sealed class PublishedSnapshot(ClusterSnapshot snapshot, long number)
 internal sealed record PublishedState(ClusterSnapshot Snapshot, ClusterState State);
 
 /// <summary>Stays set until its owner has waited for it.</summary>
-internal sealed class NewsSignal(Publication publication) : IDisposable
+internal sealed class ChangeSignal(Publication publication) : IDisposable
 {
     private readonly SemaphoreSlim semaphore = new(0, 1);
 

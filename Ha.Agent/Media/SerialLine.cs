@@ -12,8 +12,8 @@ internal sealed unsafe class SerialLine : IMedium
 {
     private const int ReadsPerCall = 16;
 
-    private static readonly TimeSpan JudgeEvery = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan FaultCheckInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     // After output has stalled this long, the driver's queue is too stale to send.
     private static readonly TimeSpan MaxBlock = TimeSpan.FromSeconds(2);
@@ -32,8 +32,8 @@ internal sealed unsafe class SerialLine : IMedium
     private int written;
     private bool isInDriver;
     private MonotonicTime movedAt;
-    private MonotonicTime lookAt;
-    private MonotonicTime judgeAt;
+    private MonotonicTime pollAt;
+    private MonotonicTime faultCheckAt;
     private bool isEcho;
     private bool isStuck;
 
@@ -59,7 +59,7 @@ internal sealed unsafe class SerialLine : IMedium
 
     /// <summary>When <see cref="Advance"/> has something to write.</summary>
     public MonotonicTime NextWrite => port is null ? MonotonicTime.Never
-        : written < length ? lookAt : MonotonicTime.Max(lookAt, queue.NextTake);
+        : written < length ? pollAt : MonotonicTime.Max(pollAt, queue.NextTake);
 
     public bool TryReopen(out string? problem)
     {
@@ -94,7 +94,7 @@ internal sealed unsafe class SerialLine : IMedium
                 }
 
                 isEcho = false;
-                fault.Heard(now);
+                fault.Reset(now);
                 message.CopyTo(buffer);
                 return new(ReceiveStatus.Datagram, message.Length);
             }
@@ -120,9 +120,9 @@ internal sealed unsafe class SerialLine : IMedium
     {
         if (port is null) return;
         Write(port, now);
-        if (now < judgeAt) return;
-        judgeAt = now + JudgeEvery;
-        fault.Judge(now, isHeardElsewhere(name), reader, isEcho, isStuck);
+        if (now < faultCheckAt) return;
+        faultCheckAt = now + FaultCheckInterval;
+        fault.Diagnose(now, isHeardElsewhere(name), reader, isEcho, isStuck);
     }
 
     public void Dispose()
@@ -185,7 +185,7 @@ internal sealed unsafe class SerialLine : IMedium
 
     private void Wait(SerialPort open, MonotonicTime now)
     {
-        lookAt = now + LookAgain;
+        pollAt = now + PollInterval;
         if (now - movedAt <= queue.TimeOf(length) + MaxBlock) return;
         Libc.FlushTerminal(open.Descriptor);
         (written, isInDriver, isStuck) = (length, false, true);

@@ -6,7 +6,7 @@ internal static class SerialWitness
     /// <summary>Whether the peer of a medium is reachable over another one.</summary>
     /// <param name="medium">As written in ha.cf. A line that has not yet carried a heartbeat may lead to any
     /// node.</param>
-    public static bool IsHeardElsewhere(ClusterSnapshot? snapshot, string medium)
+    public static bool IsReachableElsewhere(ClusterSnapshot? snapshot, string medium)
     {
         if (snapshot is null) return false;
         var others = snapshot.Nodes.Where(static node => !node.IsLocal).ToList();

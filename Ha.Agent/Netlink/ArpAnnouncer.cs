@@ -30,7 +30,7 @@ internal sealed class ArpAnnouncer : IDisposable
     /// <summary>Announces immediately and schedules the repeats.</summary>
     /// <param name="link">Nothing is sent if it has no Ethernet address.</param>
     /// <returns>0, or the errno of the first frames. The repeats are sent either way.</returns>
-    public int AnnounceNow(NetworkInterface link, IPAddress address, AnnouncementRhythm rhythm)
+    public int AnnounceNow(NetworkInterface link, IPAddress address, AnnouncementSchedule rhythm)
     {
         if (link.HardwareAddress.IsEmpty || link.IsLoopback) return Errno.None;
         var frames = NeighbourFrames.Announcement(link, address);
@@ -131,9 +131,9 @@ internal sealed class ArpAnnouncer : IDisposable
         return result;
     }
 
-    private sealed class Announcement(int interfaceIndex, byte[][] frames, AnnouncementRhythm rhythm)
+    private sealed class Announcement(int interfaceIndex, byte[][] frames, AnnouncementSchedule rhythm)
     {
-        public AnnouncementRhythm Rhythm { get; } = rhythm;
+        public AnnouncementSchedule Rhythm { get; } = rhythm;
 
         public int InterfaceIndex { get; } = interfaceIndex;
 
@@ -149,4 +149,4 @@ internal sealed class ArpAnnouncer : IDisposable
 /// <param name="Count">Announcements per claim, including the first.</param>
 /// <param name="Interval">The time between these announcements.</param>
 /// <param name="Refresh">The period of later announcements; zero disables them.</param>
-internal sealed record AnnouncementRhythm(int Count, TimeSpan Interval, TimeSpan Refresh);
+internal sealed record AnnouncementSchedule(int Count, TimeSpan Interval, TimeSpan Refresh);

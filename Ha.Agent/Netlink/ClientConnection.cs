@@ -5,7 +5,7 @@ namespace Ha.Agent.Netlink;
 /// <summary>A client's TCP connection to an address of a node. Addresses are numbers, IPv4 mapped into IPv6.</summary>
 internal readonly record struct ClientConnection(UInt128 Own, ushort OwnPort, UInt128 Client, ushort ClientPort)
 {
-    public static bool IsFour(UInt128 address) => address >> 32 == 0xFFFF;
+    public static bool IsIPv4(UInt128 address) => address >> 32 == 0xFFFF;
 
     public static string Show(UInt128 address) => AddressOf(address).ToString();
 
@@ -13,6 +13,6 @@ internal readonly record struct ClientConnection(UInt128 Own, ushort OwnPort, UI
     {
         Span<byte> bytes = stackalloc byte[16];
         BinaryPrimitives.WriteUInt128BigEndian(bytes, address);
-        return new IPAddress(IsFour(address) ? bytes[12..] : bytes);
+        return new IPAddress(IsIPv4(address) ? bytes[12..] : bytes);
     }
 }

@@ -33,7 +33,7 @@ internal sealed class ConnectionTable : IDisposable
     public const uint Unfinished = ClientWaits | (1 << 3);
 
     // struct inet_diag_req_v2, inet_diag_msg, and a condition of a filter with its address.
-    private const int QuestionBytes = 56;
+    private const int RequestBytes = 56;
     private const int ConnectionBytes = 72;
     private const int ConditionBytes = 12;
     private const int JumpBytes = 4;
@@ -143,9 +143,9 @@ internal sealed class ConnectionTable : IDisposable
     // With the socket's cookie: without it, the kernel would take the listener for a connection that has just closed.
     private static byte[] AbortRequest(ReadOnlySpan<byte> entry)
     {
-        var request = new byte[QuestionBytes];
+        var request = new byte[RequestBytes];
         (request[0], request[1]) = (entry[0], Tcp);
-        entry.Slice(4, QuestionBytes - 8).CopyTo(request.AsSpan(8));
+        entry.Slice(4, RequestBytes - 8).CopyTo(request.AsSpan(8));
         return request;
     }
 
@@ -155,13 +155,13 @@ internal sealed class ConnectionTable : IDisposable
     private void Visit(IReadOnlySet<UInt128> addresses, byte side, uint states, Visitor visit)
     {
         // The IPv4 clients of a dual-stack listener are listed under IPv6.
-        if (addresses.Any(ClientConnection.IsFour)) Visit(Libc.InterNetwork, addresses, side, states, visit);
+        if (addresses.Any(ClientConnection.IsIPv4)) Visit(Libc.InterNetwork, addresses, side, states, visit);
         Visit(Libc.InterNetwork6, addresses, side, states, visit);
     }
 
     private void Visit(int family, IReadOnlySet<UInt128> addresses, byte side, uint states, Visitor visit)
     {
-        Span<byte> question = stackalloc byte[QuestionBytes];
+        Span<byte> question = stackalloc byte[RequestBytes];
         question.Clear();
         question[0] = (byte)family;
         question[1] = Tcp;
@@ -195,13 +195,13 @@ internal sealed class ConnectionTable : IDisposable
     private static int WriteFilter(Span<byte> filter, IReadOnlySet<UInt128> addresses, byte side)
     {
         const byte jump = 1;
-        static int Length(UInt128 address) => ConditionBytes + (ClientConnection.IsFour(address) ? 4 : 16);
+        static int Length(UInt128 address) => ConditionBytes + (ClientConnection.IsIPv4(address) ? 4 : 16);
         var total = addresses.Sum(static one => Length(one) + JumpBytes) - JumpBytes;
         var at = 0;
         Span<byte> bytes = stackalloc byte[16];
         foreach (var address in addresses)
         {
-            var isFour = ClientConnection.IsFour(address);
+            var isFour = ClientConnection.IsIPv4(address);
             var length = Length(address);
             // struct inet_diag_bc_op, then inet_diag_hostcond: family, prefix length, any port, address.
             var condition = filter.Slice(at, length);

@@ -42,7 +42,7 @@ internal sealed class PeerSolicitor : IDisposable
         ];
     }
 
-    public void Heard(int medium, MonotonicTime now)
+    public void OnReceived(int medium, MonotonicTime now)
     {
         if (peers[medium] is not { } peer) return;
         // The peer is back and has resolved this node. Resolve the peer before the next heartbeat.
@@ -52,7 +52,7 @@ internal sealed class PeerSolicitor : IDisposable
     }
 
     /// <summary>Call on each wake-up of the loop.</summary>
-    public void AskForSilent(MonotonicTime now)
+    public void SolicitSilentPeers(MonotonicTime now)
     {
         foreach (var peer in peers)
         {

@@ -43,7 +43,7 @@ internal sealed unsafe class ResetWitness : IDisposable
     {
         Span<byte> packet = stackalloc byte[SeenBytes];
         for (var i = 0; i < MaxPackets && TryTake(packet, out var length, out var isOutgoing); i++)
-            Judge(packet[..length], isOutgoing);
+            Inspect(packet[..length], isOutgoing);
         return answered.Count > 0 && !anyReset;
     }
 
@@ -77,7 +77,7 @@ internal sealed unsafe class ResetWitness : IDisposable
         return [.. program, SocketFilter.Refuse, SocketFilter.Accept(SeenBytes)];
     }
 
-    private void Judge(ReadOnlySpan<byte> packet, bool isOutgoing)
+    private void Inspect(ReadOnlySpan<byte> packet, bool isOutgoing)
     {
         var isSix = packet.Length > 0 && packet[0] >> 4 == 6;
         var header = isSix ? SixHeaderBytes : packet.Length > 0 ? (packet[0] & 0xF) * 4 : 0;

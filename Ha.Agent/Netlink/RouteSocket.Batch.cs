@@ -6,9 +6,9 @@ namespace Ha.Agent.Netlink;
 internal sealed unsafe partial class RouteSocket
 {
     /// <summary>The acknowledgements of one batch must fit in the default socket buffer.</summary>
-    public const int MaxTogether = 64;
+    public const int MaxBatchSize = 64;
 
-    private readonly byte[] orders = new byte[MaxTogether * RequestBytes];
+    private readonly byte[] orders = new byte[MaxBatchSize * RequestBytes];
 
     /// <summary>Adds the addresses in order.</summary>
     /// <returns>0 or errno for each. An existing address counts as success.</returns>
@@ -28,9 +28,9 @@ internal sealed unsafe partial class RouteSocket
     private int[] Change(ushort type, ushort flags, IReadOnlyList<VipClaim> claims, int forgiven)
     {
         var errors = new int[claims.Count];
-        for (var begin = 0; begin < claims.Count; begin += MaxTogether)
+        for (var begin = 0; begin < claims.Count; begin += MaxBatchSize)
         {
-            var count = Math.Min(MaxTogether, claims.Count - begin);
+            var count = Math.Min(MaxBatchSize, claims.Count - begin);
             var first = sequence + 1;
             var length = 0;
             for (var i = 0; i < count; i++)
@@ -67,7 +67,7 @@ internal sealed unsafe partial class RouteSocket
         for (var open = errors.Length; open > 0;)
         {
             nint length;
-            fixed (byte* into = answers) length = Libc.Receive(descriptor, into, AnswerBytes, 0);
+            fixed (byte* into = answers) length = Libc.Receive(descriptor, into, ResponseBytes, 0);
             if (length < 0)
             {
                 if (Marshal.GetLastPInvokeError() == Errno.Interrupted) continue;

@@ -5,7 +5,7 @@ namespace Ha.Agent.Netlink;
 internal sealed unsafe partial class RouteSocket
 {
     /// <summary>Returns the response bodies; empty if the object does not exist.</summary>
-    private List<byte[]> Ask(
+    private List<byte[]> Query(
         ushort type, ushort flags, ReadOnlySpan<byte> fixedPart, ushort attribute, ReadOnlySpan<byte> value,
         ushort answerType, string purpose, ushort attribute2 = 0, ReadOnlySpan<byte> value2 = default)
     {
@@ -37,7 +37,7 @@ internal sealed unsafe partial class RouteSocket
         while (true)
         {
             nint length;
-            fixed (byte* into = answers) length = Libc.Receive(descriptor, into, AnswerBytes, 0);
+            fixed (byte* into = answers) length = Libc.Receive(descriptor, into, ResponseBytes, 0);
             if (length < 0)
             {
                 var errno = Marshal.GetLastPInvokeError();

@@ -12,7 +12,7 @@ internal sealed unsafe partial class RouteSocket
     private const byte InUse = 0x01;
 
     /// <summary>Triggers neighbour resolution without waiting for it. A resolved entry is unchanged.</summary>
-    public void LookFor(IPAddress neighbour, int interfaceIndex)
+    public void ResolveNeighbour(IPAddress neighbour, int interfaceIndex)
     {
         Span<byte> fixedPart = stackalloc byte[12];
         fixedPart.Clear();
@@ -27,7 +27,7 @@ internal sealed unsafe partial class RouteSocket
     }
 
     /// <summary>Neighbours with packets queued for address resolution.</summary>
-    public List<IPAddress> ListAwaitedNeighbours(int interfaceIndex) =>
+    public List<IPAddress> ListUnresolvedNeighbours(int interfaceIndex) =>
         ListNeighbours(interfaceIndex, static body => (MemoryMarshal.Read<ushort>(body.AsSpan(8)) & Incomplete) != 0);
 
     /// <summary>The addresses that the kernel has learnt for some hardware addresses behind an interface.</summary>
@@ -41,7 +41,7 @@ internal sealed unsafe partial class RouteSocket
         fixedPart.Clear();
         var found = new List<IPAddress>();
         const ushort flags = Request | Acknowledge | Dump;
-        foreach (var body in Ask(GetNeighbour, flags, fixedPart, 0, default, NewNeighbour, "list neighbors"))
+        foreach (var body in Query(GetNeighbour, flags, fixedPart, 0, default, NewNeighbour, "list neighbors"))
         {
             if (MemoryMarshal.Read<int>(body.AsSpan(4)) != interfaceIndex || !isWanted(body)) continue;
             var address = NetlinkMessage.Find(body.AsSpan(12), NeighbourAddress);

@@ -10,7 +10,7 @@ namespace Ha.Agent.Netlink;
 internal sealed unsafe partial class RouteSocket : IDisposable
 {
     private const int RouteProtocol = 0;
-    private const int AnswerBytes = 64 * 1024;
+    private const int ResponseBytes = 64 * 1024;
     private const int RequestBytes = 256;
     private const int DumpAttempts = 3;
 
@@ -64,7 +64,7 @@ internal sealed unsafe partial class RouteSocket : IDisposable
     // Stays empty: acknowledgements have no body.
     private static readonly List<byte[]> NoBodies = [];
 
-    private readonly byte[] answers = new byte[AnswerBytes];
+    private readonly byte[] answers = new byte[ResponseBytes];
     private readonly int descriptor;
     private uint sequence;
 
@@ -107,7 +107,7 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         fixedPart.Clear();
         var found = new List<InterfaceAddress>();
         const ushort flags = Request | Acknowledge | Dump;
-        foreach (var body in Ask(GetAddress, flags, fixedPart, 0, default, NewAddress, "list addresses"))
+        foreach (var body in Query(GetAddress, flags, fixedPart, 0, default, NewAddress, "list addresses"))
         {
             if (ReadAddress(body) is { } address) found.Add(address);
         }
@@ -121,7 +121,7 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         fixedPart.Clear();
         var found = new List<NetworkInterface>();
         const ushort flags = Request | Acknowledge | Dump;
-        foreach (var body in Ask(GetLink, flags, fixedPart, 0, default, NewLink, "list interfaces"))
+        foreach (var body in Query(GetLink, flags, fixedPart, 0, default, NewLink, "list interfaces"))
             found.Add(ReadLink(body));
         return found;
     }
@@ -152,7 +152,8 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         fixedPart[0] = Family(address);
         fixedPart[1] = (byte)(bytes.Length * 8);
         MemoryMarshal.Write(fixedPart[8..], RouteFibMatch);
-        var body = Ask(GetRoute, Request | Acknowledge, fixedPart, RouteDestination, bytes, NewRoute, "look up a route")
+        var body =
+            Query(GetRoute, Request | Acknowledge, fixedPart, RouteDestination, bytes, NewRoute, "look up a route")
             .FirstOrDefault();
         if (body is null) return null;
         var attributes = body.AsSpan(12);
@@ -172,7 +173,8 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         fixedPart[1] = (byte)(bytes.Length * 8);
         Span<byte> index = stackalloc byte[4];
         MemoryMarshal.Write(index, interfaceIndex);
-        var body = Ask(GetRoute, Request | Acknowledge, fixedPart, RouteDestination, bytes, NewRoute, "look up a route",
+        var body =
+            Query(GetRoute, Request | Acknowledge, fixedPart, RouteDestination, bytes, NewRoute, "look up a route",
             RouteInterface, index).FirstOrDefault();
         if (body is null || body[7] != RouteUnicast) return null;
         var attributes = body.AsSpan(12);
@@ -230,7 +232,7 @@ internal sealed unsafe partial class RouteSocket : IDisposable
 
     private NetworkInterface? Interface(ReadOnlySpan<byte> fixedPart, ushort attribute, ReadOnlySpan<byte> value)
     {
-        var body = Ask(GetLink, Request | Acknowledge, fixedPart, attribute, value, NewLink, "look up an interface")
+        var body = Query(GetLink, Request | Acknowledge, fixedPart, attribute, value, NewLink, "look up an interface")
             .FirstOrDefault();
         return body is null ? null : ReadLink(body);
     }

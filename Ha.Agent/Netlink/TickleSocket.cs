@@ -22,7 +22,7 @@ internal sealed unsafe class TickleSocket : IDisposable
     /// <param name="interfaceIndex">The interface of the virtual IP, needed for link-local clients.</param>
     public int Send(ClientConnection to, int interfaceIndex)
     {
-        var isFour = ClientConnection.IsFour(to.Own);
+        var isFour = ClientConnection.IsIPv4(to.Own);
         var descriptor = isFour ? four : six;
         Span<byte> from = stackalloc byte[RawSocketAddress.MaxLength];
         Span<byte> client = stackalloc byte[RawSocketAddress.MaxLength];
@@ -66,7 +66,7 @@ internal sealed unsafe class TickleSocket : IDisposable
 
         Span<byte> summed = stackalloc byte[PseudoHeaderBytes + SegmentBytes];
         summed.Clear();
-        var isFour = ClientConnection.IsFour(to.Own);
+        var isFour = ClientConnection.IsIPv4(to.Own);
         // The IPv4 checksum excludes the prefix that maps the address into IPv6.
         BinaryPrimitives.WriteUInt128BigEndian(summed, isFour ? (uint)to.Own : to.Own);
         BinaryPrimitives.WriteUInt128BigEndian(summed[16..], isFour ? (uint)to.Client : to.Client);

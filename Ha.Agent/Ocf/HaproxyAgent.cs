@@ -109,7 +109,7 @@ internal static class HaproxyAgent
     {
         while (true)
         {
-            var look = control.Look(settings.CheckTimeout, through: true);
+            var look = control.Probe(settings.CheckTimeout, through: true);
             if (!look.IsLate || call.Limit - call.Left >= HaproxyInstance.MaxLateness
                 || call.Left <= settings.CheckTimeout * 2) return look.Result;
         }

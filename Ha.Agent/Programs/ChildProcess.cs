@@ -120,7 +120,7 @@ internal sealed unsafe class ChildProcess : IDisposable
     {
         if (Libc.Pipe(ends, Libc.CloseOnExec) == 0) return Errno.None;
         var errno = Marshal.GetLastPInvokeError();
-        if (Shortage.Of(errno) != Shortage.OfDescriptors || !DescriptorReserve.GiveUp()) return errno;
+        if (Shortage.Of(errno) != Shortage.OfDescriptors || !DescriptorReserve.Release()) return errno;
         return Libc.Pipe(ends, Libc.CloseOnExec) == 0 ? Errno.None : Marshal.GetLastPInvokeError();
     }
 

@@ -23,7 +23,7 @@ internal sealed class ControlGroup
     public static ControlGroup? Open()
     {
         if (OwnDirectory() is not { } directory) return null;
-        SweepOfEarlierLives(directory);
+        SweepStaleGroups(directory);
         var group = new ControlGroup(directory);
         if (group.Create() is not { } trial) return null;
         var kills = File.Exists(Path.Combine(trial, "cgroup.kill"));
@@ -98,7 +98,7 @@ internal sealed class ControlGroup
     }
 
     /// <summary>Removes the empty groups of earlier agent processes.</summary>
-    private static void SweepOfEarlierLives(string directory)
+    private static void SweepStaleGroups(string directory)
     {
         foreach (var group in Directory.EnumerateDirectories(directory, Prefix + "*").ToList())
         {

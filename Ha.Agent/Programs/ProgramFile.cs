@@ -4,10 +4,10 @@ namespace Ha.Agent.Programs;
 internal static class ProgramFile
 {
     /// <summary>The result of an operation whose executable is rejected; null if it may be run.</summary>
-    public static OperationResult? Refusal(string path) => Diagnose(path)?.ToResult();
+    public static OperationResult? Check(string path) => Diagnose(path)?.ToResult();
 
-    /// <summary>As <see cref="Refusal"/>, but checks only the ownership and write permissions.</summary>
-    public static OperationResult? Foreign(string path) => DiagnosePermissions(path)?.ToResult();
+    /// <summary>As <see cref="Check"/>, but checks only the ownership and write permissions.</summary>
+    public static OperationResult? CheckPermissions(string path) => DiagnosePermissions(path)?.ToResult();
 
     /// <summary>Why the executable is rejected; null if it may be run.</summary>
     public static Diagnosis? Diagnose(string path)
@@ -35,7 +35,7 @@ internal static class ProgramFile
             ? OperationResult.Waiting(WaitMessages.WaitForSafePermissions(path), refusal.Output) : refusal;
 
     /// <summary>The condition behind a transient failure to start an executable; null for a permanent one.</summary>
-    public static WaitCondition? Lack(string path, int errno) => errno switch
+    public static WaitCondition? TransientCondition(string path, int errno) => errno switch
     {
         Errno.TextFileBusy => WaitMessages.WaitForFileWrite(path),
         Errno.InputOutput => WaitMessages.WaitForDisk(path),

@@ -29,7 +29,7 @@ internal readonly record struct ProgramEnd(string Command, OperationResult? Fail
 internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, Shortages? shortages = null)
 {
     /// <summary>What shells (dash, busybox, bash) and Python print when fork fails.</summary>
-    private static readonly string[] ForkRefusals =
+    private static readonly string[] ForkErrors =
     [
         "Cannot fork", "can't fork", "fork: retry:", "fork: Resource temporarily unavailable",
         "fork: Cannot allocate memory", "BlockingIOError: [Errno 11]",
@@ -53,7 +53,7 @@ internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, 
                 $"{path} was not run: '{bad}' contains a NUL character. Correct the resource's parameters."), 0, ""));
         }
 
-        if (ProgramFile.Refusal(path) is { } refusal)
+        if (ProgramFile.Check(path) is { } refusal)
             return call.Ran(new(command, ProgramFile.For(call.Kind, refusal, path), 0, ""));
         using var scope = new OperationScope(groups);
         var errno = ChildProcess.Start(path, arguments, [.. environment, scope.Entry], out var child, scope, excerpt,
@@ -73,7 +73,7 @@ internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, 
             var exit = child.Wait(call.Left);
             running?.Remove(child.Id);
             return call.Ran(
-                new(command, Failure(command, exit, call.Limit) ?? OfTheShell(command, exit),
+                new(command, Failure(command, exit, call.Limit) ?? DetectForkFailure(command, exit),
                     exit.Code, OutputOf(call, exit))
                 {
                     Answer = exit.Answer, Process = child.Id, Mark = scope.Mark,
@@ -82,9 +82,9 @@ internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, 
     }
 
     /// <summary>Detects a script that could not fork; its result says nothing about the resource.</summary>
-    private OperationResult? OfTheShell(string command, ChildExit exit)
+    private OperationResult? DetectForkFailure(string command, ChildExit exit)
     {
-        if (exit.Code == 0 || !ForkRefusals.Any(text => exit.Output.Contains(text, StringComparison.Ordinal)))
+        if (exit.Code == 0 || !ForkErrors.Any(text => exit.Output.Contains(text, StringComparison.Ordinal)))
             return null;
         shortages?.Refused(Shortage.OfProcesses, ExhaustionMessages.ExhaustionInScript(command));
         return OperationResult.Waiting(Shortages.ConditionOf(Shortage.OfProcesses),
@@ -111,7 +111,7 @@ internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, 
     /// </summary>
     private static OperationResult NotStarted(string path, int errno) => errno switch
     {
-        _ when ProgramFile.Lack(path, errno) is { } lack => OperationResult.Waiting(lack,
+        _ when ProgramFile.TransientCondition(path, errno) is { } lack => OperationResult.Waiting(lack,
             $"{path} could not be started: {Errno.Text(errno)}."),
         Errno.NotExecutable or Errno.NoEntry => new(OperationOutcome.NotInstalled,
             $"{path} cannot be executed: {Errno.Text(errno)}. Check its first line (#!)."),

@@ -24,7 +24,7 @@ internal sealed class Shortages(string node, Func<ShellReported, bool> report, T
     /// <param name="failure">The action that failed, as a clause.</param>
     public void Refused(string lack, Message failure)
     {
-        if (lack == Shortage.OfDescriptors) DescriptorReserve.GiveUp();
+        if (lack == Shortage.OfDescriptors) DescriptorReserve.Release();
         lock (gate)
         {
             last = Stopwatch.GetTimestamp();

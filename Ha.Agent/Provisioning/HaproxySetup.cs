@@ -11,11 +11,11 @@ namespace Ha.Agent.Provisioning;
 internal sealed record HaproxySetup(string Config, ImmutableArray<string> Environment)
 {
     /// <summary>Whether a resource is an HAProxy: the built-in type, or the distribution's unit or script.</summary>
-    public static bool Knows(ConfiguredResource resource) => resource.Type
+    public static bool IsHaproxy(ConfiguredResource resource) => resource.Type
         is HaproxyParameters.Type or "systemd:haproxy" or "systemd:haproxy.service" or "heartbeat:haproxy"
         or "lsb:haproxy";
 
-    /// <summary>The configuration of a resource that <see cref="Knows"/> accepts.</summary>
+    /// <summary>The configuration of a resource that <see cref="IsHaproxy"/> accepts.</summary>
     public static HaproxySetup Of(ConfiguredResource resource) =>
         Of(resource.Type.StartsWith("systemd:", StringComparison.Ordinal), resource.Parameters);
 

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 namespace Ha.Agent.Provisioning;
 
 /// <summary>The local interface and source address that reach another host.</summary>
-internal sealed record WayTo(string Interface, IPAddress Own);
+internal sealed record LocalRoute(string Interface, IPAddress Own);
 
 /// <summary>Network queries for setup. Only name resolution sends packets.</summary>
 internal static class HostNetwork
@@ -12,7 +12,7 @@ internal static class HostNetwork
     private const int AnyPort = 9;
 
     /// <exception cref="SetupException">There is no route, or the address is local.</exception>
-    public static WayTo WayTo(IPAddress address)
+    public static LocalRoute RouteTo(IPAddress address)
     {
         try
         {
@@ -21,7 +21,8 @@ internal static class HostNetwork
             probe.Connect(address, AnyPort);
             var own = ((IPEndPoint)probe.LocalEndPoint!).Address;
             var name = Of(own)?.Name;
-            if (name is not null && !own.Equals(address) && !IPAddress.IsLoopback(own)) return new WayTo(name, own);
+            if (name is not null && !own.Equals(address) && !IPAddress.IsLoopback(own))
+                return new LocalRoute(name, own);
             throw new SetupException($"{address} belongs to this host; use the other node's address");
         }
         catch (SocketException e)

@@ -18,7 +18,7 @@ internal sealed class DocumentCheck(
     /// <summary>Bounds the wait for unresponsive agents.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
 
-    private volatile string lastAsked = "";
+    private volatile string lastValidated = "";
 
     /// <summary>This node, whose health checks are inspected; null: all health checks are.</summary>
     public string? Node { get; init; }
@@ -31,16 +31,16 @@ internal sealed class DocumentCheck(
     /// <summary>Validates a parsed configuration within a few seconds.</summary>
     public Task<ImmutableArray<DocumentFinding>> FindAsync(ConfigurationDocument document)
     {
-        lastAsked = ContentOf(document);
+        lastValidated = ContentOf(document);
         return FindAsync(document, present());
     }
 
     /// <summary>
     /// Finds what this node lacks for a configuration submitted elsewhere. Empty if this node has already validated it.
     /// </summary>
-    public async Task<ImmutableArray<DocumentFinding>> FindLacksAsync(
+    public async Task<ImmutableArray<DocumentFinding>> FindMissingAsync(
         ConfigurationDocument adopted, ConfigurationDocument? before) =>
-        ContentOf(adopted) == lastAsked ? [] : await FindAsync(adopted, before);
+        ContentOf(adopted) == lastValidated ? [] : await FindAsync(adopted, before);
 
     /// <summary>Checks all resources, changed or not, for a validation on another node.</summary>
     public Task<ImmutableArray<DocumentFinding>> FindAllAsync(ConfigurationDocument document) =>

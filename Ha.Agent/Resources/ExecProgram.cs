@@ -14,6 +14,6 @@ internal sealed class ExecProgram(ScriptEnvironment environment, ProgramRun prog
         var verb = ScriptVerb.Of(call.Kind, "monitor");
         var end = programs.Run(
             call, path, [.. call.Resource.Arguments, verb], OcfAgent.Variables(environment, call, verb), verb);
-        return end.Failure ?? OcfExitCode.Judge(call, end);
+        return end.Failure ?? OcfExitCode.Interpret(call, end);
     }
 }

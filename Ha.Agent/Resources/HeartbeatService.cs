@@ -14,13 +14,13 @@ internal sealed class HeartbeatService(
     : IAgentClass
 {
     /// <summary>Status calls after a start before the script's status is considered unusable.</summary>
-    internal const int MaxQuestions = 3;
+    internal const int MaxStatusCalls = 3;
 
     /// <summary>As in Heartbeat: after this many failed stops the status decides, even if unreliable.</summary>
     internal const int MaxFailedStops = 3;
 
     /// <summary>A slower status call before a start is ignored.</summary>
-    private static readonly TimeSpan MaxQuestion = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(20);
 
     public const string Advice = "make its `status` action print `running` or `stopped`";
 
@@ -59,7 +59,7 @@ internal sealed class HeartbeatService(
         private bool IsTrusted => Call.Resource.Monitors.Any(static one => one.IsWanted);
 
         private bool HasNoStatus =>
-            !IsTrusted && !Service.HasToldRunning && Service.Unanswered >= MaxQuestions;
+            !IsTrusted && !Service.HasToldRunning && Service.Unanswered >= MaxStatusCalls;
 
         private bool KnowsStatus
         {
@@ -68,7 +68,7 @@ internal sealed class HeartbeatService(
                 if (IsTrusted) return true;
                 var written = File.GetLastWriteTimeUtc(Path);
                 if (Service.Text is not { } text || text.Written != written)
-                    Service.Text = text = (written, ScriptText.KnowsStatus(Path));
+                    Service.Text = text = (written, ScriptText.ImplementsStatus(Path));
                 return text.KnowsStatus;
             }
         }
@@ -137,7 +137,7 @@ internal sealed class HeartbeatService(
             // A service that was slow to become ready once will be slow after the next start too.
             if (Service.HasToldRunning && (Service.HasToldSinceStart || Service.Age / 2 >= Service.ReadyAfter))
                 return answer;
-            if (!Service.HasToldRunning && ++Service.Unanswered == MaxQuestions) Owner.Started.Keep();
+            if (!Service.HasToldRunning && ++Service.Unanswered == MaxStatusCalls) Owner.Started.Save();
             return HasNoStatus ? Unwatched()
                 : OperationResult.Succeeded($"The script does not report `running` yet; output: {answer.Output}");
         }
@@ -167,7 +167,7 @@ internal sealed class HeartbeatService(
 
         private OperationResult Ask()
         {
-            var question = Call.Part(OperationKind.Probe, MaxQuestion);
+            var question = Call.Part(OperationKind.Probe, StatusTimeout);
             var answer = Owner.Scripts.Run(question);
             if (question.Program is { } program) Call.Ran(program);
             return answer;
@@ -177,35 +177,35 @@ internal sealed class HeartbeatService(
         {
             Service.HasToldRunning = true;
             if (Service.StartedAt != 0) Service.ReadyAfter = Service.Age;
-            Owner.Started.Note(Id, null);
-            Owner.Started.Keep();
+            Owner.Started.SetUnmonitored(Id, null);
+            Owner.Started.Save();
         }
 
         private void Hold()
         {
             Service.Holders = Service.Holders.Add(Id);
-            Owner.Started.Keep();
+            Owner.Started.Save();
         }
 
         // The resource's id has changed since its start.
         private void TakeOver()
         {
             Service.Holders = Service.Holders.Remove(Call.FormerId);
-            Owner.Started.Note(Call.FormerId, null);
+            Owner.Started.SetUnmonitored(Call.FormerId, null);
             Hold();
         }
 
         private void Release()
         {
             Service.Holders = Service.Holders.Remove(Id);
-            Owner.Started.Note(Id, null);
-            Owner.Started.Keep();
+            Owner.Started.SetUnmonitored(Id, null);
+            Owner.Started.Save();
         }
 
         private OperationResult Unwatched()
         {
             var message = ResourceMessages.ResourceNotMonitored(Id, Owner.Node, Path);
-            if (Owner.Started.Note(Id, message)) Owner.Warn(Id, message);
+            if (Owner.Started.SetUnmonitored(Id, message)) Owner.Warn(Id, message);
             return OperationResult.Succeeded("The service is not monitored: its script does not report its status.");
         }
     }

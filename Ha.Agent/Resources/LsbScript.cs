@@ -13,9 +13,9 @@ internal sealed class LsbScript(ScriptEnvironment environment, ProgramRun progra
         var verb = ScriptVerb.Of(call.Kind);
         var end = programs.Run(call, path, [.. call.Resource.Arguments, verb], environment.Variables, verb);
         if (end.Failure is { } failure) return failure;
-        if (call.Asks) return JudgeStatus(end);
+        if (call.Asks) return InterpretStatus(end);
         // For the other actions, codes 2 to 7 mean the same as in OCF.
-        return OcfExitCode.Judge(call, end);
+        return OcfExitCode.Interpret(call, end);
     }
 
     public static Diagnosis Absent(ScriptEnvironment environment, string name) => new(
@@ -29,7 +29,7 @@ internal sealed class LsbScript(ScriptEnvironment environment, ProgramRun progra
         return File.Exists(path) && Libc.Access(path, Libc.Executable) == 0 ? path : null;
     }
 
-    private static OperationResult JudgeStatus(ProgramEnd end) => end.Code switch
+    private static OperationResult InterpretStatus(ProgramEnd end) => end.Code switch
     {
         0 => OperationResult.Succeeded(end.Output),
         1 => new(OperationOutcome.NotRunning, Remark("not running, but its PID file exists", end)),

@@ -25,7 +25,7 @@ internal sealed class OcfAgent(
         using var log = new OcfLog(environment, resource.Id);
         var end = programs.Run(call, path, [verb], log.Apply(Variables(environment, call, verb)), verb);
         if (end.Failure is { } failure) return failure;
-        var result = OcfExitCode.Judge(call, end, end.Code == 0 ? null : log.LastError(resource.Id, end.Process));
+        var result = OcfExitCode.Interpret(call, end, end.Code == 0 ? null : log.LastError(resource.Id, end.Process));
         NoteDegraded(call, end, result);
         return call.Kind == OperationKind.Start && result.Outcome != OperationOutcome.Succeeded
             ? result with { WaitsFor = OcfConditions.Missing(resource) } : result;

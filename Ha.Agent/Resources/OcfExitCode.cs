@@ -9,7 +9,7 @@ internal static class OcfExitCode
     private const string ReasonMark = "ocf-exit-reason:";
 
     /// <param name="logged">The last error that it logged, if any.</param>
-    public static OperationResult Judge(AgentCall call, ProgramEnd end, string? logged = null)
+    public static OperationResult Interpret(AgentCall call, ProgramEnd end, string? logged = null)
     {
         var said = Reason(end.Output) ?? logged ?? end.Output;
         return end.Code switch
@@ -17,10 +17,10 @@ internal static class OcfExitCode
             0 => OperationResult.Succeeded(end.Output),
             // "Not running" is the goal of a stop.
             NotRunning when call.Asks => new(OperationOutcome.NotRunning, said),
-            NotRunning when call.Kind == OperationKind.Stop => OperationResult.Succeeded(Sentence(end, said)),
-            8 when call.Asks => OperationResult.Succeeded(Sentence(end, said)),
-            var code when IsDegraded(code) => OperationResult.Succeeded(Sentence(end, said)),
-            _ => new(Outcome(end.Code), Sentence(end, said)),
+            NotRunning when call.Kind == OperationKind.Stop => OperationResult.Succeeded(Describe(end, said)),
+            8 when call.Asks => OperationResult.Succeeded(Describe(end, said)),
+            var code when IsDegraded(code) => OperationResult.Succeeded(Describe(end, said)),
+            _ => new(Outcome(end.Code), Describe(end, said)),
         };
     }
 
@@ -36,7 +36,7 @@ internal static class OcfExitCode
         _ => OperationOutcome.Failed,
     };
 
-    private static string Sentence(ProgramEnd end, string said)
+    private static string Describe(ProgramEnd end, string said)
     {
         var code = end.Code.ToString(CultureInfo.InvariantCulture);
         return ProgramEnd.WithOutput($"{end.Command} exited with {code} ({Meaning(end.Code)})", said);

@@ -33,7 +33,7 @@ internal sealed class OperationResults
     }
 
     /// <summary>The results of one resource or, for null, the latest of each resource, sorted by id.</summary>
-    public ImmutableArray<ResourceResults> Tell(string? resource, string node)
+    public ImmutableArray<ResourceResults> Read(string? resource, string node)
     {
         if (resource is not null)
             return rings.TryGetValue(resource, out var ring) ? [new(resource, node, ring.Read())] : [];

@@ -57,15 +57,15 @@ internal sealed class ResourceCheck(ScriptEnvironment environment, AgentInventor
                 .Select(static found => new ParameterFinding(found.Severity, "", found.Problem, found.Advice))];
 
     private ImmutableArray<ParameterFinding> CheckScript(ResourceDefinition resource) =>
-        Unwatched(environment, resource) is { } finding ? [finding]
+        FindUnmonitored(environment, resource) is { } finding ? [finding]
             : HeartbeatScript.Locate(environment, resource.Type) is null
                 ? Error(HeartbeatScript.Absent(environment, resource.Type)) : [];
 
     /// <summary>A warning for an installed script without a <c>status</c> action; otherwise null.</summary>
-    public static ParameterFinding? Unwatched(ScriptEnvironment environment, ResourceDefinition resource) =>
+    public static ParameterFinding? FindUnmonitored(ScriptEnvironment environment, ResourceDefinition resource) =>
         resource.Class != "heartbeat" || resource.Monitors.Any(static one => one.IsWanted)
             || HeartbeatScript.Locate(environment, resource.Type) is not { } path
-            || ScriptText.KnowsStatus(path) ? null
+            || ScriptText.ImplementsStatus(path) ? null
             : new(FindingSeverity.Warning, "",
                 "its script has no `status` action, so a failure of the service is not detected",
                 HeartbeatService.Advice);

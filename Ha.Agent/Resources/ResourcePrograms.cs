@@ -9,7 +9,8 @@ internal static class ResourcePrograms
     /// Warns of each executable that is rejected because a non-root user could replace it. Its service would not start
     /// on this node, and its check would fail.
     /// </summary>
-    public static IEnumerable<ConfigurationFinding> Foreign(ScriptEnvironment environment, ActiveConfiguration active)
+    public static IEnumerable<ConfigurationFinding> FindInsecure(
+        ScriptEnvironment environment, ActiveConfiguration active)
     {
         var programs = active.Groups.SelectMany(static group => group.Resources)
             .Select(resource => (resource.Id, Path: Locate(environment, resource)))

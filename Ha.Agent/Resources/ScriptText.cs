@@ -22,11 +22,11 @@ internal static partial class ScriptText
     /// Whether the script or an included file has a <c>status</c> branch, or forwards the action to another program.
     /// True for binaries.
     /// </summary>
-    public static bool KnowsStatus(string path)
+    public static bool ImplementsStatus(string path)
     {
         try
         {
-            return Read(path) is not { } text || KnowsStatus(text, depth: 0);
+            return Read(path) is not { } text || ImplementsStatus(text, depth: 0);
         }
         catch (RegexMatchTimeoutException)
         {
@@ -34,7 +34,7 @@ internal static partial class ScriptText
         }
     }
 
-    private static bool KnowsStatus(string text, int depth)
+    private static bool ImplementsStatus(string text, int depth)
     {
         var isShell = text.Split('\n', 2)[0].Contains("sh", StringComparison.Ordinal) || depth > 0;
         var carriers = new HashSet<string>(StringComparer.Ordinal) { "1", "2", "3", "4", "@", "*" };
@@ -49,16 +49,18 @@ internal static partial class ScriptText
 
             if (Branch().IsMatch(Speech().Replace(line, "")) || Comparison().IsMatch(line)) return true;
             if (depth < DeepestInclude && Include().Match(line) is { Success: true } include
-                && Read(include.Groups["file"].Value) is { } included && KnowsStatus(included, depth + 1)) return true;
+                && Read(include.Groups["file"].Value) is { } included
+                && ImplementsStatus(included, depth + 1)) return true;
             foreach (Match one in Assignment().Matches(line)) carriers.Add(one.Groups["name"].Value);
-            if (depth == 0 && HandsOn(line, carriers)) return true;
+            if (depth == 0 && ForwardsAction(line, carriers)) return true;
         }
 
         return false;
     }
 
     // `/etc/init.d/httpd $1`, `exec real "$@"`, `op=$1; ra_execocf $op`
-    private static bool HandsOn(string line, HashSet<string> carriers) => Statement().Split(line).Any(statement =>
+    private static bool ForwardsAction(string line, HashSet<string> carriers) =>
+        Statement().Split(line).Any(statement =>
         statement.Trim().Split([' ', '\t'], 2) is [{ Length: > 0 } command, var arguments]
         && !Talkers.Contains(command) && !command.Contains('=', StringComparison.Ordinal) && command[0] != '$'
         && !command.EndsWith(')') && Use().Matches(arguments).Any(use => carriers.Contains(use.Groups["name"].Value)));

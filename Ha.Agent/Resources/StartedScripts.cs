@@ -10,7 +10,7 @@ namespace Ha.Agent.Resources;
 /// status.
 /// </summary>
 /// <remarks>
-/// Callers hold <see cref="ScriptService.Gate"/> while using a service, and call <see cref="Keep"/> after changes.
+/// Callers hold <see cref="ScriptService.Gate"/> while using a service, and call <see cref="Save"/> after changes.
 /// </remarks>
 /// <param name="path">Null disables persistence.</param>
 /// <param name="boot">The boot id; records from another boot are invalid.</param>
@@ -43,7 +43,7 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
 
     /// <summary>Marks a resource as unmonitored; a null warning clears the mark.</summary>
     /// <returns>Whether that is new.</returns>
-    public bool Note(string resource, Message? warning)
+    public bool SetUnmonitored(string resource, Message? warning)
     {
         lock (gate)
         {
@@ -54,7 +54,7 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
     }
 
     /// <summary>Saves changes. Without the file, a restarted agent queries the scripts, as Heartbeat does.</summary>
-    public void Keep()
+    public void Save()
     {
         if (path is null) return;
         lock (gate)

@@ -47,7 +47,7 @@ internal sealed class WatchedUnits : IAgentClass, IDisposable
             return systemd.Run(call);
         }
 
-        var result = systemd.Ask(call, call.Resource.Type, out var units);
+        var result = systemd.QueryStatus(call, call.Resource.Type, out var units);
         // Only after a monitor: without one, nothing would follow a report.
         if (call.Kind == OperationKind.Monitor && result.WaitsFor.IsNone)
             Want(id, result.Outcome == OperationOutcome.Succeeded ? units : []);
@@ -86,7 +86,7 @@ internal sealed class WatchedUnits : IAgentClass, IDisposable
             {
                 OpenDescriptors();
                 Wait();
-                foreach (var (process, since) in ended.ToList()) Judge(process, since);
+                foreach (var (process, since) in ended.ToList()) HandleExit(process, since);
             }
             catch (Exception refused) when (Shortage.Of(refused) is not null)
             {
@@ -129,7 +129,7 @@ internal sealed class WatchedUnits : IAgentClass, IDisposable
     }
 
     // systemd may not have seen the end yet, and a restart or an upgrade in place brings a new main process.
-    private void Judge(MainProcess process, MonotonicTime since)
+    private void HandleExit(MainProcess process, MonotonicTime since)
     {
         var call = new ProgramCall(OperationKind.Probe, MaxJob, static _ => { });
         var unit = systemd.Show(call, [process.Unit], out var states) is null ? states[0] : null;

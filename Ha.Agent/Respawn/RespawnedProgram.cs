@@ -15,14 +15,14 @@ internal sealed class RespawnedProgram : IDisposable
     private static readonly TimeSpan MaxRunTime = TimeSpan.FromDays(36_500);
 
     private readonly ChildProgram program;
-    private readonly RespawnOutlets outlets;
+    private readonly RespawnContext outlets;
     private readonly ManualResetEventSlim stopping = new();
     private readonly Lock gate = new();
-    private readonly RespawnPause pause = new();
+    private readonly RespawnBackoff pause = new();
     private readonly Thread thread;
     private ChildProcess? running;
 
-    public RespawnedProgram(ChildProgram program, RespawnOutlets outlets)
+    public RespawnedProgram(ChildProgram program, RespawnContext outlets)
     {
         this.program = program;
         this.outlets = outlets;
@@ -60,7 +60,7 @@ internal sealed class RespawnedProgram : IDisposable
             var (exit, outcome, output) = RunOnce();
             if (stopping.IsSet) return;
             var next = pause.After(exit, Stopwatch.GetElapsedTime(began));
-            if (program.IsFailfast && exit is { } end && RespawnPause.IsDeath(end))
+            if (program.IsFailfast && exit is { } end && RespawnBackoff.IsDeath(end))
             {
                 ResetNode(outcome, output);
                 return;

@@ -8,7 +8,7 @@ namespace Ha.Agent.Respawn;
 /// <param name="Variables">NAME=value entries of their environment.</param>
 /// <param name="Report">Reports an event: severity, executable, message.</param>
 /// <param name="Leave">Hands over and leaves the cluster.</param>
-internal sealed record RespawnOutlets(
+internal sealed record RespawnContext(
     Func<bool> IsMember, RunningScripts Scripts, ImmutableArray<string> Variables,
     Action<EventSeverity, string, Message> Report, Action Leave)
 {
@@ -23,7 +23,7 @@ internal sealed class RespawnedPrograms : IDisposable
 
     private readonly ImmutableArray<RespawnedProgram> programs;
 
-    public RespawnedPrograms(ImmutableArray<ChildProgram> programs, RespawnOutlets outlets) =>
+    public RespawnedPrograms(ImmutableArray<ChildProgram> programs, RespawnContext outlets) =>
         this.programs = [.. programs.Select(one => new RespawnedProgram(one, outlets))];
 
     /// <summary>Stops the programs one by one in reverse order, after the node has left the cluster.</summary>

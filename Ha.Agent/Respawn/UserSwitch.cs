@@ -25,7 +25,7 @@ internal static class UserSwitch
         // Root needs no switch, and a small system may lack the program.
         if (entry[2] == "0")
         {
-            return ProgramFile.Foreign(program.Path) is { } foreign ? throw new IOException(foreign.Output)
+            return ProgramFile.CheckPermissions(program.Path) is { } foreign ? throw new IOException(foreign.Output)
                 : (program.Path, program.Arguments, variables);
         }
 

@@ -4,7 +4,7 @@ namespace Ha.Agent.State;
 
 /// <summary>
 /// The node's UUID and generation, available even if the disk fails. The caller must persist them with <see
-/// cref="Keep"/>, and wait for <see cref="Pause"/> before sending.
+/// cref="Persist"/>, and wait for <see cref="Pause"/> before sending.
 /// </summary>
 internal sealed class NodeIdentity
 {
@@ -40,7 +40,7 @@ internal sealed class NodeIdentity
         BitConverter.ToUInt64(Uuid.ToByteArray(), 8) ^ BitConverter.ToUInt64(Uuid.ToByteArray()) ^ Generation;
 
     /// <summary>Queues the writes to the state directory.</summary>
-    public void Keep(BackgroundFileWriter files)
+    public void Persist(BackgroundFileWriter files)
     {
         foreach (var (name, content) in unwritten) files.Write(name, content);
     }

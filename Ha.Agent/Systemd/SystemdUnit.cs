@@ -17,16 +17,16 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
 
     public OperationResult Run(AgentCall call)
     {
-        if (call.Asks) return Ask(call, call.Resource.Type);
+        if (call.Asks) return QueryStatus(call, call.Resource.Type);
         return Unit(call.Resource.Type, out var unit) is { } refused ? refused : Change(call, call.Kind, unit);
     }
 
     /// <summary>Whether a unit is active.</summary>
     /// <param name="name">Without a suffix, a service is assumed.</param>
-    public OperationResult Ask(ProgramCall call, string name) => Ask(call, name, out _);
+    public OperationResult QueryStatus(ProgramCall call, string name) => QueryStatus(call, name, out _);
 
     /// <summary>The same, with the states of the unit and of those parts that stay active.</summary>
-    public OperationResult Ask(ProgramCall call, string name, out UnitState[] units)
+    public OperationResult QueryStatus(ProgramCall call, string name, out UnitState[] units)
     {
         units = [];
         if (Unit(name, out var unit) is { } refused) return refused;
@@ -80,13 +80,13 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
         // systemctl waits only for the jobs of the units that it is given.
         string[] units =
             [unit, .. parts.Where(part => starts ? part.CanStart : part.CanStop).Select(static part => part.Name)];
-        if (starts && RunsUnasked(call, states[0], parts)) verb = "restart";
+        if (starts && WasStartedExternally(call, states[0], parts)) verb = "restart";
         if (starts && Order(call, units) is { } refused) return refused;
-        if (!starts) LeaveOrder(call, units);
+        if (!starts) RemoveOrdering(call, units);
         var end = Call(call, [verb, .. units]);
         if (end.Failure is { } failure) return failure;
         if (end.Code == 0) return OperationResult.Succeeded(end.Output);
-        var state = Ask(call, unit);
+        var state = QueryStatus(call, unit);
         if (state.Outcome == OperationOutcome.NotInstalled)
         {
             // A missing unit is not running, so the stop has succeeded.
@@ -101,7 +101,7 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
 
     // A service that was started outside the cluster may have loaded outdated files. One that an active service has
     // pulled in is current, and its restart would also restart that service.
-    private bool RunsUnasked(ProgramCall call, UnitState unit, UnitState[] parts) =>
+    private bool WasStartedExternally(ProgramCall call, UnitState unit, UnitState[] parts) =>
         ((unit.IsRunning && UnitName.IsService(unit.Name)) || parts.Any(static part => part.IsRunning))
         && Show(call, [.. unit.Dependents], out var dependents) is null
         && !dependents.Any(static dependent => dependent.IsRunning);
@@ -149,7 +149,7 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
     /// Removes the ordering to avoid a deadlock: while the agent is stopping, systemd would delay the unit's stop until
     /// the agent exits. The stop is attempted even if this fails.
     /// </summary>
-    private void LeaveOrder(ProgramCall call, string[] units)
+    private void RemoveOrdering(ProgramCall call, string[] units)
     {
         var files = units.Select(OrderFile).Where(File.Exists).ToList();
         if (files.Count == 0) return;

@@ -60,7 +60,7 @@ internal static class CheckConfig
         }
 
         if (reading.Configuration is not null) return 0;
-        errors.WriteLine(Refusal(reading));
+        errors.WriteLine(FailureSummary(reading));
         return InvalidExitCode;
     }
 
@@ -80,9 +80,9 @@ internal static class CheckConfig
                 Findings =
                 [
                     .. reading.Findings, .. start.Findings,
-                    .. Unwatched(reading.LocalNode, configDirectory, bootstrap, start),
-                    .. Foreign(reading.LocalNode, configDirectory, bootstrap, start),
-                    .. AskArbiter(reading.LocalNode, stateDirectory, bootstrap, start),
+                    .. FindUnmonitored(reading.LocalNode, configDirectory, bootstrap, start),
+                    .. FindInsecurePrograms(reading.LocalNode, configDirectory, bootstrap, start),
+                    .. CheckArbiter(reading.LocalNode, stateDirectory, bootstrap, start),
                     .. BootUnits.Findings(start.Active),
                     .. MetaUnits.Findings(resources),
                     .. UnreadDirectory.Findings(resources),
@@ -100,12 +100,12 @@ internal static class CheckConfig
     }
 
     /// <summary>Programs of the cluster configuration that an agent would not run on this node.</summary>
-    public static ImmutableArray<ConfigurationFinding> Foreign(
+    public static ImmutableArray<ConfigurationFinding> FindInsecurePrograms(
         string node, string configDirectory, string stateDirectory, BootstrapConfiguration bootstrap)
     {
         try
         {
-            return [.. Foreign(node, configDirectory, bootstrap,
+            return [.. FindInsecurePrograms(node, configDirectory, bootstrap,
                 ConfigurationFiles.Read(stateDirectory, bootstrap, TimeProvider.System))];
         }
         catch (StateException)
@@ -115,13 +115,13 @@ internal static class CheckConfig
         }
     }
 
-    private static IEnumerable<ConfigurationFinding> Foreign(
+    private static IEnumerable<ConfigurationFinding> FindInsecurePrograms(
         string node, string configDirectory, BootstrapConfiguration bootstrap, ConfigurationStart start) =>
         start.Active is not { } active ? []
-            : ResourcePrograms.Foreign(ScriptEnvironment.Create(configDirectory, node, bootstrap.HaCf), active);
+            : ResourcePrograms.FindInsecure(ScriptEnvironment.Create(configDirectory, node, bootstrap.HaCf), active);
 
     // The agent starts without the arbiter, and reports the same finding.
-    private static IEnumerable<ConfigurationFinding> AskArbiter(
+    private static IEnumerable<ConfigurationFinding> CheckArbiter(
         string node, string stateDirectory, BootstrapConfiguration bootstrap, ConfigurationStart start) =>
         start.Active is not { } active ? []
             : new ArbiterCheck(new(node, "", bootstrap.HaCf.Nodes), ArbiterProgram.Own).Check(active.Safety, null)
@@ -129,14 +129,14 @@ internal static class CheckConfig
                     ConfigurationFiles.DocumentPath(stateDirectory), 0, one.Pointer, one.Problem, one.Advice));
 
     // Scripts written for Heartbeat may lack a status action.
-    private static IEnumerable<ConfigurationFinding> Unwatched(
+    private static IEnumerable<ConfigurationFinding> FindUnmonitored(
         string node, string configDirectory, BootstrapConfiguration bootstrap, ConfigurationStart start)
     {
         var environment = ScriptEnvironment.Create(configDirectory, node, bootstrap.HaCf);
         var resources = start.Active?.Groups.SelectMany(static group => group.Resources) ?? [];
         foreach (var resource in resources.DistinctBy(static one => one.FullType))
         {
-            if (ResourceCheck.Unwatched(environment, resource) is { } finding)
+            if (ResourceCheck.FindUnmonitored(environment, resource) is { } finding)
                 yield return new(FindingSeverity.Warning, HeartbeatScript.Locate(environment, resource.Type)!, 0,
                     resource.Id, finding.Problem, finding.Advice);
         }
@@ -155,7 +155,7 @@ internal static class CheckConfig
         }
     }
 
-    public static string Refusal(BootstrapReading reading)
+    public static string FailureSummary(BootstrapReading reading)
     {
         var wrong = reading.Findings.Count(f => f.Severity == FindingSeverity.Error);
         return $"configuration of node {reading.LocalNode} is invalid: {Count(wrong, "error")}, "

@@ -17,7 +17,7 @@ internal static class Reload
 
     /// <summary>Why a reload is impossible, with the remedy; null if it is possible.</summary>
     /// <param name="isUnnoticed">Whether the peers will not notice.</param>
-    public static string? Refusal(AgentPaths paths, string node, out bool isUnnoticed)
+    public static string? FindObstacle(AgentPaths paths, string node, out bool isUnnoticed)
     {
         isUnnoticed = false;
         if (!SystemdNotice.IsHeard)
@@ -34,7 +34,8 @@ internal static class Reload
                 + "run `ha-agent check-config` to list all of them";
         }
 
-        if (CheckConfig.Foreign(node, paths.ConfigDirectory, paths.StateDirectory, configuration) is [var foreign, ..])
+        if (CheckConfig.FindInsecurePrograms(
+            node, paths.ConfigDirectory, paths.StateDirectory, configuration) is [var foreign, ..])
             return $"not reloaded, because a restarted agent would leave a service unmanaged; {foreign}";
         if (ActiveMediaFile.Refusal(paths.RuntimeDirectory, configuration) is { } alone)
             return $"not reloaded; {alone}. If no other node is running, use: systemctl restart ha-agent";

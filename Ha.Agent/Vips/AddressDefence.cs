@@ -5,7 +5,7 @@ using Ha.Agent.Netlink;
 namespace Ha.Agent.Vips;
 
 /// <summary>Responds to other hosts' claims to this node's virtual IPs (RFC 5227 section 2.4).</summary>
-internal sealed class AddressDefence(ManagedAddresses addresses, KeeperOutlets outlets, RouteSocket routes,
+internal sealed class AddressDefence(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
     FrameSocket frames, EventRateLimit rateLimit)
 {
     private static readonly TimeSpan DefencePause = TimeSpan.FromSeconds(10);
@@ -46,18 +46,18 @@ internal sealed class AddressDefence(ManagedAddresses addresses, KeeperOutlets o
                 && vip.Link?.Index == claim.InterfaceIndex) is not { Phase: AddressPhase.Held, Link: { } link } vip
             || link.HardwareAddress.Span.SequenceEqual(claim.HardwareAddress)) return;
         // The former holder, which serves its clients on, may still ask for one of them as this address.
-        if (vip.PassedOn is { } passed && outlets.HardwareOf(passed.Node).Contains(claim.HardwareText)) return;
-        var node = outlets.NodeOf(claim.HardwareText);
+        if (vip.PassedOn is { } passed && callbacks.HardwareOf(passed.Node).Contains(claim.HardwareText)) return;
+        var node = callbacks.NodeOf(claim.HardwareText);
         if (rateLimit.Allows(EventKind.AddressConflict, vip.Resource, out var repeats))
         {
-            outlets.Report(EventKind.AddressConflict, EventSeverity.Error, vip.Resource, node is null
+            callbacks.Report(EventKind.AddressConflict, EventSeverity.Error, vip.Resource, node is null
                 ? VirtualIpMessages.VipConflictWithHost(vip.AddressText, claim.HardwareText, link.Name, repeats)
                 : VirtualIpMessages.VipConflictWithPeer(vip.AddressText, node, claim.HardwareText, link.Name, repeats));
         }
 
         var now = LoopClocks.Monotonic;
         // Clients believe whoever spoke last, and a deaf node serves none of them. Nor can it answer back.
-        if (node is not null && outlets.IsDeaf(node))
+        if (node is not null && callbacks.IsDeaf(node))
         {
             vip.DefendAt = MonotonicTime.Min(vip.DefendAt, now + RecallDelay);
             return;
@@ -74,7 +74,7 @@ internal sealed class AddressDefence(ManagedAddresses addresses, KeeperOutlets o
         vip.DefendAt = MonotonicTime.Never;
         lock (vip.Gate)
         {
-            if (vip is not { Phase: AddressPhase.Held, Lost: null, Link: { } link } || !outlets.MayClaim()) return;
+            if (vip is not { Phase: AddressPhase.Held, Lost: null, Link: { } link } || !callbacks.MayClaim()) return;
             foreach (var frame in NeighbourFrames.Announcement(link, vip.Settings.Address))
                 _ = frames.Send(link.Index, frame);
         }

@@ -7,7 +7,7 @@ namespace Ha.Agent.Vips;
 /// <summary>
 /// Renews the leases of virtual IPs while this node has authority, restores lost addresses, and removes stray ones.
 /// </summary>
-internal sealed class AddressLeases(ManagedAddresses addresses, KeeperOutlets outlets, RouteSocket routes,
+internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
     VirtualIpResource resource, EventRateLimit rateLimit)
 {
     public static readonly TimeSpan NoAuthorityPause = TimeSpan.FromMilliseconds(50);
@@ -24,7 +24,7 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperOutlets ou
         int errno;
         lock (vip.Gate)
         {
-            if (!outlets.MayClaim())
+            if (!callbacks.MayClaim())
             {
                 vip.NextRenewal = now + NoAuthorityPause;
                 return;
@@ -50,21 +50,21 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperOutlets ou
             {
                 resource.AnnounceAgain(vip);
                 vip.IsNewlyAdded = true;
-                outlets.Changed();
+                callbacks.Changed();
             }
         }
 
         // Without its interface it is away: that is told as what it waits for.
-        if (errno == Errno.NoDevice) vip.LookAt = default;
+        if (errno == Errno.NoDevice) vip.CheckAt = default;
         else if (errno != Errno.None)
         {
             if (!rateLimit.Allows(EventKind.AddressLost, vip.Resource, out var failures)) return;
-            outlets.Report(EventKind.AddressLost, EventSeverity.Error, vip.Resource,
+            callbacks.Report(EventKind.AddressLost, EventSeverity.Error, vip.Resource,
                 VirtualIpMessages.VipLeaseRenewalFailed(vip.AddressText, Errno.Text(errno), vip.Lease, failures));
         }
         else if (late && rateLimit.Allows(EventKind.AddressRestored, vip.Resource, out var repeats))
         {
-            outlets.Report(EventKind.AddressRestored, EventSeverity.Warning, vip.Resource,
+            callbacks.Report(EventKind.AddressRestored, EventSeverity.Warning, vip.Resource,
                 VirtualIpMessages.VipRestoredAfterExpiry(vip.AddressText, vip.Lease, repeats));
         }
     }
@@ -83,7 +83,7 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperOutlets ou
         }
 
         if (!rateLimit.Allows(EventKind.AddressStray, vip.Resource, out var repeats)) return;
-        outlets.Report(EventKind.AddressStray, EventSeverity.Error, vip.Resource,
+        callbacks.Report(EventKind.AddressStray, EventSeverity.Error, vip.Resource,
             result.Outcome == OperationOutcome.Succeeded
                 ? VirtualIpMessages.VipStrayRemoved(vip.AddressText, where, repeats)
                 : VirtualIpMessages.VipStrayNotRemoved(vip.AddressText, where, result.Output, repeats));
@@ -100,12 +100,12 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperOutlets ou
                 || resource.Find(vip) is not null) return;
             resource.Silence(vip);
             if (vip.Renewal is not null && LoopClocks.Monotonic - vip.RenewedAt >= vip.Lease) return;
-            if (Awaits(vip, resource.PlaceAnew(vip).WaitsFor) || Repair(vip)) return;
+            if (Awaits(vip, resource.FindPlacement(vip).WaitsFor) || Repair(vip)) return;
             lost = VirtualIpMessages.VipRemoved(vip.AddressText, vip.Link!.Name);
             vip.MarkLost(lost.Text);
         }
 
-        outlets.Post(new ResourceDisturbed(vip.Resource, lost));
+        callbacks.Post(new ResourceDisturbed(vip.Resource, lost));
     }
 
     // On the keeper's own thread, as its last work.
@@ -126,7 +126,7 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperOutlets ou
 
     public void Extend(TimeSpan extra, MonotonicTime until, MonotonicTime now)
     {
-        foreach (var vip in now < until && outlets.MayClaim() ? addresses.All : [])
+        foreach (var vip in now < until && callbacks.MayClaim() ? addresses.All : [])
         {
             lock (vip.Gate)
             {
@@ -144,7 +144,7 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperOutlets ou
     {
         if (condition.IsNone) return false;
         vip.AwaitNetwork(condition);
-        vip.LookAt = default;
+        vip.CheckAt = default;
         return true;
     }
 
@@ -153,16 +153,16 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperOutlets ou
     {
         var now = LoopClocks.Monotonic;
         while (vip.Removals.TryPeek(out var oldest) && now - oldest > RemovalWindow) vip.Removals.Dequeue();
-        if (vip.Removals.Count == MaxRepairs || !addresses.Guarded.Contains(vip.Resource) || !outlets.MayClaim())
+        if (vip.Removals.Count == MaxRepairs || !addresses.Guarded.Contains(vip.Resource) || !callbacks.MayClaim())
             return false;
         var start = resource.Run(vip, OperationKind.Start);
         // The daemon may have removed the host's own address in the meantime.
         if (start.Outcome != OperationOutcome.Succeeded) return Awaits(vip, start.WaitsFor);
         vip.Removals.Enqueue(now);
-        outlets.Changed();
+        callbacks.Changed();
         if (rateLimit.Allows(EventKind.AddressRestored, vip.Resource, out var repeats))
         {
-            outlets.Report(EventKind.AddressRestored, EventSeverity.Warning, vip.Resource,
+            callbacks.Report(EventKind.AddressRestored, EventSeverity.Warning, vip.Resource,
                 VirtualIpMessages.VipRestoredAfterRemoval(vip.AddressText, vip.Link!.Name, repeats));
         }
 

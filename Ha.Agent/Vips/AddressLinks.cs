@@ -8,7 +8,7 @@ namespace Ha.Agent.Vips;
 /// Tracks what a virtual IP lacks on this node: its interface, a carrier or its network. That is a condition to wait
 /// for, not a failure. An owned address stays with this node, and is restored when its interface returns.
 /// </summary>
-internal sealed class AddressLinks(ManagedAddresses addresses, KeeperOutlets outlets, RouteSocket routes,
+internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
     VirtualIpResource resource, EventRateLimit rateLimit)
 {
     /// <summary>The kernel tells of all that matters: this is for what it could not tell.</summary>
@@ -25,7 +25,7 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperOutlets out
         var link = change.Link!;
         var own = link.Index == vip.PlaceIndex || link.Name == vip.Settings.Interface;
         if (!own && vip.WaitsFor is { IsNone: true }) return;
-        vip.LookAt = default;
+        vip.CheckAt = default;
         // Also a carrier that is back already by the time of the look was away.
         if (own && vip.LackedSince == MonotonicTime.Never
             && (change.Kind == NetworkChangeKind.LinkGone || link is not { IsUp: true, HasCarrier: true }))
@@ -50,20 +50,20 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperOutlets out
                 if (there) (vip.NetworkAwaitedUntil, vip.OrderLooks) = (default, VirtualIpResource.OrderLooks);
                 else if (wasLast ??= !HasOwnAddress(on, address.AddressFamily))
                     vip.NetworkAwaitedUntil = LoopClocks.Monotonic + NetworkTimeout;
-                vip.LookAt = default;
+                vip.CheckAt = default;
             }
             else if (there && vip.WaitsFor is not { IsNone: true })
             {
-                vip.LookAt = default;
+                vip.CheckAt = default;
             }
         }
     }
 
-    public void JudgePlace(ManagedAddress vip, MonotonicTime now)
+    public void CheckPlacement(ManagedAddress vip, MonotonicTime now)
     {
-        if (now < vip.LookAt || vip.Phase is AddressPhase.Unknown or AddressPhase.Probing) return;
+        if (now < vip.CheckAt || vip.Phase is AddressPhase.Unknown or AddressPhase.Probing) return;
         // Also when the kernel does not answer.
-        vip.LookAt = now + WaitingLookPause;
+        vip.CheckAt = now + WaitingLookPause;
         var course = vip.Course;
         var place = resource.Place(vip);
         WaitCondition lack;
@@ -71,7 +71,7 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperOutlets out
         {
             if (vip.Course != course)
             {
-                vip.LookAt = default;
+                vip.CheckAt = default;
                 return;
             }
 
@@ -88,7 +88,7 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperOutlets out
             vip.WaitsFor = lack;
         }
 
-        outlets.Post(new ConditionSeen(vip.Resource, lack));
+        callbacks.Post(new ConditionSeen(vip.Resource, lack));
     }
 
     public void AnnounceAfterReturn(ManagedAddress vip, MonotonicTime now)
@@ -96,7 +96,7 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperOutlets out
         vip.AnnounceAt = MonotonicTime.Never;
         lock (vip.Gate)
         {
-            if (!vip.IsServing || !outlets.MayClaim()) return;
+            if (!vip.IsServing || !callbacks.MayClaim()) return;
             vip.AnnouncedAt = now;
             resource.AnnounceAgain(vip);
         }
@@ -116,29 +116,29 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperOutlets out
         if (vip.LackedSince == MonotonicTime.Never) vip.LackedSince = now;
         var reportAt = vip.LackedSince + Debounce(vip, link);
         if (vip.WaitsFor is not { IsNone: true } || now >= reportAt) return true;
-        vip.LookAt = MonotonicTime.Min(vip.LookAt, reportAt);
+        vip.CheckAt = MonotonicTime.Min(vip.CheckAt, reportAt);
         return false;
     }
 
     /// <summary>Nothing is in the way any more; the answer is what is all the same.</summary>
     private WaitCondition HasAll(ManagedAddress vip, MonotonicTime now)
     {
-        vip.LookAt = now + LookPause;
+        vip.CheckAt = now + LookPause;
         var lacked = vip.LackedSince != MonotonicTime.Never;
         vip.LackedSince = MonotonicTime.Never;
         if (vip.Phase != AddressPhase.Held) return WaitCondition.None;
         if (vip.AwayFor is not null) return PutBack(vip, now);
-        if (vip.OrderLooks > 0 && outlets.MayClaim())
+        if (vip.OrderLooks > 0 && callbacks.MayClaim())
         {
             vip.OrderLooks = resource.PutBehindOwn(vip, addresses.IsHostAddress) ? 0 : vip.OrderLooks - 1;
-            if (vip.OrderLooks > 0) vip.LookAt = now + OrderPause;
+            if (vip.OrderLooks > 0) vip.CheckAt = now + OrderPause;
         }
 
         // A link that flaps is not answered by a storm.
         if (lacked)
         {
             vip.AnnounceAt =
-                MonotonicTime.Max(now + outlets.ReturnDelay(), vip.AnnouncedAt + TimeSpan.FromMilliseconds(500));
+                MonotonicTime.Max(now + callbacks.ReturnDelay(), vip.AnnouncedAt + TimeSpan.FromMilliseconds(500));
         }
 
         return WaitCondition.None;
@@ -146,9 +146,9 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperOutlets out
 
     private WaitCondition PutBack(ManagedAddress vip, MonotonicTime now)
     {
-        if (!outlets.MayClaim())
+        if (!callbacks.MayClaim())
         {
-            vip.LookAt = now + AddressLeases.NoAuthorityPause;
+            vip.CheckAt = now + AddressLeases.NoAuthorityPause;
             return WaitCondition.None;
         }
 
@@ -158,18 +158,18 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperOutlets out
             vip.AnnouncedAt = now;
             if (rateLimit.Allows(EventKind.AddressRestored, vip.Resource, out var repeats))
             {
-                outlets.Report(EventKind.AddressRestored, EventSeverity.Info, vip.Resource,
+                callbacks.Report(EventKind.AddressRestored, EventSeverity.Info, vip.Resource,
                     VirtualIpMessages.VipRestoredAfterReconfiguration(vip.AddressText, vip.Link!.Name, repeats));
             }
         }
         else if (!result.WaitsFor.IsNone)
         {
-            vip.LookAt = now + WaitingLookPause;
+            vip.CheckAt = now + WaitingLookPause;
         }
         else
         {
             vip.MarkLost(result.Output);
-            outlets.Post(
+            callbacks.Post(
                 new ResourceDisturbed(vip.Resource, VirtualIpMessages.VipNotRestored(vip.AddressText, result.Output)));
         }
 

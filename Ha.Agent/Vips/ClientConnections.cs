@@ -3,7 +3,7 @@ using Ha.Agent.Netlink;
 namespace Ha.Agent.Vips;
 
 /// <summary>Lists the connections to a virtual IP from the kernel's tables.</summary>
-internal sealed class ClientConnections(KeeperOutlets outlets,
+internal sealed class ClientConnections(KeeperCallbacks callbacks,
     RouteSocket routes) : IDisposable
 {
     private const int MaxCounted = 65_536;
@@ -22,7 +22,7 @@ internal sealed class ClientConnections(KeeperOutlets outlets,
             // A local client of a published port is translated before routing, and does not need the address.
             Read(vip, states, Numbers(routes.ListAddresses().Select(static own => own.Address)));
             if (connected.Count == 0 || vip.Link is not { } link) return connected.Count;
-            var newOwner = Numbers(routes.ListAddressesOf(outlets.HardwareOf(to), link.Index));
+            var newOwner = Numbers(routes.ListAddressesOf(callbacks.HardwareOf(to), link.Index));
             if (connected.RemoveWhere(connection => newOwner.Contains(connection.Client)) > 0)
             {
                 table!.Abort(

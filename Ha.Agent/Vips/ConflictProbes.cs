@@ -50,7 +50,7 @@ internal sealed class ConflictProbes(
             vip.Foreign = claim.HardwareText;
             vip.ForeignNode = nodeOf(claim.HardwareText);
             vip.ForeignSilence = 0;
-            vip.AskAt = vip.LookAt = default;
+            vip.AskAt = vip.CheckAt = default;
             vip.WaitsFor = null;
         }
 
@@ -103,7 +103,8 @@ internal sealed class ConflictProbes(
         try
         {
             if (resource.Find(probe.Vip) is not null
-                || resource.PlaceAnew(probe.Vip) is not { Problem: "", Link: { IsShared: true } link }) return false;
+                || resource.FindPlacement(
+                    probe.Vip) is not { Problem: "", Link: { IsShared: true } link }) return false;
             probe.Link = link;
             probe.Frame = NeighbourFrames.Probe(link.HardwareAddress.Span, probe.Vip.Settings.Address);
             lock (probe.Vip.Gate) probe.Vip.Phase = AddressPhase.Probing;

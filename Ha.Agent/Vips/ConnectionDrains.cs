@@ -8,7 +8,8 @@ namespace Ha.Agent.Vips;
 /// The former owner's side of a drain: it serves the existing connections and accepts no new ones. It answers for the
 /// address until the new owner announces it, so the address is never unowned.
 /// </summary>
-internal sealed class ConnectionDrains(ManagedAddresses addresses, KeeperOutlets outlets, VirtualIpResource resource,
+internal sealed class ConnectionDrains(
+    ManagedAddresses addresses, KeeperCallbacks callbacks, VirtualIpResource resource,
     ClientConnections connections, ConnectionForwarding forwarding, DrainFilter filter, DrainEvents events)
 {
     /// <summary>
@@ -49,7 +50,7 @@ internal sealed class ConnectionDrains(ManagedAddresses addresses, KeeperOutlets
         lock (vip.Gate)
         {
             // Where the service runs on, the next client may come before the other node has the address.
-            var mayCome = vip.WaitsFor is { IsNone: true } && outlets.IsServedOn(vip.Resource)
+            var mayCome = vip.WaitsFor is { IsNone: true } && callbacks.IsServedOn(vip.Resource)
                 && addresses.All.Count(static other => other.Left is { HadAny: false }) < MaxIdleDrains;
             if (obstacle is not null || (count == 0 && !mayCome)
                 || vip is not { IsServing: true, Link.IsShared: true })
@@ -119,7 +120,7 @@ internal sealed class ConnectionDrains(ManagedAddresses addresses, KeeperOutlets
         left.NextCount = now + CountPause;
         left.Count = connections.Count(vip, left.To);
         left.HadAny |= left.Count > 0;
-        if (outlets.IsLeaving()) left.Until = MonotonicTime.Min(left.Until, now + MaxShutdownDrain);
+        if (callbacks.IsLeaving()) left.Until = MonotonicTime.Min(left.Until, now + MaxShutdownDrain);
         var isOrphaned = !left.IsTaken && now - left.Since >= TakeoverTimeout;
         var isNeeded = left.EndedBecause is null
             && (left.Count > 0 || !left.IsSilent || vip.ForwardsToThirdNode(left));
@@ -137,13 +138,13 @@ internal sealed class ConnectionDrains(ManagedAddresses addresses, KeeperOutlets
             if (vip.Phase == AddressPhase.Draining) resource.Run(vip, OperationKind.Stop);
         }
 
-        outlets.Changed();
+        callbacks.Changed();
         EndLeaving(vip, left, now);
     }
 
     private Message? FindObstacle(ManagedAddress vip, DrainingClients left) => vip.IsDrainAbandoned
         ? DrainMessages.DrainPeerCannotForward(left.To)
-        : outlets.FindObstacle(vip.Resource) switch
+        : callbacks.FindObstacle(vip.Resource) switch
         {
             { IsCheck: true } check => DrainMessages.DrainCheckFailing(check.Id),
             { } needed => DrainMessages.DrainServiceStopped(needed.Id),
@@ -154,7 +155,7 @@ internal sealed class ConnectionDrains(ManagedAddresses addresses, KeeperOutlets
     {
         vip.Left = null;
         filter.RemoveRules(left);
-        outlets.Post(new ClientsDraining(vip.Resource, drain: null));
+        callbacks.Post(new ClientsDraining(vip.Resource, drain: null));
         if (!left.HadAny) return;
         var took = now - left.Since;
         if (left is { EndedBecause: { } cause, Count: > 0 } && vip.Phase != AddressPhase.Held)

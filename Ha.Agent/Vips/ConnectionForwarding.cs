@@ -7,7 +7,7 @@ namespace Ha.Agent.Vips;
 /// The new owner's side of a drain: it forwards the packets of older connections to the node that serves them. When it
 /// cannot, it has those connections reset, because their clients would wait for ever.
 /// </summary>
-internal sealed class ConnectionForwarding(KeeperOutlets outlets, RouteSocket routes, VirtualIpResource resource,
+internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocket routes, VirtualIpResource resource,
     ClientConnections connections, DrainEvents events)
 {
     private const int MaxEgressInterfaces = 16;
@@ -19,8 +19,8 @@ internal sealed class ConnectionForwarding(KeeperOutlets outlets, RouteSocket ro
 
     public void PassOn(ManagedAddress vip, string from)
     {
-        if (resource.PlaceAnew(vip).Link is not { IsShared: true } link) return;
-        outlets.Comes(vip.Settings.Address, link.Index);
+        if (resource.FindPlacement(vip).Link is not { IsShared: true } link) return;
+        callbacks.Comes(vip.Settings.Address, link.Index);
         var connected = vip.Left is null ? [] : connections.Read(vip);
         var (hardware, now) = (HardwareBehind(vip, from), LoopClocks.Monotonic);
         var problem = hardware is null ? DrainMessages.DrainPeerInterfaceUnknown(from)
@@ -35,8 +35,8 @@ internal sealed class ConnectionForwarding(KeeperOutlets outlets, RouteSocket ro
     // Of several interfaces of a node, the one that answers for the address.
     public string? HardwareBehind(ManagedAddress vip, string node)
     {
-        var hardware = outlets.HardwareOf(node);
-        return vip.Told?.Hardware is { Length: > 0 } seen && hardware.Contains(seen) ? seen
+        var hardware = callbacks.HardwareOf(node);
+        return vip.Reported?.Hardware is { Length: > 0 } seen && hardware.Contains(seen) ? seen
             : hardware is [var only] ? only : null;
     }
 
@@ -44,15 +44,15 @@ internal sealed class ConnectionForwarding(KeeperOutlets outlets, RouteSocket ro
     {
         passed.NextLook = now + PassedLookPause;
         var isOver = now >= passed.Until || vip is { Phase: not (AddressPhase.Held or AddressPhase.Draining) }
-            || (now - passed.Since >= ReportTimeout && !outlets.HasClients(passed.Node, vip.Resource))
-            || outlets.IsGone(passed.Node);
+            || (now - passed.Since >= ReportTimeout && !callbacks.HasClients(passed.Node, vip.Resource))
+            || callbacks.IsGone(passed.Node);
         if (isOver) EndForwarding(vip);
     }
 
     // Clients of a node that is gone get their reset from this one.
     public void EndForwarding(ManagedAddress vip)
     {
-        outlets.Paths.Remove(new DrainRules(vip.Settings.Address).Forwarding);
+        callbacks.Paths.Remove(new DrainRules(vip.Settings.Address).Forwarding);
         vip.PassedOn = null;
     }
 
@@ -63,7 +63,7 @@ internal sealed class ConnectionForwarding(KeeperOutlets outlets, RouteSocket ro
         var connected = connections.Read(vip);
         problem ??= connected.Count > DrainRules.MaxKnown
             ? DrainMessages.DrainTooManyConnections(DrainRules.MaxKnown)
-            : DrainEvents.AsCause(outlets.Paths.Run(
+            : DrainEvents.AsCause(callbacks.Paths.Run(
                 new DrainRules(vip.Settings.Address).Forward(passed.Link, passed.Hardware, connected)));
         if (problem is null)
         {
@@ -79,9 +79,10 @@ internal sealed class ConnectionForwarding(KeeperOutlets outlets, RouteSocket ro
     {
         var rules = new DrainRules(vip.Settings.Address);
         // Before Linux 5.16 the first attempt fails.
-        return outlets.Paths.Install(rules.Tracking(link, EgressInterfaces(link), vip.Settings.Drain), commands) is null
+        return callbacks.Paths.Install(
+            rules.Tracking(link, EgressInterfaces(link), vip.Settings.Drain), commands) is null
             ? null
-            : outlets.Paths.Install(rules.Tracking(link, [], vip.Settings.Drain), commands);
+            : callbacks.Paths.Install(rules.Tracking(link, [], vip.Settings.Drain), commands);
     }
 
     // A request from the address may leave by another interface than the one that its reply arrives on.
@@ -95,7 +96,7 @@ internal sealed class ConnectionForwarding(KeeperOutlets outlets, RouteSocket ro
 
     private void AbandonClients(ManagedAddress vip, string node, Message problem)
     {
-        outlets.AbandonClients(node, vip.Settings.Address);
+        callbacks.AbandonClients(node, vip.Settings.Address);
         events.ReportDrain(
             vip, EventSeverity.Warning, DrainMessages.DrainForwardingFailed(vip.AddressText, node, problem));
     }

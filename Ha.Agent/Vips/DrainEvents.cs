@@ -1,18 +1,18 @@
 namespace Ha.Agent.Vips;
 
 /// <summary>Reports the progress of a drain, on both of its nodes.</summary>
-internal sealed class DrainEvents(KeeperOutlets outlets, EventRateLimit rateLimit)
+internal sealed class DrainEvents(KeeperCallbacks callbacks, EventRateLimit rateLimit)
 {
     public static Message? AsCause(string? filterError) =>
         filterError is null ? null : DrainMessages.DrainFilterFailed(filterError);
 
     public void ReportDrain(ManagedAddress vip, EventSeverity severity, Message message) =>
-        outlets.Report(EventKind.ClientsDrained, severity, vip.Resource, message);
+        callbacks.Report(EventKind.ClientsDrained, severity, vip.Resource, message);
 
     public void PostDrainProgress(ManagedAddress vip, DrainingClients left, MonotonicTime now)
     {
         left.Told = (left.Count, now);
-        outlets.Post(new ClientsDraining(
+        callbacks.Post(new ClientsDraining(
             vip.Resource, new ClientDrain(left.Count, DateTimeOffset.UtcNow + (left.Until - now))));
     }
 

@@ -8,7 +8,7 @@ namespace Ha.Agent.Vips;
 /// The packet filter rules of the node that drains, and the repair of all drain rules: a firewall reload that begins
 /// with <c>flush ruleset</c> deletes them.
 /// </summary>
-internal sealed class DrainFilter(ManagedAddresses addresses, KeeperOutlets outlets, RouteSocket routes,
+internal sealed class DrainFilter(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
     ConnectionForwarding forwarding, DrainEvents events)
 {
     private static readonly TimeSpan RuleCheckInterval = TimeSpan.FromMilliseconds(25);
@@ -21,8 +21,8 @@ internal sealed class DrainFilter(ManagedAddresses addresses, KeeperOutlets outl
         var table = new DrainRules(vip.Settings.Address).Silence(linkLocal?.Address);
         left.IsSilent = true;
         // One retry: a timeout on a busy host would otherwise reset every draining client.
-        left.EndedBecause = outlets.Paths.Install(table) is null ? null
-            : DrainEvents.AsCause(outlets.Paths.Install(table));
+        left.EndedBecause = callbacks.Paths.Install(table) is null ? null
+            : DrainEvents.AsCause(callbacks.Paths.Install(table));
         // Also after a timeout: nft may have installed the table before it was killed.
         left.Tables.Add(table);
         if (left.EndedBecause is null) RedirectLocalClients(vip, left);
@@ -42,14 +42,14 @@ internal sealed class DrainFilter(ManagedAddresses addresses, KeeperOutlets outl
             return;
         var table = new DrainRules(address).LocalClients(link, own.Address, hardware, vip.Settings.Drain);
         var problem =
-            (address.AddressFamily == AddressFamily.InterNetwork ? outlets.Paths.AcceptLocal(link.Name) : null)
-            ?? outlets.Paths.Install(table);
+            (address.AddressFamily == AddressFamily.InterNetwork ? callbacks.Paths.AcceptLocal(link.Name) : null)
+            ?? callbacks.Paths.Install(table);
         left.Tables.RemoveAll(installed => installed.Name == table.Name);
         if (problem is null) left.Tables.Add(table);
         else
         {
             // It may exist: for the previous owner, or because nft was killed after it had installed it.
-            outlets.Paths.Remove(table);
+            callbacks.Paths.Remove(table);
             events.ReportDrain(vip, EventSeverity.Warning,
                 DrainMessages.DrainLocalRedirectFailed(vip.AddressText, left.To, problem));
         }
@@ -57,10 +57,10 @@ internal sealed class DrainFilter(ManagedAddresses addresses, KeeperOutlets outl
 
     public void RemoveRules(DrainingClients left)
     {
-        if (left.Tables.Count > 0) outlets.Paths.Remove(left.Tables);
+        if (left.Tables.Count > 0) callbacks.Paths.Remove(left.Tables);
         if (left.RedirectedTo is not null
             && !Array.Exists(addresses.All, static vip => vip.Left?.RedirectedTo is not null))
-            outlets.Paths.RestoreAcceptLocal();
+            callbacks.Paths.RestoreAcceptLocal();
     }
 
     // Repairs stop at `until`, like all work with the packet filter: leases must be renewed in between.
@@ -71,7 +71,8 @@ internal sealed class DrainFilter(ManagedAddresses addresses, KeeperOutlets outl
         var hasRules =
             Array.Exists(addresses.All, static vip => vip.PassedOn is not null || vip.Left?.Tables.Count > 0);
         NextCheck = hasRules ? now + RuleCheckInterval : MonotonicTime.Never;
-        if (!hasRules || outlets.Paths.ListTables()?.Select(static table => table.Name).ToHashSet() is not { } present)
+        if (!hasRules
+            || callbacks.Paths.ListTables()?.Select(static table => table.Name).ToHashSet() is not { } present)
             return;
         foreach (var vip in addresses.All)
         {
@@ -81,7 +82,7 @@ internal sealed class DrainFilter(ManagedAddresses addresses, KeeperOutlets outl
             if (vip.Left is not { EndedBecause: null } left
                 || left.Tables.FindAll(table => !present.Contains(table.Name)) is not { Count: > 0 } lost) continue;
             if (DrainEvents.AsCause(
-                outlets.Paths.Run(string.Concat(lost.Select(static table => table.Definition)))) is not { } problem)
+                callbacks.Paths.Run(string.Concat(lost.Select(static table => table.Definition)))) is not { } problem)
                 events.ReportRestoredRules(vip, wereReset: false);
             else (left.EndedBecause, left.NextLook) = (DrainMessages.DrainRulesLost(problem), now);
         }

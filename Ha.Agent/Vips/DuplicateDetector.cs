@@ -8,11 +8,11 @@ namespace Ha.Agent.Vips;
 /// </summary>
 /// <remarks>Time is counted in rounds of probes, so a stall of this node neither starts nor ends a conflict. Belongs to
 /// the keeper's thread, except where noted.</remarks>
-/// <param name="outlets">Provides the state of the cluster.</param>
+/// <param name="callbacks">Provides the state of the cluster.</param>
 /// <param name="probe">Sends one probe for each of the addresses.</param>
 /// <param name="isLocal">Whether a MAC address belongs to this host.</param>
 internal sealed class DuplicateDetector(
-    KeeperOutlets outlets, Action<IReadOnlyList<ManagedAddress>> probe, Func<string, bool> isLocal)
+    KeeperCallbacks callbacks, Action<IReadOnlyList<ManagedAddress>> probe, Func<string, bool> isLocal)
 {
     /// <summary>The time between two rounds of probes.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
@@ -58,7 +58,7 @@ internal sealed class DuplicateDetector(
     public void Observe(ManagedAddress vip, NeighbourClaim claim)
     {
         var hardware = claim.HardwareText;
-        if (vip.Phase == AddressPhase.Absent && outlets.NodeOf(hardware) is null)
+        if (vip.Phase == AddressPhase.Absent && callbacks.NodeOf(hardware) is null)
             Volatile.Write(ref hasForeignClaim, true);
         if (!IsHeld(vip) || vip.Link is not { } link || link.Index != claim.InterfaceIndex
             || link.HardwareText == hardware || IsHarmless(vip, hardware)) return;
@@ -94,10 +94,10 @@ internal sealed class DuplicateDetector(
 
     // Conflict probes are disabled on networks where a proxy responds for every address.
     private bool IsHarmless(ManagedAddress vip, string hardware) =>
-        (vip.PassedOn is { } draining && outlets.HardwareOf(draining.Node).Contains(hardware))
-        || (vip.Settings.ConflictProbes == 0 && outlets.NodeOf(hardware) is null);
+        (vip.PassedOn is { } draining && callbacks.HardwareOf(draining.Node).Contains(hardware))
+        || (vip.Settings.ConflictProbes == 0 && callbacks.NodeOf(hardware) is null);
 
-    private bool HasUnreachablePeer() => outlets.Cluster()?.Nodes.Any(static node =>
+    private bool HasUnreachablePeer() => callbacks.Cluster()?.Nodes.Any(static node =>
         node is { IsLocal: false, State: NodeState.Dead or NodeState.HalfConnected or NodeState.Unknown }) == true;
 
     private bool CountResponse(Suspect suspect, string hardware)
@@ -133,13 +133,13 @@ internal sealed class DuplicateDetector(
 
     private IEnumerable<DuplicateAddress> Conflicts(ManagedAddress vip)
     {
-        var (suspect, node) = (suspects[vip], outlets.Cluster()?.Node ?? "");
+        var (suspect, node) = (suspects[vip], callbacks.Cluster()?.Node ?? "");
         // After an agent has crashed, its kernel responds until the lease expires. Only a running agent announces.
         var leaseRounds = suspect.IsAnnounced ? 0
             : (int)(TimeSpan.FromSeconds(Math.Min(vip.Settings.LeaseSeconds, MaxLeaseWaitSeconds)) / Interval);
         return suspect.Hosts.Keys.Order(StringComparer.Ordinal)
             .Select(hardware =>
-                new DuplicateAddress(node, vip.Resource, vip.AddressText, hardware, outlets.NodeOf(hardware)))
+                new DuplicateAddress(node, vip.Resource, vip.AddressText, hardware, callbacks.NodeOf(hardware)))
             .Where(conflict => suspect.Hosts[conflict.Hardware].Responses
                 >= RoundsToConfirm + (conflict.OtherNode is null ? 0 : leaseRounds))
             .DistinctBy(static conflict => conflict.OtherNode ?? conflict.Hardware);

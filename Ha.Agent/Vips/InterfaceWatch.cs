@@ -18,18 +18,18 @@ internal sealed class InterfaceWatch
     public static readonly TimeSpan Calm = TimeSpan.FromSeconds(10);
 
     private readonly ImmutableArray<string> media;
-    private readonly KeeperOutlets outlets;
+    private readonly KeeperCallbacks callbacks;
     private readonly EventRateLimit rateLimit = new();
     private readonly Dictionary<int, Interface> known = [];
     private readonly HashSet<(int Interface, IPAddress Address)> addresses = [];
 
     /// <param name="routes">The kernel's tables, as they are now.</param>
     /// <param name="media">Interfaces that heartbeats go over, one for each medium in the order of ha.cf.</param>
-    /// <param name="outlets">Whom it tells.</param>
-    public InterfaceWatch(RouteSocket routes, IEnumerable<string> media, KeeperOutlets outlets)
+    /// <param name="callbacks">Whom it tells.</param>
+    public InterfaceWatch(RouteSocket routes, IEnumerable<string> media, KeeperCallbacks callbacks)
     {
         this.media = [.. media];
-        this.outlets = outlets;
+        this.callbacks = callbacks;
         foreach (var name in this.media.Distinct())
         {
             if (routes.FindInterface(name) is not { } link) continue;
@@ -66,7 +66,7 @@ internal sealed class InterfaceWatch
             case NetworkChangeKind.DefaultRoute or NetworkChangeKind.DefaultRouteGone:
                 if (!known.TryGetValue(change.InterfaceIndex, out var on)
                     || !rateLimit.Allows(EventKind.NetworkChanged, on.Name, out var repeats)) return;
-                outlets.Report(EventKind.NetworkChanged, EventSeverity.Info, on.Name,
+                callbacks.Report(EventKind.NetworkChanged, EventSeverity.Info, on.Name,
                     InterfaceMessages.InterfaceDefaultRouteChanged(change.Address?.ToString(), on.Name,
                         isAdded: change.Kind == NetworkChangeKind.DefaultRoute, repeats));
                 break;
@@ -140,27 +140,28 @@ internal sealed class InterfaceWatch
         }
 
         one.Flapping = true;
-        outlets.Report(EventKind.InterfaceFlapping, EventSeverity.Error, one.Name,
+        callbacks.Report(EventKind.InterfaceFlapping, EventSeverity.Error, one.Name,
             InterfaceMessages.InterfaceFlapping(one.Name, one.Changes, Calm));
     }
 
     private void ReportCarrier(string name, bool works)
     {
         for (var medium = 0; medium < media.Length; medium++)
-            if (media[medium] == name) outlets.Post(new MediumChanged(medium, works, ""));
+            if (media[medium] == name) callbacks.Post(new MediumChanged(medium, works, ""));
     }
 
     private void ReportState(Interface one)
     {
         if (one.Works)
         {
-            outlets.Report(EventKind.InterfaceRecovered, EventSeverity.Info, one.Name,
+            callbacks.Report(EventKind.InterfaceRecovered, EventSeverity.Info, one.Name,
                 InterfaceMessages.InterfaceUp(one.Name));
             return;
         }
 
         var impact = one.Serves > 0 ? InterfaceMessages.InterfaceImpact(one.Serves) : null;
-        outlets.Report(EventKind.InterfaceLost, one.Serves > 0 ? EventSeverity.Error : EventSeverity.Warning, one.Name,
+        callbacks.Report(
+            EventKind.InterfaceLost, one.Serves > 0 ? EventSeverity.Error : EventSeverity.Warning, one.Name,
             one.IsGone ? InterfaceMessages.InterfaceRemoved(one.Name, impact)
             : one.Last.IsUp ? InterfaceMessages.InterfaceCarrierLost(one.Name, impact)
             : InterfaceMessages.InterfaceDown(one.Name, impact));
@@ -175,7 +176,7 @@ internal sealed class InterfaceWatch
         if (!known.TryGetValue(change.InterfaceIndex, out var on)
             || Array.Exists(managed, vip => vip.Settings.Address.Equals(address))
             || !rateLimit.Allows(EventKind.NetworkChanged, on.Name, out var repeats)) return;
-        outlets.Report(EventKind.NetworkChanged, there ? EventSeverity.Info : EventSeverity.Warning, on.Name,
+        callbacks.Report(EventKind.NetworkChanged, there ? EventSeverity.Info : EventSeverity.Warning, on.Name,
             InterfaceMessages.InterfaceAddressChanged(
                 address.ToString(), change.PrefixLength, on.Name, isAdded: there, repeats));
     }

@@ -123,7 +123,7 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     public int ForeignSilence { get; set; }
 
     /// <summary>When it is looked what it lacks.</summary>
-    public MonotonicTime LookAt { get; set; }
+    public MonotonicTime CheckAt { get; set; }
 
     /// <summary>Keeper: since when it lacks something; Never while it does not.</summary>
     public MonotonicTime LackedSince { get; set; } = MonotonicTime.Never;
@@ -153,10 +153,10 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     public int AskedLink { get; set; }
 
     /// <summary>Keeper: what the engine was told last of who has it; null: nothing.</summary>
-    public AddressMapping? Told { get; set; }
+    public AddressMapping? Reported { get; set; }
 
     /// <summary>Keeper: the interface it was told with; null unless it was told as held here.</summary>
-    public NetworkInterface? ToldLink { get; set; }
+    public NetworkInterface? ReportedLink { get; set; }
 
     /// <summary>Keeper: clients that the address has left behind here; null: none.</summary>
     public DrainingClients? Left { get; set; }

@@ -7,7 +7,7 @@ namespace Ha.Agent.Vips;
 /// Finds the host that answers for each virtual IP, from announcements and periodic requests. The owner learns from its
 /// peers' results that its claim has reached the network.
 /// </summary>
-internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperOutlets outlets, RouteSocket routes,
+internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
     FrameSocket frames, VirtualIpResource resource)
 {
     /// <summary>Questions before it is believed that nobody has an address.</summary>
@@ -26,14 +26,14 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperOutlets o
         switch (vip.Phase)
         {
             case AddressPhase.Held when vip.AwayFor is not null:
-                Tell(vip, null, isOwn: false);
+                Record(vip, null, isOwn: false);
                 break;
             case AddressPhase.Held when vip.Link is { } link:
-                if (!ReferenceEquals(vip.ToldLink, link)) Tell(vip, OwnHardware(link), isOwn: true);
-                vip.ToldLink = link;
+                if (!ReferenceEquals(vip.ReportedLink, link)) Record(vip, OwnHardware(link), isOwn: true);
+                vip.ReportedLink = link;
                 break;
             case AddressPhase.Absent when now >= vip.AskAt:
-                Ask(vip, now);
+                Solicit(vip, now);
                 break;
             case AddressPhase.Held or AddressPhase.Absent or AddressPhase.Probing or AddressPhase.Unknown
                 or AddressPhase.Draining:
@@ -49,8 +49,8 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperOutlets o
                 || !vip.Settings.Address.Equals(claim.Address)
                 || (vip.Settings.Scope is not null && vip.PlaceIndex != claim.InterfaceIndex)
                 || (vip.AskedLink != 0 && vip.AskedLink != claim.InterfaceIndex)) continue;
-            Tell(vip, claim.HardwareText, isOwn: false);
-            if (vip.Left is { IsTaken: true } earlier && outlets.NodeOf(claim.HardwareText) is { } holder)
+            Record(vip, claim.HardwareText, isOwn: false);
+            if (vip.Left is { IsTaken: true } earlier && callbacks.NodeOf(claim.HardwareText) is { } holder)
                 earlier.To = holder;
             if (vip.Left is { IsTaken: false } left)
                 (left.IsTaken, left.NextLook, left.NextCount) = (true, default, default);
@@ -61,23 +61,23 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperOutlets o
     }
 
     // One message for what changed together, such as a group of many addresses.
-    public void TellHolders()
+    public void ReportOwners()
     {
         if (news.Count == 0) return;
-        outlets.Post(new AddressesMapped([.. news]));
+        callbacks.Post(new AddressesMapped([.. news]));
         news.Clear();
     }
 
     private static string? OwnHardware(NetworkInterface link) =>
         link is { IsLoopback: false, AsksNeighbours: true, HardwareAddress.IsEmpty: false } ? link.HardwareText : null;
 
-    private void Ask(ManagedAddress vip, MonotonicTime now)
+    private void Solicit(ManagedAddress vip, MonotonicTime now)
     {
         vip.AskAt = now + AskPause;
-        if (resource.PlaceAnew(vip) is not { Link: { IsShared: true } link })
+        if (resource.FindPlacement(vip) is not { Link: { IsShared: true } link })
         {
             vip.AskedLink = 0;
-            Tell(vip, null, isOwn: false);
+            Record(vip, null, isOwn: false);
             return;
         }
 
@@ -88,13 +88,13 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperOutlets o
             if (vip.ForeignSilence++ >= Questions)
             {
                 vip.Foreign = null;
-                vip.LookAt = default;
+                vip.CheckAt = default;
             }
         }
 
         if (vip.Asked >= Questions)
         {
-            Tell(vip, "", isOwn: false);
+            Record(vip, "", isOwn: false);
             vip.Asked = 0;
             return;
         }
@@ -107,12 +107,12 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperOutlets o
         vip.AskAt = now + ResponseTimeout;
     }
 
-    private void Tell(ManagedAddress vip, string? hardware, bool isOwn)
+    private void Record(ManagedAddress vip, string? hardware, bool isOwn)
     {
         var mapping = new AddressMapping(vip.Resource, hardware, isOwn);
-        if (mapping == (vip.Told ?? mapping with { Hardware = null, IsOwn = false })) return;
-        vip.Told = mapping;
-        vip.ToldLink = null;
+        if (mapping == (vip.Reported ?? mapping with { Hardware = null, IsOwn = false })) return;
+        vip.Reported = mapping;
+        vip.ReportedLink = null;
         news.Add(mapping);
     }
 }

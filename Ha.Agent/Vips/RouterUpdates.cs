@@ -7,7 +7,7 @@ namespace Ha.Agent.Vips;
 /// Some routers ignore gratuitous ARP and unsolicited neighbour advertisements, and keep their entries for hours. They
 /// still learn from an ordinary request, so the new owner sends some with the virtual IP as their source.
 /// </summary>
-internal sealed class RouterUpdates(KeeperOutlets outlets, RouteSocket routes, FrameSocket frames)
+internal sealed class RouterUpdates(KeeperCallbacks callbacks, RouteSocket routes, FrameSocket frames)
 {
     // Linux does not overwrite a neighbour entry that is less than a second old.
     private static readonly TimeSpan RouterUpdateInterval = TimeSpan.FromMilliseconds(1100);
@@ -28,7 +28,7 @@ internal sealed class RouterUpdates(KeeperOutlets outlets, RouteSocket routes, F
         if (far.Equals(FarFour) && !hop.Source.Equals(address)) targets.Add(hop.Source);
         lock (vip.Gate)
         {
-            if (!vip.IsServing || !outlets.MayClaim()) return;
+            if (!vip.IsServing || !callbacks.MayClaim()) return;
             foreach (var target in targets)
                 _ = frames.Send(link.Index, NeighbourFrames.Question(link.HardwareAddress.Span, address, target));
         }

@@ -17,7 +17,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     private static readonly TimeSpan MaxSleep = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan StrayTimeout = TimeSpan.FromMilliseconds(300);
 
-    private readonly KeeperOutlets outlets;
+    private readonly KeeperCallbacks callbacks;
     private readonly RouteSocket routes = new();
     private readonly FrameSocket frames = new("address probes");
     private readonly NetworkWatch network = new();
@@ -25,7 +25,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     private readonly VirtualIpResource resource;
     private readonly ConflictProbes probes;
     private readonly InterfaceWatch interfaces;
-    private readonly AwaitedNeighbours awaited;
+    private readonly UnresolvedNeighbours awaited;
     private readonly HealAnnouncements heals;
     private readonly EventRateLimit rateLimit = new();
     private readonly ManagedAddresses addresses = new();
@@ -51,30 +51,30 @@ internal sealed class VirtualIpKeeper : IDisposable
     /// <summary>Starts the thread, on the calling thread's network.</summary>
     /// <param name="announcer">Tells the neighbours.</param>
     /// <param name="mediaInterfaces">Interfaces that heartbeats go over.</param>
-    /// <param name="outlets">Whom it tells.</param>
+    /// <param name="callbacks">Whom it tells.</param>
     /// <param name="prepareThread">Called on the thread first: its scheduling.</param>
     /// <exception cref="NetlinkException">The kernel refuses a socket.</exception>
     public VirtualIpKeeper(
-        ArpAnnouncer announcer, IEnumerable<string> mediaInterfaces, KeeperOutlets outlets,
+        ArpAnnouncer announcer, IEnumerable<string> mediaInterfaces, KeeperCallbacks callbacks,
         Action? prepareThread = null)
     {
-        this.outlets = outlets;
+        this.callbacks = callbacks;
         resource = new VirtualIpResource(routes, announcer);
-        probes = new ConflictProbes(resource, frames, outlets.NodeOf);
-        leases = new AddressLeases(addresses, outlets, routes, resource, rateLimit);
-        links = new AddressLinks(addresses, outlets, routes, resource, rateLimit);
-        owners = new OwnerDiscovery(addresses, outlets, routes, frames, resource);
-        routers = new RouterUpdates(outlets, routes, frames);
-        defence = new AddressDefence(addresses, outlets, routes, frames, rateLimit);
-        connections = new ClientConnections(outlets, routes);
-        var events = new DrainEvents(outlets, rateLimit);
-        forwarding = new ConnectionForwarding(outlets, routes, resource, connections, events);
-        filter = new DrainFilter(addresses, outlets, routes, forwarding, events);
-        drains = new ConnectionDrains(addresses, outlets, resource, connections, forwarding, filter, events);
-        Duplicates = new DuplicateDetector(outlets, defence.ProbeForDuplicates, defence.IsLocalHardware);
-        interfaces = new InterfaceWatch(routes, mediaInterfaces, outlets);
-        heals = new HealAnnouncements(outlets.Cluster);
-        awaited = new AwaitedNeighbours(routes, frames);
+        probes = new ConflictProbes(resource, frames, callbacks.NodeOf);
+        leases = new AddressLeases(addresses, callbacks, routes, resource, rateLimit);
+        links = new AddressLinks(addresses, callbacks, routes, resource, rateLimit);
+        owners = new OwnerDiscovery(addresses, callbacks, routes, frames, resource);
+        routers = new RouterUpdates(callbacks, routes, frames);
+        defence = new AddressDefence(addresses, callbacks, routes, frames, rateLimit);
+        connections = new ClientConnections(callbacks, routes);
+        var events = new DrainEvents(callbacks, rateLimit);
+        forwarding = new ConnectionForwarding(callbacks, routes, resource, connections, events);
+        filter = new DrainFilter(addresses, callbacks, routes, forwarding, events);
+        drains = new ConnectionDrains(addresses, callbacks, resource, connections, forwarding, filter, events);
+        Duplicates = new DuplicateDetector(callbacks, defence.ProbeForDuplicates, defence.IsLocalHardware);
+        interfaces = new InterfaceWatch(routes, mediaInterfaces, callbacks);
+        heals = new HealAnnouncements(callbacks.Cluster);
+        awaited = new UnresolvedNeighbours(routes, frames);
         thread = new Thread(() =>
         {
             prepareThread?.Invoke();
@@ -105,7 +105,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     public void Changed()
     {
         LoopCalls.Signal(wake);
-        outlets.Changed();
+        callbacks.Changed();
     }
 
     /// <summary>Loop: a partition has healed, so the addresses that stay here are announced again.</summary>
@@ -123,7 +123,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         probes.Begin(vip, result =>
         {
             done(result);
-            outlets.Changed();
+            callbacks.Changed();
         });
         Changed();
     }
@@ -139,7 +139,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         probes.Dispose();
         neighbours.Dispose();
         network.Dispose();
-        outlets.Paths.Dispose();
+        callbacks.Paths.Dispose();
         frames.Dispose();
         routes.Dispose();
         wake.Dispose();
@@ -185,7 +185,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         moves.Enqueue(() =>
         {
             move();
-            outlets.Changed();
+            callbacks.Changed();
         });
         LoopCalls.Signal(wake);
     }
@@ -205,7 +205,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         filter.CheckRules(until);
     }
 
-    private void HearNeighbours()
+    private void ReadNeighbourClaims()
     {
         var listen = probes.Any || Array.Exists(addresses.All, vip => vip.Phase != AddressPhase.Unknown);
         if (!listen)
@@ -247,7 +247,7 @@ internal sealed class VirtualIpKeeper : IDisposable
             catch (NetlinkException failure)
             {
                 if (!rateLimit.Allows(EventKind.NetworkChanged, "network", out var repeats)) continue;
-                outlets.Report(EventKind.NetworkChanged, EventSeverity.Warning, "network",
+                callbacks.Report(EventKind.NetworkChanged, EventSeverity.Warning, "network",
                     InterfaceMessages.InterfaceTablesUnreadable(failure.Message, repeats));
             }
         }
@@ -259,8 +259,8 @@ internal sealed class VirtualIpKeeper : IDisposable
 
     private void Turn()
     {
-        HearKernel();
-        HearNeighbours();
+        ReadKernelEvents();
+        ReadNeighbourClaims();
         MoveAddresses();
         var now = LoopClocks.Monotonic;
         if (Volatile.Read(ref extension) is { } request)
@@ -270,14 +270,14 @@ internal sealed class VirtualIpKeeper : IDisposable
         }
 
         probes.Advance(now);
-        foreach (var vip in heals.TakeDue(addresses.All, now)) vip.AnnounceAt = now + outlets.ReturnDelay();
+        foreach (var vip in heals.TakeDue(addresses.All, now)) vip.AnnounceAt = now + callbacks.ReturnDelay();
         var look = guardChanged;
         guardChanged = false;
         foreach (var vip in addresses.All)
         {
             // What has come meanwhile is judged by what holds now.
             if (look && vip.StrayCheckAt == MonotonicTime.Never) vip.StrayCheckAt = now + StrayTimeout;
-            links.JudgePlace(vip, now);
+            links.CheckPlacement(vip, now);
             leases.Renew(vip, now);
             if (now >= vip.StrayCheckAt) leases.RemoveStray(vip);
             if (now >= vip.DefendAt) defence.Defend(vip, now);
@@ -286,7 +286,7 @@ internal sealed class VirtualIpKeeper : IDisposable
             owners.FindHolder(vip, now);
         }
 
-        owners.TellHolders();
+        owners.ReportOwners();
         interfaces.Advance(now);
         awaited.Advance(now);
         Duplicates.Advance(addresses.All, now);
@@ -302,7 +302,7 @@ internal sealed class VirtualIpKeeper : IDisposable
             next = MonotonicTime.Min(
                 next, vip.NextRenewal, vip.StrayCheckAt, vip.DefendAt, vip.AnnounceAt, vip.RouterUpdateAt);
             if (vip.Phase == AddressPhase.Absent) next = MonotonicTime.Min(next, vip.AskAt);
-            if (vip.Phase is AddressPhase.Held or AddressPhase.Absent) next = MonotonicTime.Min(next, vip.LookAt);
+            if (vip.Phase is AddressPhase.Held or AddressPhase.Absent) next = MonotonicTime.Min(next, vip.CheckAt);
             if (vip.Left is { } left)
                 next = vip.Phase == AddressPhase.Draining ? MonotonicTime.Min(next, left.NextLook) : default;
             if (vip.PassedOn is { } passed) next = MonotonicTime.Min(next, passed.NextLook);
@@ -311,33 +311,33 @@ internal sealed class VirtualIpKeeper : IDisposable
         return next;
     }
 
-    private void HearKernel()
+    private void ReadKernelEvents()
     {
         changes.Clear();
         network.Read(changes);
         foreach (var change in changes)
         {
-            if (change.Kind == NetworkChangeKind.Overrun) HearInterfacesAnew();
-            HearAnew(change);
+            if (change.Kind == NetworkChangeKind.Overrun) RescanInterfaces();
+            Dispatch(change);
         }
     }
 
-    private void HearInterfacesAnew()
+    private void RescanInterfaces()
     {
         var present = routes.ListInterfaces();
-        foreach (var link in present) HearAnew(new(NetworkChangeKind.Link, link.Index, link, null, 0));
-        interfaces.Compare(present, routes.ListAddresses(), HearAnew);
+        foreach (var link in present) Dispatch(new(NetworkChangeKind.Link, link.Index, link, null, 0));
+        interfaces.Compare(present, routes.ListAddresses(), Dispatch);
     }
 
-    private void HearAnew(NetworkChange change)
+    private void Dispatch(NetworkChange change)
     {
         interfaces.Heard(change, addresses.All);
-        awaited.Heard(change, LoopClocks.Monotonic);
+        awaited.OnLinkChanged(change, LoopClocks.Monotonic);
         links.NoteOwnAddress(change);
-        foreach (var vip in addresses.All) Heard(change, vip);
+        foreach (var vip in addresses.All) Apply(change, vip);
     }
 
-    private void Heard(in NetworkChange change, ManagedAddress vip)
+    private void Apply(in NetworkChange change, ManagedAddress vip)
     {
         switch (change.Kind)
         {
@@ -363,7 +363,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     {
         var here = resource.Find(vip);
         if (vip.Phase == AddressPhase.Absent && here is not null) vip.StrayCheckAt = LoopClocks.Monotonic;
-        vip.LookAt = default;
+        vip.CheckAt = default;
         if (here is null && vip.Link is { } link) leases.NoteLoss(vip, link.Index);
     }
 

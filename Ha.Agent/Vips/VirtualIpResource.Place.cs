@@ -24,14 +24,14 @@ internal sealed partial class VirtualIpResource
     {
         // The route to an address that is here leads to the host itself.
         if (vip is not { Phase: AddressPhase.Held, AwayFor: null, Claim: { } claim, Link: { } held })
-            return PlaceAnew(vip);
+            return FindPlacement(vip);
         return routes.FindInterface(held.Index) is { } link
             ? Judge(vip.Settings, claim, link)
             : NoInterface(vip.Settings, held.Name);
     }
 
     /// <summary>Where it would be put. The route that covers it completes what the configuration leaves open.</summary>
-    public AddressPlace PlaceAnew(ManagedAddress vip)
+    public AddressPlace FindPlacement(ManagedAddress vip)
     {
         var settings = vip.Settings;
         var address = settings.Address;

@@ -65,7 +65,7 @@ internal sealed partial class VirtualIpResource
                 routes.RemoveAddresses([here]);
             }
 
-            var place = PlaceAnew(vips[i]);
+            var place = FindPlacement(vips[i]);
             if (place is { Problem: "", Claim: { } claim, Link: { } link })
                 claims.Add((i, claim with { IsWithinOwn = IsWithin(claim, present) }, link));
             else results[i] = Refused(vips[i], place);
@@ -115,7 +115,7 @@ internal sealed partial class VirtualIpResource
     {
         if (place.WaitsFor.IsNone) return OperationResult.Failed(place.Problem);
         vip.WaitsFor = null;
-        vip.LookAt = default;
+        vip.CheckAt = default;
         return OperationResult.Waiting(place.WaitsFor, place.Problem);
     }
 

@@ -63,7 +63,7 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
     // Found at the start of an agent, it is what an earlier life has left: its lease goes on.
     private OperationResult Probe(ManagedAddress vip)
     {
-        vip.LookAt = default;
+        vip.CheckAt = default;
         if (vip.Phase == AddressPhase.Draining) return LeftBehind(vip);
         if (Find(vip) is not { IsRefused: false } found)
         {
@@ -135,7 +135,7 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
     {
         (managed.RouterUpdates, managed.RouterUpdateAt) = (RouterUpdates, LoopClocks.Monotonic + FirstRouterUpdate);
         var vip = managed.Settings;
-        var rhythm = new AnnouncementRhythm(vip.AnnounceCount, vip.AnnounceInterval, vip.AnnounceRefresh);
+        var rhythm = new AnnouncementSchedule(vip.AnnounceCount, vip.AnnounceInterval, vip.AnnounceRefresh);
         var errno = announcer.AnnounceNow(link, vip.Address, rhythm);
         if (errno != Errno.None)
         {

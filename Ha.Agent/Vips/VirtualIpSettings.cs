@@ -147,8 +147,8 @@ internal sealed record VirtualIpSettings
             var digits = text.EndsWith("ms", StringComparison.Ordinal) ? text[..^2]
                 : text.EndsWith('s') ? text[..^1] : text;
             if (int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
-                && value >= number.Least && value <= number.Most) return value;
-            Complain($"{number.Name} '{text}' must be an integer between {number.Least} and {number.Most}");
+                && value >= number.Min && value <= number.Max) return value;
+            Complain($"{number.Name} '{text}' must be an integer between {number.Min} and {number.Max}");
             return number.Preset;
         }
     }

@@ -87,7 +87,7 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
 /// <summary>What the keeper of virtual IPs tells the rest of the agent. None of these may wait.</summary>
 /// <param name="MayClaim">Whether this node may claim addresses now.</param>
 /// <param name="Post">Hands an input to the engine.</param>
-internal sealed record KeeperOutlets(Func<bool> MayClaim, Action<ClusterInput> Post)
+internal sealed record KeeperCallbacks(Func<bool> MayClaim, Action<ClusterInput> Post)
 {
     /// <summary>The node of this cluster that has a hardware address; null for a stranger's.</summary>
     public Func<string, string?> NodeOf { get; init; } = static _ => null;

@@ -11,10 +11,10 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
     public static readonly TimeSpan CommandTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan FirstRetry = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(2);
-    private const int MaxQuestionsAtOnce = 16;
+    private const int MaxConcurrentRequests = 16;
 
     private readonly string path = Path.Combine(options.RuntimeDirectory, ControlProtocol.SocketName);
-    private readonly SemaphoreSlim questions = new(MaxQuestionsAtOnce);
+    private readonly SemaphoreSlim questions = new(MaxConcurrentRequests);
     private readonly Lock gate = new();
     private ImmutableArray<AgentListener> listeners = [];
     private volatile AgentState state = AgentState.Nothing;
@@ -39,21 +39,21 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
         lock (gate) listeners = listeners.Remove(listener);
     }
 
-    public Task<ControlReply> AskAsync(ControlRequest request, CancellationToken cancel) =>
-        AskAsync(request, CommandTimeout, static reply => reply, cancel);
+    public Task<ControlReply> RequestAsync(ControlRequest request, CancellationToken cancel) =>
+        RequestAsync(request, CommandTimeout, static reply => reply, cancel);
 
     /// <summary>Sends a request that can take longer than a command.</summary>
-    public Task<ControlReply> AskAsync(ControlRequest request, TimeSpan timeout, CancellationToken cancel) =>
-        AskAsync(request, timeout, static reply => reply, cancel);
+    public Task<ControlReply> RequestAsync(ControlRequest request, TimeSpan timeout, CancellationToken cancel) =>
+        RequestAsync(request, timeout, static reply => reply, cancel);
 
     /// <summary>Has the agent write an encrypted backup, and opens it.</summary>
     public Task<(Stream? Archive, string Failure)> OpenBackupAsync(BackupRequest backup, CancellationToken cancel) =>
-        AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.Backup, Backup = backup },
+        RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Backup, Backup = backup },
             BackupRequest.TimeLimit + CommandTimeout, static reply => Open(reply.Backup), cancel);
 
     /// <summary>Has the agent write a support bundle, and opens it.</summary>
     public Task<(Stream? Archive, string Failure)> OpenSupportBundleAsync(CancellationToken cancel) =>
-        AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.SupportBundle },
+        RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.SupportBundle },
             BackupRequest.TimeLimit + CommandTimeout, static reply => Open(reply.Backup), cancel);
 
     private static (Stream? Archive, string Failure) Open(BackupResult? backup)
@@ -70,7 +70,7 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
     }
 
     // The reply is used while the connection is open: the agent keeps a backup only that long.
-    private async Task<T> AskAsync<T>(
+    private async Task<T> RequestAsync<T>(
         ControlRequest request, TimeSpan timeout, Func<ControlReply, T> use, CancellationToken cancel)
     {
         // The first use builds the metadata of most contracts, and that time is not the agent's.

@@ -19,11 +19,11 @@ internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDis
     public Task WaitAsync(TimeSpan limit, CancellationToken cancel) => signal.WaitAsync(limit, cancel);
 
     /// <summary>Empties the mailbox.</summary>
-    public AgentNews Take()
+    public AgentUpdates Take()
     {
         lock (gate)
         {
-            var news = new AgentNews(stateChanged, lostEntries, [.. entries]) { Messages = [.. messages] };
+            var news = new AgentUpdates(stateChanged, lostEntries, [.. entries]) { Messages = [.. messages] };
             entries.Clear();
             messages.Clear();
             lostEntries = stateChanged = false;
@@ -90,7 +90,7 @@ internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDis
 /// <param name="StateChanged">The state has changed since the mailbox was last emptied.</param>
 /// <param name="LostEntries">Events are missing after the last ones: read them from the history.</param>
 /// <param name="Entries">Events in journal order.</param>
-internal readonly record struct AgentNews(bool StateChanged, bool LostEntries, ImmutableArray<JournalEntry> Entries)
+internal readonly record struct AgentUpdates(bool StateChanged, bool LostEntries, ImmutableArray<JournalEntry> Entries)
 {
     /// <summary>Messages from the APIs on other nodes.</summary>
     public required ImmutableArray<PeerMessage> Messages { get; init; }

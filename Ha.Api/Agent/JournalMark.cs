@@ -27,7 +27,7 @@ internal sealed record JournalMark(long Position, string EventId)
         {
             Id = 1, Method = ControlMethod.Events, After = position, Limit = limit,
         };
-        return (await agent.AskAsync(request, cancel)).Entries ?? [];
+        return (await agent.RequestAsync(request, cancel)).Entries ?? [];
     }
 }
 

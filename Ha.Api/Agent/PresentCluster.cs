@@ -12,9 +12,9 @@ namespace Ha.Api.Agent;
 internal sealed record PresentCluster(ClusterSituation Situation, ClusterFacts Facts, ReadOnlyMemory<byte> Text,
     ConfigurationDocument Document, ActiveConfiguration Active)
 {
-    public static async Task<PresentCluster> AskAsync(AgentClient agent, CancellationToken cancel)
+    public static async Task<PresentCluster> FetchAsync(AgentClient agent, CancellationToken cancel)
     {
-        var reply = await agent.AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.Situation }, cancel);
+        var reply = await agent.RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Situation }, cancel);
         var situation = reply.Situation
             ?? throw new AgentUnavailableException(AgentFault.Refused,
                 "The agent's response contains no cluster state.");
@@ -31,8 +31,9 @@ internal sealed record PresentCluster(ClusterSituation Situation, ClusterFacts F
     public Simulation Simulate(
         ActiveConfiguration configuration, ClusterState supposed, ImmutableArray<string> suppositions)
     {
-        var walk = SimulatedWalk.Run(configuration, OtherConfiguration.Adopt(Active, configuration, Situation.State),
-            OtherConfiguration.Adopt(Active, configuration, supposed));
+        var walk =
+            SimulatedWalk.Run(configuration, SimulatedReconfiguration.Adopt(Active, configuration, Situation.State),
+            SimulatedReconfiguration.Adopt(Active, configuration, supposed));
         var first = walk.Transitions[0];
         return new Simulation
         {

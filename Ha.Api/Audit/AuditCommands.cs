@@ -69,7 +69,7 @@ internal static class AuditCommands
     {
         try
         {
-            var cluster = await PresentCluster.AskAsync(agent, cancel);
+            var cluster = await PresentCluster.FetchAsync(agent, cancel);
             if (ConfigurationReader.Read(document, cluster.Facts).Document is not { } next) return [];
             return ConfigurationDiff.Between(cluster.Document, next).Select(static change =>
                 new AuditChange(change.Pointer,

@@ -54,7 +54,7 @@ internal sealed class AuditReplication(
             }
 
             if (exchange.Next(cluster.Node, $"{interruptions} {view.Id} {string.Join(' ', view.Members)}") is { } next)
-                await agent.AskAsync(new() { Id = 1, Method = ControlMethod.Tell, Message = next }, cancel);
+                await agent.RequestAsync(new() { Id = 1, Method = ControlMethod.Tell, Message = next }, cancel);
             return exchange.HasWork;
         }
         catch (AgentUnavailableException)

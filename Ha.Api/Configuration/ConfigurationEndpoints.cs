@@ -74,12 +74,12 @@ internal static class ConfigurationEndpoints
     }
 
     private static async Task<DocumentResult> Present(AgentClient agent, CancellationToken cancel) =>
-        new(await AskAsync(agent, null, cancel), agent.State.Snapshot);
+        new(await FetchAsync(agent, null, cancel), agent.State.Snapshot);
 
     private static async Task<Results<DocumentResult, ProblemResult>> Earlier(
         string version, AgentClient agent, CancellationToken cancel) =>
         await FindMissing(agent, [version], cancel) is { } missing
-            ? missing : new DocumentResult(await AskAsync(agent, version, cancel), agent.State.Snapshot);
+            ? missing : new DocumentResult(await FetchAsync(agent, version, cancel), agent.State.Snapshot);
 
     private static async Task<Ok<Page<ConfigurationView>>> History(AgentClient agent, CancellationToken cancel) =>
         TypedResults.Ok(new Page<ConfigurationView>(await HistoryAsync(agent, cancel), null));
@@ -88,7 +88,7 @@ internal static class ConfigurationEndpoints
         string? from, string? to, AgentClient agent, CancellationToken cancel)
     {
         if (await FindMissing(agent, [from, to], cancel) is { } missing) return missing;
-        var reply = await agent.AskAsync(new ControlRequest
+        var reply = await agent.RequestAsync(new ControlRequest
         {
             Id = 1, Method = ControlMethod.ConfigurationDifferences, Version = from, ToVersion = to,
         }, cancel);
@@ -140,7 +140,7 @@ internal static class ConfigurationEndpoints
         {
             if (await FindMissing(agent, [expected], context.RequestAborted) is { } missing)
                 return new ProblemResult(ProblemType.VersionConflict, missing.Detail);
-            var known = await AskAsync(agent, expected, context.RequestAborted);
+            var known = await FetchAsync(agent, expected, context.RequestAborted);
             document = HiddenSecrets.Restore(document, known.Document!.Value.Span, errors);
             if (errors.Count > 0)
                 return new ProblemResult(ProblemType.InvalidConfiguration, "A secret is missing; nothing was changed.")
@@ -153,7 +153,7 @@ internal static class ConfigurationEndpoints
         {
             Document = document, ExpectedVersion = expected, Force = force == "true",
         };
-        return Answer(await commands.SendAsync(context, command, fingerprint));
+        return ToResponse(await commands.SendAsync(context, command, fingerprint));
     }
 
     private static async Task<Results<AcceptedOperation, ProblemResult>> RollBack(
@@ -165,7 +165,7 @@ internal static class ConfigurationEndpoints
         if (!errors.IsEmpty) return ProblemResult.Malformed(errors);
         var kept = await HistoryAsync(agent, context.RequestAborted);
         if (!MayExist(wanted, kept)) return Unknown(request.Version, kept);
-        return Answer(await commands.SendAsync(context,
+        return ToResponse(await commands.SendAsync(context,
             CommandSender.Command(context, CommandKind.RollBack, request.Reason) with
             {
                 ToVersion = request.Version, Force = request.Force == true,
@@ -179,16 +179,17 @@ internal static class ConfigurationEndpoints
         kept.Any(view => ConfigurationVersion.TryParse(view.Version, out var stored)
             && (stored == wanted || (stored > wanted && wanted is { Epoch: > 0, Update: 0 })));
 
-    private static Results<AcceptedOperation, ProblemResult> Answer(CommandResult result) => result switch
+    private static Results<AcceptedOperation, ProblemResult> ToResponse(CommandResult result) => result switch
     {
         { Accepted: { } accepted } => accepted,
         { Problem: var problem } => problem!,
     };
 
-    private static async Task<ConfigurationView> AskAsync(AgentClient agent, string? version, CancellationToken cancel)
+    private static async Task<ConfigurationView> FetchAsync(
+        AgentClient agent, string? version, CancellationToken cancel)
     {
         var request = new ControlRequest { Id = 1, Method = ControlMethod.Configuration, Version = version };
-        return (await agent.AskAsync(request, cancel)).Configuration
+        return (await agent.RequestAsync(request, cancel)).Configuration
             ?? throw new AgentUnavailableException(AgentFault.Refused,
                 "The agent's response contains no configuration.");
     }
@@ -197,7 +198,7 @@ internal static class ConfigurationEndpoints
         AgentClient agent, CancellationToken cancel)
     {
         var request = new ControlRequest { Id = 1, Method = ControlMethod.ConfigurationHistory };
-        return (await agent.AskAsync(request, cancel)).History ?? [];
+        return (await agent.RequestAsync(request, cancel)).History ?? [];
     }
 
     private static async Task<ProblemResult?> FindMissing(

@@ -20,7 +20,8 @@ internal sealed class OperationRules : IOperationFilter
             operation.Deprecated = true;
             operation.Description = $"Deprecated: use {alias.Successor} instead. {operation.Description}";
         }
-        AddProblems(operation, context, metadata.OfType<MayAnswer>().SelectMany(answer => answer.Types).Distinct());
+        AddProblems(
+            operation, context, metadata.OfType<PossibleProblems>().SelectMany(answer => answer.Types).Distinct());
         foreach (var known in metadata.OfType<KnownQuery>().SelectMany(query => query.Parameters))
             Describe(operation, known);
         foreach (var inPath in operation.Parameters ?? [])
@@ -108,8 +109,8 @@ internal sealed class OperationRules : IOperationFilter
             parameter.Schema = new OpenApiSchema
             {
                 Type = JsonSchemaType.Integer,
-                Minimum = $"{limits.Least}",
-                Maximum = $"{limits.Most}",
+                Minimum = $"{limits.Min}",
+                Maximum = $"{limits.Max}",
                 Default = limits.Usual,
             };
         }
@@ -117,10 +118,10 @@ internal sealed class OperationRules : IOperationFilter
         {
             parameter.Schema = new OpenApiSchema { Type = JsonSchemaType.Integer, Format = "int64", Minimum = "0" };
         }
-        else if (!known.Words.IsDefaultOrEmpty)
+        else if (!known.Choices.IsDefaultOrEmpty)
         {
             var words = (schema.Items as OpenApiSchema) ?? schema;
-            words.Enum = [.. known.Words.Select(word => (JsonNode)word)];
+            words.Enum = [.. known.Choices.Select(word => (JsonNode)word)];
         }
     }
 }

@@ -51,7 +51,7 @@ internal static class DrillEndpoints
                 ? new ProblemError("/port", $"Must be a number from 1 to {HighestPort}.") : null);
         if (!errors.IsEmpty) return ProblemResult.Malformed(errors);
         AuditCommands.Record(context, request);
-        var reply = await agent.AskAsync(new ControlRequest
+        var reply = await agent.RequestAsync(new ControlRequest
         {
             Id = 1, Method = ControlMethod.Drill, Drill = request, Actor = context.User.Identity?.Name,
         }, context.RequestAborted);

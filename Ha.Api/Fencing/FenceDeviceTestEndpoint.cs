@@ -26,7 +26,7 @@ internal static class FenceDeviceTestEndpoint
         var note = AuditNote.Of(context);
         note.Target = new("device", device.Id);
         note.Set("agent", device.Agent);
-        var reply = await agent.AskAsync(
+        var reply = await agent.RequestAsync(
             new ControlRequest { Id = 1, Method = ControlMethod.TestFenceDevice, Device = device },
             FenceDeviceTest.TimeLimit + AgentClient.CommandTimeout, context.RequestAborted);
         if (reply.Power is { } results) return TypedResults.Ok(new Page<FenceDeviceState>(results, null));

@@ -20,7 +20,7 @@ internal static class FencingEndpoints
         api.MapFenceDeviceTest();
         var node = api.MapGroup("/nodes/{name}").WithTags("Fencing").Need(Right.Fence)
             .WithProblems(ProblemType.UnknownNode, ProblemType.NoState);
-        node.MapGet("/power", AskDevices).WithName("getNodePower")
+        node.MapGet("/power", QueryDevices).WithName("getNodePower")
             .WithSummary("Get a node's power state")
             .WithDescription(
                 "The local node queries each fence device of the target, which takes up to ten seconds. Nothing is " +
@@ -61,11 +61,11 @@ internal static class FencingEndpoints
             : new ProblemResult(ProblemType.NotFound, "Fencing is disabled: no fence device is configured.");
     }
 
-    private static async Task<Results<Ok<Page<FenceDeviceState>>, ProblemResult>> AskDevices(
+    private static async Task<Results<Ok<Page<FenceDeviceState>>, ProblemResult>> QueryDevices(
         string name, AgentClient agent, HttpContext context)
     {
         if (Refuse(name, null, agent) is { } refusal) return refusal;
-        var reply = await agent.AskAsync(
+        var reply = await agent.RequestAsync(
             new ControlRequest { Id = 1, Method = ControlMethod.Power, Node = name }, context.RequestAborted);
         return TypedResults.Ok(new Page<FenceDeviceState>(reply.Power ?? [], null));
     }

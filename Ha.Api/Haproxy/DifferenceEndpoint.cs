@@ -25,7 +25,7 @@ internal static class DifferenceEndpoint
         AgentClient agent, HaproxyFiles own, FilesOfNodes others, CancellationToken cancel)
     {
         if (agent.State.Snapshot is not { } cluster) return StateReading.NoState;
-        var asked = others.AskAsync(cluster.View?.Members.Where(node => node != cluster.Node) ?? [], cancel);
+        var asked = others.CollectAsync(cluster.View?.Members.Where(node => node != cluster.Node) ?? [], cancel);
         ImmutableArray<FilesOfNode> all = [.. await own.ReadAsync(cancel), .. await asked];
         return TypedResults.Ok(new Page<HaproxyDifference>([.. Resources(cluster).SelectMany(resource =>
             Of(resource, [.. all.Where(one => one.Resource == resource.Id)], cluster))], null));

@@ -10,14 +10,14 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     private const int MaxPacked = 180_000; // in base64 it fits into one message
     private const int MaxUnpacked = 8 * 1024 * 1024;
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
 
-    private readonly ConcurrentDictionary<string, Question> open = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, PendingRequest> open = new(StringComparer.Ordinal);
 
     /// <summary>Returns the responses that arrive within two seconds.</summary>
-    public async Task<ImmutableArray<FilesOfNode>> AskAsync(IEnumerable<string> nodes, CancellationToken cancel)
+    public async Task<ImmutableArray<FilesOfNode>> CollectAsync(IEnumerable<string> nodes, CancellationToken cancel)
     {
-        var question = new Question([.. nodes]);
+        var question = new PendingRequest([.. nodes]);
         if (question.Awaited.IsEmpty) return [];
         var id = Guid.NewGuid().ToString("N");
         open[id] = question;
@@ -48,7 +48,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
             {
                 try
                 {
-                    await HearAsync(message, stoppingToken);
+                    await ReceiveAsync(message, stoppingToken);
                 }
                 catch (Exception error) when (error is JsonException or InvalidDataException
                     or InvalidOperationException or AgentUnavailableException)
@@ -58,11 +58,11 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
                 }
             }
 
-            await news.WaitAsync(LookInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await news.WaitAsync(PollInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    private async Task HearAsync(PeerMessage message, CancellationToken cancel)
+    private async Task ReceiveAsync(PeerMessage message, CancellationToken cancel)
     {
         if (message.Node is not { } from
             || JsonSerializer.Deserialize(message.Text, ApiJson.Shared.FilesMessage) is not { } said) return;
@@ -73,7 +73,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     private async Task SayAsync(string? node, FilesMessage message, CancellationToken cancel)
     {
         var text = JsonSerializer.Serialize(message, ApiJson.Shared.FilesMessage);
-        await agent.AskAsync(new ControlRequest
+        await agent.RequestAsync(new ControlRequest
         {
             Id = 1, Method = ControlMethod.Tell, Message = new PeerMessage(Topic, text) { Node = node },
         }, cancel);
@@ -107,7 +107,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     }
 
     // Written only by the receive loop.
-    private sealed record Question(ImmutableHashSet<string> Awaited)
+    private sealed record PendingRequest(ImmutableHashSet<string> Awaited)
     {
         public ConcurrentDictionary<string, ImmutableArray<FilesOfNode>> Told { get; } = new(StringComparer.Ordinal);
 

@@ -117,7 +117,7 @@ internal static class HaproxyEndpoints
         AuditNote.Of(context).Target = AuditTargets.Resource(status.Resource);
         try
         {
-            await agent.AskAsync(new ControlRequest
+            await agent.RequestAsync(new ControlRequest
             {
                 Id = 1, Method = ControlMethod.HaproxyReload, Resource = status.Resource,
                 Actor = context.User.Identity?.Name,
@@ -162,7 +162,7 @@ internal static class HaproxyEndpoints
         [.. snapshot.Groups.SelectMany(group => group.Resources).Where(one => one.Type == Type)];
 
     private static async Task<ImmutableArray<HaproxyStatus>> ReadAsync(AgentClient agent, CancellationToken cancel) =>
-        (await agent.AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.Haproxy }, cancel)).Haproxy ?? [];
+        (await agent.RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Haproxy }, cancel)).Haproxy ?? [];
 
     private static async Task<(HaproxyStatus? Status, ProblemResult? Problem)> FindAsync(
         string? resource, AgentClient agent, CancellationToken cancel)

@@ -11,7 +11,7 @@ internal sealed class LoadedTexts(AgentClient agent, TimeProvider clock) : Backg
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
     // Enough polls for an operation that has just begun to finish.
-    private const int LooksAfterNews = 3;
+    private const int PollsAfterEvent = 3;
 
     private readonly ConcurrentDictionary<string, Loaded> known = new(StringComparer.Ordinal);
 
@@ -23,24 +23,24 @@ internal sealed class LoadedTexts(AgentClient agent, TimeProvider clock) : Backg
     {
         await Task.Yield();
         using var news = agent.Listen(eventCapacity: 1);
-        var looks = LooksAfterNews;
+        var looks = PollsAfterEvent;
         DateTimeOffset written = default;
         while (!stoppingToken.IsCancellationRequested)
         {
             var now = known.Values.Select(static one => ConfigurationText.WrittenAt(one.Path)).DefaultIfEmpty().Max();
-            if (!news.Take().Entries.IsEmpty || now != written) looks = LooksAfterNews;
+            if (!news.Take().Entries.IsEmpty || now != written) looks = PollsAfterEvent;
             written = now;
             if (looks > 0 && agent.State is { Connected: true, Snapshot: { } cluster } && HaproxyFiles.AreIn(cluster)
-                && await LookAsync(stoppingToken)) looks--;
+                && await PollAsync(stoppingToken)) looks--;
             await Task.Delay(Pause, clock, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    private async Task<bool> LookAsync(CancellationToken cancel)
+    private async Task<bool> PollAsync(CancellationToken cancel)
     {
         try
         {
-            var reply = await agent.AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.Haproxy }, cancel);
+            var reply = await agent.RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Haproxy }, cancel);
             foreach (var status in reply.Haproxy ?? []) Note(status);
             return true;
         }

@@ -41,20 +41,20 @@ internal static class ProbeEndpoints
 
     private static Ok Live() => TypedResults.Ok();
 
-    private static IResult Ready(AgentClient agent, TimeProvider clock) => Answer(Fresh(agent, clock) is not null);
+    private static IResult Ready(AgentClient agent, TimeProvider clock) => ToResponse(Fresh(agent, clock) is not null);
 
     private static IResult Primary(AgentClient agent, TimeProvider clock) =>
-        Answer(Fresh(agent, clock) is { } here && here.Groups.Any(candidate => IsActive(candidate, here.Node)));
+        ToResponse(Fresh(agent, clock) is { } here && here.Groups.Any(candidate => IsActive(candidate, here.Node)));
 
     private static IResult Standby(AgentClient agent, TimeProvider clock) =>
-        Answer(Fresh(agent, clock) is { } here
+        ToResponse(Fresh(agent, clock) is { } here
             && here.Nodes.Any(node => node is { IsLocal: true, State: NodeState.Online })
             && !here.Groups.Any(candidate => candidate.ActiveOn.Contains(here.Node)));
 
     private static IResult GroupActive(string id, AgentClient agent, TimeProvider clock)
     {
         var groupId = PathId.Decode(id);
-        return Answer(Fresh(agent, clock) is { } here
+        return ToResponse(Fresh(agent, clock) is { } here
             && here.Groups.Any(candidate => candidate.Id == groupId && IsActive(candidate, here.Node)));
     }
 
@@ -64,5 +64,5 @@ internal static class ProbeEndpoints
     private static ClusterSnapshot? Fresh(AgentClient agent, TimeProvider clock) =>
         agent.State is var state && state.IsFresh(clock) ? state.Snapshot : null;
 
-    private static IResult Answer(bool yes) => yes ? TypedResults.Ok() : Not;
+    private static IResult ToResponse(bool yes) => yes ? TypedResults.Ok() : Not;
 }

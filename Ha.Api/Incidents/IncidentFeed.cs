@@ -55,7 +55,8 @@ internal sealed class IncidentFeed(AgentClient agent, TimeProvider clock) : Back
     {
         try
         {
-            var reply = await agent.AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.Incidents }, cancel);
+            var reply =
+                await agent.RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Incidents }, cancel);
             return reply.Incidents ?? None;
         }
         catch (AgentUnavailableException error) when (error.Fault == AgentFault.Refused

@@ -22,7 +22,7 @@ internal sealed class JournalFollower(AgentClient agent, IJournalSink sink, Time
 {
     private const int PageSize = 200; // far below what fits into one line of the control protocol
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1);
-    private const int FaultsUntilSaid = 3; // brief faults are normal while a database is created
+    private const int FaultsBeforeLogging = 3; // brief faults are normal while a database is created
     private int faults;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -35,12 +35,12 @@ internal sealed class JournalFollower(AgentClient agent, IJournalSink sink, Time
             {
                 if (agent.State.Connected) await CatchUpAsync(stoppingToken);
                 else sink.Take([]);
-                if (faults >= FaultsUntilSaid) log.JournalGoesOn(sink.Name);
+                if (faults >= FaultsBeforeLogging) log.JournalGoesOn(sink.Name);
                 faults = 0;
             }
             catch (Exception error) when (SqliteFault.IsStorageFault(error) || error is AgentUnavailableException)
             {
-                if (++faults == FaultsUntilSaid) log.JournalHeldUp(sink.Name, error.GetBaseException().Message);
+                if (++faults == FaultsBeforeLogging) log.JournalHeldUp(sink.Name, error.GetBaseException().Message);
                 await Task.Delay(Rest, clock, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 continue;
             }

@@ -58,7 +58,8 @@ internal sealed class AgentQueues(AgentClient agent) : IDisposable
         {
             using var lease = await queue.AcquireAsync(1, limit.Token);
             // The agent continues if the client disconnects, so the request keeps its place, and a change is recorded.
-            return lease.IsAcquired ? await agent.AskAsync(request, timeout, CancellationToken.None) : Busy(request);
+            return lease.IsAcquired ? await agent.RequestAsync(request, timeout, CancellationToken.None)
+                : Busy(request);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {

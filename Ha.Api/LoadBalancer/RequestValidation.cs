@@ -45,8 +45,8 @@ internal static class RequestValidation
             [""] => new(pointer, "Must not be empty."),
             [var number] when parameter.IsNumber && Number(number) is null =>
                 new(pointer, "Must be a non-negative integer."),
-            [{ } word] when !parameter.Words.IsDefault && !parameter.Words.Contains(word) =>
-                new(pointer, $"One of: {string.Join(", ", parameter.Words)}."),
+            [{ } word] when !parameter.Choices.IsDefault && !parameter.Choices.Contains(word) =>
+                new(pointer, $"One of: {string.Join(", ", parameter.Choices)}."),
             _ => null,
         };
     }

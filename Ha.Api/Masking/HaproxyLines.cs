@@ -10,19 +10,19 @@ namespace Ha.Api.Masking;
 internal static partial class HaproxyLines
 {
     // The word after these is a name that the statistics show as well.
-    private static readonly FrozenSet<string> Named = Words(
+    private static readonly FrozenSet<string> Named = Tokenize(
         "frontend backend listen server default_backend use_backend");
 
     // Numbers and addresses are safe only in these lines: elsewhere a number may be a PIN.
-    private static readonly FrozenSet<string> Numeric = Words(
+    private static readonly FrozenSet<string> Numeric = Tokenize(
         "bind server default-server timeout maxconn fullconn retries nbthread backlog log source");
 
-    private static readonly FrozenSet<string> Directives = Words(
+    private static readonly FrozenSet<string> Directives = Tokenize(
         "global defaults mode balance option no daemon master-worker acl http-request http-response tcp-request "
         + "tcp-response http-check tcp-check stats setenv presetenv userlist user group cookie redirect errorfile "
         + "stick stick-table peers peer resolvers nameserver compression chroot pidfile log-format description");
 
-    private static readonly FrozenSet<string> Keywords = Words(
+    private static readonly FrozenSet<string> Keywords = Tokenize(
         "http tcp global option roundrobin leastconn first source random static-rr uri check inter fastinter downinter "
         + "rise fall weight backup disabled maxconn port ssl verify none required send-proxy send-proxy-v2 v4v6 "
         + "accept-proxy transparent connect client server queue tunnel http-request http-keep-alive client-fin "
@@ -45,7 +45,7 @@ internal static partial class HaproxyLines
         || (position == 2 && directive == "server" && Name().IsMatch(word))
         || (Numeric.Contains(directive) && NumberOrAddress().IsMatch(word));
 
-    private static FrozenSet<string> Words(string list) => list.Split(' ').ToFrozenSet(StringComparer.Ordinal);
+    private static FrozenSet<string> Tokenize(string list) => list.Split(' ').ToFrozenSet(StringComparer.Ordinal);
 
     [GeneratedRegex(@"\S+", SafeValues.Options, SafeValues.TimeoutMs)]
     private static partial Regex Word();

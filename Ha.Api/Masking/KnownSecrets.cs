@@ -49,15 +49,15 @@ internal sealed class KnownSecrets(AgentClient agent, TimeProvider clock)
         try
         {
             Dictionary<string, Content> kept = [];
-            foreach (var version in (await AskAsync(ControlMethod.ConfigurationHistory)).History ?? [])
+            foreach (var version in (await RequestAsync(ControlMethod.ConfigurationHistory)).History ?? [])
             {
                 var key = $"{version.Version} {version.Hash}";
                 kept[key] = versions.GetValueOrDefault(key) ?? Content.Of(
-                    (await AskAsync(ControlMethod.Configuration, version.Version)).Configuration?.Document);
+                    (await RequestAsync(ControlMethod.Configuration, version.Version)).Configuration?.Document);
             }
 
             // During a conflict the node runs a configuration that is not in its own history.
-            var running = (await AskAsync(ControlMethod.Situation)).Situation is { } situation
+            var running = (await RequestAsync(ControlMethod.Situation)).Situation is { } situation
                 ? Content.Of(Encoding.UTF8.GetBytes(situation.Configuration.GetRawText()))
                 : kept.Values.FirstOrDefault(Content.Of(null));
             Content[] all = [running, .. kept.Values];
@@ -72,8 +72,8 @@ internal sealed class KnownSecrets(AgentClient agent, TimeProvider clock)
         }
     }
 
-    private Task<ControlReply> AskAsync(ControlMethod method, string? version = null) =>
-        agent.AskAsync(new ControlRequest { Id = 1, Method = method, Version = version }, CancellationToken.None);
+    private Task<ControlReply> RequestAsync(ControlMethod method, string? version = null) =>
+        agent.RequestAsync(new ControlRequest { Id = 1, Method = method, Version = version }, CancellationToken.None);
 
     private sealed record Loaded(string? Revision, SecretMask Mask);
 

@@ -18,7 +18,7 @@ internal static class MetricsEndpoint
         parts.AddSingleton<EventCounters>().AddHostedService<EventFeed>().AddSingleton<IncidentMetrics>()
             .AddSingleton<LoadBalancerMetrics>();
 
-    public static void MapMetrics(this WebApplication app) => app.MapGet("/metrics", Answer).WithName("getMetrics")
+    public static void MapMetrics(this WebApplication app) => app.MapGet("/metrics", ScrapeAsync).WithName("getMetrics")
         .WithTags("Cluster").WithSummary("Get Prometheus metrics")
         .WithDescription(
             "Returns text format 0.0.4. A state metric has one series per possible state, with the value 1 for the " +
@@ -32,7 +32,7 @@ internal static class MetricsEndpoint
         .Produces<string>(StatusCodes.Status200OK, "text/plain")
         .WithProblems(ProblemType.Unauthorized, ProblemType.TooManyRequests);
 
-    private static async Task<ContentHttpResult> Answer(AgentClient agent, EventCounters counters,
+    private static async Task<ContentHttpResult> ScrapeAsync(AgentClient agent, EventCounters counters,
         IncidentMetrics incidents, LoadBalancerMetrics loadBalancer, TimeProvider clock, HttpContext context)
     {
         var managed = agent.State.IsFresh(clock) ? await loadBalancer.ReadAsync(context.RequestAborted) : "";

@@ -42,7 +42,7 @@ internal sealed class CommandSender(
             if (earlier.ResultId is not null && operations.Find(earlier.ResultId) is { } made)
                 return new(new AcceptedOperation(made), null);
         }
-        var reply = await agent.AskAsync(
+        var reply = await agent.RequestAsync(
             new ControlRequest { Id = 1, Method = ControlMethod.Command, Command = command }, context.RequestAborted);
         var answer = reply.Answer ?? throw new AgentUnavailableException(
             AgentFault.Refused, "The agent neither accepted nor rejected the command.");

@@ -13,7 +13,7 @@ internal sealed class OperationLog(
 {
     private const int MaxInMemory = 256;
     private const int RemovedAtOnce = 1000;
-    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
 
     private readonly Lock gate = new();
     private readonly Dictionary<string, TrackedOperation> known = [];
@@ -110,7 +110,7 @@ internal sealed class OperationLog(
                 if (!storageFails) log.OperationsNotKept(error.GetBaseException().Message);
                 storageFails = true;
             }
-            await news.WaitAsync(LookInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await news.WaitAsync(PollInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             news.Take();
         }
     }

@@ -1,7 +1,7 @@
 namespace Ha.Api.Problems;
 
 /// <summary>Endpoint metadata: the problems that an endpoint can return, for the OpenAPI document.</summary>
-internal sealed record MayAnswer(ImmutableArray<ProblemType> Types);
+internal sealed record PossibleProblems(ImmutableArray<ProblemType> Types);
 
 internal static class ProblemDocumentation
 {
@@ -9,7 +9,7 @@ internal static class ProblemDocumentation
     public static T WithProblems<T>(this T builder, params ImmutableArray<ProblemType> types)
         where T : IEndpointConventionBuilder
     {
-        builder.Add(endpoint => endpoint.Metadata.Add(new MayAnswer(types)));
+        builder.Add(endpoint => endpoint.Metadata.Add(new PossibleProblems(types)));
         return builder;
     }
 }

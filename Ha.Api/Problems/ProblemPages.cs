@@ -10,7 +10,7 @@ internal static class ProblemPages
     {
         app.UseExceptionHandler(new ExceptionHandlerOptions
         {
-            ExceptionHandler = AnswerExceptionAsync,
+            ExceptionHandler = HandleExceptionAsync,
             SuppressDiagnosticsCallback = _ => true, // logged here, and only when it is unexpected
         });
         app.UseStatusCodePages(page => ProblemMapping.ForStatus(page.HttpContext.Response.StatusCode)
@@ -26,7 +26,7 @@ internal static class ProblemPages
             ? Results.Text($"{type.Title} ({type.Code}, status {type.Status})\n\n{type.Help}\n")
             : new ProblemResult(ProblemType.NotFound, $"Problem type '{code}' does not exist.");
 
-    private static Task AnswerExceptionAsync(HttpContext context)
+    private static Task HandleExceptionAsync(HttpContext context)
     {
         var error = context.Features.GetRequiredFeature<IExceptionHandlerFeature>().Error;
         var problem = ProblemMapping.ForException(error);

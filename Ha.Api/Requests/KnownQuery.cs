@@ -23,11 +23,11 @@ internal sealed record KnownQuery(ImmutableArray<KnownParameter> Parameters)
 }
 
 /// <summary>One query parameter, as the OpenAPI document shows it.</summary>
-/// <param name="Words">The allowed values. Default: any text.</param>
+/// <param name="Choices">The allowed values. Default: any text.</param>
 /// <param name="Limits">The numeric range and default, if any.</param>
 internal sealed record KnownParameter(
-    string Name, string Description, ImmutableArray<string> Words = default,
-    (int Least, int Most, int Usual)? Limits = null)
+    string Name, string Description, ImmutableArray<string> Choices = default,
+    (int Min, int Max, int Usual)? Limits = null)
 {
     public static readonly KnownParameter Cursor = new("cursor",
         "The position to continue from, taken from the previous page's 'nextLink'.");

@@ -11,13 +11,13 @@ internal sealed class ConnectionLimiter(ApiOptions options, TimeProvider clock, 
 {
     private const int Kept = 200;
     private const int MaxKnown = 1000;
-    private static readonly TimeSpan TellEvery = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan LogInterval = TimeSpan.FromMinutes(1);
 
     private readonly Lock gate = new();
     private readonly Dictionary<string, int> taken = new(StringComparer.Ordinal);
     private readonly HashSet<string> known = new(StringComparer.Ordinal);
     private int all;
-    private long? toldAt;
+    private long? loggedAt;
 
     /// <summary>Closes the connection silently if no slot is free.</summary>
     public async Task ServeAsync(ConnectionContext connection, ConnectionDelegate next)
@@ -31,10 +31,10 @@ internal sealed class ConnectionLimiter(ApiOptions options, TimeProvider clock, 
             connection.Abort(new ConnectionAbortedException("The connection limit is reached."));
             return;
         }
-        var place = new ConnectionPlace(this, address, connection, clock);
+        var place = new ConnectionSlot(this, address, connection, clock);
         connection.Features.Set(place);
         var look = TimeSpan.FromSeconds(options.AnonymousIdleSeconds / 2.0);
-        using var timer = clock.CreateTimer(static state => ((ConnectionPlace)state!).EndWhenIdle(), place, look, look);
+        using var timer = clock.CreateTimer(static state => ((ConnectionSlot)state!).EndWhenIdle(), place, look, look);
         try
         {
             await next(connection);
@@ -48,7 +48,7 @@ internal sealed class ConnectionLimiter(ApiOptions options, TimeProvider clock, 
     internal TimeSpan AnonymousIdle => TimeSpan.FromSeconds(options.AnonymousIdleSeconds);
 
     /// <summary>Records that an address has presented a valid token.</summary>
-    internal void Know(string address)
+    internal void MarkAuthenticated(string address)
     {
         lock (gate)
         {
@@ -69,9 +69,9 @@ internal sealed class ConnectionLimiter(ApiOptions options, TimeProvider clock, 
                 all++;
                 return true;
             }
-            if (toldAt is not { } told || clock.GetElapsedTime(told) > TellEvery)
+            if (loggedAt is not { } told || clock.GetElapsedTime(told) > LogInterval)
             {
-                toldAt = clock.GetTimestamp();
+                loggedAt = clock.GetTimestamp();
                 log.ConnectionsRefused(address, own, all);
             }
             return false;
@@ -89,17 +89,17 @@ internal sealed class ConnectionLimiter(ApiOptions options, TimeProvider clock, 
 }
 
 /// <summary>One connection's slot.</summary>
-internal sealed class ConnectionPlace(
+internal sealed class ConnectionSlot(
     ConnectionLimiter places, string address, ConnectionContext connection, TimeProvider clock)
 {
-    private long lastAsked = clock.GetTimestamp();
+    private long lastRequestAt = clock.GetTimestamp();
     private int underWay;
     private volatile bool isKnown;
 
     /// <summary>Records each request, and whether it was authenticated.</summary>
     public static async Task NoteAsync(HttpContext context, RequestDelegate next)
     {
-        if (context.Features.Get<ConnectionPlace>() is not { } place)
+        if (context.Features.Get<ConnectionSlot>() is not { } place)
         {
             await next(context);
             return;
@@ -107,7 +107,7 @@ internal sealed class ConnectionPlace(
         if (!place.isKnown && context.User.Identity is { IsAuthenticated: true })
         {
             place.isKnown = true;
-            place.Tell();
+            place.MarkAuthenticated();
         }
         Interlocked.Increment(ref place.underWay);
         try
@@ -116,7 +116,7 @@ internal sealed class ConnectionPlace(
         }
         finally
         {
-            Volatile.Write(ref place.lastAsked, place.Now);
+            Volatile.Write(ref place.lastRequestAt, place.Now);
             Interlocked.Decrement(ref place.underWay);
         }
     }
@@ -125,11 +125,11 @@ internal sealed class ConnectionPlace(
     public void EndWhenIdle()
     {
         if (isKnown || Volatile.Read(ref underWay) > 0
-            || clock.GetElapsedTime(Volatile.Read(ref lastAsked)) < places.AnonymousIdle) return;
+            || clock.GetElapsedTime(Volatile.Read(ref lastRequestAt)) < places.AnonymousIdle) return;
         connection.Abort(new ConnectionAbortedException("The connection timed out without an authenticated request."));
     }
 
     private long Now => clock.GetTimestamp();
 
-    private void Tell() => places.Know(address);
+    private void MarkAuthenticated() => places.MarkAuthenticated(address);
 }

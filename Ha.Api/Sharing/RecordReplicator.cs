@@ -128,7 +128,7 @@ internal abstract class RecordReplicator<T>(AgentClient agent, string topic, Tim
         {
             foreach (var message in messages())
             {
-                await agent.AskAsync(
+                await agent.RequestAsync(
                     new ControlRequest { Id = 1, Method = ControlMethod.Tell, Message = message }, cancel);
             }
 

@@ -68,7 +68,7 @@ internal sealed class AccountChangeListener(
         try
         {
             accounts.Apply(new([AccountChange.Parse(request.Text).Account], []));
-            await agent.AskAsync(new ControlRequest
+            await agent.RequestAsync(new ControlRequest
             {
                 Id = 1, Method = ControlMethod.Tell, Message = request with { Topic = AccountChange.ConfirmationTopic },
             }, cancel);

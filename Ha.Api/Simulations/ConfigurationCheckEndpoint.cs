@@ -33,7 +33,7 @@ internal static class ConfigurationCheckEndpoint
         try
         {
             var text = await DocumentLimiter.ReadAsync(context.Request);
-            var cluster = await PresentCluster.AskAsync(agent, context.RequestAborted);
+            var cluster = await PresentCluster.FetchAsync(agent, context.RequestAborted);
             return TypedResults.Ok(
                 MaskFilter.MaskOf(context) is null ? Check(text, cluster) : CheckWithoutSecrets(text, cluster));
         }

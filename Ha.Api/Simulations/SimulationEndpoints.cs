@@ -31,7 +31,7 @@ internal static class SimulationEndpoints
         if (!turns.TryBegin()) return DocumentLimiter.Busy;
         try
         {
-            var cluster = await PresentCluster.AskAsync(agent, cancel);
+            var cluster = await PresentCluster.FetchAsync(agent, cancel);
             if (cluster.Situation.Coordinator is null)
                 return new ProblemResult(ProblemType.NotReady, "The cluster has no coordinator. Retry shortly.");
             var (state, words, refusal) = Suppositions.Apply(cluster.Active, cluster.Situation.State, request);

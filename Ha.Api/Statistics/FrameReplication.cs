@@ -63,5 +63,5 @@ internal sealed class FrameReplication(AgentClient agent, FrameExchange exchange
     }
 
     private Task<ControlReply> SendAsync(PeerMessage message, CancellationToken cancel) =>
-        agent.AskAsync(new ControlRequest { Id = 1, Method = ControlMethod.Tell, Message = message }, cancel);
+        agent.RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Tell, Message = message }, cancel);
 }

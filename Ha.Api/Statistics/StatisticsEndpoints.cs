@@ -14,7 +14,7 @@ internal static class StatisticsEndpoints
         [.. StatisticsRange.All.Select(static range => range.Name)]);
 
     private static ProblemResult InvalidRange =>
-        ProblemResult.Malformed([new ProblemError("?range", $"One of: {string.Join(", ", RangeParameter.Words)}.")]);
+        ProblemResult.Malformed([new ProblemError("?range", $"One of: {string.Join(", ", RangeParameter.Choices)}.")]);
 
     public static void AddTo(IServiceCollection parts) => parts
         .AddSingleton<FrameStore>().AddSingleton<SeriesReader>().AddSingleton<MarkerSearch>()

@@ -11,7 +11,7 @@ internal static class QueryLimit
     private const int Interrupted = 9;
 
     // SQLite VM instructions between clock checks: well below a millisecond.
-    private const int StepsBetweenLooks = 1000;
+    private const int StepsBetweenChecks = 1000;
 
     /// <summary>Null on timeout.</summary>
     public static T? Run<T>(DbContext context, TimeSpan limit, Func<T> query) where T : class
@@ -20,7 +20,7 @@ internal static class QueryLimit
         var connection = ((SqliteConnection)context.Database.GetDbConnection()).Handle;
         var began = Stopwatch.GetTimestamp();
         raw.sqlite3_progress_handler(
-            connection, StepsBetweenLooks, _ => Stopwatch.GetElapsedTime(began) > limit ? 1 : 0, null);
+            connection, StepsBetweenChecks, _ => Stopwatch.GetElapsedTime(began) > limit ? 1 : 0, null);
         try
         {
             return query();

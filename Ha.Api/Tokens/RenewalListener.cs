@@ -29,7 +29,7 @@ internal sealed class RenewalListener(TokenStore tokens, AgentClient agent) : Ba
         {
             if (JsonSerializer.Deserialize(request.Text, ApiJson.Shared.TokenRecord)
                 is not { Id: not null, Sha256: not null } renewal || !tokens.Apply(renewal)) return;
-            await agent.AskAsync(new ControlRequest
+            await agent.RequestAsync(new ControlRequest
             {
                 Id = 1, Method = ControlMethod.Tell, Message = request with { Topic = ConfirmationTopic },
             }, cancel);

@@ -21,7 +21,7 @@ internal static class RenewalRollout
         ApiOptions options, PeerMessage request, string confirmationTopic, Func<bool> isAppliedHere)
     {
         using var agent = new AgentClient(options, TimeProvider.System, NullLogger<AgentClient>.Instance);
-        var reply = await agent.AskAsync(new() { Id = 1, Method = ControlMethod.Snapshot }, CancellationToken.None);
+        var reply = await agent.RequestAsync(new() { Id = 1, Method = ControlMethod.Snapshot }, CancellationToken.None);
         var nodes = reply.Snapshot!.Nodes.RemoveAll(static node => node.Product == NodeProduct.Heartbeat);
         var confirmed = new HashSet<string?>(StringComparer.Ordinal);
         using var news = agent.Listen(eventCapacity: 0);
@@ -34,7 +34,7 @@ internal static class RenewalRollout
             {
                 if (agent.State.Connected && waiting.Elapsed >= nextSend)
                 {
-                    await agent.AskAsync(
+                    await agent.RequestAsync(
                         new() { Id = 1, Method = ControlMethod.Tell, Message = request }, CancellationToken.None);
                     nextSend = waiting.Elapsed + ResendInterval;
                 }

@@ -55,7 +55,7 @@ internal static class Rights
         {
             if (NeededBy(endpoint.Metadata) is not { } right) return;
             endpoint.Metadata.Add(new AuthorizeAttribute(right.ToString()));
-            endpoint.Metadata.Add(new MayAnswer([ProblemType.Forbidden]));
+            endpoint.Metadata.Add(new PossibleProblems([ProblemType.Forbidden]));
         });
         return api;
     }

@@ -94,7 +94,7 @@ internal sealed class PeerOutboxes(
     private async Task SendAsync(string? node, OutboxMessage message, CancellationToken cancel)
     {
         var text = JsonSerializer.Serialize(message, ApiJson.Shared.OutboxMessage);
-        await agent.AskAsync(new ControlRequest
+        await agent.RequestAsync(new ControlRequest
         {
             Id = 1, Method = ControlMethod.Tell, Message = new PeerMessage(Topic, text) { Node = node },
         }, cancel);

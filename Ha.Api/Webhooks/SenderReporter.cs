@@ -25,7 +25,7 @@ internal sealed class SenderReporter(
             {
                 if (report is not null)
                 {
-                    await agent.AskAsync(new ControlRequest
+                    await agent.RequestAsync(new ControlRequest
                     {
                         Id = 1, Method = ControlMethod.AlertSender, AlertSender = report,
                     }, stoppingToken);

@@ -61,7 +61,8 @@ internal sealed class SharedWebhooks(
                 (isNew ? record : merge(WebhookRecord.Of(row), record)).CopyTo(row);
             }
 
-            Remove(known, removed, Twins(rows.Values.Where(row => !removed.Contains(row.Id))).Select(row => row.Id));
+            Remove(known, removed,
+                FindDuplicates(rows.Values.Where(row => !removed.Contains(row.Id))).Select(row => row.Id));
             foreach (var row in rows.Values.Where(row => removed.Contains(row.Id)))
             {
                 known.Deliveries.Where(message => message.WebhookId == row.Id).ExecuteDelete();
@@ -83,7 +84,7 @@ internal sealed class SharedWebhooks(
     }
 
     // Older releases had per-node lists, with the same receiver on each node. Such copies become one webhook.
-    private static List<WebhookRow> Twins(IEnumerable<WebhookRow> rows) =>
+    private static List<WebhookRow> FindDuplicates(IEnumerable<WebhookRow> rows) =>
     [
         .. rows
             .Where(row => row.ChangedAtMicroseconds == 0)

@@ -12,7 +12,7 @@ internal sealed class WebhookSender(
     SqliteFile<WebhooksContext> file, DeliveryAttempts attempts, DeliveryLog deliveries, DuplicateFilter duplicates,
     WebhookOptions options, OutboxSignal signal, TimeProvider clock, ILogger<WebhookSender> log) : BackgroundService
 {
-    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan AfterStorageFault = TimeSpan.FromSeconds(1);
 
     private readonly Lock gate = new();
@@ -44,7 +44,7 @@ internal sealed class WebhookSender(
             {
                 log.WebhooksHeldUp(error.GetBaseException().Message);
             }
-            await signal.WaitAsync(LookInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await signal.WaitAsync(PollInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         Task[] last;
         lock (gate) last = [.. workers.Values.Select(worker => worker.Work)];

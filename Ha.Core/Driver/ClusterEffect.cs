@@ -97,10 +97,10 @@ public sealed class FenceNode : ClusterEffect
 }
 
 /// <summary>
-/// Query the arbiter and reply with <see cref="ArbiterAnswered"/>. The arbiter must not execute a node's requests out
+/// Query the arbiter and reply with <see cref="ArbiterResponded"/>. The arbiter must not execute a node's requests out
 /// of order (generation, then number): a stale release would end the current grant, and both nodes would hold it.
 /// </summary>
-public sealed class AskArbiter : ClusterEffect
+public sealed class QueryArbiter : ClusterEffect
 {
     /// <summary>An increasing id within this generation of the node.</summary>
     public required long Number { get; init; }

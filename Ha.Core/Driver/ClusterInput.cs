@@ -100,10 +100,10 @@ public sealed class FenceCompleted : ClusterInput
     public required TimeSpan Duration { get; init; }
 }
 
-/// <summary>Exactly one follows each <see cref="Driver.AskArbiter"/>.</summary>
-public sealed class ArbiterAnswered : ClusterInput
+/// <summary>Exactly one follows each <see cref="Driver.QueryArbiter"/>.</summary>
+public sealed class ArbiterResponded : ClusterInput
 {
-    /// <summary><see cref="Driver.AskArbiter.Number"/> of the effect.</summary>
+    /// <summary><see cref="Driver.QueryArbiter.Number"/> of the effect.</summary>
     public required long Number { get; init; }
 
     public required ArbiterGrant Grant { get; init; }

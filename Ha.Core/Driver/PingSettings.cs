@@ -2,7 +2,7 @@ namespace Ha.Core.Driver;
 
 public sealed record PingSettings
 {
-    /// <summary>The driver pings these and reports each result as <see cref="PingHeard"/>.</summary>
+    /// <summary>The driver pings these and reports each result as <see cref="PingCompleted"/>.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 
     /// <summary>The silence after which a ping node is down.</summary>

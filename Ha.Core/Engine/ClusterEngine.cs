@@ -137,7 +137,7 @@ public sealed class ClusterEngine
 
     private void AgreeOnView()
     {
-        if (lifecycle.HasSaidGoodBye || transport.Identity.IsRefused) return;
+        if (lifecycle.HasLeft || transport.Identity.IsRefused) return;
         stepDown.LeaveViewWhenEvicted();
         if (membership.Agree() is { } change) BeginView(change);
     }
@@ -189,11 +189,11 @@ public sealed class ClusterEngine
             case MediumChanged medium:
                 membership.ChangeMedium(medium);
                 break;
-            case PauseExpected pause:
+            case StallExpected pause:
                 membership.Stalls.Expect(pause);
                 break;
             case LoopStalled stall:
-                membership.Stalls.Forgive(stall.Gap);
+                membership.Stalls.Begin(stall.Gap);
                 fencing.Handle(stall);
                 executor.Handle(stall);
                 break;
@@ -201,7 +201,7 @@ public sealed class ClusterEngine
                 if (fencing.EvaluateStall(membership.Stalls.End()) is { } loss) controller.Release(loss);
                 membership.SendHeartbeat();
                 break;
-            case FenceCompleted or FenceDevicesSeen or ArbiterAnswered or PingHeard or ClientTrafficSeen:
+            case FenceCompleted or FenceDevicesSeen or ArbiterResponded or PingCompleted or ClientTrafficSeen:
                 fencing.Handle(input);
                 break;
             case OperatorCommanded commanded:
@@ -215,7 +215,7 @@ public sealed class ClusterEngine
                 lifecycle.Stop();
                 break;
             case ShellReported report:
-                stepDown.HearConflict(report);
+                stepDown.NoteConflict(report);
                 transport.Events.Emit(report.Kind, report.Severity, report.Subject, report.Message, data: report.Data);
                 break;
             case ConditionSeen condition:
@@ -244,7 +244,7 @@ public sealed class ClusterEngine
         }
         else if (type.SequenceEqual(MessageTypes.ShutdownDone))
         {
-            if (membership.ReceiveGoodBye(peer)) fencing.NoteDeparture();
+            if (membership.ReceiveLeave(peer)) fencing.NoteDeparture();
         }
         else if (type.SequenceEqual(ClusterMessageTypes.View))
         {
@@ -263,6 +263,6 @@ public sealed class ClusterEngine
         else if (type.SequenceEqual(ClusterMessageTypes.ConfigurationChunk)) configuration.ReceiveChunk(peer, message);
         else if (type.SequenceEqual(ClusterMessageTypes.ConfigurationRequest))
             configuration.ReceiveRequest(peer, message);
-        else controller.Sharing.Hear(peer, message);
+        else controller.Sharing.Receive(peer, message);
     }
 }

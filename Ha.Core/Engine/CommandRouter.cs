@@ -18,7 +18,7 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
     private const int MaxForwarded = 8;
     private static readonly TimeSpan ForwardTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly CommandTracker book = controller.Commands;
+    private readonly CommandTracker commands = controller.Commands;
     private readonly RefusedCommands refusals = new(options, step, transport.Events);
     private long lastOperation;
 
@@ -34,8 +34,8 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
     /// </summary>
     public void Begin(string id, OperatorCommand command, DateTimeOffset requestedAt)
     {
-        if (book.All.Any(one => one.Id == id && one.State != CommandState.Queued)) return;
-        book.Remember(CommandTracker.Describe(new CommandMessage(id, command, requestedAt), CommandState.Running));
+        if (commands.All.Any(one => one.Id == id && one.State != CommandState.Queued)) return;
+        commands.Remember(CommandTracker.Describe(new CommandMessage(id, command, requestedAt), CommandState.Running));
         var typed = Command.Of(command);
         if (typed is Command.Fence fence)
         {
@@ -46,15 +46,15 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
         if (controller.Placement.TryBeginWithHeartbeat(id, command)) return;
         step.NoteCause(IntentMessages.IntentRequestedCause(
             command.Kind, command.Actor, CommandText.Title(command), command.Group ?? command.Node ?? ""));
-        step.Report();
+        step.RequestReport();
         switch (typed)
         {
             case Command.StartAlone alone:
                 fencing.Quorum.StartAlone(alone);
-                book.End(id, CommandState.Succeeded, $"{command.Node} is no longer waiting for its peers");
+                commands.End(id, CommandState.Succeeded, $"{command.Node} is no longer waiting for its peers");
                 break;
             case Command.ConfirmOff confirmation:
-                if (fencing.Manual.Confirm(confirmation) is { } why) book.End(id, CommandState.Failed, why);
+                if (fencing.Manual.Confirm(confirmation) is { } why) commands.End(id, CommandState.Failed, why);
                 break;
             case Command.Reconfigure:
                 configuration.Submissions.Begin(id, command);
@@ -70,20 +70,20 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
     {
         if (!transport.TryRead(message, EngineJson.Default.CommandMessage, from, out var body) || !nodes.IsCoordinator)
             return;
-        if (book.All.Any(one => one.Id == body.OperationId)) return;
+        if (commands.All.Any(one => one.Id == body.OperationId)) return;
         // Older nodes forward commands without sanitizing them.
         body = body with { Command = OneLine.Of(body.Command) };
         if (Refuse(body.Command) is { } rejection)
         {
             refusals.Report(body.Command, rejection);
-            book.Remember(CommandTracker.Describe(body, CommandState.Failed) with
+            commands.Remember(CommandTracker.Describe(body, CommandState.Failed) with
             {
                 Detail = rejection.Detail, FinishedAt = step.Now.Wall,
             });
         }
         else if (body.Command.Kind == CommandKind.Configure || body.DocumentHash is not null)
         {
-            book.Remember(CommandTracker.Describe(body, CommandState.Queued));
+            commands.Remember(CommandTracker.Describe(body, CommandState.Queued));
             configuration.Submissions.Fetch(from, body);
         }
         else
@@ -91,7 +91,7 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
             Begin(body.OperationId, body.Command, body.RequestedAt);
         }
 
-        step.Report();
+        step.RequestReport();
     }
 
     /// <summary>
@@ -102,17 +102,17 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
     {
         if (step.At < NextDeadline) return;
         NextDeadline = MonotonicTime.Never;
-        foreach (var command in book.Forwarded.ToList())
+        foreach (var command in commands.Forwarded.ToList())
         {
             if (step.At >= command.GiveUpAt)
             {
-                book.Forwarded.Remove(command);
-                book.End(command.OperationId, CommandState.Failed,
+                commands.Forwarded.Remove(command);
+                commands.End(command.OperationId, CommandState.Failed,
                     $"the coordinator did not respond within {Seconds(ForwardTimeout)}");
             }
             else if (nodes.IsCoordinator)
             {
-                book.Forwarded.Remove(command);
+                commands.Forwarded.Remove(command);
                 Begin(command.OperationId, command.Message.Command, command.Message.RequestedAt);
             }
             else
@@ -128,7 +128,7 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
         {
             Node = command.Node ?? nodes.LocalName, Server = controller.Placement.Resolve(command.Server),
         };
-        if (book.All.FirstOrDefault(one => one.Command?.Id == command.Id) is { } known)
+        if (commands.All.FirstOrDefault(one => one.Command?.Id == command.Id) is { } known)
             return new CommandAnswer(known.Id, null);
         if ((Refuse(command) ?? configuration.Submissions.Refuse(command, proposed)) is { } rejection)
         {
@@ -150,8 +150,8 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
         }
 
         var message = new CommandMessage(id, command, step.Now.Wall, documentHash);
-        book.Forwarded.Add(new ForwardedCommand(id, message, step.At + ForwardTimeout));
-        book.Remember(CommandTracker.Describe(message, CommandState.Queued));
+        commands.Forwarded.Add(new ForwardedCommand(id, message, step.At + ForwardTimeout));
+        commands.Remember(CommandTracker.Describe(message, CommandState.Queued));
         Forward(message);
         return new CommandAnswer(id, null);
     }
@@ -163,7 +163,8 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
             return new(RejectionCode.NotReady,
                 $"{nodes.LocalName} is {(nodes.IsLeaving ? "leaving" : "not a member of")} "
                 + "the cluster; use another node, or retry when it has joined");
-        if (book.Forwarded.Count >= MaxForwarded || book.All.Count(one => !CommandTracker.IsFinal(one)) >= MaxForwarded)
+        if (commands.Forwarded.Count >= MaxForwarded
+            || commands.All.Count(one => !CommandTracker.IsFinal(one)) >= MaxForwarded)
             return new(RejectionCode.Busy, $"{MaxForwarded} commands are in progress; retry when one has finished");
         return Command.Of(command) switch
         {

@@ -13,7 +13,7 @@ internal enum DeparturePhase
     OutOfTime = 2,
 
     /// <summary>It has said good-bye, and stays on the air for a moment.</summary>
-    GoodBye = 3,
+    Left = 3,
 
     /// <summary>A Heartbeat starts what ran here.</summary>
     LettingTakeOver = 4,
@@ -36,7 +36,7 @@ internal sealed class Departure(EngineStep step)
     public DeparturePhase Phase { get; private set; }
 
     /// <summary>Whether the others have been told that this node is gone.</summary>
-    public bool HasSaidGoodBye => Phase >= DeparturePhase.GoodBye;
+    public bool HasLeft => Phase >= DeparturePhase.Left;
 
     /// <summary>Whether it has ended.</summary>
     public bool IsHalted => Phase == DeparturePhase.Halted;
@@ -55,7 +55,7 @@ internal sealed class Departure(EngineStep step)
 
     /// <summary>Nothing runs here any more, or nothing that could be stopped.</summary>
     /// <param name="onAir">How long this node stays on the air, so that the others read the good-bye.</param>
-    public void SayGoodBye(TimeSpan onAir) => Enter(DeparturePhase.GoodBye, onAir);
+    public void Leave(TimeSpan onAir) => Enter(DeparturePhase.Left, onAir);
 
     /// <summary>This node stays on the air until a Heartbeat has taken over.</summary>
     /// <param name="longest">How long at most.</param>

@@ -20,7 +20,7 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
     ResourceExecutor executor, ClusterMembership membership, ClusterFencing fencing, ClusterController controller,
     ConfigurationStore configuration)
 {
-    private static readonly TimeSpan MaxGoodBye = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan MaxLinger = TimeSpan.FromMilliseconds(200);
 
     // The scripts of a Heartbeat take a second or two, on a busy machine more.
     private static readonly TimeSpan MaxTakeover = TimeSpan.FromSeconds(30);
@@ -31,11 +31,11 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
     private readonly LocalResourceSet local = executor.Resources;
     private readonly HeartbeatSharing sharing = controller.Sharing;
     private readonly Departure departure = new(step);
-    private ulong goodBye;
+    private ulong leaveSequence;
 
     public MonotonicTime NextDeadline => departure.NextDeadline;
 
-    public bool HasSaidGoodBye => departure.HasSaidGoodBye;
+    public bool HasLeft => departure.HasLeft;
 
     /// <summary>Whether nothing is done any more.</summary>
     public bool IsOver => departure.IsHalted;
@@ -65,8 +65,8 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
         membership.BeginLeaving();
         sharing.Agreement?.Leave();
         step.NoteCause(LifecycleMessages.AgentStoppingCause(nodes.LocalName));
-        step.Report();
-        step.Decide();
+        step.RequestReport();
+        step.RequestPlan();
         events.Emit(EventKind.AgentStopping, EventSeverity.Info, nodes.LocalName,
             LifecycleMessages.AgentStopping(nodes.LocalName));
     }
@@ -75,9 +75,9 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
     public void AdvanceStop()
     {
         if (!nodes.IsLeaving || departure.IsHalted) return;
-        if (departure.HasSaidGoodBye)
+        if (departure.HasLeft)
         {
-            StayOnAir();
+            Linger();
             return;
         }
 
@@ -96,33 +96,33 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
         // Without a view, with an undecided node about, or out of time, nobody orders the stops: it stops by itself.
         var alone = nodes.View is null || sharing.Peer is not null
             || (nodes.IsCoordinator && controller.Cluster.FindUndecided() is not null) || configuration.HasConflict
-            || departure.Phase == DeparturePhase.OutOfTime || NobodyOrders();
-        if (alone && local.AnyToGiveUp && !local.Releasing && !AllHopeless())
-            controller.GiveUpAll(LifecycleMessages.AgentStoppingCause(nodes.LocalName).Description);
-        if (local.Releasing || (local.AnyToGiveUp && !AllHopeless())) return;
+            || departure.Phase == DeparturePhase.OutOfTime || IsCoordinatorIdle();
+        if (alone && local.AnyToGiveUp && !local.Releasing && !HaveStopsFailed())
+            controller.StopAll(LifecycleMessages.AgentStoppingCause(nodes.LocalName).Description);
+        if (local.Releasing || (local.AnyToGiveUp && !HaveStopsFailed())) return;
         if (controller.IsInTransition && departure.Phase != DeparturePhase.OutOfTime) return;
         // The driver ends that soon on a node that is being stopped.
         if (local.AnyDrain && departure.Phase == DeparturePhase.HandingOver) return;
-        SayGoodBye();
+        Leave();
     }
 
     // A Heartbeat that is told of a start while it takes over leaves the groups where they are, for good. So this node
     // ends only after that: whatever is started here next comes later.
-    private void StayOnAir()
+    private void Linger()
     {
         var isTakingOver = sharing.Agreement?.IsPeerTakingOver == true && sharing.Peer is not null;
         if (departure.Phase == DeparturePhase.LettingTakeOver ? departure.IsTimeUp || !isTakingOver
             : departure.IsTimeUp && !isTakingOver) HaltNow();
         else if (departure.IsTimeUp)
         {
-            RepeatGoodBye();
+            RepeatLeave();
             departure.LetTakeOver(MaxTakeover);
         }
     }
 
     // The coordinator knows that this node leaves and has nothing in hand: what is left here stays for a reason of the
     // policy's, as an address below something that nobody may touch.
-    private bool NobodyOrders()
+    private bool IsCoordinatorIdle()
     {
         var orders = controller.IsInTransition || nodes.CoordinatorReport?.Transition is not null;
         return departure.IsLeftAlone(
@@ -131,14 +131,14 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
     }
 
     // What still may run here could not be stopped: waiting longer does not help.
-    private bool AllHopeless() =>
+    private bool HaveStopsFailed() =>
         local.All.All(one => one.Busy is null
-            && (!one.MayRun || one.IsLeftAlone || one.StopFailure is not null || one.RetryAt == MonotonicTime.Never))
+            && (!one.MayRun || one.IsUnmanaged || one.StopFailure is not null || one.RetryAt == MonotonicTime.Never))
         && local.All.Any(one => one.StopFailure is not null);
 
-    private void SayGoodBye()
+    private void Leave()
     {
-        departure.SayGoodBye(options.Keepalive < MaxGoodBye ? options.Keepalive : MaxGoodBye);
+        departure.Leave(options.Keepalive < MaxLinger ? options.Keepalive : MaxLinger);
         fencing.NoteDeparture();
         if (local.AnyActive || !nodes.Peers.Any(peer => peer.IsAlive))
         {
@@ -148,33 +148,33 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
             return;
         }
 
-        SendGoodBye();
+        SendLeave();
     }
 
-    private void SendGoodBye()
+    private void SendLeave()
     {
         sender.Begin(MessageTypes.ShutdownDone);
         sender.Encoder.Add(FieldNames.Status, "dead"u8);
         sender.Send();
-        goodBye = sender.LastSequence;
+        leaveSequence = sender.LastSequence;
     }
 
     // The first may have been lost, and nobody is left to send it again. It is the same packet: a Heartbeat would run
     // its scripts a second time for another one, and serve later.
-    private void RepeatGoodBye()
+    private void RepeatLeave()
     {
-        if (goodBye == 0) SendGoodBye();
-        else if (sender.History.Find(goodBye, step.At, out var datagram) == RetransmitAnswer.Send)
-            sender.Repeat(goodBye, datagram);
+        if (leaveSequence == 0) SendLeave();
+        else if (sender.History.Find(leaveSequence, step.At, out var datagram) == RetransmitDecision.Send)
+            sender.Repeat(leaveSequence, datagram);
     }
 
     private void HaltNow()
     {
-        var kept = local.All.Where(one => one is { MayRun: true, IsLeftAlone: true })
+        var kept = local.All.Where(one => one is { MayRun: true, IsUnmanaged: true })
             .Select(one => one.Definition.Id).ToList();
-        var left = local.All.Where(one => one is { MayRun: true, IsLeftAlone: false })
+        var left = local.All.Where(one => one is { MayRun: true, IsUnmanaged: false })
             .Select(one => one.Definition.Id).ToList();
-        if (left.Count + kept.Count == 0 && nodes.Peers.Any(peer => peer.IsAlive)) RepeatGoodBye();
+        if (left.Count + kept.Count == 0 && nodes.Peers.Any(peer => peer.IsAlive)) RepeatLeave();
         var note = kept.Count == 0 ? null : LifecycleMessages.AgentLeftResourcesRunning(kept);
         var severity = left.Count == 0 ? EventSeverity.Info : EventSeverity.Critical;
         events.Emit(EventKind.AgentStopped, severity, nodes.LocalName,

@@ -43,7 +43,7 @@ internal sealed class ReportExchange(EngineStep step, NodeTable nodes, ClusterTr
             {
                 local.Changed = false;
                 step.Reports.IsDue = false;
-                step.Show();
+                step.RequestSnapshot();
                 Send();
             }
 

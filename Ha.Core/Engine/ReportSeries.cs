@@ -63,5 +63,5 @@ internal sealed class ReportSeries(EngineStep step, NodeTable nodes, MessageSend
 
     // A node that is held for dead may still hear this one, but cannot ask for what it has missed.
     private bool Follows(Peer peer) => peer.Product != NodeProduct.HaAppliance || peer.State == NodeState.Left
-        || (peer.Heard.ReadsChanges && (peer.IsAlive || step.At < wholeAt + SilentNodesPause));
+        || (peer.Heartbeats.ReadsChanges && (peer.IsAlive || step.At < wholeAt + SilentNodesPause));
 }

@@ -22,11 +22,11 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
     /// Another host claims an address of this node. Whoever hears that is not deaf; and clients that a deaf peer has
     /// led away are called back at once.
     /// </summary>
-    public void HearConflict(ShellReported report)
+    public void NoteConflict(ShellReported report)
     {
         if (report.Kind != EventKind.AddressConflict) return;
-        transport.Reception.HearStranger(step.At);
-        if (local.Find(report.Subject) is not { State: ResourceState.Started, IsLeftAlone: false } resource) return;
+        transport.Reception.RecordForeignPacket(step.At);
+        if (local.Find(report.Subject) is not { State: ResourceState.Started, IsUnmanaged: false } resource) return;
         rivals.Note(report.Subject, step.At);
         foreach (var peer in nodes.Peers)
         {
@@ -68,7 +68,7 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
             if (!hasTakenOver) continue;
             // Where a cut has just healed, the report comes because the peer hears us at last, and ahead of the status
             // that says so: only one that follows by a heartbeat and still says no is proof.
-            if (peer.Heard.Last - peer.ReportedAt < options.Keepalive) continue;
+            if (peer.Heartbeats.Last - peer.ReportedAt < options.Keepalive) continue;
             // No member while it gives up: nobody must count on what it still runs.
             LeaveView();
             controller.Release(MembershipMessages.MembershipOneWayTakeover(nodes.LocalName, peer.Name));
@@ -85,7 +85,7 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
         if (!claims) return;
         foreach (var resource in local.All)
         {
-            if (resource is { State: ResourceState.Started, IsLeftAlone: false, Definition.IsVip: true })
+            if (resource is { State: ResourceState.Started, IsUnmanaged: false, Definition.IsVip: true })
                 local.AnnounceAgain(resource, step.Effects);
         }
     }
@@ -97,7 +97,7 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
         foreach (var peer in nodes.Peers)
         {
             if (peer is not { Product: NodeProduct.Heartbeat, State: NodeState.Online }
-                || controller.Sharing.TellsWhatItHolds(peer) || rivals.Take(step.At) is not { } resource
+                || controller.Sharing.ReportsOwnership(peer) || rivals.Take(step.At) is not { } resource
                 || local.Find(resource) is not { State: ResourceState.Started }) continue;
             controller.Release(MembershipMessages.MembershipHeartbeatConflict(peer.Name, resource));
             controller.Sharing.Agreement?.Contest();
@@ -128,6 +128,6 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
 
     private bool HasReplacedUs(NodeReport report) =>
         report.View != nodes.ViewId.ToString() && report.View != ViewId.None.ToString()
-        && local.All.Any(one => one is { State: ResourceState.Started, IsLeftAlone: false }
+        && local.All.Any(one => one is { State: ResourceState.Started, IsUnmanaged: false }
             && running.BelongsToOne(one.Definition.Id) && report.Runs(one.Definition.Id));
 }

@@ -83,8 +83,8 @@ public static class AgentParameterCheck
         }
 
         var near = agent.Parameters.Select(static p => p.Name)
-            .Where(known => Differences(known, name) <= MaxDifferences)
-            .OrderBy(known => Differences(known, name)).ThenBy(static known => known, StringComparer.Ordinal)
+            .Where(known => EditDistance(known, name) <= MaxDifferences)
+            .OrderBy(known => EditDistance(known, name)).ThenBy(static known => known, StringComparer.Ordinal)
             .FirstOrDefault();
         var advice = near is not null ? $"did you mean {near}?"
             : agent.Parameters.IsEmpty ? "remove it: the agent has no parameters"
@@ -121,7 +121,7 @@ public static class AgentParameterCheck
         long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _);
 
     /// <summary>Case-insensitive Levenshtein distance.</summary>
-    private static int Differences(string left, string right)
+    private static int EditDistance(string left, string right)
     {
         const int farApart = int.MaxValue;
         const int longestName = 64;

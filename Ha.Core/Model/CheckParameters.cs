@@ -28,9 +28,9 @@ public enum CheckValue
 /// <param name="Example">A valid value, for messages.</param>
 public sealed record CheckParameter(string Name, CheckValue Value, string Example, bool Required = false)
 {
-    public long Least { get; init; }
+    public long Min { get; init; }
 
-    public long Most { get; init; }
+    public long Max { get; init; }
 
     public ImmutableArray<string> Words { get; init; } = [];
 }
@@ -75,7 +75,7 @@ public static class CheckParameters
 
     public const string PidFile = "pidFile";
 
-    public const string LeastProcesses = "least";
+    public const string MinProcesses = "least";
 
     public const string Unit = "unit";
 
@@ -99,7 +99,7 @@ public static class CheckParameters
         [new(Address, CheckValue.Address, "192.168.1.2", Required: true), InterfaceOut, SourceAddress],
         [
             new(Address, CheckValue.Address, "127.0.0.1", Required: true),
-            new(Port, CheckValue.Number, "5432", Required: true) { Least = 1, Most = 65535 },
+            new(Port, CheckValue.Number, "5432", Required: true) { Min = 1, Max = 65535 },
             InterfaceOut, SourceAddress,
         ],
         [
@@ -109,7 +109,7 @@ public static class CheckParameters
             new(Contains, CheckValue.Text, "ok"),
             new(Verify, CheckValue.Word, "false") { Words = ["true", "false"] },
             new(Authority, CheckValue.Path, "/etc/ssl/certs/company.pem"),
-            new(Days, CheckValue.Number, "14") { Least = 0, Most = 3650 },
+            new(Days, CheckValue.Number, "14") { Min = 0, Max = 3650 },
             InterfaceOut, SourceAddress,
         ],
         [
@@ -120,13 +120,13 @@ public static class CheckParameters
                 Words = ["a", "aaaa", "ns", "cname", "soa", "ptr", "mx", "txt", "srv"],
             },
             new(Answer, CheckValue.Address, "192.168.1.100"),
-            new(Port, CheckValue.Number, "53") { Least = 1, Most = 65535 },
+            new(Port, CheckValue.Number, "53") { Min = 1, Max = 65535 },
             InterfaceOut, SourceAddress,
         ],
         [
             new(Name, CheckValue.Text, "haproxy"),
             new(PidFile, CheckValue.Path, "/run/haproxy.pid"),
-            new(LeastProcesses, CheckValue.Number, "1") { Least = 1, Most = 1000 },
+            new(MinProcesses, CheckValue.Number, "1") { Min = 1, Max = 1000 },
         ],
         [new(Unit, CheckValue.Text, "nginx", Required: true)],
         [

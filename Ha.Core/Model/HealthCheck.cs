@@ -28,17 +28,17 @@ public sealed class HealthCheck
     private int level;
     private bool hasRecovered;
     private bool onDuty;
-    private bool isUnderWay;
+    private bool isProbing;
     private bool isVoid;
     private MonotonicTime begun;
-    private MonotonicTime nextLook;
+    private MonotonicTime nextProbe;
     private MonotonicTime heldUntil = new(0);
     private MonotonicTime stableSince = new(0);
 
     public HealthCheck(CheckDefinition definition, MonotonicTime firstLook)
     {
         this.definition = definition;
-        nextLook = firstLook;
+        nextProbe = firstLook;
         onDuty = definition.Where == CheckPlace.Everywhere;
         State = onDuty ? StartState : CheckState.Unknown;
     }
@@ -53,7 +53,7 @@ public sealed class HealthCheck
     /// <summary>When the next probe is due, or the unhealthy state of an inactive check expires.</summary>
     public MonotonicTime NextDeadline => !onDuty
         ? Verdict == CheckVerdict.Unhealthy ? heldUntil : MonotonicTime.Never
-        : isUnderWay ? MonotonicTime.Never : nextLook;
+        : isProbing ? MonotonicTime.Never : nextProbe;
 
     private CheckState StartState => definition.StartAs switch
     {
@@ -62,24 +62,24 @@ public sealed class HealthCheck
         CheckStart.Unhealthy => CheckState.Unhealthy,
     };
 
-    public bool IsDue(MonotonicTime now) => onDuty && !isUnderWay && now >= nextLook;
+    public bool IsDue(MonotonicTime now) => onDuty && !isProbing && now >= nextProbe;
 
     public void Begin(MonotonicTime now)
     {
-        isUnderWay = true;
+        isProbing = true;
         isVoid = false;
         begun = now;
     }
 
     /// <summary>Call after a stall of this node, which invalidates a failure of the probe in progress.</summary>
-    public void ForgivePause() => isVoid = isUnderWay;
+    public void IgnoreProbeAfterStall() => isVoid = isProbing;
 
     public CheckChange? Complete(bool isGood, string output, MonotonicTime now)
     {
-        isUnderWay = false;
-        nextLook = MonotonicTime.Max(begun + definition.Interval, now);
+        isProbing = false;
+        nextProbe = MonotonicTime.Max(begun + definition.Interval, now);
         if (!onDuty || (isVoid && !isGood)) return null;
-        if (!isGood || State != CheckState.Healthy) Detail = Cut(output);
+        if (!isGood || State != CheckState.Healthy) Detail = Truncate(output);
         return isGood ? Rise(now) : Fall(now);
     }
 
@@ -89,11 +89,11 @@ public sealed class HealthCheck
     {
         if (duty == onDuty) return duty ? null : Forget(now);
         onDuty = duty;
-        isVoid = isUnderWay;
+        isVoid = isProbing;
         rises = falls = 0;
         if (duty)
         {
-            nextLook = now;
+            nextProbe = now;
             return Verdict == CheckVerdict.Unhealthy ? null
                 : Become(StartState, static _ => HealthCheckMessages.HealthCheckResumed());
         }
@@ -194,7 +194,7 @@ public sealed class HealthCheck
     }
 
     // The output must fit on one log line, and that of all checks in one report to the peers.
-    private static string Cut(string output)
+    private static string Truncate(string output)
     {
         var shown = new StringBuilder();
         var left = MaxDetailLength;

@@ -83,7 +83,7 @@ public sealed record ResourceDefinition
     /// Whether this running resource satisfies another definition, regardless of ids. The settings must match, except
     /// for the lease of a virtual IP. A <c>systemd:</c> resource also continues as the HAProxy of its unit.
     /// </summary>
-    public bool GoesOnAs(ResourceDefinition other) => Vip is { } address
+    public bool ContinuesAs(ResourceDefinition other) => Vip is { } address
         ? other.Vip is { } wanted && address.Satisfies(wanted) && (HasNoLease || !other.HasNoLease)
             && Parameters.Remove(VirtualIpNumbers.Lease.Name)
                 .SequenceEqual(other.Parameters.Remove(VirtualIpNumbers.Lease.Name))

@@ -4,7 +4,7 @@ namespace Ha.Core.Model;
 
 /// <param name="Preset">The default.</param>
 /// <param name="Unit">For messages.</param>
-public sealed record WholeNumber(string Name, int Preset, int Least, int Most, string Unit);
+public sealed record WholeNumber(string Name, int Preset, int Min, int Max, string Unit);
 
 public static class VirtualIpNumbers
 {

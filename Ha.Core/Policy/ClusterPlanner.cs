@@ -18,7 +18,7 @@ public static class ClusterPlanner
     {
         var cluster = new WorkingCluster(model);
         cluster.SortByPriority();
-        NodeStates.Judge(cluster);
+        NodeStates.Evaluate(cluster);
         HistoryReader.Read(cluster);
         FenceActions.Decide(cluster);
         Preferences.Apply(cluster);

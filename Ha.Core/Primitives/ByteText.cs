@@ -65,9 +65,9 @@ public static class ByteText
     }
 
     /// <summary>Whether the source was entirely valid UTF-8.</summary>
-    public static bool IsWhole(string text) => text.AsSpan().IndexOfAnyInRange(FirstStray, LastStray) < 0;
+    public static bool IsValidUtf8(string text) => text.AsSpan().IndexOfAnyInRange(FirstStray, LastStray) < 0;
 
     /// <summary>For display: shows invalid bytes as Latin-1, their most likely encoding.</summary>
-    public static string Readable(string text) => IsWhole(text) ? text
+    public static string Readable(string text) => IsValidUtf8(text) ? text
         : string.Concat(text.Select(c => c is >= FirstStray and <= LastStray ? (char)(c - StrayBase) : c));
 }

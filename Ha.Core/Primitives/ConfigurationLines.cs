@@ -35,11 +35,11 @@ internal static class ConfigurationLines
     /// <summary>
     /// The first invisible or space-like character that is not a separator, as pasted from a web page.
     /// </summary>
-    public static string? StrangeBlank(string text)
+    public static string? FindLookalikeSpace(string text)
     {
         foreach (var c in text)
         {
-            if (!IsStrangeBlank(c)) continue;
+            if (!IsLookalikeSpace(c)) continue;
             var name = c switch
             {
                 '\u00A0' or NoBreakByte => "a no-break space",
@@ -55,12 +55,12 @@ internal static class ConfigurationLines
     }
 
     /// <summary>Replaces invisible and space-like characters with spaces.</summary>
-    public static string WithPlainBlanks(string text) =>
-        string.Concat(text.Select(c => IsStrangeBlank(c) ? ' ' : c));
+    public static string NormalizeSpaces(string text) =>
+        string.Concat(text.Select(c => IsLookalikeSpace(c) ? ' ' : c));
 
     // The no-break space of Latin-1 and its relatives, as ByteText keeps it.
     private const char NoBreakByte = '\uF7A0';
 
-    private static bool IsStrangeBlank(char c) => c > '\u007F' && (c == NoBreakByte || char.IsWhiteSpace(c)
+    private static bool IsLookalikeSpace(char c) => c > '\u007F' && (c == NoBreakByte || char.IsWhiteSpace(c)
         || char.GetUnicodeCategory(c) == UnicodeCategory.Format);
 }

@@ -42,9 +42,9 @@ internal sealed class FileFindings(string file, ICollection<ConfigurationFinding
     /// Detects characters that only resemble a space. Errors in such a line are reported once, with this cause.
     /// </summary>
     /// <returns>Whether there is any.</returns>
-    public bool LookForStrangeBlanks(int line, string content)
+    public bool DetectLookalikeSpaces(int line, string content)
     {
-        if (ConfigurationLines.StrangeBlank(content) is not { } blank) return false;
+        if (ConfigurationLines.FindLookalikeSpace(content) is not { } blank) return false;
         strangeBlanks.TryAdd(line, blank);
         return true;
     }

@@ -15,13 +15,13 @@ public static class OneLine
     public static string Of(string text)
     {
         if (!text.EnumerateRunes().Any(static rune => rune.Value == Rune.ReplacementChar.Value || IsBreak(rune)
-            || TurnsText(rune))) return text;
-        return string.Concat(text.EnumerateRunes().Where(static rune => !TurnsText(rune))
+            || IsDirectionMark(rune))) return text;
+        return string.Concat(text.EnumerateRunes().Where(static rune => !IsDirectionMark(rune))
             .Select(static rune => IsBreak(rune) ? " " : rune.ToString())).Trim();
     }
 
     private static bool IsBreak(Rune rune) => Rune.IsControl(rune) || rune.Value is 0x2028 or 0x2029;
 
-    private static bool TurnsText(Rune rune) =>
+    private static bool IsDirectionMark(Rune rune) =>
         rune.Value is 0x061C or 0x200E or 0x200F or (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069) or 0xFEFF;
 }

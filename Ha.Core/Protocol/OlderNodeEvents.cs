@@ -14,7 +14,7 @@ internal static class OlderNodeEvents
     ];
 
     /// <summary>Returns null if the event should not be sent.</summary>
-    public static ClusterEvent? Say(ClusterEvent happened) =>
+    public static ClusterEvent? Translate(ClusterEvent happened) =>
         IsKnown(happened.Kind) ? happened
         : happened.Severity == EventSeverity.Info ? null
         : happened with { Kind = EventKind.ConfigurationWarning };

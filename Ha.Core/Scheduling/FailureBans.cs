@@ -128,10 +128,10 @@ internal static class FailureBans
         }
 
         var isBanned = count > 0 && resource.MigrationThreshold > 0 && count >= resource.MigrationThreshold;
-        if (!isBanned && !HasRefused(configuration, report, ref age)) return null;
+        if (!isBanned && !HasHardError(configuration, report, ref age)) return null;
         age += node.ReportAgeMs;
         // Backoff is measured from start to start, so a resource that ran for longer retries immediately.
-        return new Setback(report.Id, age, Math.Max(0, PauseOf(resource, count, inARow) - ran),
+        return new Setback(report.Id, age, Math.Max(0, BackoffOf(resource, count, inARow) - ran),
             // Restarted after the failure.
             report.State == ResourceState.Started && report.ActiveForMs + node.ReportAgeMs < age,
             count >= Score.Infinity || count == 0
@@ -141,7 +141,7 @@ internal static class FailureBans
 
     // Hard errors ban a node without a fail count. Clone instances are not retried after one, because it may be
     // intentional.
-    private static bool HasRefused(ActiveConfiguration configuration, ResourceReport report, ref long age)
+    private static bool HasHardError(ActiveConfiguration configuration, ResourceReport report, ref long age)
     {
         var refused = false;
         foreach (var operation in report.History)
@@ -156,7 +156,7 @@ internal static class FailureBans
         return refused;
     }
 
-    private static long PauseOf(ResourceDefinition resource, int count, int inARow)
+    private static long BackoffOf(ResourceDefinition resource, int count, int inARow)
     {
         if (inARow == 0) return UnknownPauseMs;
         // Restarts in place had their own backoff.

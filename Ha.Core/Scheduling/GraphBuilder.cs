@@ -35,13 +35,13 @@ internal sealed class GraphBuilder(
     public TransitionGraph Build(ClusterPlan plan)
     {
         plan = plan with { Steps = Named(plan.Steps) };
-        StopWhateverThePlan();
+        AddUnconditionalStops();
         AwaitProbes();
         underWay = actions.Where(one => one.Kind != OperationKind.Announce)
             .ToLookup(one => one.Group, StringComparer.Ordinal);
         underWayByResource = underWay.SelectMany(static group => group)
             .ToLookup(static action => action.Resource, StringComparer.Ordinal);
-        var undisturbed = AddressesTogether.Undisturbed(plan, state, configuration, Relations);
+        var undisturbed = ParallelAddresses.Undisturbed(plan, state, configuration, Relations);
         changed = [.. plan.Steps.Where(one => one.Kind is ActionKind.Start or ActionKind.Stop)
             .Select(one => (one.Node, one.Resource)).Except(undisturbed)];
         var stuck = new SurplusOwners(configuration, state, plan).FindStuck()
@@ -51,7 +51,7 @@ internal sealed class GraphBuilder(
         {
             if (standsFor.ContainsKey(step.Number)) continue;
             ImmutableArray<int> after = [.. step.After.SelectMany(one => standsFor[one]).Distinct().Order()];
-            if (KindOf(step.Kind) is not { } kind || IsDoneByFencing(step) || IsWatchedAlready(step)
+            if (KindOf(step.Kind) is not { } kind || IsDoneByFencing(step) || IsAlreadyMonitored(step)
                 || stuck.Contains(step.Resource)
                 || (kind is OperationKind.Start or OperationKind.Stop
                     && undisturbed.Contains((step.Node, step.Resource))))
@@ -68,13 +68,13 @@ internal sealed class GraphBuilder(
             }
 
             standsFor[step.Number] = [Add(kind, step.Node, step.Resource, step.IntervalMs,
-                [.. UnderWayBefore(step, kind, after).Union(StopOfFormer(step, kind)).Union(after).Order()],
-                IsUnderWay(step, kind))];
+                [.. InProgressBefore(step, kind, after).Union(StopOfFormer(step, kind)).Union(after).Order()],
+                IsInProgress(step, kind))];
         }
 
         AnnounceKept();
         return new TransitionGraph(
-            AddressesTogether.Apply(ReadyFirst.Apply(actions, configuration, state), configuration));
+            ParallelAddresses.Apply(ReadyFirst.Apply(actions, configuration, state), configuration));
     }
 
     // The plan numbers the instances of a clone that no node has reported, but nodes know only the plain name.
@@ -83,7 +83,7 @@ internal sealed class GraphBuilder(
         && configuration.Find(plain) is not null ? step with { Resource = plain } : step);
 
     // Stops run in list order per group and node. A virtual IP kept elsewhere waits only for its announcement.
-    private void StopWhateverThePlan()
+    private void AddUnconditionalStops()
     {
         if (stopped.Count == 0) return;
         var stopping = stopped.ToLookup(static one => one.Resource, static one => one.Node, StringComparer.Ordinal);
@@ -155,19 +155,19 @@ internal sealed class GraphBuilder(
         && !report.History.Any(one => !one.IsLastFailure && OperationText.IsFailure(one.Kind, one.Outcome));
 
     // A step inherits the waits of the member before it, or each probe would be an edge of every member.
-    private IEnumerable<int> UnderWayBefore(PlanStep step, OperationKind kind, ImmutableArray<int> after)
+    private IEnumerable<int> InProgressBefore(PlanStep step, OperationKind kind, ImmutableArray<int> after)
     {
         if (underWay.Count == 0 || kind is not (OperationKind.Start or OperationKind.Stop)) return [];
         var group = configuration.GroupOf(step.Resource);
         var sibling = after.Select(number => actions[number]).LastOrDefault(
             action => action.Kind == kind && action.Node == step.Node && action.Group == group?.Id);
-        var first = kind == OperationKind.Start ? UnderWayBeforeStart(step, group, sibling)
-            : group is not null ? UnderWayBeforeStop(step, group, sibling) : [];
+        var first = kind == OperationKind.Start ? InProgressBeforeStart(step, group, sibling)
+            : group is not null ? InProgressBeforeStop(step, group, sibling) : [];
         return first.Select(one => one.Number);
     }
 
     // A resource starts nowhere while its stop is in progress. For a clone, only the local instance counts.
-    private IEnumerable<TransitionAction> UnderWayBeforeStart(
+    private IEnumerable<TransitionAction> InProgressBeforeStart(
         PlanStep step, ResourceGroup? group, TransitionAction? sibling) =>
         sibling is not null ? underWayByResource[step.Resource]
             : underWay[group?.Id ?? ""].Where(one => one.Kind == OperationKind.Probe || one.Resource == step.Resource)
@@ -185,7 +185,7 @@ internal sealed class GraphBuilder(
 
     // A stop waits until later resources are known to be stopped. It also waits for its own probe, because a node that
     // receives both actions at once drops the first.
-    private IEnumerable<TransitionAction> UnderWayBeforeStop(
+    private IEnumerable<TransitionAction> InProgressBeforeStop(
         PlanStep step, ResourceGroup group, TransitionAction? sibling)
     {
         var first = configuration.PositionOf(group.Resources[0].Id);
@@ -220,7 +220,7 @@ internal sealed class GraphBuilder(
 
     // Skips a monitor that is still running: the plan counts an instance as restarted when only surplus ones stop. Also
     // skips a failed monitor that allows no recovery, which would otherwise be reissued and fail in a tight loop.
-    private bool IsWatchedAlready(PlanStep step) => step.Kind == ActionKind.Monitor
+    private bool IsAlreadyMonitored(PlanStep step) => step.Kind == ActionKind.Monitor
         && ReportOf(step.Node, step.Resource) is { } report
         && report.History.Any(one => one is { Kind: OperationKind.Monitor, IsLastFailure: false }
             && one.IntervalMs == step.IntervalMs
@@ -228,7 +228,7 @@ internal sealed class GraphBuilder(
                 : one.Digest == configuration.Find(step.Resource)?.Digest))
         && !changed.Contains((step.Node, step.Resource));
 
-    private bool IsUnderWay(PlanStep step, OperationKind kind) =>
+    private bool IsInProgress(PlanStep step, OperationKind kind) =>
         kind is OperationKind.Probe or OperationKind.Start or OperationKind.Stop
         && ReportOf(step.Node, step.Resource)?.Busy == kind;
 

@@ -7,7 +7,7 @@ namespace Ha.Core.Scheduling;
 
 /// <summary>A retry on a node where the group has failed, because no other node is left.</summary>
 /// <param name="WaitMs">Time until the retry; 0 if it is due.</param>
-public sealed record NextTry(string Group, string Node, long WaitMs);
+public sealed record ScheduledRetry(string Group, string Node, long WaitMs);
 
 /// <summary>
 /// The bans beyond the configured constraints: health checks, unmet preconditions, connectivity, HAProxy restarts and
@@ -83,7 +83,7 @@ internal sealed class NodeBans
     {
         if (allHealth.IsEmpty && failures.IsEmpty && conditions.IsEmpty && connectivity.IsEmpty && detours.IsEmpty)
             return false;
-        var nowhere = FindNowhere(plan);
+        var nowhere = FindUnplaced(plan);
         if (LiftDetours(nowhere) || LiftConnectivity(nowhere)) return true;
         if (HealthBans.Lift(configuration, state, Health, nowhere) is { IsEmpty: false } lifted)
         {
@@ -95,26 +95,27 @@ internal sealed class NodeBans
     }
 
     /// <summary>The current and upcoming retries under the final plan.</summary>
-    public ImmutableArray<NextTry> Tries(ClusterPlan plan)
+    public ImmutableArray<ScheduledRetry> Tries(ClusterPlan plan)
     {
         if (failures.IsEmpty) return [];
-        var tries = ImmutableArray.CreateBuilder<NextTry>();
-        var (nowhere, placements) = (FindNowhere(plan), PlacementsByGroup(plan));
+        var tries = ImmutableArray.CreateBuilder<ScheduledRetry>();
+        var (nowhere, placements) = (FindUnplaced(plan), PlacementsByGroup(plan));
         foreach (var own in failures.Where(ban => !ban.Works).GroupBy(ban => ban.Group))
         {
             if (clones.Contains(own.Key))
             {
-                tries.AddRange(own.Where(IsEligible).Select(ban => new NextTry(ban.Group, ban.Node, ban.WaitMs)));
+                tries.AddRange(
+                    own.Where(IsEligible).Select(ban => new ScheduledRetry(ban.Group, ban.Node, ban.WaitMs)));
             }
             else if (nowhere.ContainsKey(own.Key))
             {
                 if (own.Where(IsEligible).Where(ban => ban.WaitMs > 0).MinBy(ban => ban.WaitMs) is { } next)
-                    tries.Add(new NextTry(next.Group, next.Node, next.WaitMs));
+                    tries.Add(new ScheduledRetry(next.Group, next.Node, next.WaitMs));
             }
             else if (own.FirstOrDefault(ban => retried.Contains((ban.Group, ban.Node))
                 && placements[own.Key].Any(placement => placement.Node == ban.Node)) is { } now)
             {
-                tries.Add(new NextTry(now.Group, now.Node, 0));
+                tries.Add(new ScheduledRetry(now.Group, now.Node, 0));
             }
         }
 
@@ -122,7 +123,7 @@ internal sealed class NodeBans
     }
 
     // The groups that a plan leaves without a node, wholly or in part.
-    private Dictionary<string, ResourceGroup> FindNowhere(ClusterPlan plan)
+    private Dictionary<string, ResourceGroup> FindUnplaced(ClusterPlan plan)
     {
         var placements = PlacementsByGroup(plan);
         return configuration.Groups

@@ -64,5 +64,5 @@ public sealed record TransitionPlan(ClusterPlan Plan, TransitionGraph Graph)
     public ImmutableArray<HealthBan> Bans { get; init; } = [];
 
     /// <summary>Retries on nodes where a group has failed, because no other node is left.</summary>
-    public ImmutableArray<NextTry> Tries { get; init; } = [];
+    public ImmutableArray<ScheduledRetry> Tries { get; init; } = [];
 }

@@ -2,11 +2,11 @@ namespace Ha.Web.Client;
 
 /// <summary>
 /// Reads from the APIs on behalf of one user. All pages with the same token share it, and responses are cached for <see
-/// cref="Kept"/>, so many open pages cause no more requests than one.
+/// cref="CacheDuration"/>, so many open pages cause no more requests than one.
 /// </summary>
 public sealed class ApiReader
 {
-    public static readonly TimeSpan Kept = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(1);
 
     private readonly ApiSession session;
     private readonly ImmutableArray<ApiEndpoint> apis;
@@ -32,7 +32,7 @@ public sealed class ApiReader
     {
         lock (gate)
         {
-            foreach (var old in recent.Where(one => time.GetElapsedTime(one.Value.At) >= Kept).ToList())
+            foreach (var old in recent.Where(one => time.GetElapsedTime(one.Value.At) >= CacheDuration).ToList())
             {
                 recent.Remove(old.Key);
             }

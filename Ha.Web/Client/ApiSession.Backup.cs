@@ -27,7 +27,7 @@ internal sealed partial record ApiSession
                 return (null, await FaultOfAsync(api, response, cancellationToken));
             }
         }
-        catch (Exception error) when (IsConnectionTrouble(error, cancellationToken))
+        catch (Exception error) when (IsConnectionFailure(error, cancellationToken))
         {
             return (null, ApiFault.OfException(error, api));
         }

@@ -31,7 +31,7 @@ internal sealed partial record ApiSession
             using var response = await api.Downloads.SendAsync(request, timeout.Token);
             return await ParseAsync<T>(api, response, timeout.Token);
         }
-        catch (Exception error) when (IsConnectionTrouble(error, cancellationToken))
+        catch (Exception error) when (IsConnectionFailure(error, cancellationToken))
         {
             return new ApiAnswer<T>(api.Name, null, ApiFault.OfException(error, api));
         }

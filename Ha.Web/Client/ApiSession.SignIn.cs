@@ -25,7 +25,7 @@ internal sealed partial record ApiSession
             return hasEnded ? new(api.Name, new([.. sessions.Select(static id => new SignOut(id))], null), null)
                 : await ParseAsync<Page<SignOut>>(api, response, CancellationToken.None);
         }
-        catch (Exception error) when (IsConnectionTrouble(error, CancellationToken.None))
+        catch (Exception error) when (IsConnectionFailure(error, CancellationToken.None))
         {
             return new(api.Name, null, ApiFault.OfException(error, api));
         }
@@ -42,7 +42,7 @@ internal sealed partial record ApiSession
                 api, request.Method, request.Path, request.Body, null, cancellationToken, request.For);
             return await ParseAsync<T>(api, response, cancellationToken);
         }
-        catch (Exception error) when (IsConnectionTrouble(error, cancellationToken))
+        catch (Exception error) when (IsConnectionFailure(error, cancellationToken))
         {
             return new(api.Name, null, ApiFault.OfException(error, api));
         }

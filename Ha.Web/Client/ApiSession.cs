@@ -24,7 +24,7 @@ internal sealed partial record ApiSession(string Token)
             using var answer = await SendAsync(api, HttpMethod.Get, "api/v1/cluster", null, null, cancellationToken);
             return answer.IsSuccessStatusCode ? null : await FaultOfAsync(api, answer, cancellationToken);
         }
-        catch (Exception error) when (IsConnectionTrouble(error, cancellationToken))
+        catch (Exception error) when (IsConnectionFailure(error, cancellationToken))
         {
             return ApiFault.OfException(error, api);
         }
@@ -67,7 +67,7 @@ internal sealed partial record ApiSession(string Token)
                     return new CommandOutcome.Refused(last);
                 }
             }
-            catch (Exception error) when (IsConnectionTrouble(error, cancellationToken))
+            catch (Exception error) when (IsConnectionFailure(error, cancellationToken))
             {
                 last = ApiFault.OfException(error, api);
             }
@@ -86,7 +86,7 @@ internal sealed partial record ApiSession(string Token)
             using var answer = await SendAsync(api, method, path, body, null, cancellationToken);
             return await ParseAsync<T>(api, answer, cancellationToken);
         }
-        catch (Exception error) when (IsConnectionTrouble(error, cancellationToken))
+        catch (Exception error) when (IsConnectionFailure(error, cancellationToken))
         {
             return new ApiAnswer<T>(api.Name, null, ApiFault.OfException(error, api));
         }
@@ -113,7 +113,7 @@ internal sealed partial record ApiSession(string Token)
         };
     }
 
-    private static bool IsConnectionTrouble(Exception error, CancellationToken cancellationToken) =>
+    private static bool IsConnectionFailure(Exception error, CancellationToken cancellationToken) =>
         error is HttpRequestException or IOException or JsonException
         || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested);
 

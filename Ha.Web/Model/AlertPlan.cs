@@ -44,7 +44,7 @@ public static class AlertPlan
     public static string Title(Webhook webhook) => webhook.Name ?? Host(webhook.Url);
 
     /// <summary>A short summary of a receiver's alerts. Without a status, the counts are those of one node.</summary>
-    public static string Words(Webhook webhook, WebhookStatus? status) => string.Join(" · ", new[]
+    public static string TextOf(Webhook webhook, WebhookStatus? status) => string.Join(" · ", new[]
     {
         Formats.FirstOrDefault(one => one.Format == webhook.Format).Name ?? "unknown type",
         webhook.Name is null ? "" : Host(webhook.Url),

@@ -50,7 +50,7 @@ public sealed record ChangeOutcome(Rollout? Rollout, ApiFault? Fault)
     public bool HasBegun => Rollout is not null || Operation is not null;
 
     public bool IsRunning => Rollout?.State == RolloutState.Running
-        || (Operation is { } known && ProgressAppearance.IsUnderWay(known.State));
+        || (Operation is { } known && ProgressAppearance.IsInProgress(known.State));
 
     public bool Succeeded => Rollout?.State == RolloutState.Succeeded || Operation?.State == CommandState.Succeeded;
 

@@ -14,7 +14,7 @@ public static class DrillPlan
         (DrillKind.KillAgent, "Kill agent"), (DrillKind.Cut, "Isolate node"),
     ];
 
-    public static CommandPlan Begin(DrillKind kind, DrillParts parts) => new(
+    public static CommandPlan Begin(DrillKind kind, DrillRoles parts) => new(
         $"Run the drill “{TitleOf(kind)}” on {parts.On}?",
         "Run drill",
         [
@@ -43,7 +43,7 @@ public static class DrillPlan
     };
 
     /// <summary>Summarizes a drill's effect on clients.</summary>
-    public static string Words(DrillReport drill) => TitleOf(drill.Kind)
+    public static string TextOf(DrillReport drill) => TitleOf(drill.Kind)
         + (drill.On.Length > 0 ? $" on {drill.On}" : "")
         + (drill.Tried == 0 ? "" : string.Create(CultureInfo.InvariantCulture,
             $": longest client wait {drill.LongestMs:0} ms, {drill.Failed} of {drill.Tried} connections failed"))

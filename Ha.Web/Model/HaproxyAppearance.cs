@@ -73,7 +73,7 @@ public static class HaproxyAppearance
     };
 
     /// <summary>For example <c>Drained by anna 3 min ago: new disk</c>.</summary>
-    public static string Words(ServerIntent intent, Moment now)
+    public static string TextOf(ServerIntent intent, Moment now)
     {
         var state = intent.State switch
         {

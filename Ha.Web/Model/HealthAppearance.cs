@@ -28,6 +28,6 @@ public static class HealthAppearance
     };
 
     /// <summary>For example <c>start</c> or <c>monitor every 10 s</c>.</summary>
-    public static string Words(ResourceResult result) => result.Operation.ToString().ToLowerInvariant()
+    public static string TextOf(ResourceResult result) => result.Operation.ToString().ToLowerInvariant()
         + (result.IntervalMs > 0 ? $" every {Moment.Span(TimeSpan.FromMilliseconds(result.IntervalMs))}" : "");
 }

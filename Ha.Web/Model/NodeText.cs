@@ -21,7 +21,7 @@ public static class NodeText
             return names.Length > 0 ? $"Last seen running {names}" : "No failover during maintenance";
         }
 
-        var obstacle = StandInsOf(cluster, node).FirstOrDefault(candidate => candidate.Against is not null)?.Against;
+        var obstacle = CandidatesOf(cluster, node).FirstOrDefault(candidate => candidate.Against is not null)?.Against;
         return (names, obstacle) switch
         {
             ("", null) => "Ready for failover",
@@ -41,7 +41,7 @@ public static class NodeText
     }
 
     /// <summary>The node's readiness for each group that it does not run.</summary>
-    public static IEnumerable<FailoverCandidate> StandInsOf(ClusterSnapshot cluster, NodeSnapshot node) =>
+    public static IEnumerable<FailoverCandidate> CandidatesOf(ClusterSnapshot cluster, NodeSnapshot node) =>
         cluster.Groups.SelectMany(group => FailoverCandidates.Of(cluster, group)).Where(one => one.Node == node.Name);
 
     /// <summary>The command that put the node in standby; null if it is not in standby or that is unknown.</summary>

@@ -29,13 +29,13 @@ public static class ProgressAppearance
             new(Tone.Bad, Shape.Cross, "Critical", "A service is down, or split-brain is possible."),
     };
 
-    public static bool IsUnderWay(CommandState state) => state switch
+    public static bool IsInProgress(CommandState state) => state switch
     {
         CommandState.Queued or CommandState.Running => true,
         CommandState.Succeeded or CommandState.Failed => false,
     };
 
-    public static string Words(ActionSnapshot action) => action.Operation switch
+    public static string TextOf(ActionSnapshot action) => action.Operation switch
     {
         OperationKind.Probe => $"probe {action.Resource} on {action.Node}",
         OperationKind.Start => $"start {action.Resource} on {action.Node}",

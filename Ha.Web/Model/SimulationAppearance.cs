@@ -16,12 +16,12 @@ public static class SimulationAppearance
     public static string Way(SimulatedFate fate) => fate.Before.SequenceEqual(fate.After)
         ? $"on {Place(fate.After)}" : $"{Place(fate.Before)} → {Place(fate.After)}";
 
-    public static string Words(NodeVerdict verdict) =>
+    public static string TextOf(NodeVerdict verdict) =>
         (verdict.IsChosen ? "selected" : verdict.CanRun ? "eligible" : "ineligible")
         + (verdict.Reasons.IsEmpty ? "" : $": {string.Join("; ", verdict.Reasons)}");
 
-    public static string Words(SimulatedStep step) =>
-        ProgressAppearance.Words(new ActionSnapshot(step.Node, step.Resource, step.Operation, StepState.Pending));
+    public static string TextOf(SimulatedStep step) =>
+        ProgressAppearance.TextOf(new ActionSnapshot(step.Node, step.Resource, step.Operation, StepState.Pending));
 
     private static string Place(ImmutableArray<string> nodes) =>
         nodes.IsEmpty ? "no node" : string.Join(" and ", nodes);

@@ -15,7 +15,7 @@ public static class VerdictAppearance
     };
 
     /// <summary>The cluster health of a snapshot, taking its age into account.</summary>
-    public static ClusterVerdict Judge(ClusterSnapshot cluster, Freshness fresh, Moment now) =>
+    public static ClusterVerdict Evaluate(ClusterSnapshot cluster, Freshness fresh, Moment now) =>
         VerdictRules.Of(cluster with { TakenAt = now.ClusterNow - (fresh.Age ?? TimeSpan.Zero) }, now.ClusterNow);
 
     /// <summary>The tab title. The status symbol comes first, because tabs truncate the text.</summary>
@@ -28,7 +28,7 @@ public static class VerdictAppearance
             return $"{name}Connecting · HaAppliance";
         }
 
-        var verdict = Judge(cluster, fresh, now);
+        var verdict = Evaluate(cluster, fresh, now);
         var sign = verdict.Level switch
         {
             VerdictLevel.Well => "✓",

@@ -65,7 +65,7 @@ internal sealed partial class ClusterSignOuts(ImmutableArray<ApiEndpoint> apis, 
 
     private async Task CheckAsync(string token, ClaimsPrincipal[] users)
     {
-        var answers = await AskAllAsync(
+        var answers = await QueryAllAsync(
             api => new ApiSession(token).FindSignOutsAsync(api, [.. users.Select(Session.Id)]),
             static answer => answer.Fault?.Kind != ApiFaultKind.Unreachable);
         if (answers.Count == apis.Length
@@ -120,7 +120,7 @@ internal sealed partial class ClusterSignOuts(ImmutableArray<ApiEndpoint> apis, 
     private async Task ReportAsync(string id, string token)
     {
         var command = new ClusterCommand(HttpMethod.Put, $"{Route}/{id}", null);
-        var outcomes = await AskAllAsync(
+        var outcomes = await QueryAllAsync(
             api => new ApiSession(token).CommandAsync([api], command, id, CancellationToken.None),
             static outcome => outcome is CommandOutcome.Done);
         var isRevoked = outcomes.Count == apis.Length && outcomes.TrueForAll(
@@ -137,7 +137,7 @@ internal sealed partial class ClusterSignOuts(ImmutableArray<ApiEndpoint> apis, 
     }
 
     // Requests that are still in progress at the end continue until their own timeout.
-    private async Task<List<T>> AskAllAsync<T>(Func<ApiEndpoint, Task<T>> ask, Func<T, bool> isAnswer)
+    private async Task<List<T>> QueryAllAsync<T>(Func<ApiEndpoint, Task<T>> ask, Func<T, bool> isAnswer)
     {
         var requests = apis.Select(ask).ToList();
         await Task.WhenAny(WaitAsync(), Task.Delay(MaxWait, time));

@@ -23,6 +23,6 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ag
     protected override IReadOnlyList<string> WideConstructors =>
     [
         // These connect the loop and the control socket to every feature.
-        "ClusterLoop", "LoopOutlets", "NodeQueries",
+        "ClusterLoop", "EffectDispatcher", "NodeQueries",
     ];
 }

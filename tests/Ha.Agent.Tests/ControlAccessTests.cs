@@ -12,7 +12,7 @@ public sealed class ControlAccessTests
     {
         await using var agent = new ControlFixture();
         using var client = agent.Connect();
-        client.Ask(new ControlRequest
+        client.Request(new ControlRequest
         {
             Id = 0,
             Method = ControlMethod.Command,

@@ -15,7 +15,7 @@ public sealed class ControlSocketTests
         agent.Snapshot = ExampleCluster.Snapshot() with { Version = 8, TakenAt = DateTimeOffset.UnixEpoch };
         using var client = agent.Connect();
 
-        var snapshot = client.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Snapshot }).Snapshot!;
+        var snapshot = client.Request(new ControlRequest { Id = 0, Method = ControlMethod.Snapshot }).Snapshot!;
 
         Assert.Equal(8, snapshot.Version);
         Assert.NotEqual(DateTimeOffset.UnixEpoch, snapshot.TakenAt);
@@ -29,7 +29,7 @@ public sealed class ControlSocketTests
         agent.Hangs = true;
         using var client = agent.Connect();
 
-        var answered = client.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Snapshot }).Snapshot!;
+        var answered = client.Request(new ControlRequest { Id = 0, Method = ControlMethod.Snapshot }).Snapshot!;
         Assert.Equal(taken, answered.TakenAt);
     }
 
@@ -82,7 +82,7 @@ public sealed class ControlSocketTests
     {
         await using var agent = new ControlFixture(eventCount: 20);
         using var client = agent.Connect();
-        ControlReply Ask(long after) => client.Ask(
+        ControlReply Ask(long after) => client.Request(
             new ControlRequest { Id = 0, Method = ControlMethod.Events, After = after, Limit = 500 });
 
         Assert.Equal([18, 19, 20], Ask(-3).Entries!.Value.Select(static entry => entry.Position));
@@ -94,10 +94,10 @@ public sealed class ControlSocketTests
     {
         await using var agent = new ControlFixture(eventCount: 2);
         using var client = agent.Connect();
-        var page = client.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Events, After = 3 });
+        var page = client.Request(new ControlRequest { Id = 0, Method = ControlMethod.Events, After = 3 });
         Assert.Empty(page.Entries!.Value);
 
-        var refusal = Assert.Throws<RequestFailedException>(() => client.Ask(
+        var refusal = Assert.Throws<RequestFailedException>(() => client.Request(
             new ControlRequest { Id = 0, Method = ControlMethod.Subscribe, After = 3 }));
         Assert.Contains("recreated", refusal.Message, StringComparison.Ordinal);
     }
@@ -107,7 +107,7 @@ public sealed class ControlSocketTests
     {
         await using var agent = new ControlFixture();
         using var client = agent.Connect();
-        CommandAnswer Configure(bool force) => client.Ask(new ControlRequest
+        CommandAnswer Configure(bool force) => client.Request(new ControlRequest
         {
             Id = 0,
             Method = ControlMethod.Command,
@@ -139,7 +139,7 @@ public sealed class ControlSocketTests
         using var client = agent.Connect();
         var parameters = string.Join(',', Enumerable.Range(0, 250_000).Select(static i => $"\"p{i}\":\"\""));
 
-        var answer = client.Ask(new ControlRequest
+        var answer = client.Request(new ControlRequest
         {
             Id = 0,
             Method = ControlMethod.Command,

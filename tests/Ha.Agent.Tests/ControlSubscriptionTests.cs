@@ -12,7 +12,7 @@ public sealed class ControlSubscriptionTests
     {
         await using var agent = new ControlFixture(eventCount: 1234);
         using var client = agent.Connect();
-        client.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe, After = 0 });
+        client.Request(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe, After = 0 });
         var positions = new List<long>();
         while (positions.Count < 1234) Take(client, positions);
         agent.Add(777);
@@ -26,7 +26,7 @@ public sealed class ControlSubscriptionTests
     {
         await using var agent = new ControlFixture();
         using var client = agent.Connect();
-        client.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe });
+        client.Request(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe });
         // Far more than the socket buffers hold.
         var large = string.Concat(Enumerable.Repeat("a long warning ", 2000));
         for (var version = 100; version <= 600; version++)
@@ -68,7 +68,7 @@ public sealed class ControlSubscriptionTests
     {
         await using var agent = new ControlFixture();
         using var client = agent.Connect();
-        client.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe });
+        client.Request(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe });
         var signs = new List<AliveSign>();
         while (signs.Count < 2)
             if (client.Next(TimeSpan.FromSeconds(60))!.Alive is { } sign) signs.Add(sign);

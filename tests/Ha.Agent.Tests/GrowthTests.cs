@@ -53,7 +53,7 @@ public sealed class GrowthTests
     {
         var (memory, time) = Growth.Of(Readers[input]);
 
-        Assert.InRange(memory, 0, Growth.MostMemory);
+        Assert.InRange(memory, 0, Growth.MaxMemory);
         Assert.InRange(time, 0, Growth.MaxTime);
     }
 

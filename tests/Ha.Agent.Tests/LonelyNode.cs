@@ -131,7 +131,7 @@ internal sealed class LonelyNode : IDisposable
     public void WaitForEvent(EventKind kind)
     {
         using var client = ControlClient.Connect(RuntimeDirectory);
-        client.Ask(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe, After = 0 });
+        client.Request(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe, After = 0 });
         var clock = Stopwatch.StartNew();
         while (client.Next(TimeSpan.FromSeconds(15))?.Entry?.Event.Kind != kind)
             Assert.True(clock.Elapsed < TimeSpan.FromMinutes(4), $"no event {kind}");

@@ -16,7 +16,7 @@ namespace Ha.Agent.Tests;
 /// A real loop with real sockets and a clock and an engine that the test moves. Its keepalive is 100 ms, its engine
 /// wants time to advance each 100 ms, and everything that reaches engine and outlets is written down.
 /// </summary>
-internal sealed class ScriptedLoop : IDisposable, ILoopOutlets
+internal sealed class ScriptedLoop : IDisposable, IEffectSink
 {
     public static readonly TimeSpan Keepalive = TimeSpan.FromMilliseconds(100);
 
@@ -110,7 +110,7 @@ internal sealed class ScriptedLoop : IDisposable, ILoopOutlets
         OnStep(input, effects);
     }
 
-    void ILoopOutlets.Run(IReadOnlyList<RunOperation> operations)
+    void IEffectSink.Run(IReadOnlyList<RunOperation> operations)
     {
         Runs.Add(operations.Count);
         foreach (var operation in operations)
@@ -120,37 +120,37 @@ internal sealed class ScriptedLoop : IDisposable, ILoopOutlets
         }
     }
 
-    void ILoopOutlets.Append(ClusterEvent happened) => Inputs.Add($"event {happened.Sentence}");
+    void IEffectSink.Append(ClusterEvent happened) => Inputs.Add($"event {happened.Sentence}");
 
-    void ILoopOutlets.Answer(AnswerCommand answer) => Inputs.Add($"answer {answer.Ticket}");
+    void IEffectSink.Answer(AnswerCommand answer) => Inputs.Add($"answer {answer.Ticket}");
 
-    void ILoopOutlets.Extend(MonotonicTime until)
+    void IEffectSink.Extend(MonotonicTime until)
     {
     }
 
-    void ILoopOutlets.Store(StoreConfiguration adopted) => Inputs.Add("store configuration");
+    void IEffectSink.Store(StoreConfiguration adopted) => Inputs.Add("store configuration");
 
-    void ILoopOutlets.Store(ClusterIntents intents) => Inputs.Add("store intents");
+    void IEffectSink.Store(ClusterIntents intents) => Inputs.Add("store intents");
 
-    void ILoopOutlets.Read(ReadDocument asked) => Inputs.Add("read document");
+    void IEffectSink.Read(ReadDocument asked) => Inputs.Add("read document");
 
-    void ILoopOutlets.Hear(SideMessageReceived told) => Inputs.Add($"heard {told.Text}");
+    void IEffectSink.Hear(SideMessageReceived told) => Inputs.Add($"heard {told.Text}");
 
-    void ILoopOutlets.Guard(ImmutableArray<string> resources)
+    void IEffectSink.Guard(ImmutableArray<string> resources)
     {
     }
 
-    void ILoopOutlets.RememberFullView()
+    void IEffectSink.RememberFullView()
     {
     }
 
-    void ILoopOutlets.Look(RunCheck check) => Inputs.Add("look");
+    void IEffectSink.Look(RunCheck check) => Inputs.Add("look");
 
-    void ILoopOutlets.Fence(FenceNode fence) => Inputs.Add("fence");
+    void IEffectSink.Fence(FenceNode fence) => Inputs.Add("fence");
 
-    void ILoopOutlets.Ask(AskArbiter question) => Inputs.Add("ask");
+    void IEffectSink.Ask(QueryArbiter question) => Inputs.Add("ask");
 
-    void ILoopOutlets.Apply(ApplyServerIntents wanted) => Inputs.Add("apply");
+    void IEffectSink.Apply(ApplyServerIntents wanted) => Inputs.Add("apply");
 
     private static string Describe(ClusterInput input) => input switch
     {

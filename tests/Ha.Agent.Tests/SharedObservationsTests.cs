@@ -167,7 +167,7 @@ public sealed class SharedObservationsTests : IDisposable
         public Member(string name)
         {
             cluster = ExampleCluster.Snapshot() with { Node = name };
-            detector = new(new KeeperOutlets(() => true, _ => { }) { Cluster = () => cluster }, Probe, _ => false);
+            detector = new(new KeeperCallbacks(() => true, _ => { }) { Cluster = () => cluster }, Probe, _ => false);
             Observations = new SharedObservations(publication, detector, Post, Warnings.Add);
             publication.WakeLoop = () => publication.Publish(cluster);
             publication.Renew();

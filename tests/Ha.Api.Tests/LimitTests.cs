@@ -59,7 +59,7 @@ public sealed class LimitTests
             return served;
         }
 
-        places.Know("10.0.0.9");
+        places.MarkAuthenticated("10.0.0.9");
         Assert.Equal(300, await OpenAsync("10.0.0.1", 1000));
         Assert.Equal(300, await OpenAsync("10.0.0.2", 1000));
         // One network of IPv6 is one client.

@@ -52,7 +52,7 @@ public class WireCodecBenchmarks
         message.TryGetHex(FieldNames.Generation, out var generation);
         message.TryGetUuid(FieldNames.SourceUuid, out _);
         var isStatus = message.Type.SequenceEqual(MessageTypes.Status);
-        var verdict = tracker.Judge((uint)generation, ++sequence, isStatus, false, new MonotonicTime(0), out _);
+        var verdict = tracker.Classify((uint)generation, ++sequence, isStatus, false, new MonotonicTime(0), out _);
         return tracker.TryTakeAck(out _) | verdict.IsAccepted();
     }
 

@@ -10,11 +10,11 @@ public sealed class EngineArchitectureTests() : ArchitectureRules(typeof(Cluster
 
     [Theory]
     [InlineData("Transport", "ClusterTransport",
-        "Arrival EventLog LinkWatch MessageSender NodeIdentity ReceptionMonitor Retransmission")]
+        "Arrival EventLog LinkMonitor MessageSender NodeIdentity ReceptionMonitor Retransmission")]
     [InlineData("Executor", "ResourceExecutor",
         "LocalOperation LocalResource LocalResourceSet PendingOrder ServiceFiles")]
     [InlineData("Membership", "ClusterMembership", "LocalStalls ViewChange")]
-    [InlineData("Fencing", "ClusterFencing", "Fencer ManualFencing QuorumWatch Reachability")]
+    [InlineData("Fencing", "ClusterFencing", "Fencer ManualFencing QuorumTracker Reachability")]
     [InlineData("Controller", "ClusterController",
         "AwaitedDocument CommandTracker ForwardedCommand HeartbeatSharing KnownCluster PlacementCommands")]
     [InlineData("Configuration", "ConfigurationStore", "Submissions")]

@@ -4,7 +4,7 @@ namespace Ha.Tests;
 internal static class Growth
 {
     /// <summary>Times the memory, at most: ten, and what grows by doubling.</summary>
-    public const double MostMemory = 13;
+    public const double MaxMemory = 13;
 
     /// <summary>Times the time, at most: what grows with the square takes a hundred times as much.</summary>
     public const double MaxTime = 30;

@@ -131,7 +131,7 @@ public abstract class ClusterScenario(ITestOutputHelper output) : IDisposable
     {
         if (cluster is not null)
         {
-            output.WriteLine(cluster.Story);
+            output.WriteLine(cluster.Transcript);
             cluster.Dispose();
         }
         GC.SuppressFinalize(this);

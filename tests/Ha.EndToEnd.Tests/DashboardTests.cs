@@ -69,7 +69,7 @@ public sealed class DashboardTests
             .GetByRole(AriaRole.Link).First.ClickAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Region, new() { Name = "Outages" })).ToContainTextAsync("s2");
         LabClock.WaitUntil(() => scene.Cluster.S2.Saw(EventKind.NodeDead, one => one.Subject == "s1"), Limit,
-            () => scene.Cluster.Story);
+            () => scene.Cluster.Transcript);
     }
 
     private static async Task ConfirmAsync(IPage page, string opener, string confirm, string reason)

@@ -109,5 +109,5 @@ public sealed class DirectorTests(ITestOutputHelper output) : ClusterScenario(ou
 
     private void Balances(HaNode node, int servers) => WaitUntil(() => Servers(node.Node) == servers,
         $"the table of {node.Node.Name} does not come to {servers} servers:\n{node.Node.Read("/run/ipvs.calls")}\n"
-            + $"{node.Node.Read("/var/log/ldirectord.log")}\n{node.Story}");
+            + $"{node.Node.Read("/var/log/ldirectord.log")}\n{node.Transcript}");
 }

@@ -49,7 +49,7 @@ public sealed class FailbackTests(ITestOutputHelper output) : ClusterScenario(ou
 
         WaitUntilAtRest();
         WaitUntil(() => Cluster.Lab.Vip.Holders.Count == 1, "two nodes keep the address");
-        Assert.True(Cluster.Lab.Vip.IsOnlyOn(connected.Node), Cluster.Story);
+        Assert.True(Cluster.Lab.Vip.IsOnlyOn(connected.Node), Cluster.Transcript);
     }
 
     private void WaitUntilAtRest() => WaitUntil(

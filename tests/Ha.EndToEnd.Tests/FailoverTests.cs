@@ -22,7 +22,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : ClusterScenario(ou
         Probe.WaitUntilServedBy(S1.Node, Soon);
 
         // Nobody waited until initdead was over: nobody was given up.
-        Assert.All(Cluster.Nodes, node => Assert.False(node.Saw(EventKind.NodeDead), node.Story));
+        Assert.All(Cluster.Nodes, node => Assert.False(node.Saw(EventKind.NodeDead), node.Transcript));
         AssertNeverTwoOwners(from);
         Assert.Contains("md5", string.Join(' ', S1.Snapshot!.Warnings), StringComparison.Ordinal);
     }
@@ -67,7 +67,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : ClusterScenario(ou
         var died = S1.Node.Die();
         Probe.WaitUntilServedBy(S2.Node, Soon);
         AssertCameBack(died);
-        Assert.True(S2.Saw(EventKind.NodeDead, e => e.Subject == "s1"), S2.Story);
+        Assert.True(S2.Saw(EventKind.NodeDead, e => e.Subject == "s1"), S2.Transcript);
         AssertRoleChanges(S2, group, "ACTIVE");
         WaitUntil(() => S2.Node.Read(Log).Contains("info: Resources being acquired from s1.", StringComparison.Ordinal),
             "the log of s2 lacks Heartbeat's line for the failover");
@@ -107,7 +107,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : ClusterScenario(ou
 
         Assert.Equal(0, S1.Agent.ExitCode);
         AssertCameBack(from);
-        Assert.False(S2.Saw(EventKind.NodeDead), S2.Story);
+        Assert.False(S2.Saw(EventKind.NodeDead), S2.Transcript);
         AssertNeverTwoOwners(from);
         Assert.Empty(S1.Node.Processes("haproxy"));
         WaitUntil(() => S2.View("s1") is { State: NodeState.Left }, "s2 does not know that s1 has left");

@@ -28,7 +28,7 @@ public sealed class InteropTests(ITestOutputHelper output)
         var until = LabClock.Now + seconds * 1_000_000_000L;
         while (LabClock.Now < until)
         {
-            Assert.True(pair.BothAreActive, $"{pair.Ours.Story}\n{pair.Heartbeat.Log}");
+            Assert.True(pair.BothAreActive, $"{pair.Ours.Transcript}\n{pair.Heartbeat.Log}");
             LabClock.Pause(TimeSpan.FromSeconds(1));
         }
         Assert.DoesNotContain(pair.HeartbeatComplaints, line => line.Contains("rexmit", StringComparison.Ordinal)
@@ -52,6 +52,6 @@ public sealed class InteropTests(ITestOutputHelper output)
     private static void AssertWeNoticeTheirs(InteropPair pair)
     {
         pair.Heartbeat.Kill();
-        LabClock.WaitUntil(() => pair.Ours.View("s2")?.State == NodeState.Dead, Joining, () => pair.Ours.Story);
+        LabClock.WaitUntil(() => pair.Ours.View("s2")?.State == NodeState.Dead, Joining, () => pair.Ours.Transcript);
     }
 }

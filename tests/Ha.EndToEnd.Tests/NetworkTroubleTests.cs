@@ -35,10 +35,10 @@ public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterScena
         Assert.Empty(ownership.WithoutOwner(healed, LabClock.Now));
         WaitUntil(() => Cluster.Lab.Vip.IsOnlyOn(S1.Node), ownership.Since(healed));
         AssertCameBack(healed);
-        WaitUntil(() => S2.Saw(EventKind.PartitionHealed) || S1.Saw(EventKind.PartitionHealed), Cluster.Story);
+        WaitUntil(() => S2.Saw(EventKind.PartitionHealed) || S1.Saw(EventKind.PartitionHealed), Cluster.Transcript);
         // Once the cut is over both hear each other again at once: neither may take the other for deaf.
         Assert.All(Cluster.Nodes, node => Assert.False(node.Saw(
-            EventKind.LinkOneWay, one => one.MonotonicMicroseconds * 1000 > healed), node.Story));
+            EventKind.LinkOneWay, one => one.MonotonicMicroseconds * 1000 > healed), node.Transcript));
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterScena
         Last(15);
         Cluster.Lab.Switch.Heal();
 
-        Assert.All(Cluster.Nodes, node => Assert.False(node.Saw(EventKind.NodeDead), node.Story));
+        Assert.All(Cluster.Nodes, node => Assert.False(node.Saw(EventKind.NodeDead), node.Transcript));
         AssertServedAllTheTime(from);
     }
 
@@ -112,8 +112,8 @@ public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterScena
 
         WaitUntil(() => S1.Saw(EventKind.ReplayRejected), "the replay is not noticed");
         Last(1);
-        WaitUntil(() => S1.View("s2") is { State: NodeState.Online } s2 && s2.Generation == generation, S1.Story);
-        Assert.False(S1.Saw(EventKind.NodeDead), S1.Story);
+        WaitUntil(() => S1.View("s2") is { State: NodeState.Online } s2 && s2.Generation == generation, S1.Transcript);
+        Assert.False(S1.Saw(EventKind.NodeDead), S1.Transcript);
         AssertNoChangeOfOwner(from);
     }
 
@@ -141,8 +141,8 @@ public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterScena
         AssertServedAllTheTime(from);
         foreach (var node in Cluster.Nodes)
         {
-            Assert.False(node.Agent!.HasEnded, node.Story);
-            Assert.False(node.Saw(EventKind.NodeDead), node.Story);
+            Assert.False(node.Agent!.HasEnded, node.Transcript);
+            Assert.False(node.Saw(EventKind.NodeDead), node.Transcript);
             var told = node.Events.Count(e => e.Kind is EventKind.MalformedPacket or EventKind.AuthenticationFailed);
             Assert.InRange(told, 1, 20);
         }

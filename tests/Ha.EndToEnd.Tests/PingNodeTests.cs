@@ -38,7 +38,7 @@ public sealed class PingNodeTests(ITestOutputHelper output) : ClusterScenario(ou
         AssertNeverTwoOwners(from);
         Assert.Equal(["s2", "s1"], Cluster.Lab.Vip.Ownership.Changes
             .Where(change => change.At > from && change.Holds).Select(static change => change.Node));
-        Assert.All(Cluster.Nodes, node => Assert.False(node.Saw(EventKind.NodeDead), node.Story));
+        Assert.All(Cluster.Nodes, node => Assert.False(node.Saw(EventKind.NodeDead), node.Transcript));
     }
 
     private static PingState? Gateway(string seenBy, HaNode node) => node.Snapshot?.PingNodes

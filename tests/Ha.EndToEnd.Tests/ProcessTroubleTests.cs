@@ -25,7 +25,7 @@ public sealed class ProcessTroubleTests(ITestOutputHelper output) : ClusterScena
         Last(3);
 
         AssertServedAllTheTime(from);
-        Assert.False(S2.Saw(EventKind.NodeDead), S2.Story);
+        Assert.False(S2.Saw(EventKind.NodeDead), S2.Transcript);
         WaitUntil(() => S2.View("s1") is { State: NodeState.Online } && S1.View("s2") is { State: NodeState.Online },
             "they do not call each other online");
     }
@@ -70,7 +70,7 @@ public sealed class ProcessTroubleTests(ITestOutputHelper output) : ClusterScena
         Tell($"one owner {LabClock.Milliseconds(thawed, settled):0} ms after it went on");
         WaitUntil(() => LabClock.Milliseconds(Probe.LastAnswer, LabClock.Now) < 500, "nobody serves");
         Assert.False(S1.Saw(EventKind.NodeDead, e => e.Node == "s1"),
-            "the node that hung blamed its peer:\n" + S1.Story);
+            "the node that hung blamed its peer:\n" + S1.Transcript);
     }
 
     [Fact]
@@ -92,8 +92,8 @@ public sealed class ProcessTroubleTests(ITestOutputHelper output) : ClusterScena
         S1.Node.Boot();
         S1.StartAgent();
         Probe.WaitUntilServedBy(S1.Node, Soon);
-        WaitUntil(() => S2.Saw(EventKind.StorageRecovered), "the recovery of the disk is not told:\n" + S2.Story);
-        Assert.True(S2.Saw(EventKind.StorageFailed), S2.Story);
+        WaitUntil(() => S2.Saw(EventKind.StorageRecovered), "the recovery of the disk is not told:\n" + S2.Transcript);
+        Assert.True(S2.Saw(EventKind.StorageFailed), S2.Transcript);
     }
 
     private static JsonObject VipWithLease(int seconds) => new()

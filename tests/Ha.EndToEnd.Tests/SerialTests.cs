@@ -20,14 +20,14 @@ public sealed class SerialTests(ITestOutputHelper output) : ClusterScenario(outp
         foreach (var node in Cluster.Nodes) UseCable(node.Node);
         Cluster.StartAgents();
         WaitUntil(() => Cluster.Lab.Vip.IsOnlyOn(S1.Node), "s1 does not take the address");
-        WaitUntil(() => IsUp(S1, "s2") && IsUp(S2, "s1"), $"no heartbeats over the cable\n{Cluster.Story}");
+        WaitUntil(() => IsUp(S1, "s2") && IsUp(S2, "s1"), $"no heartbeats over the cable\n{Cluster.Transcript}");
 
         Cluster.Lab.Switch.Cut(S1.Node);
         var cut = LabClock.Now;
         Last(20);
 
         AssertNoChangeOfOwner(cut);
-        Assert.All(Cluster.Nodes, node => Assert.False(node.Saw(EventKind.NodeDead), node.Story));
+        Assert.All(Cluster.Nodes, node => Assert.False(node.Saw(EventKind.NodeDead), node.Transcript));
         Cluster.Lab.Switch.Heal();
         WaitUntil(() => S1.View("s2")!.Links.All(link => link.State == LinkState.Up), "the network does not come back");
 
@@ -54,7 +54,7 @@ public sealed class SerialTests(ITestOutputHelper output) : ClusterScenario(outp
         pair.WaitUntilBothAreActive(Soon);
         Last(20);
 
-        Assert.True(pair.BothAreActive, $"{pair.Ours.Story}\n{pair.Heartbeat.Log}");
+        Assert.True(pair.BothAreActive, $"{pair.Ours.Transcript}\n{pair.Heartbeat.Log}");
         Assert.DoesNotContain(pair.HeartbeatComplaints, line => line.Contains("auth", StringComparison.Ordinal)
             || line.Contains("TTY", StringComparison.Ordinal));
         Tell(string.Join('\n', pair.HeartbeatComplaints));

@@ -74,7 +74,7 @@ public sealed class ServiceTroubleTests(ITestOutputHelper output) : ClusterScena
         var standby = S1.Node.Try(TimeSpan.FromSeconds(160), "ha-agent", "standby", "s1", "--wait", "--timeout", "150");
 
         Assert.Equal(1, standby.ExitCode);
-        Assert.True(S1.Saw(EventKind.GroupBlocked), S1.Story);
+        Assert.True(S1.Saw(EventKind.GroupBlocked), S1.Transcript);
         Assert.Contains(S1.Events, one => one.Kind == EventKind.OperationFailed
             && (one.Fact("operation"), one.Fact("outcome")) is ("stop", "timedOut")
             && one.Sentence.Contains(" 3 s", StringComparison.Ordinal));

@@ -31,7 +31,7 @@ public sealed class ThreeNodeTests(ITestOutputHelper output) : ClusterScenario(o
         AssertCameBack(back);
         AssertNeverTwoOwners(died);
         WaitUntil(() => heir.Saw(EventKind.TransitionStarted,
-            static one => (one.Fact("cause"), one.Fact("causeSubject")) is ("nodeDead", "s1")), heir.Story);
+            static one => (one.Fact("cause"), one.Fact("causeSubject")) is ("nodeDead", "s1")), heir.Transcript);
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed class ThreeNodeTests(ITestOutputHelper output) : ClusterScenario(o
 
         // Two unicast lines a node: over each exactly one peer is expected.
         Last(Calm.DeadtimeSpan.TotalSeconds + 1);
-        Assert.All(Cluster.Nodes, node => Assert.False(node.Saw(EventKind.LinkDead), node.Story));
+        Assert.All(Cluster.Nodes, node => Assert.False(node.Saw(EventKind.LinkDead), node.Transcript));
 
         var cut = LabClock.Now;
         Cluster.Lab.Switch.Cut(S3.Node);
@@ -79,5 +79,5 @@ public sealed class ThreeNodeTests(ITestOutputHelper output) : ClusterScenario(o
         one.Kind is EventKind.TransitionStarted or EventKind.GroupFailed
             && one.Sentence.Contains(
             PlacementMessages.PlacementNoQuorum([node.Node.Name], 3, "stop").Text, StringComparison.Ordinal)),
-        node.Story);
+        node.Transcript);
 }

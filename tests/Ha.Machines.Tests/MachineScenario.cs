@@ -136,12 +136,12 @@ public abstract class MachineScenario(ITestOutputHelper output) : IDisposable
         using (rack)
         using (claims)
         {
-            foreach (var machine in (Machine[])[rack.S1, rack.S2]) TellStory(machine);
+            foreach (var machine in (Machine[])[rack.S1, rack.S2]) WriteTranscript(machine);
             if (rack.Client.IsUp) Tell($"the client:\n{Journal(rack.Client)}");
         }
     }
 
-    private void TellStory(Machine machine)
+    private void WriteTranscript(Machine machine)
     {
         Tell($"console of {machine.Name}:\n{machine.Console}");
         if (machine.HasPower) Tell("emulator events: " + string.Join(' ', machine.Events.Select(static e => e.Name)));

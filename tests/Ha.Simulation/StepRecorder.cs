@@ -66,7 +66,7 @@ public sealed class StepRecorder
     {
         RunOperation run => $"run {run.Number} {run.Kind} {run.Resource.Id} {run.Timeout} {run.Urgent} {run.Depth}",
         FenceNode fence => $"fence {fence.Number} {fence.Target} {fence.Device.Id} {fence.Action} {fence.Timeout}",
-        AskArbiter ask => $"ask {ask.Number} {ask.Want} {ask.Timeout}",
+        QueryArbiter ask => $"ask {ask.Number} {ask.Want} {ask.Timeout}",
         RenewAuthority renew => $"renew {renew.Until}",
         AppendEvent append => $"event {append.Event.Id} {append.Event.Kind} {append.Event.Subject} "
             + append.Event.Sentence,

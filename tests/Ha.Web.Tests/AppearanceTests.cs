@@ -80,7 +80,7 @@ public sealed class AppearanceTests
     public void OperationState_SaysWhetherItIsUnderWay(CommandState state, string text, bool underWay)
     {
         Assert.Equal(text, ProgressAppearance.Of(state).Text);
-        Assert.Equal(underWay, ProgressAppearance.IsUnderWay(state));
+        Assert.Equal(underWay, ProgressAppearance.IsInProgress(state));
     }
 
     [Theory]

@@ -57,7 +57,7 @@ public abstract class DashboardScenario(Browser browser, DashboardSite site) : I
         var now = DateTimeOffset.UtcNow;
         First = await site.StartApiAsync(0, SampleCluster.AtRest("s1", now), Token);
         Second = await site.StartApiAsync(1, SampleCluster.AtRest("s2", now), Token);
-        First.History = Second.History = SampleCluster.Story(now);
+        First.History = Second.History = SampleCluster.SampleEvents(now);
         Dashboard = await site.DashboardAsync();
     }
 

@@ -13,7 +13,7 @@ public sealed class HistoryPageTests(Browser browser, DashboardSite site) : Dash
     public async Task Failover_IsOneLineThatLinksToItsTimeline()
     {
         var incident = SampleIncidents.Failover(DateTimeOffset.UtcNow.AddMinutes(-4));
-        (First.Incidents, First.History) = ([incident], SampleCluster.Story(incident.StartedAt.AddMinutes(4)));
+        (First.Incidents, First.History) = ([incident], SampleCluster.SampleEvents(incident.StartedAt.AddMinutes(4)));
         (Second.Incidents, Second.History) = (First.Incidents, First.History);
         var page = await OpenAsync("/history");
         await Assertions.Expect(page.Locator(".incident-list > li")).ToContainTextAsync("429 ms");
@@ -95,7 +95,7 @@ public sealed class HistoryPageTests(Browser browser, DashboardSite site) : Dash
         First.History = Second.History =
         [
             last, SampleCluster.Routine(11) with { At = now.AddSeconds(-30) },
-            SampleCluster.GroupActive(10, "s1", now.AddSeconds(-40)), .. SampleCluster.Story(now),
+            SampleCluster.GroupActive(10, "s1", now.AddSeconds(-40)), .. SampleCluster.SampleEvents(now),
         ];
         var page = await OpenAsync("/history?view=events");
         var entries = page.Locator(".event-list > li");

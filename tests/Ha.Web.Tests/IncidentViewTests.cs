@@ -59,7 +59,7 @@ public sealed class IncidentViewTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Overview_WithoutRecentIncidents_IgnoresErrorEventsAndLinksToTheLastIncident()
     {
-        api.History = Story(Then);
+        api.History = SampleEvents(Then);
         api.Incidents = [Failover(Then.AddDays(-3))];
 
         var html = await RenderAsync<IncidentsPanel>();
@@ -83,7 +83,7 @@ public sealed class IncidentViewTests : IAsyncLifetime, IDisposable
     public async Task ResolvedIncident_ShowsItsOutageAndEventsButNothingActive()
     {
         var incident = Failover(Then.AddMinutes(-4).AddMilliseconds(-440)) with { Remedy = "an outdated remedy" };
-        (api.Incidents, api.History) = ([incident], Story(Then));
+        (api.Incidents, api.History) = ([incident], SampleEvents(Then));
 
         var html = await PageAsync(incident.Id);
 

@@ -19,18 +19,18 @@ internal static class RenderedPage
         Api = "s1:8443",
         Snapshot = snapshot,
         StateSinceTimestamp = 0,
-        Events = [.. SampleCluster.Story(SampleCluster.Then)],
+        Events = [.. SampleCluster.SampleEvents(SampleCluster.Then)],
     };
 
     /// <summary>Renders the frame with one component in it.</summary>
     public static async Task<string> OfAsync<TContent>(
         ClusterView view, TimeSpan? age = null, TimeSpan lost = default, bool interactive = true, string? name = null,
-        Func<LivePicture, LivePicture>? change = null, string? id = null)
+        Func<LiveState, LiveState>? change = null, string? id = null)
         where TContent : IComponent
     {
         await using var services = new ServiceCollection().BuildServiceProvider();
         await using var renderer = new HtmlRenderer(services, NullLoggerFactory.Instance);
-        RenderFragment<LivePicture> content = live => builder =>
+        RenderFragment<LiveState> content = live => builder =>
         {
             builder.OpenComponent(0, typeof(TContent));
             builder.AddComponentParameter(1, "Live", change?.Invoke(live) ?? live);

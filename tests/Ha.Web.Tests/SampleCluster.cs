@@ -249,7 +249,7 @@ internal static class SampleCluster
     public static ClusterEvent Routine(int number) =>
         Event(number, TransitionCompleted(TimeSpan.FromMilliseconds(120), 4), kind: EventKind.TransitionCompleted);
 
-    public static ImmutableArray<ClusterEvent> Story(DateTimeOffset now) =>
+    public static ImmutableArray<ClusterEvent> SampleEvents(DateTimeOffset now) =>
     [
         GroupActive(9, "s1", now.AddMinutes(-2)),
         Event(8,

@@ -116,7 +116,8 @@ internal static class BackupCommand
         {
             try
             {
-                if (RestorePlan.Resolve(peer) is { } address) sources[peer] = HostNetwork.WayTo(address).Own.ToString();
+                if (RestorePlan.Resolve(peer) is { } address)
+                    sources[peer] = HostNetwork.RouteTo(address).Own.ToString();
             }
             catch (SetupException)
             {

@@ -162,7 +162,7 @@ internal static class RestoreCommand
 
     private static bool IsOwn(string host) => RestorePlan.Resolve(host) is { } address && HostNetwork.IsOwn(address);
 
-    private static string InterfaceTo(string host) => HostNetwork.WayTo(RestorePlan.Resolve(host)
+    private static string InterfaceTo(string host) => HostNetwork.RouteTo(RestorePlan.Resolve(host)
         ?? throw new BackupException($"the name {host} in ha.cf does not resolve; add it to /etc/hosts")).Interface;
 
     private static void Warn(string warning) => Console.Error.WriteLine($"ha-agent: warning: {warning}");

@@ -66,7 +66,7 @@ internal sealed class KeyCommand(AgentPaths paths)
         {
             var problem =
                 $"{e.Message}. Heartbeats are not affected. Fix the cause, then run: ha-agent key renew";
-            foreach (var line in lines) line.GiveUp(problem);
+            foreach (var line in lines) line.Abort(problem);
             throw new SetupException(problem);
         }
     }
@@ -94,7 +94,7 @@ internal sealed class KeyCommand(AgentPaths paths)
     {
         var peer = ClusterTexts.UcastAddresses(files.Read("ha.cf")).FirstOrDefault() ?? others[0];
         var address = IPAddress.TryParse(peer, out var known) ? known : HostNetwork.Resolve(peer);
-        var own = address is null ? null : HostNetwork.WayTo(address).Own;
+        var own = address is null ? null : HostNetwork.RouteTo(address).Own;
         meeting.Open(own ?? IPAddress.Any, port);
         var otherPort = port == Invitation.Port ? "" : $" --port {port}";
         Console.Out.WriteLine($"Run this line on {string.Join(" and on ", others)}:");
@@ -105,16 +105,16 @@ internal sealed class KeyCommand(AgentPaths paths)
     }
 
     // One node at a time, this one last. Each rejoins before the next one changes.
-    private void Change(IReadOnlyList<KeyLine> lines, string text, bool atOnce)
+    private void Change(IReadOnlyList<KeyRotationChannel> lines, string text, bool atOnce)
     {
         var authKeys = Encoding.Latin1.GetBytes(text);
         foreach (var line in lines)
         {
-            line.Give(authKeys);
+            line.SendKeys(authKeys);
             if (!atOnce) line.AwaitChange();
         }
 
-        if (GoOnWith(authKeys) is { } refusal) throw new SetupException(refusal);
+        if (ApplyKeys(authKeys) is { } refusal) throw new SetupException(refusal);
         if (!atOnce) return;
         foreach (var line in lines) line.AwaitChange();
     }
@@ -129,9 +129,9 @@ internal sealed class KeyCommand(AgentPaths paths)
         client.ReceiveTimeout = (int)Invitation.Lifetime.TotalMilliseconds;
         using var line = Greet(client, host, code);
         Console.Out.WriteLine($"Fetching the keys from {host}");
-        while (line.Take() is { } authKeys)
+        while (line.ReceiveKeys() is { } authKeys)
         {
-            var refusal = GoOnWith(authKeys);
+            var refusal = ApplyKeys(authKeys);
             line.Answer(refusal);
             if (refusal is not null) throw new SetupException(refusal);
         }
@@ -139,7 +139,7 @@ internal sealed class KeyCommand(AgentPaths paths)
         Console.Out.WriteLine("The new key is active");
     }
 
-    private KeyLine Greet(TcpClient client, string host, JoinCode code)
+    private KeyRotationChannel Greet(TcpClient client, string host, JoinCode code)
     {
         // Any certificate is accepted, because the proofs authenticate it.
         var tls = new SslStream(client.GetStream(), leaveInnerStreamOpen: false,
@@ -151,11 +151,11 @@ internal sealed class KeyCommand(AgentPaths paths)
         var hash = tls.RemoteCertificate!.GetCertHash(HashAlgorithmName.SHA256);
         var ask = new JoinAsk(files.Node, code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(files.Node)));
         JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(ask, JoinMessages.Default.JoinAsk));
-        return new KeyLine(tls, code, hash, host);
+        return new KeyRotationChannel(tls, code, hash, host);
     }
 
     // Returns the error, or null once the agent runs with these keys.
-    private string? GoOnWith(byte[] authKeys)
+    private string? ApplyKeys(byte[] authKeys)
     {
         try
         {

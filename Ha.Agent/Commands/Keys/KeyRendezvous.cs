@@ -18,7 +18,7 @@ internal sealed class KeyRendezvous(JoinCode code) : IDisposable
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(10);
 
     private readonly X509Certificate2 certificate = SetupCertificates.OfOneHour();
-    private readonly List<KeyLine> lines = [];
+    private readonly List<KeyRotationChannel> lines = [];
     private TcpListener? listener;
 
     public int OpenPort => ((IPEndPoint)listener!.LocalEndpoint).Port;
@@ -31,7 +31,8 @@ internal sealed class KeyRendezvous(JoinCode code) : IDisposable
 
     /// <param name="tell">Receives progress messages for the operator.</param>
     /// <exception cref="SetupException">Not all nodes have connected.</exception>
-    public IReadOnlyList<KeyLine> Await(IReadOnlyCollection<string> nodes, TimeSpan lifetime, Action<string> tell)
+    public IReadOnlyList<KeyRotationChannel> Await(
+        IReadOnlyCollection<string> nodes, TimeSpan lifetime, Action<string> tell)
     {
         var began = Stopwatch.GetTimestamp();
         while (lines.Count < nodes.Count)
@@ -77,7 +78,7 @@ internal sealed class KeyRendezvous(JoinCode code) : IDisposable
         }
     }
 
-    private KeyLine Meet(TcpClient client, List<string> missing)
+    private KeyRotationChannel Meet(TcpClient client, List<string> missing)
     {
         client.ReceiveTimeout = client.SendTimeout = (int)WaitTimeout.TotalMilliseconds;
         var tls = new SslStream(client.GetStream());
@@ -91,14 +92,14 @@ internal sealed class KeyRendezvous(JoinCode code) : IDisposable
         if (!CryptographicOperations.FixedTimeEquals(
             code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(ask.Node)), ask.Proof))
             throw new SetupException("a client sent a wrong code, so the code is revoked; no key was changed");
-        var line = new KeyLine(tls, code, hash, ask.Node);
+        var line = new KeyRotationChannel(tls, code, hash, ask.Node);
         if (!missing.Contains(ask.Node))
         {
             line.Answer($"expected {string.Join(" and ", missing)}, not {ask.Node}");
             throw new InvalidDataException($"its name is {ask.Node}");
         }
 
-        client.ReceiveTimeout = client.SendTimeout = (int)KeyLine.MaxChange.TotalMilliseconds;
+        client.ReceiveTimeout = client.SendTimeout = (int)KeyRotationChannel.MaxChange.TotalMilliseconds;
         return line;
     }
 }

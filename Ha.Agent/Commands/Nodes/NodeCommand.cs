@@ -105,7 +105,7 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
     {
         if (!IPAddress.TryParse(text.Trim(), out var address))
             throw new SetupException($"'{text}' is not an IP address");
-        return new PeerLine(HostNetwork.WayTo(address).Interface, address.ToString());
+        return new PeerLine(HostNetwork.RouteTo(address).Interface, address.ToString());
     })];
 
     // All addresses that belong to no other node.

@@ -29,7 +29,7 @@ internal static class ConvertCommand
         var deadtime = TimeSpan.FromMilliseconds(snapshot.Nodes.Min(static node => node.DeadtimeMs));
         var converted = HaproxyConversion.Convert(present, deadtime);
         var addresses = converted.Resources.Where(static resource => resource.Type == ClusterLayout.VipType);
-        if (HaproxySetup.Of(converted.Resources.First(HaproxySetup.Knows))
+        if (HaproxySetup.Of(converted.Resources.First(HaproxySetup.IsHaproxy))
             .FindExclusiveBind(addresses.Select(ClusterLayout.AddressOf)) is { } exclusive) throw Refusal(exclusive);
         RequireSupport(paths, converted);
 
@@ -65,7 +65,7 @@ internal static class ConvertCommand
     private static void RequireSupport(AgentPaths paths, ConfigurationDocument converted)
     {
         var problems = new List<string>();
-        var findings = new OtherNodes(problems.Add).Ask(paths, converted);
+        var findings = new OtherNodes(problems.Add).CollectFindings(paths, converted);
         problems.AddRange(findings.Where(static answer => answer.Finding.Severity == FindingSeverity.Error
                 || answer.Finding.Pointer.StartsWith("/resources", StringComparison.Ordinal))
             .Select(static answer => $"{answer.Node}: {answer.Finding.Problem}"));

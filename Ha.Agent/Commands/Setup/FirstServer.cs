@@ -16,7 +16,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         var addresses = request.Addresses.Select(VirtualAddress).ToList();
         var layout = new RequestedLayout(paths, Console.Out).Of(request);
         var ways = peers.SelectMany(static peer => peer.Addresses)
-            .Select(static address => (Address: address, Way: HostNetwork.WayTo(address))).ToList();
+            .Select(static address => (Address: address, Way: HostNetwork.RouteTo(address))).ToList();
         var cluster = new NewCluster
         {
             Node = files.Node,

@@ -21,7 +21,7 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         ImmutableArray<string> others = [.. configuration.HaCf.Nodes.Where(node => node != files.Node)];
         var ways = ClusterTexts.UcastAddresses(haCf).Distinct().Select(static one => (Text: one, Address: Address(one)))
             .Where(static one => one.Address is not null)
-            .Select(static one => (one.Text, Way: HostNetwork.WayTo(one.Address!))).ToList();
+            .Select(static one => (one.Text, Way: HostNetwork.RouteTo(one.Address!))).ToList();
         var access = new ClusterAccess
         {
             HaCf = haCf,
@@ -71,8 +71,8 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
             return access with
             {
                 Configuration = isImported ? null : StoredConfiguration.Write(current),
-                Files = ServiceFile.Collect(resources.Where(HaproxySetup.Knows).Select(HaproxySetup.Of)),
-                ComparedFiles = [.. resources.Where(static resource => !HaproxySetup.Knows(resource))
+                Files = ServiceFile.Collect(resources.Where(HaproxySetup.IsHaproxy).Select(HaproxySetup.Of)),
+                ComparedFiles = [.. resources.Where(static resource => !HaproxySetup.IsHaproxy(resource))
                     .Select(DirectoryOf).OfType<string>().Distinct().SelectMany(ServiceFile.Survey)],
                 ManagedPaths = ManagedPaths(),
             };

@@ -53,7 +53,7 @@ internal static class NodeStart
     public static void NameNextStep(ConfigurationDocument document)
     {
         if (!document.Services.IsEmpty) return;
-        foreach (var resource in document.Resources.Where(HaproxySetup.Knows))
+        foreach (var resource in document.Resources.Where(HaproxySetup.IsHaproxy))
         {
             if (HaproxySetup.Of(resource) is not { HasFrontend: false } haproxy) continue;
             Console.Out.WriteLine("HAProxy has no frontend, so clients are refused. "

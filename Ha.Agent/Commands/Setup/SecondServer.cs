@@ -18,7 +18,7 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
             static one => IPAddress.TryParse(one, out var address) ? HostNetwork.IsOwn(address)
                 : HostNetwork.Resolve(one) is { } known && HostNetwork.IsOwn(known),
             static one => (IPAddress.TryParse(one, out var address) ? address : HostNetwork.Resolve(one)) is { } known
-                ? HostNetwork.WayTo(known).Interface
+                ? HostNetwork.RouteTo(known).Interface
                 : throw new SetupException($"the name {one} does not resolve on this host; add it to /etc/hosts"));
         var cluster = access.Configuration is { } stored ? ReadConfiguration(stored) : null;
         var reading = files.Write(haCf, access.AuthKeys, access.HaResources, cluster);

@@ -25,11 +25,11 @@ internal static class SetupQuestions
         {
             request = request with
             {
-                Addresses = [Ask("Unused IP address for the virtual IP (such as 192.168.1.100/24)")],
+                Addresses = [Prompt("Unused IP address for the virtual IP (such as 192.168.1.100/24)")],
             };
             if (request.Services.IsEmpty)
             {
-                var services = Ask("Services behind it, in start order", "none");
+                var services = Prompt("Services behind it, in start order", "none");
                 request = request with { Services = services == "none" ? [] : Words(services) };
             }
         }
@@ -48,7 +48,7 @@ internal static class SetupQuestions
               one  on one node at a time, with the virtual IP (shared storage)
             """);
         string placement;
-        do placement = Ask("all or one", "one").ToLowerInvariant();
+        do placement = Prompt("all or one", "one").ToLowerInvariant();
         while (placement is not ("all" or "one"));
         request = request with { OnAllNodes = placement == "all" };
         return request.CheckPort is not null || services.Exists(static name => ServicePort.Find(name) is not null)
@@ -59,7 +59,7 @@ internal static class SetupQuestions
     {
         while (true)
         {
-            var answer = Ask("TCP port for a health check", "none");
+            var answer = Prompt("TCP port for a health check", "none");
             if (answer == "none") return 0;
             if (ushort.TryParse(answer, CultureInfo.InvariantCulture, out var port)) return port;
         }
@@ -67,20 +67,20 @@ internal static class SetupQuestions
 
     public static string Code() => Console.IsInputRedirected
         ? Console.In.ReadLine() ?? ""
-        : Ask("Join code printed by the first node");
+        : Prompt("Join code printed by the first node");
 
     private static string Peer()
     {
-        var name = Ask("Name of the other node, as `uname -n` prints it there").ToLowerInvariant();
+        var name = Prompt("Name of the other node, as `uname -n` prints it there").ToLowerInvariant();
         var known = HostNetwork.Resolve(name)?.ToString();
-        var address = Ask($"Address of {name}", known);
+        var address = Prompt($"Address of {name}", known);
         return $"{name}={address}";
     }
 
     private static ImmutableArray<string> Words(string text) =>
         [.. text.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)];
 
-    private static string Ask(string question, string? otherwise = null)
+    private static string Prompt(string question, string? otherwise = null)
     {
         while (true)
         {

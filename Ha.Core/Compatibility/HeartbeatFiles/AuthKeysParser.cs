@@ -39,8 +39,8 @@ public static class AuthKeysParser
             if (located.IsFull) break;
             var content = line.Trim(' ', '\t', '\r', '\f', '\v');
             if (content.Length == 0 || content[0] == '#') continue;
-            if (!located.LookForStrangeBlanks(number, content)) draft.Take(number, content);
-            else draft.Take(number, content, ConfigurationLines.WithPlainBlanks(content).Trim());
+            if (!located.DetectLookalikeSpaces(number, content)) draft.Take(number, content);
+            else draft.Take(number, content, ConfigurationLines.NormalizeSpaces(content).Trim());
         }
 
         return draft.Finish();

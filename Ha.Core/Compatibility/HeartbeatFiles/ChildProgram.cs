@@ -10,7 +10,7 @@ public sealed record ChildProgram(string User, string Path, ImmutableArray<strin
     public const int MaxCount = 32;
 
     /// <summary>Splits a command line. Quotes and backslashes are the only shell syntax supported.</summary>
-    public static ImmutableArray<string> Words(string line)
+    public static ImmutableArray<string> SplitCommandLine(string line)
     {
         var words = ImmutableArray.CreateBuilder<string>();
         var word = new System.Text.StringBuilder();

@@ -31,7 +31,7 @@ internal sealed class FencingDraft(HostFacts host, ValueCheck check, FileFinding
 
     public void TakeStonith(DirectiveValue value)
     {
-        var words = value.Words();
+        var words = value.Tokens();
         if (words.Length < 2)
         {
             check.Error(value, "a type and a configuration file are required", "use `stonith TYPE FILE`");
@@ -50,7 +50,7 @@ internal sealed class FencingDraft(HostFacts host, ValueCheck check, FileFinding
 
     public void TakeStonithHost(DirectiveValue value)
     {
-        var words = value.Words();
+        var words = value.Tokens();
         if (words.Length < 2)
         {
             check.Error(value, "a host and a type are required",

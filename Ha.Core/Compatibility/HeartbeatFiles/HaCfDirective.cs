@@ -9,7 +9,7 @@ internal sealed record HaCfDirective(
     string Name,
     ArgumentForm Form,
     Repetition Repeat,
-    DirectiveStanding Standing,
+    DirectiveSupport Standing,
     string Problem,
     string Advice,
     Action<HaCfDraft, DirectiveValue> Apply);
@@ -18,7 +18,7 @@ internal sealed record HaCfDirective(
 /// <param name="Text">One word, or the whole rest of the line.</param>
 internal readonly record struct DirectiveValue(int Line, string Name, string Text)
 {
-    public string[] Words() => Text.Split([' ', '\t', '\r', '\f'], StringSplitOptions.RemoveEmptyEntries);
+    public string[] Tokens() => Text.Split([' ', '\t', '\r', '\f'], StringSplitOptions.RemoveEmptyEntries);
 }
 
 internal enum ArgumentForm
@@ -41,7 +41,7 @@ internal enum Repetition
     Once = 2,
 }
 
-internal enum DirectiveStanding
+internal enum DirectiveSupport
 {
     ActedOn = 0,
 

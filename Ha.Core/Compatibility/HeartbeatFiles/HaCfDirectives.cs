@@ -145,10 +145,10 @@ internal static class HaCfDirectives
 
     private static HaCfDirective Acted(
         string name, ArgumentForm form, Repetition repeat, Action<HaCfDraft, DirectiveValue> apply) =>
-        new(name, form, repeat, DirectiveStanding.ActedOn, "", "", apply);
+        new(name, form, repeat, DirectiveSupport.ActedOn, "", "", apply);
 
     private static HaCfDirective NoEffect(
         string name, ArgumentForm form, Repetition repeat, Action<HaCfDraft, DirectiveValue> apply,
         string problem, string advice) =>
-        new(name, form, repeat, DirectiveStanding.NoEffect, problem, advice, apply);
+        new(name, form, repeat, DirectiveSupport.NoEffect, problem, advice, apply);
 }

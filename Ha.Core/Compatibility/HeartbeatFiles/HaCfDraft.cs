@@ -71,7 +71,7 @@ internal sealed class HaCfDraft
             return;
         }
 
-        if (directive.Standing != DirectiveStanding.ActedOn)
+        if (directive.Standing != DirectiveSupport.ActedOn)
             Check.WarnOnce(value.Line, value.Name, directive.Problem, directive.Advice);
         Check.Begin(value);
         directive.Apply(this, value);

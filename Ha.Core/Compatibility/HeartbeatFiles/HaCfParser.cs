@@ -44,8 +44,8 @@ public static class HaCfParser
     {
         var content = ConfigurationLines.WithoutComment(line).Trim(Delimiters);
         if (content.Length == 0) return;
-        var meant = findings.LookForStrangeBlanks(number, content)
-            ? ConfigurationLines.WithPlainBlanks(content).Trim(Delimiters) : content;
+        var meant = findings.DetectLookalikeSpaces(number, content)
+            ? ConfigurationLines.NormalizeSpaces(content).Trim(Delimiters) : content;
         if (meant.Length == 0) return;
         if (line.Length > MaxLineLength)
         {

@@ -34,7 +34,7 @@ public static class HaResourcesParser
 
         public ResourceGroup? Group(LogicalLine line)
         {
-            var words = line.Words;
+            var words = line.Tokens;
             var before = lastLine;
             lastLine = line.LastLine;
             var node = words[0].Text.ToLowerInvariant();
@@ -72,7 +72,7 @@ public static class HaResourcesParser
         {
             var isResource = node.AsSpan().ContainsAny('/', ':') || IpText.TryParseV4(node, out _)
                 || host.ResourceScriptExists(word.Text);
-            if (isResource || ConfigurationLines.StrangeBlank(node) is not null)
+            if (isResource || ConfigurationLines.FindLookalikeSpace(node) is not null)
             {
                 findings.Error(word.Line, word.Text, $"the line starts with resource {Quote(word.Text)}, not a node",
                     before > 0 ? Continued(before)

@@ -12,7 +12,7 @@ internal sealed class LogicalLine
     private readonly List<(int Start, int Line)> parts = [];
 
     /// <summary>Its words; at least one.</summary>
-    public List<Word> Words { get; private set; } = [];
+    public List<Word> Tokens { get; private set; } = [];
 
     public int LastLine => parts[^1].Line;
 
@@ -25,8 +25,8 @@ internal sealed class LogicalLine
         {
             number++;
             var content = ConfigurationLines.WithoutComment(line).TrimEnd('\r');
-            if (findings.LookForStrangeBlanks(number, content)
-                && string.IsNullOrWhiteSpace(ConfigurationLines.WithPlainBlanks(content))) content = "";
+            if (findings.DetectLookalikeSpaces(number, content)
+                && string.IsNullOrWhiteSpace(ConfigurationLines.NormalizeSpaces(content))) content = "";
             var trimmed = content.TrimEnd(' ', '\t');
             var continued = trimmed.EndsWith('\\');
             if (continued && trimmed.Length < content.Length)
@@ -66,11 +66,11 @@ internal sealed class LogicalLine
             var end = start;
             while (end < whole.Length && !IsSeparator(whole[end])) end++;
             while (part + 1 < parts.Count && parts[part + 1].Start <= start) part++;
-            Words.Add(new(parts[part].Line, whole[start..end]));
+            Tokens.Add(new(parts[part].Line, whole[start..end]));
             start = end;
         }
 
-        return Words.Count > 0;
+        return Tokens.Count > 0;
     }
 
     private static bool IsSeparator(char c) => c is ' ' or '\t' or '\r' or '\f';

@@ -72,7 +72,7 @@ internal sealed class LogsDraft(ValueCheck check, FileFindings findings)
             return null;
         }
 
-        if (!ByteText.IsWhole(value.Text))
+        if (!ByteText.IsValidUtf8(value.Text))
         {
             findings.Warning(value.Line, value.Name,
                 $"{Quote(value.Text)} is not valid UTF-8, so the name is converted", "save the file as UTF-8");

@@ -39,7 +39,7 @@ internal sealed class MediaDraft(HostFacts host, ValueCheck check, FileFindings 
 
     public void AddUnicast(DirectiveValue value, bool ipv6)
     {
-        var words = value.Words();
+        var words = value.Tokens();
         var form = $"use `{value.Name} INTERFACE ADDRESS`, with one line per peer";
         if (words.Length < 2) check.Error(value, "the peer's address is missing", form);
         if (words.Length == 0 || InterfaceOf(value, words[0]) is not { } name || words.Length < 2) return;
@@ -49,7 +49,7 @@ internal sealed class MediaDraft(HostFacts host, ValueCheck check, FileFindings 
 
     public void AddMulticast(DirectiveValue value, bool ipv6)
     {
-        var words = value.Words();
+        var words = value.Tokens();
         var example = ipv6 ? "mcast6 eth0 ff02::694 694 1 0" : "mcast eth0 239.0.0.42 694 1 0";
         if (words.Length > 5) IgnoreRest(value, words[5], $"specify exactly five values, for example `{example}`");
         if (words.Length < 5)

@@ -16,7 +16,7 @@ internal sealed class ProgramsDraft(HostFacts host, PingDraft ping, ValueCheck c
     /// <summary>Heartbeat's own executables are not added: they are built in, or cause a warning.</summary>
     public void Add(DirectiveValue value, bool isFailfast)
     {
-        var words = ChildProgram.Words(value.Text);
+        var words = ChildProgram.SplitCommandLine(value.Text);
         if (words.Length >= 2 && HeartbeatPrograms.IsIpfail(words[1]))
         {
             ping.TakeIpfail(value);
@@ -84,7 +84,7 @@ internal sealed class ProgramsDraft(HostFacts host, PingDraft ping, ValueCheck c
 
     public void CheckApiAuth(DirectiveValue value)
     {
-        var lists = value.Words().Skip(1).ToArray();
+        var lists = value.Tokens().Skip(1).ToArray();
         if (lists.Length > 0 && lists.All(l => l.Length > 4 && l[..4] is "uid=" or "gid=")) return;
         check.Error(value, "no users or groups are specified",
             "use `apiauth CLIENT uid=USER,USER gid=GROUP`, or remove the line");

@@ -22,10 +22,10 @@ internal sealed partial class ResourceSharing
         Hold(HeldSets.None, HeldSets.All);
         phase = Phase.Asking;
         named.Awaited.UnionWith(seen.OwnGroups);
-        nextQuestion = seen.Now + QuestionPause;
+        nextRequest = seen.Now + RequestInterval;
     }
 
-    private void BeginLifeByName()
+    private void BeginGenerationByName()
     {
         named.Begin(seen.OwnGroups, seen.TheirGroups);
         named.NextGrant = seen.Now + MaxWait;
@@ -37,7 +37,7 @@ internal sealed partial class ResourceSharing
     {
         if (!wasActive && seen.PeerIsActive) named.NextGrant = seen.Now + MaxWait;
         wasActive = seen.PeerIsActive;
-        if (phase == Phase.Asking && seen.PeerIsActive && seen.MayTake) AskByName();
+        if (phase == Phase.Asking && seen.PeerIsActive && seen.MayTake) RequestByName();
         var isAlone = !seen.PeerIsActive && seen.Now - waitsSince >= MaxWait;
         if (phase == Phase.Asking && (named.Awaited.Count == 0 || isAlone))
         {
@@ -52,7 +52,7 @@ internal sealed partial class ResourceSharing
         }
 
         if (named.Requested.Count == 0 || (seen.Running & HeldSets.Foreign) != HeldSets.None) return;
-        foreach (var group in named.Requested) Say(new(ResourceMessageKind.Grants, HeldSets.None) { Group = group });
+        foreach (var group in named.Requested) Send(new(ResourceMessageKind.Grants, HeldSets.None) { Group = group });
         named.GrantRequested();
         Hold(Ours, Theirs | HeldSets.Foreign);
     }
@@ -62,17 +62,17 @@ internal sealed partial class ResourceSharing
         named.Ungranted.Count > 0 && seen is { PeerIsActive: true, MayTake: true } && seen.Now >= named.NextGrant;
 
     // Repeated, because Heartbeat ignores requests until it is ready. If it has released a group, it confirms again.
-    private void AskByName()
+    private void RequestByName()
     {
-        if (seen.Now < nextQuestion) return;
-        nextQuestion = seen.Now + MaxWait;
+        if (seen.Now < nextRequest) return;
+        nextRequest = seen.Now + MaxWait;
         foreach (var group in seen.OwnGroups)
         {
-            if (named.Awaited.Contains(group)) Say(new(ResourceMessageKind.Requests, HeldSets.None) { Group = group });
+            if (named.Awaited.Contains(group)) Send(new(ResourceMessageKind.Requests, HeldSets.None) { Group = group });
         }
     }
 
-    private void HearByName(in ResourceMessage message)
+    private void ReceiveByName(in ResourceMessage message)
     {
         if (message.Kind == ResourceMessageKind.Grants)
         {

@@ -10,7 +10,7 @@ internal sealed partial class ResourceSharing
     private static readonly TimeSpan ScriptTimeout = TimeSpan.FromSeconds(150);
 
     private Exchange? exchange;
-    private ExchangeEnd? ended;
+    private HandoverResult? ended;
     private bool isToFailBack;
     private MonotonicTime nextFailBack;
 
@@ -36,7 +36,7 @@ internal sealed partial class ResourceSharing
     }
 
     /// <summary>Whether an operator's command is in progress.</summary>
-    public bool IsUnderWay(string operation) => exchange?.Operation == operation || ended?.Operation == operation;
+    public bool IsInProgress(string operation) => exchange?.Operation == operation || ended?.Operation == operation;
 
     private bool IsToFailBack => isToFailBack && seen is { FailsBack: true, MayTake: true } && IsAtRest
         && Ours.HasFlag(HeldSets.Foreign);
@@ -47,7 +47,7 @@ internal sealed partial class ResourceSharing
     public void Give(HeldSets sets, string? operation)
     {
         Begin(Step.Offered, sets, operation, ResponseTimeout);
-        Say(new(ResourceMessageKind.Offers, sets));
+        Send(new(ResourceMessageKind.Offers, sets));
     }
 
     /// <summary>Takes groups from the peer. Only when <see cref="IsAtRest"/>.</summary>
@@ -56,11 +56,11 @@ internal sealed partial class ResourceSharing
     public void Take(HeldSets sets, string? operation)
     {
         Begin(Step.Demanded, sets, operation, ResponseTimeout);
-        Say(new(ResourceMessageKind.Demands, sets));
+        Send(new(ResourceMessageKind.Demands, sets));
     }
 
     /// <summary>Dequeues the result of an operator's command.</summary>
-    public bool TryTakeEnd([System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out ExchangeEnd? end)
+    public bool TryTakeResult([System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out HandoverResult? end)
     {
         (end, ended) = (ended, null);
         return end is not null;
@@ -73,7 +73,7 @@ internal sealed partial class ResourceSharing
         Version++;
     }
 
-    private void HearExchange(in ResourceMessage message)
+    private void ReceiveExchange(in ResourceMessage message)
     {
         // The sets are relative to the old owner, which is the peer unless this node made the offer.
         var sets = message.Sets.FromTheOtherSide();
@@ -89,12 +89,12 @@ internal sealed partial class ResourceSharing
                 if (exchange is { Step: Step.Offered }) EndExchange(HandoverMessages.HandoverCollided(peer));
                 reported.IsStable = false;
                 Begin(Step.Accepted, sets, asked, ScriptTimeout);
-                Say(new(ResourceMessageKind.Accepts, message.Sets));
+                Send(new(ResourceMessageKind.Accepts, message.Sets));
                 break;
             case ResourceMessageKind.Accepts when exchange is { Step: Step.Offered } offer:
                 Hold(Ours & ~offer.Sets, Theirs);
                 Begin(Step.Stopping, offer.Sets, offer.Operation, ScriptTimeout);
-                Say(Statement with { IsStable = false, IsStandby = true });
+                Send(Statement with { IsStable = false, IsStandby = true });
                 break;
             case ResourceMessageKind.Done when exchange is { Step: Step.Accepted } accepted:
                 Hold(Ours | accepted.Sets, Theirs & ~accepted.Sets);
@@ -102,17 +102,17 @@ internal sealed partial class ResourceSharing
                 break;
             case ResourceMessageKind.Done when exchange is { Step: Step.Given }:
                 EndExchange(problem: null);
-                Say(Statement);
+                Send(Statement);
                 break;
         }
     }
 
     // The new owner confirms with two messages, in either order.
-    private void HearRest()
+    private void OnPeerStable()
     {
         if (exchange is not { Step: Step.Given } open || (Theirs & open.Sets) != open.Sets) return;
         EndExchange(problem: null);
-        Say(Statement);
+        Send(Statement);
     }
 
     private void AdvanceExchange()
@@ -121,7 +121,7 @@ internal sealed partial class ResourceSharing
         if (open.Step == Step.Stopping && (seen.Running & open.Sets) == HeldSets.None)
         {
             Begin(Step.Given, open.Sets, open.Operation, ScriptTimeout);
-            Say(new(ResourceMessageKind.Done, open.Sets));
+            Send(new(ResourceMessageKind.Done, open.Sets));
         }
         else if (open.Step == Step.Starting && (seen.Complete & open.Sets) == open.Sets)
         {
@@ -139,13 +139,13 @@ internal sealed partial class ResourceSharing
         {
             case Step.Demanded or Step.Offered or Step.Given or Step.Accepted:
                 EndExchange(HandoverMessages.HandoverTimedOut(peer));
-                Say(Statement);
+                Send(Statement);
                 break;
             case Step.Stopping:
                 // The groups did not stop here, so the peer must not start them.
                 Hold(Ours | open.Sets, Theirs & ~open.Sets);
                 EndExchange(HandoverMessages.HandoverStopFailed(Describe(open.Sets)));
-                Say(Statement);
+                Send(Statement);
                 break;
             case Step.Starting:
                 EndTaking(open, HandoverMessages.HandoverStartFailed(Describe(open.Sets)));
@@ -156,18 +156,18 @@ internal sealed partial class ResourceSharing
     private void EndTaking(Exchange open, Message? problem)
     {
         EndExchange(problem);
-        Say(new(ResourceMessageKind.Done, open.Sets.FromTheOtherSide()));
-        Say(Statement);
+        Send(new(ResourceMessageKind.Done, open.Sets.FromTheOtherSide()));
+        Send(Statement);
     }
 
     private void EndExchange(Message? problem)
     {
         if (exchange is not { } open) return;
-        if (open.Operation is { } operation) ended = new ExchangeEnd(operation, problem?.Text);
-        else if (problem is not null) Note(HandoverMessages.HandoverAborted(Describe(open.Sets), problem));
+        if (open.Operation is { } operation) ended = new HandoverResult(operation, problem?.Text);
+        else if (problem is not null) Warn(HandoverMessages.HandoverAborted(Describe(open.Sets), problem));
         if (problem is null && open.Sets.HasFlag(HeldSets.Foreign)) isToFailBack = false;
         exchange = null;
-        nextFailBack = seen.Now + QuestionPause;
+        nextFailBack = seen.Now + RequestInterval;
         Version++;
     }
 

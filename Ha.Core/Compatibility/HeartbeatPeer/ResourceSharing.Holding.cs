@@ -3,7 +3,7 @@ namespace Ha.Core.Compatibility.HeartbeatPeer;
 // Handles the peer's resource reports, and groups that neither node runs.
 internal sealed partial class ResourceSharing
 {
-    private void HearHolding(in ResourceMessage message)
+    private void ReceiveResourceReport(in ResourceMessage message)
     {
         // A retransmitted report is older than the known state.
         if (message.Sequence < reported.NewestFull) return;
@@ -21,19 +21,19 @@ internal sealed partial class ResourceSharing
         var sets = message.Sets.FromTheOtherSide();
         var theirs = message.IsFull || sets == HeldSets.None ? sets : Theirs | sets;
         if ((Ours & theirs) != HeldSets.None)
-            Note(HandoverMessages.HandoverConflict(peer, Describe(Ours & theirs)));
+            Warn(HandoverMessages.HandoverConflict(peer, Describe(Ours & theirs)));
         Hold(Ours & ~theirs, theirs);
         if (message.IsStable is not { } stable) return;
         var turns = stable && !reported.IsStable;
         reported.IsStable = stable;
         reported.IsLeaving = false;
-        if (stable) HearRest();
+        if (stable) OnPeerStable();
         // The peer has just started too, and waits for this report before it acquires its own groups.
-        if (turns || (!stable && phase == Phase.Asking)) Say(Statement);
+        if (turns || (!stable && phase == Phase.Asking)) Send(Statement);
     }
 
     // A stable Heartbeat takes nothing more by itself, not even its own groups.
-    private void TakeWhatNobodyHolds()
+    private void TakeUnownedGroups()
     {
         var missing = HeldSets.All & ~(Ours | Theirs);
         if (!IsAtRest || !seen.PeerIsActive || !seen.MayTake || missing == HeldSets.None)
@@ -44,14 +44,14 @@ internal sealed partial class ResourceSharing
 
         missedSince ??= seen.Now;
         if (seen.Now - missedSince < takeoverDelay) return;
-        Note(HandoverMessages.HandoverOfUnheldGroups(Describe(missing)));
+        Warn(HandoverMessages.HandoverOfUnheldGroups(Describe(missing)));
         isToFailBack |= missing.HasFlag(HeldSets.Foreign);
         Hold(Ours | missing, Theirs);
-        Say(Statement);
+        Send(Statement);
     }
 
     // Heartbeat claims groups that it only intended to start. It never rechecks, but does start groups handed to it.
-    private void GiveWhatNobodyServes()
+    private void HandOverUnservedGroups()
     {
         var idle = seen.Unserved & Theirs;
         if (!MayDecide || !seen.PeerIsActive || !seen.MayTake || idle == HeldSets.None)
@@ -63,7 +63,7 @@ internal sealed partial class ResourceSharing
         unserved ??= new Unserved(seen.Now + MaxWait, MaxWait);
         if (seen.Now < unserved.GiveAt || !(IsByName || IsAtRest)) return;
         unserved = new Unserved(seen.Now + (2 * unserved.Pause), 2 * unserved.Pause);
-        Note(HandoverMessages.HandoverOfUnservedGroups(peer, Describe(idle)));
+        Warn(HandoverMessages.HandoverOfUnservedGroups(peer, Describe(idle)));
         if (!IsByName) Give(idle, operation: null);
         else if (idle.HasFlag(HeldSets.Foreign)) named.Requested.UnionWith(seen.TheirGroups);
     }

@@ -6,9 +6,10 @@ namespace Ha.Core.Compatibility.HeartbeatPeer;
 /// </summary>
 /// <remarks>
 /// In each step of a two-node cluster, once this node is in a view, the caller: <list type="number"> <item>calls <see
-/// cref="Hear"/> for each resource message of a Heartbeat peer;</item> <item>calls <see cref="PeerGone"/> while a peer
+/// cref="Receive"/> for each resource message of a Heartbeat peer;</item> <item>calls <see cref="PeerGone"/> while a
+/// peer
 /// of any kind is down, or else <see cref="Advance"/> if it runs Heartbeat;</item> <item>sends all of <see
-/// cref="TryTakeMessage"/> in order, and reports <see cref="TryTakeNote"/> and <see cref="TryTakeEnd"/> to
+/// cref="TryTakeMessage"/> in order, and reports <see cref="TryTakeWarning"/> and <see cref="TryTakeResult"/> to
 /// operators;</item> <item>only if <see cref="MayDecide"/>, runs the groups of <see cref="Ours"/> and stops all
 /// others.</item> </list> Commands use <see cref="Give"/> and <see cref="Take"/>, and shutdown uses <see
 /// cref="Leave"/>. This node releases groups that both own, because Heartbeat never yields to a second owner.
@@ -18,12 +19,12 @@ internal sealed partial class ResourceSharing
     /// <summary>How long Heartbeat waits for a peer that is also waiting.</summary>
     public static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(10);
 
-    private static readonly TimeSpan QuestionPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RequestInterval = TimeSpan.FromSeconds(1);
 
     private readonly string peer;
     private readonly TimeSpan takeoverDelay;
     private readonly Queue<ResourceMessage> messages = [];
-    private readonly Queue<Message> notes = [];
+    private readonly Queue<Message> warnings = [];
     private SharingSituation seen;
     private uint? life;
     private ReportedState reported = new();
@@ -31,7 +32,7 @@ internal sealed partial class ResourceSharing
     private bool hasSettled;
     private bool wasActive;
     private MonotonicTime waitsSince;
-    private MonotonicTime nextQuestion;
+    private MonotonicTime nextRequest;
     private MonotonicTime? missedSince;
     private Unserved? unserved;
 
@@ -86,18 +87,18 @@ internal sealed partial class ResourceSharing
     {
         seen = situation;
         if (phase == Phase.Leaving) return;
-        if (life != seen.PeerLife) BeginLife();
-        GiveWhatNobodyServes();
+        if (life != seen.PeerLife) BeginGeneration();
+        HandOverUnservedGroups();
         if (IsByName)
         {
             AdvanceByName();
         }
         else
         {
-            AskWhatItHolds();
+            RequestResourceReport();
             AdvanceExchange();
             if (phase == Phase.Asking && MaySettle()) Settle();
-            TakeWhatNobodyHolds();
+            TakeUnownedGroups();
             FailBack();
         }
 
@@ -117,13 +118,13 @@ internal sealed partial class ResourceSharing
         NextDeadline = MonotonicTime.Never;
     }
 
-    public void Hear(in ResourceMessage message)
+    public void Receive(in ResourceMessage message)
     {
         if (message.IsTakenOver) IsPeerTakingOver = false;
         if (phase is Phase.Leaving || life is null) return;
         if (IsByName)
         {
-            HearByName(message);
+            ReceiveByName(message);
             return;
         }
 
@@ -131,14 +132,14 @@ internal sealed partial class ResourceSharing
         {
             case ResourceMessageKind.Starting:
                 reported.IsStable = false;
-                Say(Statement);
+                Send(Statement);
                 break;
             case ResourceMessageKind.Holds:
-                HearHolding(message);
+                ReceiveResourceReport(message);
                 break;
             case ResourceMessageKind.Offers or ResourceMessageKind.Accepts or ResourceMessageKind.Done
                 or ResourceMessageKind.Demands:
-                HearExchange(message);
+                ReceiveExchange(message);
                 break;
             case ResourceMessageKind.Requests or ResourceMessageKind.Grants:
                 break;
@@ -153,7 +154,7 @@ internal sealed partial class ResourceSharing
         {
             // Even if the peer already owns the groups, because it reruns its scripts.
             IsPeerTakingOver = true;
-            Say(new(ResourceMessageKind.Holds, HeldSets.None) { IsFull = true, IsStable = false, IsShutdown = true });
+            Send(new(ResourceMessageKind.Holds, HeldSets.None) { IsFull = true, IsStable = false, IsShutdown = true });
         }
 
         EndExchange(HandoverMessages.HandoverNodeStopping());
@@ -164,20 +165,20 @@ internal sealed partial class ResourceSharing
     public bool TryTakeMessage(out ResourceMessage message) => messages.TryDequeue(out message);
 
     /// <summary>The next warning for operators.</summary>
-    public bool TryTakeNote([System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out Message? note) =>
-        notes.TryDequeue(out note);
+    public bool TryTakeWarning([System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out Message? note) =>
+        warnings.TryDequeue(out note);
 
     // "Stable" lets Heartbeat acquire its own groups. That is always safe: this node takes only its own groups and
     // those that the peer has released.
     private ResourceMessage Statement => new(ResourceMessageKind.Holds, Ours) { IsFull = true, IsStable = true };
 
-    private void BeginLife()
+    private void BeginGeneration()
     {
         life = seen.PeerLife;
         // A new generation owns nothing until it reports; a peer that was only partitioned is queried again.
         Theirs = HeldSets.None;
         reported = new ReportedState();
-        waitsSince = nextQuestion = seen.Now;
+        waitsSince = nextRequest = seen.Now;
         wasActive = seen.PeerIsActive;
         missedSince = null;
         EndExchange(HandoverMessages.HandoverPeerRestarted(peer));
@@ -185,18 +186,18 @@ internal sealed partial class ResourceSharing
         // In standby, claim only running groups, or the peer would wait for the others.
         if (!seen.MayTake) Hold(Ours & seen.Running, HeldSets.None);
         if (phase == Phase.Unmet || !Ours.HasFlag(HeldSets.Local)) phase = Phase.Asking;
-        if (IsByName) BeginLifeByName();
+        if (IsByName) BeginGenerationByName();
     }
 
-    private void AskWhatItHolds()
+    private void RequestResourceReport()
     {
         if (!seen.PeerIsActive || reported.HasSpoken) return;
         // A peer that has just become active sends first.
-        if (!wasActive) nextQuestion = seen.Now + QuestionPause;
+        if (!wasActive) nextRequest = seen.Now + RequestInterval;
         wasActive = true;
-        if (seen.Now < nextQuestion) return;
-        nextQuestion = seen.Now + QuestionPause;
-        Say(new(ResourceMessageKind.Starting, HeldSets.None));
+        if (seen.Now < nextRequest) return;
+        nextRequest = seen.Now + RequestInterval;
+        Send(new(ResourceMessageKind.Starting, HeldSets.None));
     }
 
     private bool MaySettle() => reported.IsStable
@@ -207,7 +208,7 @@ internal sealed partial class ResourceSharing
         phase = Phase.Settled;
         hasSettled = true;
         Hold((seen.MayTake ? Ours | HeldSets.Local : Ours) & ~Theirs, Theirs);
-        if (!IsByName) Say(Statement);
+        if (!IsByName) Send(Statement);
     }
 
     private void Hold(HeldSets ours, HeldSets theirs)
@@ -222,7 +223,7 @@ internal sealed partial class ResourceSharing
     {
         var next = exchange?.Until ?? MonotonicTime.Never;
         var asks = IsByName ? phase == Phase.Asking : !reported.HasSpoken;
-        if (seen.PeerIsActive && asks) next = MonotonicTime.Min(next, nextQuestion);
+        if (seen.PeerIsActive && asks) next = MonotonicTime.Min(next, nextRequest);
         if (phase == Phase.Asking && seen.Now < waitsSince + MaxWait)
             next = MonotonicTime.Min(next, waitsSince + MaxWait);
         if (named.Ungranted.Count > 0 && seen.Now < named.NextGrant) next = MonotonicTime.Min(next, named.NextGrant);
@@ -231,9 +232,9 @@ internal sealed partial class ResourceSharing
         return IsToFailBack ? MonotonicTime.Min(next, nextFailBack) : next;
     }
 
-    private void Say(in ResourceMessage message) => messages.Enqueue(message);
+    private void Send(in ResourceMessage message) => messages.Enqueue(message);
 
-    private void Note(Message note) => notes.Enqueue(note);
+    private void Warn(Message note) => warnings.Enqueue(note);
 
     private Message Describe(HeldSets sets) => sets switch
     {

@@ -38,4 +38,4 @@ internal readonly record struct SharingSituation
 
 /// <summary>The result of a handover that an operator requested.</summary>
 /// <param name="Problem">Null on success.</param>
-internal sealed record ExchangeEnd(string Operation, string? Problem);
+internal sealed record HandoverResult(string Operation, string? Problem);

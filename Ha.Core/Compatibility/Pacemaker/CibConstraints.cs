@@ -44,7 +44,7 @@ internal sealed class CibConstraints(CibDocument document)
     private void Location(XElement element)
     {
         IEnumerable<string> resources = ResourceSet.ReadAll(document, element).SelectMany(set => set.Resources);
-        if (Text(element, "rsc") is { } single) resources = document.Meant(single);
+        if (Text(element, "rsc") is { } single) resources = document.ExpandId(single);
         if (Text(element, "rsc-pattern") is not null)
             document.Findings.Add(element, "uses rsc-pattern, which is not supported");
         if (IsPromoted(Text(element, "role")))
@@ -90,7 +90,7 @@ internal sealed class CibConstraints(CibDocument document)
         if (IsPromoted(Text(element, "rsc-role")) || IsPromoted(Text(element, "with-rsc-role")))
             document.Findings.Add(element, "was skipped because promoted roles are not supported");
         else
-            TogetherAll(element, document.Meant(dependent), document.Meant(primary),
+            TogetherAll(element, document.ExpandId(dependent), document.ExpandId(primary),
                 document.Score(element, "score", 0));
     }
 
@@ -151,9 +151,9 @@ internal sealed class CibConstraints(CibDocument document)
             return;
         }
 
-        foreach (var one in document.Meant(first))
+        foreach (var one in document.ExpandId(first))
         {
-            foreach (var other in document.Meant(then)) orders.Add(Between(one, other));
+            foreach (var other in document.ExpandId(then)) orders.Add(Between(one, other));
         }
 
         OrderConstraint Between(string before, string after) => new()
@@ -249,7 +249,8 @@ internal sealed record ResourceSet(XElement Element, List<string> Resources, boo
         {
             if (document.Resolve(element) is not { } set) continue;
             List<string> resources = [.. CibDocument.Children(set, "resource_ref")
-                .Select(one => (string?)one.Attribute("id")).OfType<string>().SelectMany(one => document.Meant(one))];
+                .Select(one => (string?)one.Attribute("id")).OfType<string>()
+                .SelectMany(one => document.ExpandId(one))];
             sets.Add(new ResourceSet(set, resources, document.Flag(set, "sequential", true),
                 document.Flag(set, "require-all", true)));
         }

@@ -82,7 +82,7 @@ internal sealed class CibDocument
     }
 
     /// <summary>Expands the id of a resource, tag or template to resource ids.</summary>
-    public ImmutableArray<string> Meant(string id)
+    public ImmutableArray<string> ExpandId(string id)
     {
         var configuration = Section(Root, "configuration");
         foreach (var tag in Children(Section(configuration, "tags"), "tag"))

@@ -11,7 +11,7 @@ public sealed record CibFinding(string Where, string Message);
 
 /// <param name="Model">Null if the text is not a CIB; the findings explain why.</param>
 /// <param name="Findings">Everything that was skipped or guessed.</param>
-public sealed record CibReading(ClusterModel? Model, ImmutableArray<CibFinding> Findings);
+public sealed record CibReadResult(ClusterModel? Model, ImmutableArray<CibFinding> Findings);
 
 /// <summary>
 /// Reads a Pacemaker CIB: configuration, node states and operation history. Namespaces are ignored and DTDs rejected.
@@ -24,17 +24,17 @@ public static class CibReader
     public const int MaxDepth = 64;
 
     /// <param name="now">The moment to plan for, unless the CIB itself names one (<c>execution-date</c>).</param>
-    public static CibReading Read(string text, DateTimeOffset now)
+    public static CibReadResult Read(string text, DateTimeOffset now)
     {
         var findings = new CibFindings();
-        if (Open(text, findings) is not { } document) return new CibReading(null, findings.ToImmutable());
+        if (Open(text, findings) is not { } document) return new CibReadResult(null, findings.ToImmutable());
         if (document.Root.Attribute("execution-date") is { } date && long.TryParse(date.Value, out var seconds)
             && seconds is > 0 and < 253_402_300_800)
         {
             now = DateTimeOffset.FromUnixTimeSeconds(seconds);
         }
 
-        return new CibReading(Assemble(document, now), findings.ToImmutable());
+        return new CibReadResult(Assemble(document, now), findings.ToImmutable());
     }
 
     /// <summary>Returns null and adds a finding if the text is not a CIB.</summary>

@@ -86,7 +86,7 @@ internal static class CibStatus
             Name = name,
             IntervalMs = Number(element, "interval") ?? 0,
             Status = status.Value,
-            ExitCode = Sound(name, (int)(Number(element, "rc-code") ?? 0)),
+            ExitCode = NormalizeDegraded(name, (int)(Number(element, "rc-code") ?? 0)),
             // action:transition:expected exit code:uuid
             ExpectedExitCode = key?.Split(':') is [_, _, var expected, ..]
                 && int.TryParse(expected, out var code) ? code : null,
@@ -103,7 +103,7 @@ internal static class CibStatus
     }
 
     // A degraded resource counts as running.
-    private static int Sound(string operation, int code) => (operation, code) switch
+    private static int NormalizeDegraded(string operation, int code) => (operation, code) switch
     {
         ("monitor", 190) => 0,
         ("monitor", 191) => 8,

@@ -21,9 +21,9 @@ internal sealed class BuiltinParameters(string type, ImmutableArray<string> know
         {
             if (!values.TryGetValue(number.Name, out var text)) continue;
             if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
-                && value >= number.Least && value <= number.Most) continue;
+                && value >= number.Min && value <= number.Max) continue;
             findings.Error(Pointer.To(pointer, number.Name),
-                $"{Quote(text)} is not a whole number of {number.Unit} from {number.Least} to {number.Most}",
+                $"{Quote(text)} is not a whole number of {number.Unit} from {number.Min} to {number.Max}",
                 $"use a value such as `\"{number.Preset}\"`");
         }
     }

@@ -63,8 +63,8 @@ internal sealed class CheckParameterChecks(DocumentFindings findings)
             CheckValue.Address => (IsAddress(value), "an IP address in canonical form"),
             CheckValue.Interface => (VipChecks.IsInterface(value), "a valid interface name"),
             CheckValue.Number => (long.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                && number >= parameter.Least && number <= parameter.Most,
-                $"an integer from {parameter.Least} to {parameter.Most}"),
+                && number >= parameter.Min && number <= parameter.Max,
+                $"an integer from {parameter.Min} to {parameter.Max}"),
             CheckValue.Path => (value.StartsWith('/') && value.Length > 1, "an absolute path"),
             CheckValue.Word => (parameter.Words.Contains(value), $"one of {string.Join(", ", parameter.Words)}"),
             CheckValue.Duration => (DurationText.TryParse(value) is { Ticks: > 0 }, "a positive duration"),
@@ -109,8 +109,8 @@ internal sealed class CheckParameterChecks(DocumentFindings findings)
         if (byName == byFile)
             findings.Missing(pointer, byName ? "both a process name and a PID file are specified"
                 : "no process is specified", "specify either `name` or `pidFile`");
-        else if (byFile && values.ContainsKey(CheckParameters.LeastProcesses))
-            findings.Error(Pointer.To(pointer, CheckParameters.LeastProcesses),
+        else if (byFile && values.ContainsKey(CheckParameters.MinProcesses))
+            findings.Error(Pointer.To(pointer, CheckParameters.MinProcesses),
                 "a process count cannot be used with a PID file, which identifies one process",
                 "remove the parameter, or use `name` instead of `pidFile`");
     }

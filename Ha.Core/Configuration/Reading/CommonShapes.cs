@@ -5,7 +5,7 @@ internal static class CommonShapes
 {
     public static readonly FlagShape Flag = new();
     public static readonly ScoreShape SignedScore = new(CanBeNegative: true);
-    public static readonly NamesShape Parameters = new(Texts.ParameterName, Texts.Value, 0, 200);
+    public static readonly MapShape Parameters = new(Texts.ParameterName, Texts.Value, 0, 200);
 
     public static DurationShape Between(TimeSpan min, TimeSpan max) => new(min, max);
 }

@@ -100,15 +100,15 @@ public static class ConfigurationSchema
             case ListShape list:
                 List(list, json);
                 break;
-            case NamesShape names:
+            case MapShape names:
                 Names(names, json);
                 break;
             case TextShape text:
                 Text(text.Pattern, text.MaxLength, json);
                 break;
-            case WordShape words:
+            case EnumShape words:
                 json.WriteStartArray("enum");
-                foreach (var word in words.Words) json.WriteStringValue(word);
+                foreach (var word in words.Choices) json.WriteStringValue(word);
                 json.WriteEndArray();
                 break;
             case FlagShape:
@@ -123,7 +123,7 @@ public static class ConfigurationSchema
             case DurationShape:
                 Text(DurationText.Pattern, null, json);
                 break;
-            case MomentShape:
+            case TimestampShape:
                 Text(MomentPattern, null, json);
                 break;
             default:
@@ -141,7 +141,7 @@ public static class ConfigurationSchema
         json.WriteEndObject();
     }
 
-    private static void Names(NamesShape names, Utf8JsonWriter json)
+    private static void Names(MapShape names, Utf8JsonWriter json)
     {
         json.WriteString("type", "object");
         if (names.Min > 0) json.WriteNumber("minProperties", names.Min);

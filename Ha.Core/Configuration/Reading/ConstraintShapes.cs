@@ -30,11 +30,11 @@ internal static class ConstraintShapes
         new("any", new ListShape(new ReferenceShape("rule", static () => Rule!), 1, 100),
             "Rules of which at least one must match"),
         new("attribute", Texts.AttributeName, "Node attribute to compare. `#uname` is the node name"),
-        new("comparison", WordShape.Of<Comparison>(), "Comparison operator", "`equal`"),
+        new("comparison", EnumShape.Of<Comparison>(), "Comparison operator", "`equal`"),
         new("value", Texts.Value, "Value to compare with. Omit it for `defined` and `notDefined`"),
-        new("valueKind", WordShape.Of<ValueKind>(), "Data type of the comparison", "`automatic`"),
-        new("from", new MomentShape(), "Start of the time range, inclusive, in ISO 8601 with a UTC offset"),
-        new("to", new MomentShape(), "End of the time range, inclusive, in ISO 8601 with a UTC offset"),
+        new("valueKind", EnumShape.Of<ValueKind>(), "Data type of the comparison", "`automatic`"),
+        new("from", new TimestampShape(), "Start of the time range, inclusive, in ISO 8601 with a UTC offset"),
+        new("to", new TimestampShape(), "End of the time range, inclusive, in ISO 8601 with a UTC offset"),
         new("calendar", Calendar, "Recurring period in which the rule matches"),
     ]);
 
@@ -49,7 +49,7 @@ internal static class ConstraintShapes
     private static readonly ObjectShape OrderSet = new("orderSet", "A resource set in an order constraint",
     [
         new("resources", Ids, "Resource, group or clone IDs", Required: true),
-        new("action", WordShape.Of<OrderedAction>(), "Action to order", "`start`"),
+        new("action", EnumShape.Of<OrderedAction>(), "Action to order", "`start`"),
         new("sequential", Flag, "Order each member after the previous one", "`true`"),
         new("requireAll", Flag, "Make the next set wait for all members instead of any one", "`true`"),
     ]);
@@ -65,7 +65,7 @@ internal static class ConstraintShapes
         new("score", SignedScore, "Preference for the node. A positive score prefers it and a negative score avoids "
             + "it. `INFINITY` requires it and `-INFINITY` bans it"),
         new("scoreAttribute", Texts.AttributeName, "Node attribute that contains the score. Requires `rule`"),
-        new("discovery", WordShape.Of<ResourceDiscovery>(),
+        new("discovery", EnumShape.Of<ResourceDiscovery>(),
             "Where the resource is probed. `never` skips this node, and `exclusive` probes only the nodes that have "
                 + "this setting. Both require `node`", "`always`"),
     ]);
@@ -89,11 +89,11 @@ internal static class ConstraintShapes
     [
         new("id", Texts.Id, "Unique constraint ID", Required: true),
         new("first", Texts.Id, "Resource whose action comes first"),
-        new("firstAction", WordShape.Of<OrderedAction>(), "Action of `first`", "`start`"),
+        new("firstAction", EnumShape.Of<OrderedAction>(), "Action of `first`", "`start`"),
         new("then", Texts.Id, "Resource whose action comes second"),
-        new("thenAction", WordShape.Of<OrderedAction>(), "Action of `then`", "same as `firstAction`"),
+        new("thenAction", EnumShape.Of<OrderedAction>(), "Action of `then`", "same as `firstAction`"),
         new("sets", new ListShape(OrderSet, 1, 50), "Resource sets. Each set comes after the previous one"),
-        new("kind", WordShape.Of<OrderKind>(),
+        new("kind", EnumShape.Of<OrderKind>(),
             "Enforcement. `mandatory` makes `then` depend on `first`, `optional` applies only if both actions are in "
                 + "the same transition, and `serialize` only prevents them from overlapping", "`mandatory`"),
         new("symmetrical", Flag, "Run the opposite actions in reverse order. Not allowed with `serialize`", "`true`"),

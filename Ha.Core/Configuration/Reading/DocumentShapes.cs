@@ -22,7 +22,7 @@ internal static class DocumentShapes
 
     private static readonly ObjectShape Options = new("options", "Settings that apply to the whole cluster",
     [
-        new("noQuorumPolicy", WordShape.Of<NoQuorumPolicy>(),
+        new("noQuorumPolicy", EnumShape.Of<NoQuorumPolicy>(),
             "Action of a partition without quorum. `stop` stops all resources, and `freeze` starts none", "`stop`"),
         new("symmetricCluster", Flag, "Allow resources on nodes that no location constraint names", "`true`"),
         new("maintenanceMode", Flag, "Suspend starts, stops and monitoring on all nodes", "`false`"),
@@ -42,7 +42,7 @@ internal static class DocumentShapes
         "The settings of one node. An unlisted node has the defaults and no attributes",
     [
         new("name", Texts.NodeName, "Name of the node in ha.cf", Required: true),
-        new("attributes", new NamesShape(Texts.AttributeName, Texts.Value, 0, 200),
+        new("attributes", new MapShape(Texts.AttributeName, Texts.Value, 0, 200),
             "Node attributes for use in rules and scores"),
         new("standby", Flag, "Run no resources on this node", "`false`"),
         new("maintenance", Flag, "Suspend starts, stops and monitoring on this node", "`false`"),
@@ -59,19 +59,19 @@ internal static class DocumentShapes
             "Number of failures that bans the resource from a node. `0` means never", "`INFINITY`"),
         new("failureTimeout", Between(TimeSpan.Zero, DurationText.Max),
             "Time until failures expire. It should exceed the longest operation timeout. `0s` means never", "`0s`"),
-        new("whenNoNodeIsLeft", WordShape.Of<LastResort>(),
+        new("whenNoNodeIsLeft", EnumShape.Of<LastResort>(),
             "Action after the resource has failed on every remaining node: retry, or wait as Pacemaker does",
             "`tryAgain`"),
-        new("targetRole", WordShape.Of<ResourceTarget>(), "Desired state of the resource", "`started`"),
+        new("targetRole", EnumShape.Of<ResourceTarget>(), "Desired state of the resource", "`started`"),
         new("isManaged", Flag, "Let the cluster start and stop the resource. With `false`, it is only monitored",
             "`true`"),
         new("maintenance", Flag, "Suspend starts, stops and monitoring of the resource", "`false`"),
-        new("multipleActive", WordShape.Of<MultipleActivePolicy>(),
+        new("multipleActive", EnumShape.Of<MultipleActivePolicy>(),
             "Action if the resource is active on several nodes. `stopStart` stops it everywhere and starts it on one "
                 + "node, `stopOnly` leaves it stopped, `block` waits for an operator, and `stopUnexpected` keeps it "
                 + "running only on the expected node", "`stopStart`"),
         new("critical", Flag, "Allow a failure of this resource to move colocated resources", "`true`"),
-        new("requires", WordShape.Of<ResourceRequirement>(), "Precondition for starting the resource",
+        new("requires", EnumShape.Of<ResourceRequirement>(), "Precondition for starting the resource",
             "`fencing` if enabled, otherwise `quorum`"),
     ]);
 
@@ -79,23 +79,23 @@ internal static class DocumentShapes
         "Settings for operations that do not specify their own",
     [
         new("timeout", Timeout, "Time limit of an operation"),
-        new("onFail", WordShape.Of<FailurePolicy>(), "Action if an operation fails"),
+        new("onFail", EnumShape.Of<FailurePolicy>(), "Action if an operation fails"),
     ]);
 
     private static readonly ObjectShape Operation = new("operation",
         "The settings of one resource operation. `interval`, `enabled`, `role` and `depth` apply only to monitors",
     [
-        new("name", WordShape.Of<OperationName>(), "Name of the operation", Required: true),
+        new("name", EnumShape.Of<OperationName>(), "Name of the operation", Required: true),
         new("interval", Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromDays(1)),
             "Time from the end of one monitor to the start of the next", "`10s`"),
         new("timeout", Timeout, "Time limit of the operation",
             "`60s` for start and stop, `20s` for probe, the probe's timeout for monitor"),
-        new("onFail", WordShape.Of<FailurePolicy>(),
+        new("onFail", EnumShape.Of<FailurePolicy>(),
             "Action if the operation fails. With `standby`, the node runs no resources until the failure is cleared. "
                 + "A stop allows only `fence`, `block` and `ignore`",
             "`restart`; for stop, `fence` if fencing is enabled, otherwise `block`"),
         new("enabled", Flag, "Run this monitor", "`true`"),
-        new("role", WordShape.Of<ResourceTarget>(),
+        new("role", EnumShape.Of<ResourceTarget>(),
             "Nodes to monitor: those where the resource runs (`started`) or must not run (`stopped`)", "`started`"),
         new("depth", new NumberShape(0, 1000), "Check level, passed to the agent as `OCF_CHECK_LEVEL`", "`0`"),
     ]);

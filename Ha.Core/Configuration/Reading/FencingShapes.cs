@@ -12,7 +12,7 @@ internal static class FencingShapes
         new("id", Texts.Id, "Unique device ID", Required: true),
         new("agent", Texts.FenceAgent, "Name of the fence agent, for example `fence_ipmilan`", Required: true),
         new("parameters", Parameters, "Parameters, as defined by the fence agent"),
-        new("plugs", new NamesShape(Texts.NodeName, Texts.Argument, 1, MembershipView.MaxNodes),
+        new("plugs", new MapShape(Texts.NodeName, Texts.Argument, 1, MembershipView.MaxNodes),
             "Nodes that the device can fence, each mapped to its own plug name or number", Required: true),
         new("timeout", Between(TimeSpan.FromSeconds(1), TimeSpan.FromHours(1)),
             "Time limit of one call of the fence agent", "`60s`"),
@@ -55,7 +55,7 @@ internal static class FencingShapes
         "Split-brain protection. If fencing is enabled without a watchdog, every node needs a plug on a device",
     [
         new("enabled", Flag, "Enable fencing", "`true` if there are devices"),
-        new("action", WordShape.Of<FencingGoal>(), "Fencing action", "`reboot`"),
+        new("action", EnumShape.Of<FencingGoal>(), "Fencing action", "`reboot`"),
         new("startupFencing", Flag, "Fence nodes that have never been seen before starting their resources",
             "`true`"),
         new("devices", new ListShape(Device, 0, 100), "Fence devices"),
@@ -70,7 +70,7 @@ internal static class FencingShapes
                 + "and is validated against `authorityValidity`", "deadtime"),
         new("waitForAll", Flag, "After booting, wait until every node has been seen once",
             "`true` for two nodes with fencing"),
-        new("unprotectedTakeover", WordShape.Of<UnprotectedTakeover>(),
+        new("unprotectedTakeover", EnumShape.Of<UnprotectedTakeover>(),
             "Failover policy without fencing or an arbiter. `classic` takes over after deadtime, and `veto` also "
                 + "requires a reachable ping node", "`classic`"),
     ]);

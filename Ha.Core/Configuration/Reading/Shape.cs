@@ -28,7 +28,7 @@ internal sealed record ReferenceShape(string Name, Func<ObjectShape> Find) : Sha
 internal sealed record ListShape(Shape Item, int Min, int Max) : Shape;
 
 /// <summary>A map of strings.</summary>
-internal sealed record NamesShape(TextShape Key, TextShape Value, int Min, int Max) : Shape;
+internal sealed record MapShape(TextShape Key, TextShape Value, int Min, int Max) : Shape;
 
 /// <param name="What">The phrase that follows "is not" in a finding: <c>a valid ID</c>.</param>
 /// <param name="Advice">The fix that a finding suggests.</param>
@@ -38,10 +38,10 @@ internal sealed record TextShape(string What, string Advice, string Pattern, int
     : Shape;
 
 /// <summary>One of a fixed set of strings.</summary>
-internal sealed record WordShape(ImmutableArray<string> Words) : Shape
+internal sealed record EnumShape(ImmutableArray<string> Choices) : Shape
 {
     /// <summary>The members of an enum, in camel case.</summary>
-    public static WordShape Of<TEnum>() where TEnum : struct, Enum =>
+    public static EnumShape Of<TEnum>() where TEnum : struct, Enum =>
         new([.. Enum.GetNames<TEnum>().Select(System.Text.Json.JsonNamingPolicy.CamelCase.ConvertName)]);
 }
 
@@ -59,4 +59,4 @@ internal sealed record DurationShape(TimeSpan Min, TimeSpan Max) : Shape
 }
 
 /// <summary>A timestamp in ISO 8601 with a UTC offset.</summary>
-internal sealed record MomentShape : Shape;
+internal sealed record TimestampShape : Shape;

@@ -18,14 +18,14 @@ internal sealed class StructureCheck(DocumentFindings findings)
         ObjectShape known => Object(pointer, value, known),
         ReferenceShape reference => Object(pointer, value, reference.Find()),
         ListShape list => List(pointer, value, list),
-        NamesShape names => Names(pointer, value, names),
+        MapShape names => Names(pointer, value, names),
         TextShape text => TextOf(pointer, value, text),
-        WordShape words => Word(pointer, value, words),
+        EnumShape words => Word(pointer, value, words),
         FlagShape => Flag(pointer, value),
         NumberShape number => Number(pointer, value, number),
         ScoreShape score => ScoreOf(pointer, value, score),
         DurationShape duration => Duration(pointer, value, duration),
-        MomentShape => Moment(pointer, value),
+        TimestampShape => Moment(pointer, value),
         _ => throw new InvalidOperationException($"No check for {shape.GetType().Name}."),
     };
 
@@ -36,13 +36,13 @@ internal sealed class StructureCheck(DocumentFindings findings)
             .Select(member => KeyValuePair.Create(member.Name, (JsonNode?)Neutral(member.Value)))),
         ReferenceShape reference => Neutral(reference.Find()),
         ListShape => new JsonArray(),
-        NamesShape => new JsonObject(),
-        WordShape words => JsonValue.Create(words.Words[0]),
+        MapShape => new JsonObject(),
+        EnumShape words => JsonValue.Create(words.Choices[0]),
         FlagShape => JsonValue.Create(false),
         NumberShape number => JsonValue.Create(number.Min),
         ScoreShape => JsonValue.Create(0),
         DurationShape duration => JsonValue.Create(DurationText.Show(duration.Min)),
-        MomentShape => JsonValue.Create("2000-01-01T00:00:00Z"),
+        TimestampShape => JsonValue.Create("2000-01-01T00:00:00Z"),
         _ => JsonValue.Create(""),
     };
 
@@ -117,7 +117,7 @@ internal sealed class StructureCheck(DocumentFindings findings)
         return result;
     }
 
-    private JsonObject? Names(string pointer, JsonElement value, NamesShape shape)
+    private JsonObject? Names(string pointer, JsonElement value, MapShape shape)
     {
         if (value.ValueKind != JsonValueKind.Object)
         {
@@ -167,13 +167,13 @@ internal sealed class StructureCheck(DocumentFindings findings)
     private static bool IsGood(string text, TextShape shape) => shape.IsGood(text)
         && (text.Length <= shape.MaxLength || text.EnumerateRunes().Count() <= shape.MaxLength);
 
-    private JsonValue? Word(string pointer, JsonElement value, WordShape shape)
+    private JsonValue? Word(string pointer, JsonElement value, EnumShape shape)
     {
-        var words = string.Join(", ", shape.Words.Select(word => $"`\"{word}\"`"));
+        var words = string.Join(", ", shape.Choices.Select(word => $"`\"{word}\"`"));
         if (value.ValueKind == JsonValueKind.String && JsonTexts.Text(value) is { } text)
         {
-            if (shape.Words.Contains(text)) return JsonValue.Create(text);
-            var near = findings.Nearest(text, shape.Words);
+            if (shape.Choices.Contains(text)) return JsonValue.Create(text);
+            var near = findings.Nearest(text, shape.Choices);
             return Wrong(pointer, value, "an allowed value",
                 near is null ? $"use one of {words}" : $"use `\"{near}\"` (allowed values: {words})");
         }

@@ -42,7 +42,7 @@ internal sealed class ConfigurationFetch
     public bool IsAnswered => awaited == 0;
 
     /// <summary>Creates the next request.</summary>
-    public ConfigurationRequest Ask(MonotonicTime now, TimeSpan pause)
+    public ConfigurationRequest NextRequest(MonotonicTime now, TimeSpan pause)
     {
         var all = transfer.Fetch(Peer, Version, Hash);
         var request = all with { Missing = [.. all.Missing.Take(Window)] };

@@ -57,7 +57,7 @@ public sealed class ConfigurationTransfer
     public static int CountOf(int bytes) => Math.Max(1, (bytes + ChunkBytes - 1) / ChunkBytes);
 
     /// <param name="text">The text; not empty, at most 4 MiB.</param>
-    public static ConfigurationChunk Cut(
+    public static ConfigurationChunk GetChunk(
         ConfigurationVersion version, string hash, ReadOnlyMemory<byte> text, int index)
     {
         if (text.Length is 0 or > ConfigurationReader.MaxBytes)
@@ -71,13 +71,13 @@ public sealed class ConfigurationTransfer
     }
 
     /// <summary>The requested chunks; empty if the request is for another text.</summary>
-    public static ImmutableArray<ConfigurationChunk> Answer(
+    public static ImmutableArray<ConfigurationChunk> GetRequestedChunks(
         ConfigurationRequest request, ConfigurationVersion version, string hash, ReadOnlyMemory<byte> text)
     {
         if (request.Version != version || request.Hash != hash) return [];
         var count = CountOf(text.Length);
         return [.. request.Missing.Take(MaxRequested).Where(index => index >= 0 && index < count).Distinct()
-            .Select(index => Cut(version, hash, text, index))];
+            .Select(index => GetChunk(version, hash, text, index))];
     }
 
     /// <summary>Starts or continues a download from a peer.</summary>

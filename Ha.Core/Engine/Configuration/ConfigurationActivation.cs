@@ -16,8 +16,8 @@ internal sealed class ConfigurationActivation(EngineStep step, RunningConfigurat
         executor.Configure();
         step.Effects.Add(new StoreConfiguration(history) { Active = active });
         step.NoteCause(cause);
-        step.Decide();
-        step.Report();
-        step.Show();
+        step.RequestPlan();
+        step.RequestReport();
+        step.RequestSnapshot();
     }
 }

@@ -35,8 +35,8 @@ internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep s
         var (before, wasOfFiles) = (Current, IsOfFiles);
         Current = found;
         IsOfFiles = found is not null && IsImported(found.Node, found.Own) && IsImported(found.Peer, found.Other);
-        step.Decide();
-        step.Show();
+        step.RequestPlan();
+        step.RequestSnapshot();
         if (found is not null)
         {
             // Differing files are reported by the node that borrows a configuration, which knows the differences.

@@ -31,7 +31,7 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
     /// <summary>
     /// A document that an operator gave to this node, which the coordinator fetches; null when there is none.
     /// </summary>
-    public GivenDocument? Given { get; set; }
+    public SubmittedDocument? Given { get; set; }
 
     /// <summary>What this node has itself, and can send.</summary>
     public ConfigurationOffer OwnOffer => History.Offer() ?? OfferOf(Borrowed?.Own ?? running.Active);
@@ -100,7 +100,7 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         if (fetch is { } wanted && step.At >= wanted.AskAgain)
         {
             if (step.At - wanted.Progress > FetchTimeout
-                && events.MayComplain(EventKind.ConfigurationRefused, wanted.Peer, out var more))
+                && events.MayRepeat(EventKind.ConfigurationRefused, wanted.Peer, out var more))
             {
                 events.Warn(EventKind.ConfigurationRefused, wanted.Peer,
                     ReplicationMessages.ReplicationStalled(wanted.Peer, wanted.Version.ToString(), more));
@@ -187,7 +187,7 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         if (why is not null)
         {
             Refusal = new ConfigurationRefusal(version, hash, why);
-            step.Report();
+            step.RequestReport();
             events.Emit(EventKind.ConfigurationRefused, EventSeverity.Error, nodes.LocalName,
                 ReplicationMessages.ReplicationRejected(
                     nodes.LocalName, version.ToString(), from.Name, running.Active.Version.ToString(), why));

@@ -33,7 +33,7 @@ internal sealed class ConfigurationStore
     private readonly ConfigurationWarnings warnings;
 
     public ConfigurationStore(EngineOptions options, EngineStep step, NodeTable nodes, RunningConfiguration running,
-        ClusterTransport transport, ResourceExecutor executor, ClusterFencing fencing, CommandTracker book)
+        ClusterTransport transport, ResourceExecutor executor, ClusterFencing fencing, CommandTracker commands)
     {
         this.options = options;
         this.nodes = nodes;
@@ -49,7 +49,7 @@ internal sealed class ConfigurationStore
         var activation = new ConfigurationActivation(step, running, executor, fencing);
         replication = new ConfigurationReplication(options, step, nodes, events, running, documents, conflicts,
             activation);
-        Submissions = new Submissions(step, nodes, running, book, replication, documents, conflicts);
+        Submissions = new Submissions(step, nodes, running, commands, replication, documents, conflicts);
         warnings = new ConfigurationWarnings(nodes, transport, executor, conflicts, directives, replication);
     }
 

@@ -39,7 +39,7 @@ internal sealed class ContentChoice(EngineStep step, NodeTable nodes, MessageSen
             return Current;
         var chosen = ConfigurationChoice.Choose(members);
         Current = new HeldContent(chosen.Node, chosen.Runs);
-        step.Report();
+        step.RequestReport();
         return Current;
     }
 

@@ -25,7 +25,7 @@ internal sealed class DirectiveComparison(EngineOptions options, EngineStep step
         if (found == Difference) return;
         var (began, ended) = (Difference.IsNone, found.IsNone);
         Difference = found;
-        step.Show();
+        step.RequestSnapshot();
         if (began && nodes.IsCoordinator) events.Warn(EventKind.FilesDiffer, HaCfName, found);
         else if (ended && nodes.IsFirstOf(informedView))
         {

@@ -20,7 +20,7 @@ internal sealed class DocumentExchange(EngineOptions options, EngineStep step, N
     /// <summary>Asks a member for the next pieces of a document.</summary>
     public void Ask(ConfigurationFetch wanted)
     {
-        var request = wanted.Ask(step.At, options.RepeatPause);
+        var request = wanted.NextRequest(step.At, options.RepeatPause);
         if (nodes.Peers.FirstOrDefault(peer => peer.Name == wanted.Peer) is not { } holder) return;
         sender.Begin(ClusterMessageTypes.ConfigurationRequest);
         sender.Encoder.Add(ClusterFields.Body,
@@ -33,7 +33,7 @@ internal sealed class DocumentExchange(EngineOptions options, EngineStep step, N
         Peer to, ConfigurationRequest request, ConfigurationVersion version, string hash, ReadOnlyMemory<byte> document)
     {
         var few = request with { Missing = [.. request.Missing.Take(ConfigurationFetch.Window)] };
-        foreach (var chunk in ConfigurationTransfer.Answer(few, version, hash, document))
+        foreach (var chunk in ConfigurationTransfer.GetRequestedChunks(few, version, hash, document))
         {
             sender.Begin(ClusterMessageTypes.ConfigurationChunk);
             sender.Encoder.Add(ClusterFields.Body, JsonSerializer.SerializeToUtf8Bytes(

@@ -15,9 +15,9 @@ internal static class ReleaseSupport
         foreach (var peer in peers.Where(static peer => peer is { IsAlive: true, Product: NodeProduct.HaAppliance }))
         {
             // The check type came with the same release as encryption.
-            if (peer.Heard.CannotDecrypt && !HasServiceCheck(present) && HasServiceCheck(wanted()))
+            if (peer.Heartbeats.CannotDecrypt && !HasServiceCheck(present) && HasServiceCheck(wanted()))
                 return Unreadable(peer, "health checks of type service");
-            if (peer.Heard.LacksManagedFiles && !present.HasServices && wanted().HasServices)
+            if (peer.Heartbeats.LacksManagedFiles && !present.HasServices && wanted().HasServices)
                 return Unreadable(peer, "the services section");
         }
 

@@ -12,12 +12,13 @@ namespace Ha.Core.Engine.Configuration;
 /// Changes the configuration. Any member accepts and validates a submission. The coordinator fetches it in chunks,
 /// checks that it is based on the active version, and adopts it as the next one.
 /// </summary>
-internal sealed class Submissions(EngineStep step, NodeTable nodes, RunningConfiguration running, CommandTracker book,
+internal sealed class Submissions(
+    EngineStep step, NodeTable nodes, RunningConfiguration running, CommandTracker commands,
     ConfigurationReplication replication, DocumentExchange documents, ConfigurationConflicts conflicts)
 {
     private const string ChangeInProgress = "another configuration change is in progress; retry when it has finished";
 
-    public MonotonicTime NextDeadline => book.Awaited?.Fetch.AskAgain ?? MonotonicTime.Never;
+    public MonotonicTime NextDeadline => commands.Awaited?.Fetch.AskAgain ?? MonotonicTime.Never;
 
     /// <summary>Why a submission or rollback is rejected; null if it is accepted.</summary>
     public CommandRejection? Refuse(OperatorCommand command, ProposedConfiguration? proposed)
@@ -29,13 +30,13 @@ internal sealed class Submissions(EngineStep step, NodeTable nodes, RunningConfi
         if (command.ExpectedVersion is null)
             return new(RejectionCode.Malformed, "a configuration change requires the version that it is based on");
         if (replication.Given is not null
-            && book.All.Any(one => one.Id == replication.Given.Operation && !CommandTracker.IsFinal(one)))
+            && commands.All.Any(one => one.Id == replication.Given.Operation && !CommandTracker.IsFinal(one)))
             return new(RejectionCode.Busy, ChangeInProgress);
         proposed ??= ProposedConfiguration.Read(document, documents.Facts, replication.History.Current?.Document);
         if (proposed.Refusal is { } invalid) return invalid;
         if (RefuseVersion(command) is { } conflicting) return conflicting;
         if (RefuseForPeers(() => proposed.Reading.Active!) is { } unfollowed) return unfollowed;
-        replication.Given = new GivenDocument("", VersionOf(command.ExpectedVersion), proposed.Hash, proposed.Text)
+        replication.Given = new SubmittedDocument("", VersionOf(command.ExpectedVersion), proposed.Hash, proposed.Text)
         {
             Proposed = proposed,
         };
@@ -47,36 +48,36 @@ internal sealed class Submissions(EngineStep step, NodeTable nodes, RunningConfi
     {
         if (command.Kind == CommandKind.RollBack) RollBack(id, command);
         else if (replication.Given?.Operation == id) Configure(id, command, replication.Given);
-        else book.End(id, CommandState.Failed, "the configuration was lost in transit; submit it again");
+        else commands.End(id, CommandState.Failed, "the configuration was lost in transit; submit it again");
     }
 
     /// <summary>Another member was given a document.</summary>
     public void Fetch(Peer from, CommandMessage message)
     {
-        if (book.Awaited is not null)
+        if (commands.Awaited is not null)
         {
-            book.End(message.OperationId, CommandState.Failed, ChangeInProgress);
+            commands.End(message.OperationId, CommandState.Failed, ChangeInProgress);
             return;
         }
 
         var wanted = new ConfigurationFetch(
             from.Name, VersionOf(message.Command.ExpectedVersion), message.DocumentHash ?? "", step.At);
-        book.Awaited = new AwaitedDocument(message, wanted);
+        commands.Awaited = new AwaitedDocument(message, wanted);
         documents.Ask(wanted);
     }
 
     /// <summary>Requests a missing configuration again, or fails its command on timeout.</summary>
     public void Repeat()
     {
-        if (book.Awaited is not { } waiting || step.At < waiting.Fetch.AskAgain) return;
+        if (commands.Awaited is not { } waiting || step.At < waiting.Fetch.AskAgain) return;
         if (nodes.IsCoordinator && step.At - waiting.Fetch.Progress <= ConfigurationReplication.FetchTimeout)
         {
             documents.Ask(waiting.Fetch);
             return;
         }
 
-        book.Awaited = null;
-        book.End(waiting.Message.OperationId, CommandState.Failed,
+        commands.Awaited = null;
+        commands.End(waiting.Message.OperationId, CommandState.Failed,
             $"the configuration did not arrive from {waiting.Fetch.Peer} within "
                 + $"{Seconds(ConfigurationReplication.FetchTimeout)}; submit it again");
     }
@@ -85,11 +86,11 @@ internal sealed class Submissions(EngineStep step, NodeTable nodes, RunningConfi
     /// <returns>The command that can start now; null if none is waiting for this configuration.</returns>
     public CommandMessage? Take(DocumentRead read)
     {
-        if (book.Awaited is not { } awaited || awaited.Fetch.Reading != read.Number) return null;
-        book.Awaited = null;
+        if (commands.Awaited is not { } awaited || awaited.Fetch.Reading != read.Number) return null;
+        commands.Awaited = null;
         if (!nodes.IsCoordinator) return null;
         var (message, wanted) = awaited;
-        replication.Given = new GivenDocument(message.OperationId, wanted.Version, wanted.Hash, read.Proposed.Text)
+        replication.Given = new SubmittedDocument(message.OperationId, wanted.Version, wanted.Hash, read.Proposed.Text)
         {
             Proposed = read.Proposed,
         };
@@ -98,7 +99,7 @@ internal sealed class Submissions(EngineStep step, NodeTable nodes, RunningConfi
 
     public void Take(Peer from, ConfigurationChunk chunk)
     {
-        if (book.Awaited is not var (message, wanted) || !wanted.Awaits(from.Name, chunk)
+        if (commands.Awaited is not var (message, wanted) || !wanted.Awaits(from.Name, chunk)
             || documents.Take(wanted, chunk) is not { } text)
             return;
         var heldBefore = message.Command.Kind == CommandKind.RollBack;
@@ -136,9 +137,10 @@ internal sealed class Submissions(EngineStep step, NodeTable nodes, RunningConfi
         if (kept is not null && RefuseForPeers(() => DocumentCompiler.Compile(kept.Document, nodes.Names))
             is { } unfollowed) return unfollowed;
         if (replication.Given is not null
-            && book.All.Any(one => one.Id == replication.Given.Operation && !CommandTracker.IsFinal(one))) return null;
+            && commands.All.Any(
+                one => one.Id == replication.Given.Operation && !CommandTracker.IsFinal(one))) return null;
         // The coordinator may lack a version that was active during its absence.
-        replication.Given = kept is null ? null : new GivenDocument(
+        replication.Given = kept is null ? null : new SubmittedDocument(
             "", VersionOf(command.ExpectedVersion), kept.Hash, ConfigurationText.Write(kept.Document));
         return null;
     }
@@ -155,10 +157,10 @@ internal sealed class Submissions(EngineStep step, NodeTable nodes, RunningConfi
                 + $"{running.Active.Version}, not {expected}; review the differences and reapply your change");
     }
 
-    private void Configure(string id, OperatorCommand command, GivenDocument document)
+    private void Configure(string id, OperatorCommand command, SubmittedDocument document)
     {
         // Another one may have been adopted since it was submitted.
-        if (RefuseVersion(command) is { } conflicting) book.End(id, CommandState.Failed, conflicting.Detail);
+        if (RefuseVersion(command) is { } conflicting) commands.End(id, CommandState.Failed, conflicting.Detail);
         else AdoptNext(id, document.Proposed!, command);
     }
 
@@ -175,22 +177,22 @@ internal sealed class Submissions(EngineStep step, NodeTable nodes, RunningConfi
             : replication.History.Find(version) is { } record ? ConfigurationText.Write(record.Document) : default;
         if (text.IsEmpty)
         {
-            book.End(id, CommandState.Failed,
+            commands.End(id, CommandState.Failed,
                 $"version {version} is not stored on the coordinator, {nodes.LocalName}");
             return;
         }
 
-        if (book.Awaited is not null)
+        if (commands.Awaited is not null)
         {
-            book.End(id, CommandState.Failed, ChangeInProgress);
+            commands.End(id, CommandState.Failed, ChangeInProgress);
             return;
         }
 
         // An earlier version may not be valid with the current ha.cf.
         var kept = new ConfigurationFetch(nodes.LocalName, version, "", step.At);
-        var asked = new CommandMessage(id, command, book.All.First(one => one.Id == id).RequestedAt);
-        book.Awaited = new AwaitedDocument(asked, kept);
-        book.Remember(CommandTracker.Describe(asked, CommandState.Queued));
+        var asked = new CommandMessage(id, command, commands.All.First(one => one.Id == id).RequestedAt);
+        commands.Awaited = new AwaitedDocument(asked, kept);
+        commands.Remember(CommandTracker.Describe(asked, CommandState.Queued));
         documents.Read(kept, text, heldBefore: true, replication.History.Current?.Document);
     }
 
@@ -199,7 +201,7 @@ internal sealed class Submissions(EngineStep step, NodeTable nodes, RunningConfi
     {
         if (proposed.Refusal is { } invalid)
         {
-            book.End(id, CommandState.Failed, invalid.Detail);
+            commands.End(id, CommandState.Failed, invalid.Detail);
             return;
         }
 

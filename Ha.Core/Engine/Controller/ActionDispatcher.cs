@@ -7,17 +7,17 @@ namespace Ha.Core.Engine.Controller;
 /// Sends the actions of a transition to their nodes, and repeats each until that node's report shows its result.
 /// </summary>
 internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, NodeTable nodes, LocalResourceSet local,
-    ActiveTransition walk, CommandTracker book, AddressHandover handover, ActionReceiver receiver)
+    ActiveTransition transition, CommandTracker commands, AddressHandover handover, ActionReceiver receiver)
 {
     private readonly HashSet<string> everActive = new(StringComparer.Ordinal);
 
     /// <summary>Orders what is ready. On the coordinator.</summary>
     public void Issue()
     {
-        var ready = walk.Running.TakeReady();
+        var ready = transition.Running.TakeReady();
         if (ready.IsEmpty) return;
-        step.Report();
-        book.NoteSteps(ready);
+        step.RequestReport();
+        commands.NoteSteps(ready);
         foreach (var executor in ready.Select(ExecutorOf).Distinct().ToList()) Send(executor, ready);
     }
 
@@ -27,13 +27,14 @@ internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, N
     /// </summary>
     public void Repeat()
     {
-        if (step.At < walk.NextOrder) return;
-        walk.NextOrder = MonotonicTime.Never;
+        if (step.At < transition.NextOrder) return;
+        transition.NextOrder = MonotonicTime.Never;
         if (!nodes.IsCoordinator) return;
-        if (walk.Recalled != 0) walk.SendRecall();
-        if (walk.Current is null) return;
+        if (transition.Recalled != 0) transition.SendRecall();
+        if (transition.Current is null) return;
         ImmutableArray<TransitionAction> open =
-            [.. walk.Current.Graph.Actions.Where(action => walk.Current.StateOf(action.Number) == StepState.Running)];
+            [.. transition.Current.Graph.Actions.Where(
+                action => transition.Current.StateOf(action.Number) == StepState.Running)];
         foreach (var executor in open.Select(ExecutorOf).Distinct().ToList()) Send(executor, open);
     }
 
@@ -66,7 +67,7 @@ internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, N
 
     private void Send(int index, ImmutableArray<TransitionAction> actions)
     {
-        var order = new OrderMessage(nodes.AgreedView.Id.ToString(), walk.Running.Number,
+        var order = new OrderMessage(nodes.AgreedView.Id.ToString(), transition.Running.Number,
             [.. actions.Where(action => ExecutorOf(action) == index && !action.UnderWay)
                 .Select(action => new OrderedAction(
                     action.Number, action.Kind == OperationKind.Fence ? action.Node : action.Resource, action.Kind,
@@ -75,13 +76,13 @@ internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, N
         if (order.Actions.IsEmpty) return;
         if (index == nodes.LocalIndex)
         {
-            if (!receiver.Obey(order)) walk.NextOrder = step.At + options.RepeatPause;
+            if (!receiver.Execute(order)) transition.NextOrder = step.At + options.RepeatPause;
             return;
         }
 
-        walk.NextOrder = step.At + options.RepeatPause;
+        transition.NextOrder = step.At + options.RepeatPause;
         var peer = nodes.Find(index)!;
-        walk.SendOrder(peer,
+        transition.SendOrder(peer,
             order with { Releases = peer.Report?.Releases ?? 0, Setbacks = peer.Report?.Setbacks ?? 0 });
     }
 
@@ -103,7 +104,7 @@ internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, N
         if (node != nodes.LocalIndex && nodes.Find(node)?.Report is null) return null;
         if (action.UnderWay) return action.Kind != OperationKind.Start;
         return action.Kind is OperationKind.Stop or OperationKind.Cancel
-            && HasOrdersOf(node, walk.Running.Number)
+            && HasOrdersOf(node, transition.Running.Number)
             ? true : null;
     }
 
@@ -111,7 +112,7 @@ internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, N
     {
         if (!action.UnderWay)
         {
-            var token = new ActionToken(nodes.AgreedView.Id, walk.Running.Number, action.Number).ToString();
+            var token = new ActionToken(nodes.AgreedView.Id, transition.Running.Number, action.Number).ToString();
             foreach (var ended in report.Ended)
             {
                 if (ended.Token == token) return IsGood(action.Kind, ended.Outcome);

@@ -23,7 +23,7 @@ internal sealed class ActionReceiver(EngineStep step, NodeTable nodes, RunningCo
         // that still means it says it again.
         if (step.IsStalled) return;
         if (nodes.View is null || from.Index != nodes.View.Coordinator || !nodes.IsMember(from)) return;
-        Obey(order);
+        Execute(order);
     }
 
     /// <summary>Whether the coordinator has ordered this node to fence another.</summary>
@@ -36,7 +36,7 @@ internal sealed class ActionReceiver(EngineStep step, NodeTable nodes, RunningCo
     public void ForgetFencing() => fencings.Clear();
 
     /// <returns>False when it is to be ordered again, if it is still meant.</returns>
-    public bool Obey(OrderMessage order)
+    public bool Execute(OrderMessage order)
     {
         if (nodes.View is null || order.View != nodes.View.Id.ToString() || local.Releasing) return false;
         // Ordered by what ran here before this node gave it up: a service would start without its address.
@@ -86,7 +86,7 @@ internal sealed class ActionReceiver(EngineStep step, NodeTable nodes, RunningCo
         !nodes.IsLeaving && knownSetbacks == local.Setbacks
         && !fencing.HasAuthorityExpired
         && !RunsAtOneWayPeer(resource)
-        && membership.Stalls.FindUnheard() is null;
+        && membership.Stalls.FindUnconfirmed() is null;
 
     // It would be given up at once, and ordered again by whoever does not hear that peer, without end.
     private bool RunsAtOneWayPeer(string resource)

@@ -199,8 +199,8 @@ internal sealed class ActiveTransition(EngineOptions options, EngineStep step, N
     {
         Current = null;
         if (Recalled == 0) NextOrder = MonotonicTime.Never;
-        step.Report();
-        step.Decide();
-        step.Show();
+        step.RequestReport();
+        step.RequestPlan();
+        step.RequestSnapshot();
     }
 }

@@ -9,7 +9,7 @@ namespace Ha.Core.Engine.Controller;
 /// (<see cref="WithoutWhatServes"/>).
 /// </summary>
 internal sealed class AddressHandover(EngineOptions options, RunningConfiguration running, KnownCluster cluster,
-    ActiveTransition walk)
+    ActiveTransition transition)
 {
     private (TransitionGraph? Graph, ILookup<(OperationKind, string), string>? Nodes) index;
 
@@ -25,7 +25,7 @@ internal sealed class AddressHandover(EngineOptions options, RunningConfiguratio
             || !IsAddress(action.Resource)) return null;
         var isStop = action.Kind == OperationKind.Stop;
         var opposite = isStop ? OperationKind.Start : OperationKind.Stop;
-        var graph = walk.Running.Graph;
+        var graph = transition.Running.Graph;
         if (!ReferenceEquals(index.Graph, graph))
             index = (graph, graph.Actions.ToLookup(static one => (one.Kind, one.Resource), static one => one.Node));
         var other = index.Nodes![(opposite, action.Resource)].FirstOrDefault(node => node != action.Node);

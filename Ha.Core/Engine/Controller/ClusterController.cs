@@ -26,14 +26,14 @@ internal sealed class ClusterController
     private readonly ClusterTransport transport;
     private readonly ClusterFencing fencing;
     private readonly NodeTable nodes;
-    private readonly LocalStalls pauses;
+    private readonly LocalStalls stalls;
     private readonly EventLog events;
     private readonly LocalResourceSet local;
     private readonly ServiceFiles files;
     private readonly IntentStore intents;
     private readonly HeartbeatMoves moves;
     private readonly PlanningPace pace;
-    private readonly ActiveTransition walk;
+    private readonly ActiveTransition transition;
     private readonly GroupStateReporter reporter;
     private readonly Scheduler scheduler;
     private readonly ServiceGuard guard;
@@ -55,7 +55,7 @@ internal sealed class ClusterController
         this.fencing = fencing;
         nodes = membership.Nodes;
         var work = membership.Workload;
-        pauses = membership.Stalls;
+        stalls = membership.Stalls;
         var sender = transport.Sender;
         events = transport.Events;
         local = executor.Resources;
@@ -70,15 +70,15 @@ internal sealed class ClusterController
         var drift = new DriftGuard(options, step, running, intents, files, Cluster);
         Placement = new PlacementCommands(step, nodes, running, intents, Cluster, Commands, moves, drift);
         pace = new PlanningPace(options, step, nodes, work);
-        walk = new ActiveTransition(options, step, nodes, sender, events, local);
+        transition = new ActiveTransition(options, step, nodes, sender, events, local);
         reporter = new GroupStateReporter(options, step, events, running, Cluster);
-        scheduler = new Scheduler(step, running, reach, Sharing, pace, walk, Commands, reporter);
-        guard = new ServiceGuard(nodes, running, walk, Cluster);
-        handover = new AddressHandover(options, running, Cluster, walk);
+        scheduler = new Scheduler(step, running, reach, Sharing, pace, transition, Commands, reporter);
+        guard = new ServiceGuard(nodes, running, transition, Cluster);
+        handover = new AddressHandover(options, running, Cluster, transition);
         receiver = new ActionReceiver(step, nodes, running, local, membership, fencing);
-        orders = new ActionDispatcher(options, step, nodes, local, walk, Commands, handover, receiver);
-        driver = new TransitionDriver(step, events, running, walk, Cluster, Commands, orders, reporter);
-        fenceActions = new FenceActions(step, nodes, running, fencing, walk, Commands, receiver);
+        orders = new ActionDispatcher(options, step, nodes, local, transition, Commands, handover, receiver);
+        driver = new TransitionDriver(step, events, running, transition, Cluster, Commands, orders, reporter);
+        fenceActions = new FenceActions(step, nodes, running, fencing, transition, Commands, receiver);
         causes = new TransitionCauses(step, nodes, running);
         groups = new GroupSnapshots(nodes, running, membership, intents, files, Cluster, scheduler);
     }
@@ -91,12 +91,12 @@ internal sealed class ClusterController
 
     public HeartbeatSharing Sharing { get; }
 
-    public bool IsInTransition => walk.Current is not null;
+    public bool IsInTransition => transition.Current is not null;
 
     /// <summary>Whether this step has sent actions to a peer.</summary>
-    public bool HasSentActions => walk.HasSentOrder;
+    public bool HasSentActions => transition.HasSentOrder;
 
-    public MonotonicTime NextDeadline => MonotonicTime.Min(walk.NextOrder, step.Plans.NextDeadline,
+    public MonotonicTime NextDeadline => MonotonicTime.Min(transition.NextOrder, step.Plans.NextDeadline,
         intents.NextDeadline, Sharing.Agreement?.NextDeadline ?? MonotonicTime.Never);
 
     public void AdvanceTime()
@@ -104,7 +104,7 @@ internal sealed class ClusterController
         orders.Repeat();
         if (step.At < step.Plans.NextDeadline) return;
         step.Plans.NextDeadline = MonotonicTime.Never;
-        step.Decide();
+        step.RequestPlan();
     }
 
     public void ExpireIntents() => intents.EndTimed();
@@ -116,8 +116,8 @@ internal sealed class ClusterController
         receiver.ForgetFencing();
         EndView();
         intents.BeginView();
-        step.Decide();
-        local.LookAtBlockedNow(step.At);
+        step.RequestPlan();
+        local.ProbeBlockedNow(step.At);
         // The coordinator's report of this view may have overtaken its commit.
         FollowCoordinator();
     }
@@ -125,10 +125,10 @@ internal sealed class ClusterController
     /// <summary>This node decides no more, or not for the same nodes.</summary>
     public void EndView()
     {
-        walk.Abort(TransitionMessages.TransitionMembershipChanged());
+        transition.Abort(TransitionMessages.TransitionMembershipChanged());
         if (!nodes.IsCoordinator) guard.End();
         scheduler.Clear();
-        walk.Forget();
+        transition.Forget();
         step.Plans.NextDeadline = MonotonicTime.Never;
         // Who is lost is not waited for.
         pace.Forget();
@@ -138,7 +138,7 @@ internal sealed class ClusterController
     /// <returns>True if a member was fenced, so that the view must change.</returns>
     public bool Advance()
     {
-        if (step.Plans.IsDue) files.JudgeDrift();
+        if (step.Plans.IsDue) files.DetectDrift();
         Coordinate();
         return fenceActions.Advance();
     }
@@ -172,7 +172,7 @@ internal sealed class ClusterController
     public void NoteReport(NodeReport? before, NodeReport report)
     {
         // A node that has released its resources rejects all earlier actions.
-        if (report.Releases > before?.Releases) walk.Abort(step.Plans.Cause.Description);
+        if (report.Releases > before?.Releases) transition.Abort(step.Plans.Cause.Description);
         orders.NoteActive(report.Resources);
     }
 
@@ -190,15 +190,15 @@ internal sealed class ClusterController
         var node = nodes.LocalName;
         events.Emit(EventKind.AuthorityLost, EventSeverity.Error, node, local.AnyToGiveUp
             ? ResourceMessages.ResourcesReleasing(node, why) : ResourceMessages.ResourcesNoneToRelease(node, why));
-        GiveUpAll(ResourceMessages.ResourcesReleasingReason(node, why));
+        StopAll(ResourceMessages.ResourcesReleasingReason(node, why));
     }
 
     /// <summary>Stops all resources on this node, and discards all pending actions.</summary>
-    public void GiveUpAll(Message why)
+    public void StopAll(Message why)
     {
         local.ReleaseAll(step.Effects);
-        step.Report();
-        walk.Abort(why);
+        step.RequestReport();
+        transition.Abort(why);
     }
 
     public NodeReport AddTo(NodeReport report) => report with
@@ -206,19 +206,19 @@ internal sealed class ClusterController
         NewestTransition = receiver.Newest.View == nodes.ViewId ? receiver.Newest.Transition : 0,
         Placements = nodes.IsCoordinator ? scheduler.Placements : null,
         Operations = nodes.IsCoordinator ? [.. Commands.All.Where(Commands.IsReported)] : null,
-        Transition = walk.Current?.Snapshot(),
+        Transition = transition.Current?.Snapshot(),
     };
 
     public ClusterSnapshot AddTo(ClusterSnapshot snapshot, ClusterTime now) => snapshot with
     {
         Groups = groups.Read(now),
         Operations = [.. Commands.All.Take(ClusterSnapshot.MaxOperations)],
-        Transition = nodes.IsCoordinator ? walk.Current?.Snapshot() : nodes.CoordinatorReport?.Transition,
+        Transition = nodes.IsCoordinator ? transition.Current?.Snapshot() : nodes.CoordinatorReport?.Transition,
         Maintenance = intents.Current.Maintenance,
         MaintenanceUntil = intents.Current.MaintenanceUntil,
     };
 
-    public void CheckInvariants() => Invariant.Holds(walk.Current is null || nodes.IsCoordinator);
+    public void CheckInvariants() => Invariant.Holds(transition.Current is null || nodes.IsCoordinator);
 
     /// <summary>Decides and walks, as long as something has changed.</summary>
     private void Coordinate()
@@ -249,22 +249,22 @@ internal sealed class ClusterController
                 return;
             }
 
-            if ((pace.MayWalkOn() && driver.GoOn()) || pace.IsPlannedLater()) return;
+            if ((pace.MayContinue() && driver.Continue()) || pace.IsPlannedLater()) return;
             intents.DropObsoletePins(Cluster.MayRunOn);
             intents.DropObsoleteServers();
             var state = Situation();
             if (scheduler.Decide(state) is not { } decided) continue;
             var plan = decided with { Graph = handover.WithoutWhatServes(decided.Graph) };
-            driver.Walk(plan, scheduler.Placements, state, guard.Without);
+            driver.Run(plan, scheduler.Placements, state, guard.Without);
             pace.Trust(driver.IsPlain);
         }
     }
 
-    private ClusterState Situation() => Cluster.State(step.Now) with { Settled = walk.Settled };
+    private ClusterState Situation() => Cluster.State(step.Now) with { Settled = transition.Settled };
 
     private string? WhyNothingIsDecided() =>
         Cluster.FindUndecided() is { } undecided ? Cluster.WhyUndecided(undecided).Text
-        : pauses.FindUnheard() is { } unheard ? pauses.WhyUnheard(unheard) : fencing.WhyNothingMayStart();
+        : stalls.FindUnconfirmed() is { } unheard ? stalls.WhyUnconfirmed(unheard) : fencing.WhyNothingMayStart();
 
     // Not everything can be decided now, and nobody knows for how long: what runs is kept running.
     private void KeepRunning(ImmutableArray<OpenNode> open)
@@ -272,24 +272,25 @@ internal sealed class ClusterController
         step.Plans.HasNews = true;
         if (!guard.IsDue(step.At, options.Keepalive, out var dueAt))
         {
-            step.DecideBy(dueAt);
+            step.RequestPlanBy(dueAt);
             return;
         }
 
-        if (pauses.FindUnheard() is not null || fencing.WhyNothingMayStart() is not null
+        if (stalls.FindUnconfirmed() is not null || fencing.WhyNothingMayStart() is not null
             || pace.IsPlannedLater()) return;
-        guard.NotePauses(pauses.LongPauses);
+        guard.NotePauses(stalls.LongPauses);
         var state = guard.Narrow(Situation(), running.Active, open);
         var decided = scheduler.Plan(state);
         var plan = decided with { Graph = guard.Filter(decided.Graph) };
-        step.DecideBy(step.At + ServiceGuard.CommandTimeout);
+        step.RequestPlanBy(step.At + ServiceGuard.CommandTimeout);
         if (guard.IsLong(step.At)) Commands.EndWhatCannotBeDone(scheduler.Placements);
-        if (plan.Graph.IsEmpty && (walk.Current is null || !ReferenceEquals(walk.Current, guard.Walking))) return;
+        if (plan.Graph.IsEmpty && (transition.Current is null || !ReferenceEquals(transition.Current, guard.Walking)))
+            return;
         scheduler.Update(state, decided, guard.Keeps);
-        walk.NotAwaited =
+        transition.NotAwaited =
             open.Aggregate(0UL, (bits, node) => bits | NodeTable.Bit(nodes.IndexOf(node.Name)));
-        driver.Walk(plan, scheduler.Placements, state, guard.Without);
-        walk.NotAwaited = 0;
-        guard.Walking = walk.Current;
+        driver.Run(plan, scheduler.Placements, state, guard.Without);
+        transition.NotAwaited = 0;
+        guard.Walking = transition.Current;
     }
 }

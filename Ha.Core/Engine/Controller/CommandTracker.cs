@@ -127,7 +127,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         All.Insert(0, operation);
         if (All.Count > ClusterSnapshot.MaxOperations)
             All.RemoveAt(All.FindLastIndex(IsFinal) is var last and >= 0 ? last : All.Count - 1);
-        step.Show();
+        step.RequestSnapshot();
     }
 
     /// <summary>Ends a command with a result that exists only as text, such as a rejection.</summary>
@@ -141,8 +141,8 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         if (index < 0) return;
         var ended = All[index] with { State = state, Detail = result.Text, FinishedAt = step.Now.Wall };
         All[index] = ended;
-        step.Report();
-        step.Show();
+        step.RequestReport();
+        step.RequestSnapshot();
         events.Emit(state == CommandState.Succeeded ? EventKind.CommandSucceeded : EventKind.CommandFailed,
             state == CommandState.Succeeded ? EventSeverity.Info : EventSeverity.Error,
             ended.Command?.Group ?? ended.Command?.Node ?? "cluster",
@@ -184,7 +184,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     // when the node may be switched off and no client notices.
     private List<CommandSnapshot> Running() => [.. All.Where(one =>
         one.State == CommandState.Running && !manual.IsInProgress(one.Id)
-        && sharing.Agreement?.IsUnderWay(one.Id) != true
+        && sharing.Agreement?.IsInProgress(one.Id) != true
         && !(one.Command is { Kind: CommandKind.Standby, Node: { } node } && cluster.HasClientsLeft(node)
             && !switchovers.IsRolledBack(one.Id)))];
 

@@ -23,7 +23,7 @@ internal sealed class DriftGuard(EngineOptions options, EngineStep step, Running
     public string? FindDriftingMove(OperatorCommand command)
     {
         if (command.Kind is not (CommandKind.Standby or CommandKind.Online or CommandKind.Takeover or CommandKind.Move)
-            || !files.AnyTrouble()) return null;
+            || !files.HasProblem()) return null;
         var state = cluster.State(step.Now);
         var wanted = CommandRules.Apply(Command.Of(command), intents.Current, running.Active.Groups, OtherNodeFor);
         var anyway = TransitionPlanner.Plan(running.Active, state).Graph.Actions;

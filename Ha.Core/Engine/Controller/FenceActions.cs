@@ -4,7 +4,7 @@ namespace Ha.Core.Engine.Controller;
 
 /// <summary>Passes the fence actions of a transition to the fencing component, and collects their results.</summary>
 internal sealed class FenceActions(EngineStep step, NodeTable nodes, RunningConfiguration running,
-    ClusterFencing fencing, ActiveTransition walk, CommandTracker book, ActionReceiver receiver)
+    ClusterFencing fencing, ActiveTransition transition, CommandTracker commands, ActionReceiver receiver)
 {
     /// <returns>True if a member was fenced, so that the view must change.</returns>
     public bool Advance()
@@ -13,7 +13,7 @@ internal sealed class FenceActions(EngineStep step, NodeTable nodes, RunningConf
         foreach (var peer in nodes.Peers)
         {
             if (!fencing.Manual.IsFencing(peer.Name)) fencing.Fence(peer, IsToBeFenced(peer));
-            else if (fencing.Manual.Advance(peer.Name) is var (id, state, detail)) book.End(id, state, detail);
+            else if (fencing.Manual.Advance(peer.Name) is var (id, state, detail)) commands.End(id, state, detail);
         }
 
         return TakeResults(fencing.CallDevices());
@@ -23,11 +23,11 @@ internal sealed class FenceActions(EngineStep step, NodeTable nodes, RunningConf
     {
         if (nodes.View is null) return false;
         if (receiver.IsToFence(peer.Name)) return true;
-        if (walk.Current is null || !nodes.IsCoordinator) return false;
-        foreach (var action in walk.Current.Graph.Actions)
+        if (transition.Current is null || !nodes.IsCoordinator) return false;
+        foreach (var action in transition.Current.Graph.Actions)
         {
             if (action.Kind == OperationKind.Fence && action.Node == peer.Name
-                && walk.Current.StateOf(action.Number) is StepState.Pending or StepState.Running) return true;
+                && transition.Current.StateOf(action.Number) is StepState.Pending or StepState.Running) return true;
         }
 
         return false;
@@ -54,16 +54,16 @@ internal sealed class FenceActions(EngineStep step, NodeTable nodes, RunningConf
     /// <returns>True when the transition waited for it.</returns>
     private bool CompleteStepOf(Peer peer)
     {
-        if (walk.Current is not { } walked) return false;
+        if (transition.Current is not { } walked) return false;
         foreach (var action in walked.Graph.Actions)
         {
             if (action.Kind != OperationKind.Fence || action.Node != peer.Name
                 || walked.StateOf(action.Number) != StepState.Running) continue;
             walked.Complete(action.Number, succeeded: true);
             fencing.ConsumeConfirmation(peer);
-            book.NoteStepEnd(action, succeeded: true, "");
-            step.Decide();
-            step.Report();
+            commands.NoteStepEnd(action, succeeded: true, "");
+            step.RequestPlan();
+            step.RequestReport();
             return true;
         }
 

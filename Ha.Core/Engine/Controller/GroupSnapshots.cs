@@ -21,7 +21,7 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
         var resources = ImmutableArray.CreateRange(group.Resources, ReadResource);
         ImmutableArray<string> active = [.. nodes.Names.Where(node =>
             resources.Any(one => one.Nodes.Any(on => on.Node == node && IsRunning(on.State))))];
-        var state = JudgeGroup(group, resources, active, placement);
+        var state = StateOf(group, resources, active, placement);
         var since = times.OfGroup(group.Id, state, active, now.Wall);
         var instanceStart = group.IsClone ? times.OfClone(group.Id, nodes.Names, resources, now.Wall) : null;
         return new GroupSnapshot
@@ -98,7 +98,7 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
     private static bool IsRunning(ResourceState state) =>
         state is ResourceState.Started or ResourceState.Starting or ResourceState.Stopping or ResourceState.Failed;
 
-    private static GroupState JudgeGroup(ResourceGroup group, ImmutableArray<ResourceSnapshot> resources,
+    private static GroupState StateOf(ResourceGroup group, ImmutableArray<ResourceSnapshot> resources,
         ImmutableArray<string> active, GroupPlacement placement)
     {
         var states = resources.SelectMany(one => one.Nodes).Select(on => on.State).ToList();

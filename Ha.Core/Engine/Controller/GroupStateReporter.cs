@@ -44,7 +44,7 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
     }
 
     /// <summary>A decision with the next try of its group.</summary>
-    public GroupPlacement WithNextTry(GroupPlacement placement, ImmutableArray<NextTry> all)
+    public GroupPlacement WithNextTry(GroupPlacement placement, ImmutableArray<ScheduledRetry> all)
     {
         if (all.IsEmpty || all.Where(one => one.Group == placement.Group).MinBy(one => one.WaitMs) is not { } next)
             return placement;
@@ -56,7 +56,7 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
     }
 
     /// <summary>Wakes the coordinator when a try is due.</summary>
-    public void PlanNextTry(ImmutableArray<NextTry> all)
+    public void PlanNextTry(ImmutableArray<ScheduledRetry> all)
     {
         if (step.At >= nextTry && all.FirstOrDefault(one => one.WaitMs == 0) is { } due)
             step.NoteCause(TransitionMessages.TransitionRetryDueCause(due.Group, due.Node));
@@ -67,7 +67,7 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
                 nextTry = MonotonicTime.Min(nextTry, step.At + TimeSpan.FromMilliseconds(one.WaitMs));
         }
 
-        step.DecideBy(MonotonicTime.Min(nextTry, Retries.NextAfter(step.At)));
+        step.RequestPlanBy(MonotonicTime.Min(nextTry, Retries.NextAfter(step.At)));
     }
 
     /// <summary>Emits an event if the placement of a group has a new problem, or a retry has succeeded.</summary>

@@ -7,7 +7,7 @@ namespace Ha.Core.Engine.Controller;
 /// nobody's wish.
 /// </summary>
 internal sealed class HeartbeatMoves(NodeTable nodes, RunningConfiguration running, IntentStore intents,
-    HeartbeatSharing sharing, CommandTracker book)
+    HeartbeatSharing sharing, CommandTracker commands)
 {
     /// <summary>Whether a command moves groups.</summary>
     public static bool MovesGroups(CommandKind kind) =>
@@ -54,7 +54,7 @@ internal sealed class HeartbeatMoves(NodeTable nodes, RunningConfiguration runni
         if (sharing.Peer is null || !MovesGroups(command.Kind) || EndsStandby(command)) return false;
         var (sets, isTaking, missing) = Wanted(command);
         if (missing == HeldSets.None)
-            book.End(id, CommandState.Succeeded, CommandResultMessages.CommandResultNothingToMove());
+            commands.End(id, CommandState.Succeeded, CommandResultMessages.CommandResultNothingToMove());
         else if (isTaking) sharing.Agreement!.Take(sets, id);
         else sharing.Agreement!.Give(sets, id);
         return true;
@@ -66,14 +66,14 @@ internal sealed class HeartbeatMoves(NodeTable nodes, RunningConfiguration runni
     public void Advance()
     {
         sharing.Advance();
-        if (sharing.Agreement is not { } agreement || !agreement.TryTakeEnd(out var moved)) return;
+        if (sharing.Agreement is not { } agreement || !agreement.TryTakeResult(out var moved)) return;
         if (moved.Problem is { } problem)
         {
-            book.End(moved.Operation, CommandState.Failed, problem);
+            commands.End(moved.Operation, CommandState.Failed, problem);
             return;
         }
 
-        book.End(moved.Operation, CommandState.Succeeded,
+        commands.End(moved.Operation, CommandState.Succeeded,
             CommandResultMessages.CommandResultHandedOver(nodes.Peers[0].Name));
     }
 

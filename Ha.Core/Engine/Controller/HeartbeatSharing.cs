@@ -65,10 +65,10 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
         group.PreferredNode == nodes.LocalName ? HeldSets.Local : HeldSets.Foreign;
 
     /// <summary>The Heartbeat has said something of resources.</summary>
-    public void Hear(Peer peer, in HeartbeatMessage message)
+    public void Receive(Peer peer, in HeartbeatMessage message)
     {
         if (peer != Peer || !ResourceMessage.TryRead(message, out var said)) return;
-        Agreement!.Hear(said);
+        Agreement!.Receive(said);
     }
 
     /// <summary>Groups that this node leaves to the Heartbeat.</summary>
@@ -120,7 +120,7 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
         var due = waits ? MonotonicTime.Max(nextGift, idleSince.Value + options.Deadtime) : nextGift;
         if (step.At < due || !Agreement!.IsAtRest)
         {
-            step.DecideBy(MonotonicTime.Max(due, step.At + IdlePause));
+            step.RequestPlanBy(MonotonicTime.Max(due, step.At + IdlePause));
             return;
         }
 
@@ -141,7 +141,7 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
     }
 
     /// <summary>Whether it says what it holds, so that nothing has to be guessed.</summary>
-    public bool TellsWhatItHolds(Peer peer) =>
+    public bool ReportsOwnership(Peer peer) =>
         peer == Peer && !(Agreement!.IsByName && Agreement.MayDecide);
 
     /// <summary>Why nothing is shared with it.</summary>
@@ -173,7 +173,7 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
         };
         if (servesAlone) shared.PeerGone();
         sharedVersion = shared.Version;
-        step.Decide();
+        step.RequestPlan();
         return shared;
     }
 
@@ -211,14 +211,14 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
             sender.Send(message.IsAddressed ? peer : null);
         }
 
-        while (shared.TryTakeNote(out var note)) events.Warn(EventKind.NodeStatus, peer.Name, note);
+        while (shared.TryTakeWarning(out var note)) events.Warn(EventKind.NodeStatus, peer.Name, note);
         if (shared.Version != sharedVersion)
         {
             sharedVersion = shared.Version;
             if (peer.IsAlive)
                 step.NoteCause(MixedClusterMessages.MixedClusterRedistributedCause(peer.Name, nodes.LocalName));
-            step.Decide();
-            step.Show();
+            step.RequestPlan();
+            step.RequestSnapshot();
         }
     }
 

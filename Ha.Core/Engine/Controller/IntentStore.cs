@@ -78,7 +78,7 @@ internal sealed class IntentStore(EngineStep step, NodeTable nodes, EventLog eve
     {
         var next = wanted with { Version = Math.Max(wanted.Version, Current.Version) + 1 };
         Adopt(next);
-        step.Decide();
+        step.RequestPlan();
     }
 
     public void Adopt(ClusterIntents wanted)

@@ -2,7 +2,7 @@ namespace Ha.Core.Engine.Controller;
 
 /// <summary>Validates the commands that change the intents, and applies them on the coordinator.</summary>
 internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, RunningConfiguration running,
-    IntentStore intents, KnownCluster cluster, CommandTracker book, HeartbeatMoves moves, DriftGuard drift)
+    IntentStore intents, KnownCluster cluster, CommandTracker commands, HeartbeatMoves moves, DriftGuard drift)
 {
     public CommandRejection? Refuse(OperatorCommand command) => RefuseInState(command) ?? drift.Refuse(command);
 
@@ -16,7 +16,7 @@ internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, Runnin
     public void Begin(string id, Command command)
     {
         Invariant.Holds(nodes.IsCoordinator);
-        book.NoteStart(id, command);
+        commands.NoteStart(id, command);
         intents.Change(command is Command.SetServer server
             ? ServerIntentRules.Apply(server, intents.Current, step.Now.Wall)
             : CommandRules.Apply(command, intents.Current, running.Active.Groups, drift.OtherNodeFor));

@@ -31,17 +31,17 @@ internal sealed class PlanningPace(EngineOptions options, EngineStep step, NodeT
     {
         if (IsCutOffPerhaps()) return true;
         if (work.MayBegin() && step.At >= nextPlan) return false;
-        step.DecideBy(MonotonicTime.Max(nextPlan, step.At));
+        step.RequestPlanBy(MonotonicTime.Max(nextPlan, step.At));
         return true;
     }
 
     /// <summary>
     /// Whether a large transition goes on without a new plan, because nothing has happened but what it ordered.
     /// </summary>
-    public bool MayWalkOn()
+    public bool MayContinue()
     {
         if (!work.IsLarge || step.Plans.HasNews || linkLostAt is not null || step.At >= trustedUntil) return false;
-        step.DecideBy(trustedUntil);
+        step.RequestPlanBy(trustedUntil);
         return true;
     }
 
@@ -81,7 +81,7 @@ internal sealed class PlanningPace(EngineOptions options, EngineStep step, NodeT
         foreach (var peer in nodes.Peers)
         {
             if (!peer.IsAlive || !nodes.IsMember(peer) || peer.Echo.SentAt > lost) continue;
-            step.DecideBy(step.At + (options.Keepalive / 4));
+            step.RequestPlanBy(step.At + (options.Keepalive / 4));
             return true;
         }
 

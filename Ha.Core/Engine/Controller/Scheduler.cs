@@ -5,7 +5,7 @@ namespace Ha.Core.Engine.Controller;
 
 /// <summary>Runs the planner, and keeps the resulting placement of each group with its reason.</summary>
 internal sealed class Scheduler(EngineStep step, RunningConfiguration running, Reachability reach,
-    HeartbeatSharing sharing, PlanningPace pace, ActiveTransition walk, CommandTracker book,
+    HeartbeatSharing sharing, PlanningPace pace, ActiveTransition transition, CommandTracker commands,
     GroupStateReporter reporter)
 {
     /// <summary>Where each group belongs, and why; empty on the others.</summary>
@@ -22,7 +22,7 @@ internal sealed class Scheduler(EngineStep step, RunningConfiguration running, R
         var decisions = GroupPlacements.Explain(running.Active, state, decided.Plan);
         ImmutableArray<GroupPlacement> planned =
             [.. decisions.Select(decision => sharing.Place(reporter.WithNextTry(decision.Placement, decided.Tries)))];
-        if (book.RollBack(planned)) return null;
+        if (commands.RollBack(planned)) return null;
         Placements = planned;
         foreach (var (placement, decision) in planned.Zip(decisions))
         {
@@ -37,14 +37,14 @@ internal sealed class Scheduler(EngineStep step, RunningConfiguration running, R
 
     public TransitionPlan Plan(ClusterState state)
     {
-        pace.NotePlan(walk.Replaced);
+        pace.NotePlan(transition.Replaced);
         return TransitionPlanner.Plan(running.Active, state);
     }
 
     public void Hold(string reason)
     {
         step.Plans.HasNews = true;
-        if (Placements.FirstOrDefault()?.Reason != reason) step.Show();
+        if (Placements.FirstOrDefault()?.Reason != reason) step.RequestSnapshot();
         Placements = [.. running.Active.Groups.Select(group =>
             new GroupPlacement(group.Id, [], Blocked: true, reason))];
     }

@@ -23,7 +23,7 @@ internal sealed record OpenNode(
 /// cref="Filter"/> leaves of the plan. When no node is open any more, or another node coordinates, it calls <see
 /// cref="End"/>.
 /// </remarks>
-internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running, ActiveTransition walk,
+internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running, ActiveTransition transition,
     KnownCluster cluster)
 {
     /// <summary>In the data of a transition's event: nodes that were not waited for.</summary>
@@ -125,12 +125,12 @@ internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running
             var isMember = nodes.IsMember(peer);
             if (!isMember && !(anyUndecided && peer.IsAlive)) continue;
             var hasReported = peer.Report?.View == id;
-            var isRecalled = walk.IsRecalled(peer);
+            var isRecalled = transition.IsRecalled(peer);
             if (isMember && hasReported && !isRecalled
                 && (cluster.Refuses(peer.Index) || running.Matches(peer.Report!))) continue;
             open ??= ImmutableArray.CreateBuilder<OpenNode>();
             // What it was ordered to start may run there, although its report does not say so yet.
-            var ordered = walk.MayStartOn(peer);
+            var ordered = transition.MayStartOn(peer);
             open.Add(new OpenNode(peer.Name, [.. ((peer.Report ?? peer.Past.Report)?.Resources ?? []).Select(one =>
                     ordered.Contains(one.Id) ? one with { Busy = OperationKind.Start } : one)],
                 IsKnown: isMember && hasReported && !isRecalled,

@@ -25,7 +25,7 @@ internal sealed class TransitionCauses(EngineStep step, NodeTable nodes, Running
         }
 
         if (IsAsOrdered(peer.Report, report)) step.Proceed();
-        else step.Decide();
+        else step.RequestPlan();
     }
 
     // The failure or departure of a single node has already set the cause.

@@ -8,45 +8,46 @@ namespace Ha.Core.Engine.Controller;
 /// reports, and calls it off when something failed or the decision changed.
 /// </summary>
 internal sealed class TransitionDriver(EngineStep step, EventLog events, RunningConfiguration running,
-    ActiveTransition walk, KnownCluster cluster, CommandTracker book, ActionDispatcher orders,
+    ActiveTransition transition, KnownCluster cluster, CommandTracker commands, ActionDispatcher orders,
     GroupStateReporter reporter)
 {
     // The last cause that was more than a replanning. It classifies the follow-up transitions too.
     private TransitionCause rootCause = TransitionCause.None;
 
-    private bool HasNewCause => step.Plans.Cause != walk.BegunBy;
+    private bool HasNewCause => step.Plans.Cause != transition.BegunBy;
 
     /// <summary>Goes on with the present transition, or begins one that leads where everything belongs.</summary>
-    public void Walk(
+    public void Run(
         TransitionPlan decided, ImmutableArray<GroupPlacement> placements, ClusterState state, string without)
     {
-        var wasBound = !walk.Settled.IsEmpty;
-        if (walk.Current is not null)
+        var wasBound = !transition.Settled.IsEmpty;
+        if (transition.Current is not null)
         {
             TakeResults();
-            if (walk.Running.Failed) walk.Abort(step.Plans.Cause.Description);
-            else if (!walk.Running.StillFits(decided.Graph))
-                walk.Abort(HasNewCause ? step.Plans.Cause.Description : TransitionMessages.TransitionPlanOutdated());
-            else if (walk.Running.Finished) Complete();
+            if (transition.Running.Failed) transition.Abort(step.Plans.Cause.Description);
+            else if (!transition.Running.StillFits(decided.Graph))
+                transition.Abort(
+                    HasNewCause ? step.Plans.Cause.Description : TransitionMessages.TransitionPlanOutdated());
+            else if (transition.Running.Finished) Complete();
         }
 
-        if (walk.Current is null && walk.RecallIsAnswered())
+        if (transition.Current is null && transition.RecallIsAnswered())
         {
             if (decided.Graph.IsEmpty) Rest(placements, wasBound);
             else Begin(decided, placements, state, without);
         }
 
-        if (walk.Current is not null) orders.Issue();
+        if (transition.Current is not null) orders.Issue();
     }
 
     /// <summary>Goes on with the present transition without a new plan: what has succeeded lets the next begin.
     /// </summary>
     /// <returns>False when there is nothing to go on with.</returns>
-    public bool GoOn()
+    public bool Continue()
     {
-        if (walk.Current is null) return false;
+        if (transition.Current is null) return false;
         TakeResults();
-        if (walk.Running.Failed || walk.Running.Finished) return false;
+        if (transition.Running.Failed || transition.Running.Finished) return false;
         orders.Issue();
         return true;
     }
@@ -57,16 +58,16 @@ internal sealed class TransitionDriver(EngineStep step, EventLog events, Running
     /// </summary>
     public bool IsPlain()
     {
-        var groups = (walk.Current?.Graph.Actions ?? []).Select(static action => action.Group).ToHashSet();
+        var groups = (transition.Current?.Graph.Actions ?? []).Select(static action => action.Group).ToHashSet();
         return running.Active.Groups.All(group => !groups.Contains(group.Id) || cluster.IsPlain(group));
     }
 
     // A plan that was bound by an earlier decision has not heeded what came after that: the next one does.
     private void Rest(ImmutableArray<GroupPlacement> placements, bool wasBound)
     {
-        walk.Rest();
-        if (wasBound) step.Decide();
-        else if (cluster.IsSettled()) book.Evaluate(placements);
+        transition.Rest();
+        if (wasBound) step.RequestPlan();
+        else if (cluster.IsSettled()) commands.Evaluate(placements);
     }
 
     private void Begin(
@@ -77,12 +78,12 @@ internal sealed class TransitionDriver(EngineStep step, EventLog events, Running
         var move = MoveClassifier.Classify(running.Active, state, graph, rootCause);
         var message = TransitionMessages.TransitionStarted(
             move, PlanSummary.Of(running.Active, placements, decided, cause), cause.Description);
-        var begun = walk.Begin(graph, placements, message, running.Active.BatchLimit);
-        step.Show();
-        step.Report();
-        walk.IsRoutine = reporter.Retries.IsRoutine(
+        var begun = transition.Begin(graph, placements, message, running.Active.BatchLimit);
+        step.RequestSnapshot();
+        step.RequestReport();
+        transition.IsRoutine = reporter.Retries.IsRoutine(
             [.. graph.Actions.Where(PlanSummary.Changes).Select(action => action.Group).Distinct()]);
-        if (walk.IsRoutine) return;
+        if (transition.IsRoutine) return;
         var data = ImmutableSortedDictionary<string, string>.Empty.Add("trigger", Trigger(cause))
             .Add("plan", graph.ToString()).Add("cause", Message.CodeOf(cause.Kind.ToString()));
         if (cause.Subject.Length > 0) data = data.Add("causeSubject", cause.Subject);
@@ -102,30 +103,31 @@ internal sealed class TransitionDriver(EngineStep step, EventLog events, Running
 
     private void Complete()
     {
-        var took = step.At - walk.Running.Begun;
-        if (!walk.IsRoutine)
+        var took = step.At - transition.Running.Begun;
+        if (!transition.IsRoutine)
         {
             events.Emit(EventKind.TransitionCompleted, EventSeverity.Info, "cluster",
-                TransitionMessages.TransitionCompleted(took, walk.Running.Graph.Actions.Length), walk.Running.Id);
+                TransitionMessages.TransitionCompleted(took, transition.Running.Graph.Actions.Length),
+                transition.Running.Id);
         }
 
-        reporter.ReportGroups(walk.Running, walk.Placements);
-        walk.Complete();
+        reporter.ReportGroups(transition.Running, transition.Placements);
+        transition.Complete();
         // What has happened meanwhile is the reason of the next one.
         if (!HasNewCause) step.NoteCause(TransitionMessages.TransitionFollowUpCause());
     }
 
     private void TakeResults()
     {
-        foreach (var action in walk.Running.Graph.Actions)
+        foreach (var action in transition.Running.Graph.Actions)
         {
-            if (walk.Running.StateOf(action.Number) != StepState.Running
+            if (transition.Running.StateOf(action.Number) != StepState.Running
                 || action.Kind == OperationKind.Fence) continue;
             var report = cluster.ReportOf(action.Node, action.Resource);
             var result = orders.FindResult(action, report);
-            if (result is not { } succeeded || !walk.Running.Complete(action.Number, succeeded)) continue;
-            step.Show();
-            step.Report();
+            if (result is not { } succeeded || !transition.Running.Complete(action.Number, succeeded)) continue;
+            step.RequestSnapshot();
+            step.RequestReport();
             var detail = report?.Detail ?? "";
             RememberRootCause();
             // A failure has a detail; an action without one was recalled, for example by a new configuration.
@@ -135,7 +137,7 @@ internal sealed class TransitionDriver(EngineStep step, EventLog events, Running
                 step.NoteCause(TransitionMessages.TransitionActionSkippedCause(action.Title));
             else if (EndsDetour(action, report))
                 step.NoteCause(TransitionMessages.TransitionResourceRecoveredCause(action.Resource, action.Node));
-            book.NoteStepEnd(action, succeeded, detail.Length > 0 ? detail
+            commands.NoteStepEnd(action, succeeded, detail.Length > 0 ? detail
                 : report is { WaitsFor.Length: > 0 } ? $"{action.Node} is waiting for {report.WaitsFor}"
                 : report?.Failures.MinBy(static failure => failure.AgeMs)?.Detail ?? "the action was canceled");
         }

@@ -7,7 +7,7 @@ namespace Ha.Core.Engine.Executor;
 /// </summary>
 /// <remarks>
 /// The engine hands over what this node sees (<see cref="Note"/>), and says when a report of a peer has come. When
-/// <see cref="IsDue"/> it takes the addresses that need not be waited for any more, then calls <see cref="Judge()"/>.
+/// <see cref="IsDue"/> it takes the addresses that need not be waited for any more, then calls <see cref="Verify()"/>.
 /// </remarks>
 internal sealed class AddressClaims(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
     LocalResourceSet local)
@@ -38,7 +38,7 @@ internal sealed class AddressClaims(EngineOptions options, EngineStep step, Node
         }
 
         Mappings = [.. kept.Values.OrderBy(one => one.Resource, StringComparer.Ordinal)];
-        step.Report();
+        step.RequestReport();
         haveNews = true;
     }
 
@@ -54,10 +54,10 @@ internal sealed class AddressClaims(EngineOptions options, EngineStep step, Node
     }
 
     /// <summary>A peer has told whom it sees.</summary>
-    public void HearReport() => haveNews = true;
+    public void NoteReport() => haveNews = true;
 
     /// <summary>Compares what this node holds with what the others see, and announces again what they do not.</summary>
-    public void Judge()
+    public void Verify()
     {
         haveNews = false;
         if (Mappings.IsEmpty) return;
@@ -67,7 +67,7 @@ internal sealed class AddressClaims(EngineOptions options, EngineStep step, Node
             if (!mapping.IsOwn || local.Find(mapping.Resource) is not { State: ResourceState.Started } resource)
                 watch.Forget(mapping.Resource);
             else
-                Judge(resource, mapping.Hardware!, [.. sightings[mapping.Resource]]);
+                Verify(resource, mapping.Hardware!, [.. sightings[mapping.Resource]]);
         }
     }
 
@@ -90,10 +90,10 @@ internal sealed class AddressClaims(EngineOptions options, EngineStep step, Node
         }
     }
 
-    private void Judge(LocalResource resource, string hardware, List<(string Node, string Hardware)> sightings)
+    private void Verify(LocalResource resource, string hardware, List<(string Node, string Hardware)> sightings)
     {
         var id = resource.Definition.Id;
-        switch (watch.Judge(id, hardware, [.. sightings.Select(one => one.Hardware)], step.At))
+        switch (watch.Evaluate(id, hardware, [.. sightings.Select(one => one.Hardware)], step.At))
         {
             case ClaimVerdict.Fine:
                 break;

@@ -27,13 +27,13 @@ internal sealed class AppliedIntents(EngineOptions options, EngineStep step, Run
 
         ApplyServerChanges(Current, wanted);
         Current = wanted;
-        LeaveAlone();
-        step.Report();
+        UpdateUnmanaged();
+        step.RequestReport();
         step.Effects.Add(new StoreIntents(Current));
     }
 
     /// <summary>Applies the server overrides to an HAProxy that was started or found running.</summary>
-    public void TellServersAfter(EndedOperation ended)
+    public void ApplyOverridesAfter(EndedOperation ended)
     {
         var resource = ended.Resource;
         if (!resource.Definition.IsHaproxy || resource.State != ResourceState.Started
@@ -42,7 +42,7 @@ internal sealed class AppliedIntents(EngineOptions options, EngineStep step, Run
     }
 
     /// <summary>Updates which local resources are unmanaged.</summary>
-    public void LeaveAlone() => local.LeaveAlone(IsNodeInMaintenance);
+    public void UpdateUnmanaged() => local.UpdateUnmanaged(IsNodeInMaintenance);
 
     /// <summary>
     /// Selects the virtual IPs that the driver removes if they appear without an action. Unmanaged addresses and

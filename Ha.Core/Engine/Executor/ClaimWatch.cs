@@ -40,7 +40,7 @@ internal sealed class ClaimWatch(TimeSpan bound)
     /// <param name="hardware">The hardware address it is claimed with.</param>
     /// <param name="seen">What the peers that share the link see: a hardware address each, or an empty text.</param>
     /// <param name="now">The time.</param>
-    public ClaimVerdict Judge(string resource, string hardware, ImmutableArray<string> seen, MonotonicTime now)
+    public ClaimVerdict Evaluate(string resource, string hardware, ImmutableArray<string> seen, MonotonicTime now)
     {
         var known = unconfirmed.GetValueOrDefault(resource);
         if (seen.IsEmpty || seen.Contains(hardware))

@@ -34,7 +34,7 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
     public LocalResource? Replaces { get; set; }
 
     /// <summary>True while nobody but an operator may touch it: maintenance, or it is not managed.</summary>
-    public bool IsLeftAlone { get; set; }
+    public bool IsUnmanaged { get; set; }
 
     /// <summary>Its state; Unknown before the first probe.</summary>
     public ResourceState State { get; set; }
@@ -52,10 +52,10 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
     public LocalOperation? InRetry { get; private set; }
 
     /// <summary>When it is looked whether what could not be stopped runs still.</summary>
-    public MonotonicTime LookAt { get; set; } = MonotonicTime.Never;
+    public MonotonicTime RecheckAt { get; set; } = MonotonicTime.Never;
 
     /// <summary>How it was done last: it was asked, or told to stop.</summary>
-    public OperationKind LooksBy { get; set; }
+    public OperationKind RecheckKind { get; set; }
 
     /// <summary>Recurring monitors.</summary>
     public List<Watch> Watches { get; } = [];

@@ -10,7 +10,7 @@ internal sealed partial class LocalResourceSet
     private const int JitterSteps = 8;
 
     /// <summary>Something behind our back concerns a resource: it is looked at now, not at the next interval.</summary>
-    public static void LookNow(LocalResource resource, MonotonicTime now)
+    public static void MonitorNow(LocalResource resource, MonotonicTime now)
     {
         foreach (var watch in resource.Watches) watch.Due = now;
     }
@@ -67,7 +67,7 @@ internal sealed partial class LocalResourceSet
         if (IsLook(resource, operation))
         {
             if (IsFoundStopped(resource, done.Outcome)) return Unblock(resource, operation, done, now, effects);
-            resource.LookAt = NextLook(resource, now);
+            resource.RecheckAt = NextLook(resource, now);
         }
 
         var watch = resource.Watches.Find(one => one.IntervalMs == operation.IntervalMs);

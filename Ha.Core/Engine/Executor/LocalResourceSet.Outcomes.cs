@@ -54,7 +54,7 @@ internal sealed partial class LocalResourceSet
         if (spent >= MaxStopAttempts)
         {
             resource.StopFailure = resource.Detail;
-            (resource.LookAt, resource.LooksBy) = (now + LookPause, OperationKind.Stop);
+            (resource.RecheckAt, resource.RecheckKind) = (now + LookPause, OperationKind.Stop);
             return false;
         }
 

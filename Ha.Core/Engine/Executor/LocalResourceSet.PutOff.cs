@@ -87,11 +87,11 @@ internal sealed partial class LocalResourceSet
     }
 
     /// <summary>Who has joined may run what could not be stopped here: that need not wait for the next look.</summary>
-    public void LookAtBlockedNow(MonotonicTime now)
+    public void ProbeBlockedNow(MonotonicTime now)
     {
         foreach (var resource in resources)
         {
-            if (resource.StopFailure is not null) resource.LookAt = now;
+            if (resource.StopFailure is not null) resource.RecheckAt = now;
         }
     }
 
@@ -99,11 +99,11 @@ internal sealed partial class LocalResourceSet
     // come to something: nobody waits for the answer.
     private void LookAtBlocked(LocalResource resource, MonotonicTime now, EffectList effects)
     {
-        var kind = resource.LooksBy == OperationKind.Monitor && resource.Definition.TriesAgain
+        var kind = resource.RecheckKind == OperationKind.Monitor && resource.Definition.TriesAgain
             ? OperationKind.Stop : OperationKind.Monitor;
-        resource.LookAt = now + LookPause;
+        resource.RecheckAt = now + LookPause;
         resource.BeginOperation(new LocalOperation(++lastNumber, OperationKind.Monitor, 0, Token: null, Attempt: 1));
-        resource.LooksBy = kind;
+        resource.RecheckKind = kind;
         effects.Add(new RunOperation(
             lastNumber, resource.RunsAs, kind, resource.Definition.Timeout(kind), Urgent: false));
     }
@@ -112,12 +112,12 @@ internal sealed partial class LocalResourceSet
         resource.StopFailure is not null && operation.IntervalMs == 0;
 
     private static bool IsFoundStopped(LocalResource resource, OperationOutcome outcome) =>
-        resource.LooksBy == OperationKind.Stop
+        resource.RecheckKind == OperationKind.Stop
             ? !OperationText.IsFailure(OperationKind.Stop, outcome) : outcome == OperationOutcome.NotRunning;
 
     // What runs still is told to stop at once: another node may have it, too.
     private static MonotonicTime NextLook(LocalResource resource, MonotonicTime now) =>
-        resource.LooksBy == OperationKind.Monitor && resource.Definition.TriesAgain ? now : now + LookPause;
+        resource.RecheckKind == OperationKind.Monitor && resource.Definition.TriesAgain ? now : now + LookPause;
 
     // What could not be stopped has stopped: nothing is left that would be in anybody's way.
     private EndedOperation Unblock(LocalResource resource, LocalOperation operation, OperationCompleted done,

@@ -18,7 +18,7 @@ internal sealed partial class LocalResourceSet
         {
             foreach (var resource in resources)
             {
-                if (resource is { MayRun: true, IsLeftAlone: false, StopFailure: null }) return true;
+                if (resource is { MayRun: true, IsUnmanaged: false, StopFailure: null }) return true;
             }
 
             return false;
@@ -32,7 +32,7 @@ internal sealed partial class LocalResourceSet
         {
             foreach (var resource in resources)
             {
-                if (resource is { MayRun: true, IsLeftAlone: false }
+                if (resource is { MayRun: true, IsUnmanaged: false }
                     || resource.Busy is { Kind: not OperationKind.Monitor }) return true;
             }
 
@@ -44,12 +44,12 @@ internal sealed partial class LocalResourceSet
     /// Says what nobody may touch: everything (maintenance), or only what is not managed. What a node gives up on its
     /// own account is the rest. In maintenance nothing is watched either, whether somebody coordinates or not.
     /// </summary>
-    public void LeaveAlone(bool everything)
+    public void UpdateUnmanaged(bool everything)
     {
         foreach (var resource in resources)
         {
-            resource.IsLeftAlone = everything || !resource.Definition.IsManaged;
-            if (resource is { IsLeftAlone: true, InRetry: { Kind: OperationKind.Stop } stop })
+            resource.IsUnmanaged = everything || !resource.Definition.IsManaged;
+            if (resource is { IsUnmanaged: true, InRetry: { Kind: OperationKind.Stop } stop })
             {
                 // It is not tried again. How far it has come, a look tells.
                 if (stop.Token is { } token) resource.End(token, OperationOutcome.Cancelled);
@@ -96,7 +96,7 @@ internal sealed partial class LocalResourceSet
         while (releasing.Find(one => one.Group == group) is { } resource)
         {
             if (!resource.IsIdle) return;
-            if (resource.IsLeftAlone || resource.State == ResourceState.Stopped || resource.StopFailure is not null)
+            if (resource.IsUnmanaged || resource.State == ResourceState.Stopped || resource.StopFailure is not null)
             {
                 releasing.Remove(resource);
                 Changed = true;

@@ -59,7 +59,7 @@ internal sealed partial class LocalResourceSet
         LocalResource resource, List<LocalResource> former, ImmutableArray<ResourceGroup> groups)
     {
         var before = former.Find(one => one is { State: ResourceState.Started, StopFailure: null }
-            && one.Busy is null or { Kind: OperationKind.Monitor } && one.RunsAs.GoesOnAs(resource.Definition)
+            && one.Busy is null or { Kind: OperationKind.Monitor } && one.RunsAs.ContinuesAs(resource.Definition)
             && !groups.Any(group => group.IndexOf(one.Definition.Id) >= 0));
         if (before is null) return resource;
         former.Remove(before);

@@ -71,8 +71,8 @@ internal sealed partial class LocalResourceSet
                 next = MonotonicTime.Min(next, resource.RetryAt);
                 next = MonotonicTime.Min(next, resource.NextWatch);
                 next = MonotonicTime.Min(next, resource.Condition.NextDeadline);
-                if (resource is { StopFailure: not null, IsIdle: true, IsLeftAlone: false })
-                    next = MonotonicTime.Min(next, resource.LookAt);
+                if (resource is { StopFailure: not null, IsIdle: true, IsUnmanaged: false })
+                    next = MonotonicTime.Min(next, resource.RecheckAt);
                 next = MonotonicTime.Min(next, ExpiryOf(resource));
             }
 
@@ -201,7 +201,7 @@ internal sealed partial class LocalResourceSet
         {
             if (resource.RetryAt <= now) Retry(resource, effects);
             if (resource.NextWatch <= now) RunDueWatch(resource, now, effects);
-            if (resource.LookAt <= now && resource is { StopFailure: not null, IsIdle: true, IsLeftAlone: false })
+            if (resource.RecheckAt <= now && resource is { StopFailure: not null, IsIdle: true, IsUnmanaged: false })
                 LookAtBlocked(resource, now, effects);
             Changed |= resource.Condition.Advance(now);
             if (ExpiryOf(resource) > now) continue;

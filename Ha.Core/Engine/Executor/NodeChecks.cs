@@ -15,13 +15,13 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
     LocalResourceSet local)
 {
     /// <summary>Time between the first looks of two checks: they must not all come at once for ever.</summary>
-    private static readonly TimeSpan FirstLooks = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan InitialSpacing = TimeSpan.FromMilliseconds(20);
 
     /// <summary>What changes no decision is told at most so often.</summary>
     private static readonly TimeSpan DetailPause = TimeSpan.FromSeconds(1);
 
     private readonly List<LocalCheck> all = [];
-    private long lastLook;
+    private long lastProbe;
     private MonotonicTime nextDetails = MonotonicTime.Never;
 
     /// <summary>When a check looks next, or details are told.</summary>
@@ -37,9 +37,9 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
     }
 
     /// <summary>This node did not run for a while: nothing was looked at.</summary>
-    public void ForgivePause()
+    public void DiscountStall()
     {
-        foreach (var check in all) check.Machine.ForgivePause();
+        foreach (var check in all) check.Machine.IgnoreProbeAfterStall();
     }
 
     /// <summary>Another configuration holds. A check that is configured as before goes on where it is.</summary>
@@ -53,7 +53,7 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
             var known = before.Find(one => one.Definition.Digest == definition.Digest
                 && one.Definition.Id == definition.Id);
             all.Add(known
-                ?? new LocalCheck(definition, step.At + (FirstLooks * all.Count)) { Since = step.Now.Wall });
+                ?? new LocalCheck(definition, step.At + (InitialSpacing * all.Count)) { Since = step.Now.Wall });
         }
     }
 
@@ -63,7 +63,7 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         if (step.At >= nextDetails)
         {
             nextDetails = MonotonicTime.Never;
-            step.Report();
+            step.RequestReport();
         }
 
         if (nodes.IsLeaving || local.Releasing) return;
@@ -74,7 +74,7 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
                 ReportChange(check, change);
             if (!check.Machine.IsDue(step.At)) continue;
             check.Machine.Begin(step.At);
-            check.UnderWay = ++lastLook;
+            check.UnderWay = ++lastProbe;
             step.Effects.Add(new RunCheck { Number = check.UnderWay, Check = check.Definition });
         }
     }
@@ -89,7 +89,8 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
             ReportChange(check, change, looked);
         else if (check.Machine.Detail != detail) DetailChanged();
         // A node whose first probe fails takes no group from one that has failed: the coordinator must know in time.
-        if (detail.Length == 0 && check.Machine.Detail.Length > 0 && check.Definition.Group is not null) step.Report();
+        if (detail.Length == 0 && check.Machine.Detail.Length > 0 && check.Definition.Group is not null)
+            step.RequestReport();
     }
 
     /// <summary>What the others are told.</summary>
@@ -148,7 +149,7 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
 
     private void DetailChanged()
     {
-        step.Show();
+        step.RequestSnapshot();
         nextDetails = MonotonicTime.Min(nextDetails, step.At + DetailPause);
     }
 
@@ -158,19 +159,19 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         if (!change.IsVerdict)
         {
             // A node that begins to fail takes no group from one that has failed: that must be known in time.
-            if (check.Definition.Group is not null) step.Report();
+            if (check.Definition.Group is not null) step.RequestReport();
             DetailChanged();
             return;
         }
 
         check.LastChange = change.Description;
-        step.Show();
-        step.Report();
+        step.RequestSnapshot();
+        step.RequestReport();
         var id = check.Definition.Id;
         if (IsDecisive(check.Definition))
         {
             step.NoteCause(CauseOf(id, nodes.LocalName, CheckReport.VerdictOf(change.After), change.Description.Text));
-            step.Decide();
+            step.RequestPlan();
         }
 
         var (kind, severity) = Classify(change.After);

@@ -50,7 +50,7 @@ internal sealed class ResourceExecutor
 
     public void Start()
     {
-        applied.LeaveAlone();
+        applied.UpdateUnmanaged();
         Resources.ProbeAll(step.At, step.Effects);
         checks.Configure();
     }
@@ -58,7 +58,7 @@ internal sealed class ResourceExecutor
     public void Configure()
     {
         Resources.Adopt(running.Active.Groups, running.Active.Model.Options.StopOrphanResources, step.At, step.Effects);
-        applied.LeaveAlone();
+        applied.UpdateUnmanaged();
         Resources.DropPendingOrders();
         checks.Configure();
     }
@@ -83,7 +83,7 @@ internal sealed class ResourceExecutor
                 checks.Complete(check);
                 break;
             case ResourceDisturbed disturbed:
-                LookAt(disturbed);
+                MonitorNow(disturbed);
                 break;
             case ServiceConfigurationSeen seen:
                 Files.Note(seen);
@@ -98,7 +98,7 @@ internal sealed class ResourceExecutor
                 claims.Note(mapped);
                 break;
             case LoopStalled:
-                checks.ForgivePause();
+                checks.DiscountStall();
                 break;
             default:
                 throw new UnreachableException($"unknown input type {input.GetType().Name}");
@@ -110,7 +110,7 @@ internal sealed class ResourceExecutor
     public bool NoteCondition(ConditionSeen seen)
     {
         if (!Resources.NoteCondition(seen.Resource, seen.WaitsFor)) return false;
-        step.Decide();
+        step.RequestPlan();
         step.NoteCause(seen.WaitsFor.IsNone ? WaitMessages.WaitEndedCause(options.LocalNode, seen.Resource)
             : WaitMessages.WaitStartedCause(options.LocalNode, seen.Resource, seen.WaitsFor.Description.Text));
         return Resources.Find(seen.Resource) is { Definition.IsVip: true };
@@ -118,7 +118,7 @@ internal sealed class ResourceExecutor
 
     public void Apply(ClusterIntents intents) => applied.Apply(intents);
 
-    public void UpdateUnmanaged() => applied.LeaveAlone();
+    public void UpdateUnmanaged() => applied.UpdateUnmanaged();
 
     /// <summary>Whether no host answers for a virtual IP.</summary>
     public bool IsUnanswered(string resource) => claims.IsUnanswered(resource);
@@ -132,7 +132,7 @@ internal sealed class ResourceExecutor
         {
             foreach (var resource in claims.WaitedForAndHeldByMembers())
                 hasStoppedWaiting |= NoteCondition(new ConditionSeen(resource, WaitCondition.None));
-            claims.Judge();
+            claims.Verify();
         }
 
         applied.GuardAddresses();
@@ -145,7 +145,7 @@ internal sealed class ResourceExecutor
     {
         checks.NotePeer(peer, report);
         // An incremental report shares an unchanged list with its predecessor.
-        if (report.Mappings.IsEmpty || report.Mappings != peer.Report?.Mappings) claims.HearReport();
+        if (report.Mappings.IsEmpty || report.Mappings != peer.Report?.Mappings) claims.NoteReport();
     }
 
     public NodeReport AddTo(NodeReport report) => report with
@@ -186,21 +186,21 @@ internal sealed class ResourceExecutor
         if (!ended.IsNews) return;
         var isOrdered = ended.Operation is { Token: not null, Kind: not OperationKind.Probe };
         if (isOrdered && ended.Outcome == OperationOutcome.Succeeded) step.Proceed();
-        else step.Decide();
-        step.Show();
+        else step.RequestPlan();
+        step.RequestSnapshot();
         results.ReportResult(ended, done);
-        applied.TellServersAfter(ended);
-        if (ended.Operation.Kind == OperationKind.Probe && Resources.AllProbed) step.Report();
+        applied.ApplyOverridesAfter(ended);
+        if (ended.Operation.Kind == OperationKind.Probe && Resources.AllProbed) step.RequestReport();
     }
 
     /// <summary>Reports a failure that the driver has detected, and runs the monitor that decides.</summary>
-    private void LookAt(ResourceDisturbed disturbed)
+    private void MonitorNow(ResourceDisturbed disturbed)
     {
         if (Resources.Find(disturbed.Resource) is not { State: ResourceState.Started } resource) return;
         var kind = resource.Definition.IsVip ? EventKind.AddressLost : EventKind.ResourceDisturbed;
         events.Emit(kind, EventSeverity.Error, disturbed.Resource,
             ResourceMessages.ResourceFailureDetected(disturbed.Resource, options.LocalNode, disturbed.Detail));
-        LocalResourceSet.LookNow(resource, step.At);
+        LocalResourceSet.MonitorNow(resource, step.At);
         if (!step.IsStalled) Resources.AdvanceTime(step.At, step.Effects);
     }
 }

@@ -8,7 +8,7 @@ namespace Ha.Core.Engine.Executor;
 /// raises a warning and blocks an unforced switchover; it never delays a failover.
 /// </summary>
 /// <remarks>
-/// The engine hands over what this node has found, and calls <see cref="JudgeDrift()"/> when it
+/// The engine hands over what this node has found, and calls <see cref="DetectDrift()"/> when it
 /// decides. Before an operator's move <see cref="WhatDiffers"/> says what speaks against it.
 /// </remarks>
 internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
@@ -34,9 +34,9 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
     public void Note(FileSetsInstalled installed)
     {
         Installed = installed.Sets;
-        step.Report();
-        step.Decide();
-        step.Show();
+        step.RequestReport();
+        step.RequestPlan();
+        step.RequestSnapshot();
     }
 
     /// <summary>The groups that a node would serve with outdated managed files; null if none.</summary>
@@ -68,9 +68,9 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
         if (local.Find(seen.Resource) is null || before == found) return;
         Own = [.. Own.Where(one => one.Resource != seen.Resource).Append(found)
             .OrderBy(one => one.Resource, StringComparer.Ordinal)];
-        step.Report();
-        step.Decide();
-        step.Show();
+        step.RequestReport();
+        step.RequestPlan();
+        step.RequestSnapshot();
         if (problem.Length > 0 && before?.Problem != problem)
         {
             events.Emit(EventKind.ServiceConfigurationBroken, EventSeverity.Error, seen.Resource,
@@ -97,7 +97,7 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
     }
 
     /// <summary>Runs on every member, so that a new coordinator does not repeat the warning.</summary>
-    public void JudgeDrift()
+    public void DetectDrift()
     {
         ForgetUnconfigured();
         if (nodes.View is null) return;
@@ -105,7 +105,7 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
         {
             foreach (var resource in group.Resources)
             {
-                if (resource.IsHaproxy) JudgeDrift(resource.Id);
+                if (resource.IsHaproxy) DetectDrift(resource.Id);
             }
         }
     }
@@ -120,7 +120,7 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
     }
 
     /// <summary>Whether anything speaks against any move.</summary>
-    public bool AnyTrouble() => KnownDrift.Count > 0 || nodes.Names.Where((_, node) =>
+    public bool HasProblem() => KnownDrift.Count > 0 || nodes.Names.Where((_, node) =>
         nodes.AgreedView.Contains(node) && (node == nodes.LocalIndex ? Own
             : nodes.Find(node)?.Report?.ServiceConfigurations ?? []).Any(one => one.Problem.Length > 0)).Any();
 
@@ -158,7 +158,7 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
             ForgetDrift(resource);
     }
 
-    private void JudgeDrift(string resource)
+    private void DetectDrift(string resource)
     {
         var known = Configured(resource);
         var reported = reportedHashes.GetValueOrDefault(resource);
@@ -166,7 +166,7 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
         {
             if (reported?.Count == known.Count
                 && known.TrueForAll(one => reported.GetValueOrDefault(one.Node) == one.Hash)) return;
-            step.Show();
+            step.RequestSnapshot();
             var versions = Versions(known);
             reportedHashes[resource] = Hashes(known);
             KnownDrift[resource] = ServiceMessages.ServiceDriftProblem(resource, versions).Text;
@@ -177,7 +177,7 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
         }
 
         if (reported is null || IsRollingOut(resource)) return;
-        step.Show();
+        step.RequestSnapshot();
         ForgetDrift(resource);
         // The drift is not resolved if the other node has merely left.
         if (!nodes.IsCoordinator || known.Count < 2) return;

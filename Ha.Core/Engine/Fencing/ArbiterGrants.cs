@@ -8,7 +8,7 @@ namespace Ha.Core.Engine.Fencing;
 /// it. A response is valid from the time of its request; one from an older epoch is ignored.
 /// </summary>
 /// <remarks>
-/// After each change the engine calls <see cref="AskWhenDue"/>, and <see cref="Hear"/> with each answer.
+/// After each change the engine calls <see cref="AskWhenDue"/>, and <see cref="Receive"/> with each answer.
 /// <see cref="AskSoon"/> says that the grant matters more than a moment ago.
 /// </remarks>
 internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running)
@@ -19,8 +19,8 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     private long question;
     private MonotonicTime askedAt = MonotonicTime.Never;
     private MonotonicTime nextQuestion;
-    private MonotonicTime wordUntil;
-    private ArbiterGrant word;
+    private MonotonicTime responseValidUntil;
+    private ArbiterGrant grant;
     private (long Epoch, long Revision) seen;
     private string? holder;
     private DateTimeOffset? answeredAt;
@@ -57,7 +57,7 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     {
         if (!running.Safety.HasArbiter) return ArbiterEvidence.NotConfigured;
         if (step.At < GrantUntil) return ArbiterEvidence.Mine;
-        return word == ArbiterGrant.Others && step.At < wordUntil
+        return grant == ArbiterGrant.Others && step.At < responseValidUntil
             ? ArbiterEvidence.Others : ArbiterEvidence.Unknown;
     }
 
@@ -73,7 +73,7 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
         askedAt = step.At;
         // The grant is returned, so the peer may get it from now on.
         if (!isWanted) GrantUntil = default;
-        step.Effects.Add(new AskArbiter { Number = ++question, Want = isWanted, Timeout = QuestionTimeout });
+        step.Effects.Add(new QueryArbiter { Number = ++question, Want = isWanted, Timeout = QuestionTimeout });
     }
 
     /// <summary>The grant matters more than a moment ago: the next question is due now.</summary>
@@ -85,7 +85,7 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     }
 
     /// <summary>The arbiter has answered, or could not be asked.</summary>
-    public void Hear(ArbiterAnswered answer)
+    public void Receive(ArbiterResponded answer)
     {
         if (answer.Number != question || askedAt == MonotonicTime.Never) return;
         var asked = askedAt;
@@ -95,19 +95,19 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
         if (answer.Grant == ArbiterGrant.Unknown) return;
         if ((answer.Epoch, answer.Revision).CompareTo(seen) < 0)
         {
-            if (events.MayComplain(EventKind.ArbiterDistrusted, "arbiter", out var more))
+            if (events.MayRepeat(EventKind.ArbiterDistrusted, "arbiter", out var more))
                 events.Warn(EventKind.ArbiterDistrusted, "arbiter",
                     ArbiterMessages.ArbiterStaleResponse(answer.Epoch, answer.Revision, more));
             return;
         }
 
         seen = (answer.Epoch, answer.Revision);
-        word = answer.Grant;
-        wordUntil = asked + running.Safety.ArbiterLease;
+        grant = answer.Grant;
+        responseValidUntil = asked + running.Safety.ArbiterLease;
         var lease = answer.Lease < running.Safety.ArbiterLease ? answer.Lease : running.Safety.ArbiterLease;
         GrantUntil = answer.Grant == ArbiterGrant.Mine
             ? asked + SelfFencing.LeaseValidity(lease, running.Safety.Watchdog) : default;
-        step.Decide();
+        step.RequestPlan();
     }
 
     /// <summary>Whom the arbiter does not answer, for the operator.</summary>
@@ -140,19 +140,19 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
         }
 
         if (!isNews) return;
-        step.Show();
-        if (isMissed) step.Report();
+        step.RequestSnapshot();
+        if (isMissed) step.RequestReport();
     }
 
-    private void Note(ArbiterAnswered answer)
+    private void Note(ArbiterResponded answer)
     {
         if (lastProblem is not null || answeredAt is null || holder != answer.Holder)
-            step.Show();
+            step.RequestSnapshot();
         if (isMissed)
         {
             events.Emit(EventKind.ArbiterAnswers, EventSeverity.Info, "arbiter",
                 ArbiterMessages.ArbiterReachable(nodes.LocalName));
-            step.Report();
+            step.RequestReport();
         }
 
         isMissed = false;

@@ -9,7 +9,7 @@ namespace Ha.Core.Engine.Fencing;
 /// and given up here, the leases of virtual IPs, and the watchdog (<see cref="RenewAuthority"/>).
 /// </summary>
 internal sealed class Authority(EngineOptions options, EngineStep step, NodeTable nodes, RunningConfiguration running,
-    LocalResourceSet local, QuorumWatch quorum, ArbiterGrants arbiter, PairDecision pair)
+    LocalResourceSet local, QuorumTracker quorum, ArbiterGrants arbiter, PairDecision pair)
 {
     private static readonly Message Expired = AuthorityMessages.AuthorityExpired();
 
@@ -81,7 +81,7 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
         if (lacksProof && ProvenUntil() > step.At)
         {
             lacksProof = false;
-            step.Decide();
+            step.RequestPlan();
         }
 
         if (local.Releasing || !MayAct()) return;
@@ -89,7 +89,7 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
         var until = IsProven ? ProvenUntil()
             : step.At + (running.Safety.AuthorityValidity > shortest ? running.Safety.AuthorityValidity : shortest);
         if (until < renewal.Until + TimeSpan.FromTicks(options.Keepalive.Ticks / 4)) return;
-        if (renewal.Until <= step.At) step.Decide();
+        if (renewal.Until <= step.At) step.RequestPlan();
         renewal.Until = until;
         step.Effects.Add(renewal);
     }

@@ -19,14 +19,14 @@ internal sealed class AutomaticFencing(EngineOptions options, EngineStep step, N
     {
         // With three or more nodes only the partition with quorum fences.
         if (nodes.IsMember(peer) || !nodes.IsPair) return TimeSpan.Zero;
-        var spread = (peer.Deadtime - options.Deadtime).Duration() + (work.LongestDeadtime - options.Deadtime);
+        var spread = (peer.Deadtime - options.Deadtime).Duration() + (work.MaxDeadtime - options.Deadtime);
         var margin = FenceDelay.RaceMargin(fencer.LongestCall, spread, options.Keepalive);
         var (report, safety) = (peer.Report ?? peer.Past.Report, running.Safety);
         var peerHeld = report?.Resources.Any(one => one.State == ResourceState.Started) == true;
         var isFirst = peer.NodeList.IsInOtherOrder // names decide if the two ha.cf files disagree
             ? string.CompareOrdinal(nodes.LocalName, peer.Name) < 0 : nodes.LocalIndex < peer.Index;
         // A version before encryption keeps the order of ha.cf, and no peer fences the holder of the grant.
-        var yields = isFirst && !peer.Heard.CannotDecrypt && WarmStandby.Applies(running, local, report);
+        var yields = isFirst && !peer.Heartbeats.CannotDecrypt && WarmStandby.Applies(running, local, report);
         var wait = FenceDelay.Extra(local.AnyActive, peerHeld, isFirst, margin);
         if (!yields || authority.HoldsGrant) return StandbyDelay.Outwait(safety, nodes.LocalName, peer.Name, wait);
         var peerCall = StandbyDelay.LongestCall(safety, report!.Fencings);

@@ -49,7 +49,7 @@ internal sealed class ClusterFencing
         this.fencer = fencer;
         nodes = membership.Nodes;
         var work = membership.Workload;
-        Quorum = new QuorumWatch(options, step, nodes, events, running, fencer);
+        Quorum = new QuorumTracker(options, step, nodes, events, running, fencer);
         Connectivity = new Reachability(options, step, nodes, events, running, local, fencer, membership);
         Manual = new ManualFencing(step, nodes, running, fencer);
         arbiter = new ArbiterGrants(step, nodes, events, running);
@@ -59,7 +59,7 @@ internal sealed class ClusterFencing
         automatic = new AutomaticFencing(options, step, nodes, running, local, fencer, work, authority);
     }
 
-    public QuorumWatch Quorum { get; }
+    public QuorumTracker Quorum { get; }
 
     public Reachability Connectivity { get; }
 
@@ -96,7 +96,7 @@ internal sealed class ClusterFencing
         ConfigureFencer();
         foreach (var peer in nodes.Peers)
         {
-            if (peer.Report is { } report && running.Matches(report)) JudgeProtection(peer, report.Safety);
+            if (peer.Report is { } report && running.Matches(report)) CheckProtection(peer, report.Safety);
         }
     }
 
@@ -110,18 +110,18 @@ internal sealed class ClusterFencing
             case FenceDevicesSeen seen:
                 NoteDevices(seen);
                 break;
-            case ArbiterAnswered answer:
-                arbiter.Hear(answer);
+            case ArbiterResponded answer:
+                arbiter.Receive(answer);
                 break;
-            case PingHeard ping:
-                Connectivity.Hear(ping);
+            case PingCompleted ping:
+                Connectivity.Receive(ping);
                 break;
             case ClientTrafficSeen traffic:
                 Connectivity.Split.Note(traffic);
                 break;
             case LoopStalled stall:
-                fencer.ForgivePause(stall.Gap);
-                Connectivity.ForgivePause(stall.Gap);
+                fencer.DiscountStall(stall.Gap);
+                Connectivity.DiscountStall(stall.Gap);
                 break;
             default:
                 throw new UnreachableException($"unknown input type {input.GetType().Name}");
@@ -132,15 +132,15 @@ internal sealed class ClusterFencing
     {
         // A peer ran when the heartbeat that it echoes was sent. Without an echo, only the transit time is deducted.
         var isHeartbeat = peer.Product == NodeProduct.Heartbeat;
-        fencer.Hear(peer.Name, peer.Generation,
+        fencer.NoteHeartbeat(peer.Name, peer.Generation,
             isHeartbeat || peer.State == NodeState.HalfConnected ? step.At - Fencer.InFlight : peer.Echo.SentAt);
         if (!isHeartbeat && message.TryGet(ClusterFields.Echo, out var echo))
-            Connectivity.NoteWhoIsHeardElsewhere(peer, echo);
+            Connectivity.DetectPartitions(peer, echo);
     }
 
     public void NoteReport(Peer peer, NodeReport report)
     {
-        if (running.Matches(report)) JudgeProtection(peer, report.Safety);
+        if (running.Matches(report)) CheckProtection(peer, report.Safety);
         foreach (var record in report.Fencings) fencer.Learn(record, step.Now);
     }
 
@@ -151,8 +151,8 @@ internal sealed class ClusterFencing
     public Message? EvaluateAuthority()
     {
         gate.AdvanceTime();
-        Connectivity.JudgeLosses(arbiter.Evidence());
-        Quorum.Judge();
+        Connectivity.ClassifyLosses(arbiter.Evidence());
+        Quorum.Evaluate();
         if (nodes.IsPair && nodes.View is not null) pair.Evaluate(nodes.Peers[0], Quorum.Current.SeenFullView);
         return authority.FindLoss();
     }
@@ -201,8 +201,8 @@ internal sealed class ClusterFencing
             };
             fenced |= note.Kind == FenceNoteKind.Fenced;
             events.Emit(kind, note.Severity, note.Target, note.Message);
-            step.Report();
-            step.Decide();
+            step.RequestReport();
+            step.RequestPlan();
         }
 
         return fenced;
@@ -245,14 +245,14 @@ internal sealed class ClusterFencing
     }
 
     /// <summary>Rejects a peer whose self-fencing settings are unsafe together with those of this node.</summary>
-    private void JudgeProtection(Peer peer, SafetyTimes? theirs)
+    private void CheckProtection(Peer peer, SafetyTimes? theirs)
     {
         if (running.Safety.Watchdog is null || theirs is null) return;
         var protection = SelfFencing.AgainstPeer(OwnTimes(), theirs, peer.Name);
         var refusedBefore = peer.Protection?.Refusal is not null;
         peer.Protection = protection;
         if (protection.Refusal is not { } refusal || refusedBefore) return;
-        step.Show();
+        step.RequestSnapshot();
         events.Emit(EventKind.JoinRefused, EventSeverity.Critical, peer.Name,
             AuthorityMessages.AuthorityPeerRejected(peer.Name, refusal));
     }
@@ -272,8 +272,8 @@ internal sealed class ClusterFencing
                 one.Answers ? EventSeverity.Info : EventSeverity.Warning, one.Target, FenceDeviceStates.Describe(one));
         }
 
-        step.Report();
-        step.Show();
+        step.RequestReport();
+        step.RequestSnapshot();
     }
 
     /// <summary>Devices that do not answer, for the operator.</summary>

@@ -45,7 +45,7 @@ public sealed partial class Fencer
     /// <param name="target">The node.</param>
     /// <param name="generation">The generation that sent it.</param>
     /// <param name="ranAt">The latest time at which that generation is known to have run.</param>
-    public void Hear(string target, uint generation, MonotonicTime ranAt)
+    public void NoteHeartbeat(string target, uint generation, MonotonicTime ranAt)
     {
         var course = Find(target);
         if (course is { IsolatedGeneration: { } isolated } && generation > isolated)

@@ -9,12 +9,12 @@ namespace Ha.Core.Engine.Fencing;
 /// <remarks>
 /// What its owner does in each step, in this order:
 /// <list type="number">
-/// <item><see cref="Hear"/> for each peer whose status came in;</item>
+/// <item><see cref="NoteHeartbeat"/> for each peer whose status came in;</item>
 /// <item><see cref="Complete"/> when the input is a <see cref="FenceCompleted"/>;</item>
 /// <item>after membership has settled: <see cref="Request"/> for each node that must be fenced, and
 /// <see cref="CallOff"/> for each that need not or may not be;</item>
 /// <item><see cref="AdvanceTime"/>, unless the node has been stalled and not yet drained what waited
-/// (<see cref="ForgivePause"/>);</item>
+/// (<see cref="DiscountStall"/>);</item>
 /// <item><see cref="EvidenceFor"/> for the table, <see cref="TryConsume"/> when recovery begins;</item>
 /// <item><see cref="TryTakeNote"/> until it is empty, for events; <see cref="NextDeadline"/> for the driver.</item>
 /// </list>
@@ -185,7 +185,7 @@ public sealed partial class Fencer
     /// This node did not run for a while: what waited for others' benefit waits on, and calls get their time.
     /// </summary>
     /// <param name="gap">How long.</param>
-    public void ForgivePause(TimeSpan gap)
+    public void DiscountStall(TimeSpan gap)
     {
         foreach (var course in courses)
         {

@@ -54,8 +54,8 @@ internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningCon
         if (recent.Count == MaxRemembered) recent.Dequeue();
         recent.Enqueue(operation);
         fencer.Order(peer.Name, peer.Generation, command.Action, command.Actor, step.Now, step.Effects);
-        step.Decide();
-        step.Report();
+        step.RequestPlan();
+        step.RequestReport();
     }
 
     /// <summary>Why a manual confirmation is rejected; null when it is accepted.</summary>
@@ -75,7 +75,7 @@ internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningCon
     /// <returns>Why it is void; null if it was recorded.</returns>
     public string? Confirm(Command.ConfirmOff command)
     {
-        step.Decide();
+        step.RequestPlan();
         return fencer.Acknowledge(command.Node, command.Generation, command.Actor, step.Now);
     }
 

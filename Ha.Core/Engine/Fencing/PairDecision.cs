@@ -40,9 +40,9 @@ internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog ev
         if (ReferenceEquals(row, Row)) return;
         var before = Row;
         Row = row;
-        step.Decide();
+        step.RequestPlan();
         arbiter.AskSoon();
-        step.Show();
+        step.RequestSnapshot();
         // The normal state at startup needs no event.
         if (row.Action == AuthorityAction.NormalPolicy && before is null) return;
         // A routine decision adds nothing to nodeDead. A change between unprotected rows is still the same failure.

@@ -4,8 +4,8 @@ namespace Ha.Core.Engine.Fencing;
 /// The ping nodes as this node sees them: which answer, which are dead, and for how long that has been so.
 /// </summary>
 /// <remarks>
-/// The engine hands every <see cref="PingHeard"/> to <see cref="Hear"/>, and each pause of this node to
-/// <see cref="ForgivePause"/>. Nothing here runs by the clock: a ping node is dead when it was asked again and again
+/// The engine hands every <see cref="PingCompleted"/> to <see cref="Record"/>, and each pause of this node to
+/// <see cref="DiscountStall"/>. Nothing here runs by the clock: a ping node is dead when it was asked again and again
 /// for deadping, not when nobody found the time to ask. What comes and goes is relied on again only after a while,
 /// which doubles with each time. Only <see cref="Report"/> allocates.
 /// </remarks>
@@ -67,15 +67,15 @@ internal sealed class PingWatch
 
     /// <summary>Takes what became of a question.</summary>
     /// <returns>The state before; null when it has not changed.</returns>
-    public PingState? Hear(PingHeard heard, ClusterTime now)
+    public PingState? Record(PingCompleted heard, ClusterTime now)
     {
         var node = nodes[heard.Node];
         var before = node.State;
         node.State = heard.Sight switch
         {
-            PingSight.Answered => Answer(node, now.Monotonic),
-            PingSight.Missed => Miss(node, now.Monotonic),
-            PingSight.Own => PingState.Own,
+            PingOutcome.Answered => Answer(node, now.Monotonic),
+            PingOutcome.Missed => Miss(node, now.Monotonic),
+            PingOutcome.Own => PingState.Own,
         };
         if (node.State == before) return null;
         node.Since = now.UnixMilliseconds;
@@ -85,7 +85,7 @@ internal sealed class PingWatch
     }
 
     /// <summary>This node did not run for a while: silence during it does not count.</summary>
-    public void ForgivePause(TimeSpan gap)
+    public void DiscountStall(TimeSpan gap)
     {
         foreach (var node in nodes) node.HeardAt += gap;
     }

@@ -10,7 +10,7 @@ namespace Ha.Core.Engine.Fencing;
 /// about a node that is silent - dead, cut off from this one only, or this one cut off itself.
 /// </summary>
 /// <remarks>
-/// The engine hands over what the pings find (<see cref="Hear"/>), and calls <see cref="JudgeLosses"/> after each
+/// The engine hands over what the pings find (<see cref="Receive"/>), and calls <see cref="ClassifyLosses"/> after each
 /// change of the membership.
 /// </remarks>
 internal sealed class Reachability(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
@@ -36,15 +36,15 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
         ? options.Keepalive * 2 : options.Ping.Deadping / 4;
 
     /// <summary>This node did not run for a while: nobody could answer.</summary>
-    public void ForgivePause(TimeSpan gap) => pings.ForgivePause(gap);
+    public void DiscountStall(TimeSpan gap) => pings.DiscountStall(gap);
 
     /// <summary>A ping node has answered, or has not.</summary>
-    public void Hear(PingHeard heard)
+    public void Receive(PingCompleted heard)
     {
-        if (pings.Hear(heard, step.Now) is not { } before) return;
+        if (pings.Record(heard, step.Now) is not { } before) return;
         var (name, state) = (pings.NameOf(heard.Node), pings.StateOf(heard.Node));
-        step.Show();
-        step.Report();
+        step.RequestSnapshot();
+        step.RequestReport();
         if (options.Ping.MovesGroups) step.Proceed();
         NoteCauseOf(name, nodes.LocalName, before, state);
         if (state == PingState.Dead)
@@ -102,7 +102,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
             if (state.Nodes[node] is not
                 { Presence: NodePresence.Member, IsConnectivitySteady: false, Connectivity: { Moves: true } report })
                 continue;
-            step.DecideBy(SteadyFrom(report, nodes.Find(node)?.ReportedAt ?? step.At));
+            step.RequestPlanBy(SteadyFrom(report, nodes.Find(node)?.ReportedAt ?? step.At));
         }
     }
 
@@ -116,12 +116,12 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
     public (MonotonicTime End, string Why)? WaitForIsolated()
     {
         if (running.Safety.Unprotected != UnprotectedTakeover.Veto || !pings.Any) return null;
-        var deadtime = membership.Workload.LongestDeadtime;
+        var deadtime = membership.Workload.MaxDeadtime;
         var silence = options.Ping.Deadping > deadtime ? options.Ping.Deadping : deadtime;
         var wait = silence + (2 * options.Keepalive);
         foreach (var peer in nodes.Peers)
         {
-            var end = peer.Heard.Last + wait;
+            var end = peer.Heartbeats.Last + wait;
             if (peer.Generation == 0 || end <= step.At) continue;
             return (end, ConnectivityMessages.IsolationReleaseAwaited(peer.Name, wait).Text);
         }
@@ -130,7 +130,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
     }
 
     /// <summary>Once in each step, after membership: who is lost how.</summary>
-    public void JudgeLosses(ArbiterEvidence arbiter)
+    public void ClassifyLosses(ArbiterEvidence arbiter)
     {
         if (!ReferenceEquals(nodes.View, seenTogether))
         {
@@ -153,7 +153,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
         Split.Advance(cutOff || membership.IsDisconnected);
         if (cutOff == IsIsolated) return;
         IsIsolated = cutOff;
-        step.Show();
+        step.RequestSnapshot();
         if (cutOff)
             events.Emit(EventKind.NodeIsolated, EventSeverity.Error, nodes.LocalName,
                 ConnectivityMessages.IsolationBegan(nodes.LocalName));
@@ -163,12 +163,12 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
     }
 
     /// <summary>An echo names whomever its sender hears. For a while after a death it names the dead as well.</summary>
-    public void NoteWhoIsHeardElsewhere(Peer from, ReadOnlySpan<byte> echo)
+    public void DetectPartitions(Peer from, ReadOnlySpan<byte> echo)
     {
         foreach (var peer in nodes.Peers)
         {
-            if (peer.State != NodeState.Dead || peer.Heard.LastSequence == 0
-                || step.At - peer.Heard.Last <= 2 * peer.Deadtime + options.Keepalive) continue;
+            if (peer.State != NodeState.Dead || peer.Heartbeats.LastSequence == 0
+                || step.At - peer.Heartbeats.Last <= 2 * peer.Deadtime + options.Keepalive) continue;
             if (!EchoField.TryFind(echo, peer.NameUtf8, out _, out _) || !MarkPartitioned(peer)) continue;
             ReportPartition(peer, ConnectivityMessages.PartitionSeenByPeer(peer.Name, nodes.LocalName, from.Name));
         }
@@ -217,7 +217,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
     {
         if ((partitioned & NodeTable.Bit(peer.Index)) != 0) return false;
         partitioned |= NodeTable.Bit(peer.Index);
-        step.Show();
+        step.RequestSnapshot();
         return true;
     }
 

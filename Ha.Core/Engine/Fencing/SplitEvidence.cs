@@ -64,7 +64,7 @@ internal sealed class SplitEvidence(EngineStep step, NodeTable nodes, LocalResou
         (wasCutOff, expiresAt) = (false, MonotonicTime.Never);
         foreach (var resource in local.All)
         {
-            if (resource.Split != default) step.Report();
+            if (resource.Split != default) step.RequestReport();
             resource.Split = default;
         }
     }

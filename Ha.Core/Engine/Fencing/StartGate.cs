@@ -7,7 +7,7 @@ namespace Ha.Core.Engine.Fencing;
 /// Decides whether the coordinator may start resources, or must wait until a lost node has stopped them.
 /// </summary>
 internal sealed class StartGate(EngineOptions options, EngineStep step, NodeTable nodes, RunningConfiguration running,
-    ClusterMembership membership, QuorumWatch quorum, Reachability reach, Authority authority)
+    ClusterMembership membership, QuorumTracker quorum, Reachability reach, Authority authority)
 {
     private static readonly Message AwaitsMembers = AuthorityMessages.AuthorityAwaitsMembers();
 
@@ -18,7 +18,7 @@ internal sealed class StartGate(EngineOptions options, EngineStep step, NodeTabl
     {
         if (step.At < NextDeadline) return;
         NextDeadline = MonotonicTime.Never;
-        step.Decide();
+        step.RequestPlan();
     }
 
     /// <summary>Why nothing is started now, although this node coordinates; null when the policy may decide.</summary>
@@ -65,7 +65,7 @@ internal sealed class StartGate(EngineOptions options, EngineStep step, NodeTabl
             if (peer.State is not (NodeState.Dead or NodeState.HalfConnected or NodeState.Unknown)) continue;
             // Until all members confirmed this view, one of them may have renewed the unreachable node's authority. So
             // may an earlier generation of this node.
-            var heard = peer.Generation == 0 ? nodes.WaitingSince : peer.Heard.Last;
+            var heard = peer.Generation == 0 ? nodes.WaitingSince : peer.Heartbeats.Last;
             var end = MonotonicTime.Max(heard, nodes.AgreedView.Members.Length > 1 ? confirmed : default) + wait;
             if (end <= step.At) continue;
             NextDeadline = MonotonicTime.Min(NextDeadline, end);

@@ -18,12 +18,12 @@ internal sealed class ClusterMembership
     private readonly EngineStep step;
     private readonly ClusterTransport transport;
     private readonly EventLog events;
-    private readonly ReceptionMonitor hearing;
+    private readonly ReceptionMonitor reception;
     private readonly JoinRules joining;
     private readonly ViewAgreement views;
-    private readonly HeartbeatSender beat;
+    private readonly HeartbeatSender heartbeats;
     private readonly OneWayPeers oneWay;
-    private readonly FailureDetector watch;
+    private readonly FailureDetector detector;
     private readonly StatusReader statuses;
     private readonly NodeSnapshots nodeSnapshots;
 
@@ -36,16 +36,16 @@ internal sealed class ClusterMembership
         Workload = work;
         var sender = transport.Sender;
         events = transport.Events;
-        hearing = transport.Reception;
+        reception = transport.Reception;
         var local = executor.Resources;
         joining = new JoinRules(options, step, nodes, work, isFenced);
         views = new ViewAgreement(options, step, nodes, sender, local, joining);
-        beat = new HeartbeatSender(options, step, nodes, sender, hearing, views, work);
+        heartbeats = new HeartbeatSender(options, step, nodes, sender, reception, views, work);
         oneWay = new OneWayPeers(options, step, nodes, events, running, local, work);
-        watch = new FailureDetector(options, step, nodes, transport, events, beat, oneWay, work);
+        detector = new FailureDetector(options, step, nodes, transport, events, heartbeats, oneWay, work);
         statuses = new StatusReader(options, step, nodes, transport, views);
-        Stalls = new LocalStalls(options, step, nodes, events, local, hearing, work);
-        nodeSnapshots = new NodeSnapshots(options, nodes, transport, executor, joining, beat, isFenced);
+        Stalls = new LocalStalls(options, step, nodes, events, local, reception, work);
+        nodeSnapshots = new NodeSnapshots(options, nodes, transport, executor, joining, heartbeats, isFenced);
     }
 
     public NodeTable Nodes { get; }
@@ -55,14 +55,14 @@ internal sealed class ClusterMembership
     public LocalStalls Stalls { get; }
 
     /// <summary>Whether no medium of this node works.</summary>
-    public bool IsDisconnected => hearing.IsDark;
+    public bool IsDisconnected => reception.IsDisconnected;
 
     public MonotonicTime NextDeadline
     {
         get
         {
-            var next = MonotonicTime.Min(beat.NextDeadline, views.NextDeadline);
-            foreach (var peer in Nodes.Peers) next = MonotonicTime.Min(next, watch.NextDeadlineOf(peer));
+            var next = MonotonicTime.Min(heartbeats.NextDeadline, views.NextDeadline);
+            foreach (var peer in Nodes.Peers) next = MonotonicTime.Min(next, detector.NextDeadlineOf(peer));
             return step.At < Nodes.GraceEnd ? MonotonicTime.Min(next, Nodes.GraceEnd) : next;
         }
     }
@@ -70,7 +70,7 @@ internal sealed class ClusterMembership
     public void Start()
     {
         Nodes.WaitingSince = step.At;
-        beat.Begin();
+        heartbeats.Begin();
     }
 
     public void BeginLeaving() => Nodes.IsLeaving = true;
@@ -78,32 +78,32 @@ internal sealed class ClusterMembership
     /// <summary>Sends a heartbeat if one is due, and declares silent peers unreachable.</summary>
     public void AdvanceTime()
     {
-        beat.SendWhenDue();
-        foreach (var peer in Nodes.Peers) watch.Judge(peer);
+        heartbeats.SendWhenDue();
+        foreach (var peer in Nodes.Peers) detector.CheckTimeouts(peer);
     }
 
     public void RepeatMessages() => views.RepeatMessages();
 
-    public void SendHeartbeat() => beat.Send();
+    public void SendHeartbeat() => heartbeats.Send();
 
     public void SendUrgentHeartbeat()
     {
-        if (!step.IsStalled) beat.SendWhenNews();
-        beat.SendWhenOverdue();
+        if (!step.IsStalled) heartbeats.SendWhenNews();
+        heartbeats.SendWhenOverdue();
     }
 
     /// <summary>Heartbeats announce the version, so that a peer can request a report that it has missed.</summary>
-    public long NextReportVersion() => ++beat.ReportVersion;
+    public long NextReportVersion() => ++heartbeats.ReportVersion;
 
     public void ChangeMedium(MediumChanged change)
     {
         transport.ChangeMedium(change);
         // No peer was reachable without a medium, so initdead starts again.
-        if (!Nodes.HasBeenMember && hearing.BackSince == step.At) Nodes.WaitingSince = step.At;
+        if (!Nodes.HasBeenMember && reception.BackSince == step.At) Nodes.WaitingSince = step.At;
     }
 
     public void BeginGeneration(Arrival arrival, in HeartbeatMessage message) =>
-        watch.BeginLife(arrival.Peer, message, arrival.Generation);
+        detector.BeginGeneration(arrival.Peer, message, arrival.Generation);
 
     /// <returns>False if the heartbeat is ignored.</returns>
     public bool ReceiveHeartbeat(Arrival arrival, in HeartbeatMessage message)
@@ -111,25 +111,25 @@ internal sealed class ClusterMembership
         var peer = arrival.Peer;
         // A node keeps sending for a moment after it has left.
         if (peer.State == NodeState.Left) return false;
-        watch.NoteHeartbeat(peer, arrival.EndsPartition);
-        Stalls.NoteHeardAgain(peer);
-        hearing.HearPeer();
-        peer.Heard.Last = step.At;
-        peer.Heard.LastUnixMs = step.Now.UnixMilliseconds;
+        detector.NoteHeartbeat(peer, arrival.EndsPartition);
+        Stalls.NoteHeartbeat(peer);
+        reception.RecordHeartbeat();
+        peer.Heartbeats.Last = step.At;
+        peer.Heartbeats.LastUnixMs = step.Now.UnixMilliseconds;
 
-        var (heardUs, wasDeaf) = (peer.HearsUs(Workload.LongestDeadtime), peer.IsDeaf);
+        var (heardUs, wasDeaf) = (peer.ReceivesOurs(Workload.MaxDeadtime), peer.IsDeaf);
         statuses.Read(peer, message);
-        transport.Sender.HearProtocol(peer, message);
-        watch.Reconsider(peer);
+        transport.Sender.ReadProtocol(peer, message);
+        detector.UpdateState(peer);
         oneWay.Note(peer, wasDeaf);
-        if (beat.IsAtRisk(peer)) beat.Hasten();
+        if (heartbeats.IsAtRisk(peer)) heartbeats.Hasten();
         if (peer.State == NodeState.Joining && peer.Product == NodeProduct.HaAppliance) HastenJoining(peer, heardUs);
         return true;
     }
 
-    public bool ReceiveGoodBye(Peer peer) => watch.ReceiveGoodBye(peer);
+    public bool ReceiveLeave(Peer peer) => detector.ReceiveLeave(peer);
 
-    public void RemoveFenced(Peer peer, Message evidence) => watch.DeclareDead(peer, evidence);
+    public void RemoveFenced(Peer peer, Message evidence) => detector.DeclareDead(peer, evidence);
 
     public void Store(Peer peer, NodeReport report)
     {
@@ -139,12 +139,12 @@ internal sealed class ClusterMembership
             peer.MayHaveStarted = false;
         peer.NodeList.Read(report.Nodes, Nodes.Names);
         if (!report.Hardware.IsEmpty) peer.Hardware = report.Hardware;
-        step.Show();
+        step.RequestSnapshot();
     }
 
     public void UpdateState(Peer peer)
     {
-        if (peer.IsAlive) watch.Reconsider(peer);
+        if (peer.IsAlive) detector.UpdateState(peer);
     }
 
     /// <summary>Proposes a view if the current one is outdated. A sole survivor's view takes effect at once.</summary>
@@ -152,19 +152,19 @@ internal sealed class ClusterMembership
 
     public ViewChange? ReceiveView(Peer from, in HeartbeatMessage message) =>
         transport.TryRead(message, EngineJson.Default.ViewMessage, from, out var view)
-            ? Install(views.Hear(from, view))
+            ? Install(views.Receive(from, view))
             : null;
 
     /// <summary>After the last acknowledgement, the caller applies the change and calls <see cref="Commit"/>.</summary>
     public ViewChange? ReceiveAcknowledgement(Peer from, in HeartbeatMessage message) =>
-        Install(views.HearAcknowledgement(from, message));
+        Install(views.ReceiveAcknowledgement(from, message));
 
     public void Commit() => views.Commit();
 
     public void LeaveView()
     {
         views.Leave();
-        step.Report();
+        step.RequestReport();
     }
 
     /// <summary>A member that has formed a newer view without this node; null if there is none.</summary>
@@ -192,7 +192,8 @@ internal sealed class ClusterMembership
         View = Nodes.View is not { } view ? null
             : new ViewSnapshot(view.Id.ToString(), Nodes.NameOf(view.Coordinator), [.. Nodes.NamesOf(view.Members)])
             {
-                WithoutManagedFiles = [.. Nodes.Peers.Where(static peer => peer.IsAlive && peer.Heard.LacksManagedFiles)
+                WithoutManagedFiles =
+                    [.. Nodes.Peers.Where(static peer => peer.IsAlive && peer.Heartbeats.LacksManagedFiles)
                     .Select(static peer => peer.Name)],
             },
         Nodes = nodeSnapshots.Read(),
@@ -207,7 +208,7 @@ internal sealed class ClusterMembership
         events.Emit(EventKind.ViewInstalled, EventSeverity.Info, "membership",
             MembershipMessages.MembershipChanged(Nodes.NamesOf(agreed.Members), Nodes.NameOf(agreed.Coordinator)),
             data: ImmutableSortedDictionary<string, string>.Empty.Add("view", agreed.Id.ToString()));
-        step.Report();
+        step.RequestReport();
         return change;
     }
 
@@ -216,10 +217,10 @@ internal sealed class ClusterMembership
     // learns that it is heard says so at once: only now it accepts a proposal, which then comes again.
     private void HastenJoining(Peer peer, bool heardUs)
     {
-        if (!peer.HearsUs(Workload.LongestDeadtime))
-            beat.Hasten();
+        if (!peer.ReceivesOurs(Workload.MaxDeadtime))
+            heartbeats.Hasten();
         else if (!heardUs)
-            beat.Greet();
+            heartbeats.Greet();
         views.AskAgainSoon(peer);
     }
 }

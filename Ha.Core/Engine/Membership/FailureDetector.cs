@@ -8,17 +8,17 @@ namespace Ha.Core.Engine.Membership;
 /// announced itself; silence that overlaps this node's own pauses does not count (S12 of docs/simulation.md).
 /// </summary>
 internal sealed class FailureDetector(EngineOptions options, EngineStep step, NodeTable nodes,
-    ClusterTransport transport, EventLog events, HeartbeatSender beat, OneWayPeers oneWay, Workload work)
+    ClusterTransport transport, EventLog events, HeartbeatSender heartbeats, OneWayPeers oneWay, Workload work)
 {
     /// <summary>A peer has started again, or is heard for the first time.</summary>
-    public void BeginLife(Peer peer, in HeartbeatMessage message, uint generation)
+    public void BeginGeneration(Peer peer, in HeartbeatMessage message, uint generation)
     {
         var restarted = peer.Generation != 0;
         var wasAlive = peer.IsAlive;
-        peer.ForgetLife();
+        peer.EndGeneration();
         peer.Generation = generation;
-        peer.Heard.LastSequence = 0;
-        peer.Heard.Last = step.At;
+        peer.Heartbeats.LastSequence = 0;
+        peer.Heartbeats.Last = step.At;
         if (message.TryGetUuid(FieldNames.SourceUuid, out var uuid)) peer.Uuid = uuid;
         if (restarted)
         {
@@ -33,10 +33,10 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
     /// <summary>Reports a heartbeat that is late, or that ends an absence.</summary>
     public void NoteHeartbeat(Peer peer, bool healed)
     {
-        var gap = step.At - peer.Heard.Last;
+        var gap = step.At - peer.Heartbeats.Last;
         if (healed)
         {
-            peer.ForgetLife();
+            peer.EndGeneration();
             events.Emit(EventKind.PartitionHealed, EventSeverity.Warning, peer.Name,
                 NodeMessages.NodeBackWithoutRestart(peer.Name, gap));
             BecomeJoining(peer, announce: false);
@@ -45,7 +45,7 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
         {
             BecomeJoining(peer, announce: true);
         }
-        else if (gap > transport.Links.WarntimeOf(peer) && peer.Heard.LastUnixMs > 0)
+        else if (gap > transport.Links.WarntimeOf(peer) && peer.Heartbeats.LastUnixMs > 0)
         {
             events.Emit(EventKind.NodeLate, EventSeverity.Warning, peer.Name,
                 NodeMessages.NodeHeartbeatLate(peer.Name, gap, options.Warntime));
@@ -55,7 +55,7 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
     /// <summary>
     /// Membership state follows from what is known; this is the one place that derives it for a node that is heard.
     /// </summary>
-    public void Reconsider(Peer peer)
+    public void UpdateState(Peer peer)
     {
         Invariant.Holds(peer.IsAlive);
         var before = peer.State;
@@ -75,34 +75,34 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
         if (peer.State == NodeState.HalfConnected)
         {
             events.Emit(EventKind.LinkOneWay, EventSeverity.Error, peer.Name,
-                NodeMessages.NodeOneWay(peer.Name, nodes.LocalName, work.LongestDeadtime, oneWay.Why(peer)));
+                NodeMessages.NodeOneWay(peer.Name, nodes.LocalName, work.MaxDeadtime, oneWay.Why(peer)));
         }
 
-        step.Show();
-        step.Decide();
+        step.RequestSnapshot();
+        step.RequestPlan();
     }
 
     /// <summary>Whether a peer has been silent for too long.</summary>
-    public void Judge(Peer peer)
+    public void CheckTimeouts(Peer peer)
     {
-        transport.Links.Judge(peer);
+        transport.Links.CheckTimeouts(peer);
         if (peer.State == NodeState.Unknown)
         {
             if (step.At >= nodes.GraceEnd)
                 DeclareUnreachable(peer, NodeMessages.NodeInitdeadExpired(options.Initdead));
         }
-        else if (peer.IsAlive && step.At > DeathOf(peer))
+        else if (peer.IsAlive && step.At > TimeoutOf(peer))
         {
-            var silence = step.At - peer.Heard.Last;
+            var silence = step.At - peer.Heartbeats.Last;
             DeclareUnreachable(
                 peer, NodeMessages.NodeDeadtimeExpired(transport.Links.InterfacesOf(peer), silence, peer.Deadtime));
         }
         else if (peer.IsAlive)
         {
-            Reconsider(peer);
+            UpdateState(peer);
         }
 
-        transport.Identity.NoticeNamesakeGone(peer);
+        transport.Identity.ReportDuplicateGone(peer);
     }
 
     /// <summary>Removes a peer that has been fenced, without waiting for its deadtime.</summary>
@@ -114,14 +114,14 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
     public MonotonicTime NextDeadlineOf(Peer peer)
     {
         if (!peer.IsAlive) return MonotonicTime.Never;
-        var death = DeathOf(peer) + TimeSpan.FromMicroseconds(1);
-        var risk = peer.Heard.Last + options.ToleranceOf(peer.Deadtime) + TimeSpan.FromMicroseconds(1);
+        var death = TimeoutOf(peer) + TimeSpan.FromMicroseconds(1);
+        var risk = peer.Heartbeats.Last + options.ToleranceOf(peer.Deadtime) + TimeSpan.FromMicroseconds(1);
         return risk > step.At ? MonotonicTime.Min(risk, death) : death;
     }
 
     /// <summary>A peer has released its resources and is leaving.</summary>
     /// <returns>False if the message is ignored.</returns>
-    public bool ReceiveGoodBye(Peer peer)
+    public bool ReceiveLeave(Peer peer)
     {
         if (peer.State == NodeState.Left) return false;
         // Only a life that has heard ours says good-bye to us: an earlier one's, played again, would be believed by a
@@ -133,10 +133,10 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
         peer.Past.LeftSince = peer.Echo.SentAt;
         peer.Past.LeftUnseen = step.IsStalled;
         peer.MayHaveStarted = false;
-        peer.ForgetLife();
+        peer.EndGeneration();
         step.NoteCause(NodeMessages.NodeLeftCause(peer.Name));
-        step.Decide();
-        step.Show();
+        step.RequestPlan();
+        step.RequestSnapshot();
         events.Emit(EventKind.NodeLeft, EventSeverity.Info, peer.Name, NodeMessages.NodeLeft(peer.Name));
         return true;
     }
@@ -151,33 +151,33 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
         peer.State = NodeState.Dead;
         peer.Status = HeartbeatStatus.Dead;
         peer.Reason = reason.Text;
-        peer.ForgetLife();
+        peer.EndGeneration();
         peer.Sequence.Reset();
         step.NoteCause(cause);
-        step.Show();
-        step.Decide();
+        step.RequestSnapshot();
+        step.RequestPlan();
         events.Emit(EventKind.NodeDead, EventSeverity.Error, peer.Name, message);
     }
 
     private void BecomeJoining(Peer peer, bool announce)
     {
         peer.State = NodeState.Joining;
-        peer.Heard.Since = step.At;
+        peer.Heartbeats.Since = step.At;
         peer.Reason = NodeMessages.NodeJoiningReason().Text;
         // The sooner it reads in our echo that we hear it, the sooner it can join.
-        beat.Greet();
-        step.Show();
-        step.Decide();
+        heartbeats.Greet();
+        step.RequestSnapshot();
+        step.RequestPlan();
         if (announce)
             events.Emit(EventKind.NodeHeard, EventSeverity.Info, peer.Name,
                 NodeMessages.NodeReachable(peer.Name, peer.Generation));
     }
 
     // Until communication is up, initdead stands in for the deadtime. Who leaves a view to join another knows it is up.
-    private MonotonicTime DeathOf(Peer peer)
+    private MonotonicTime TimeoutOf(Peer peer)
     {
         // What could not have been heard proves nothing.
-        var death = MonotonicTime.Max(peer.Heard.Last, transport.Reception.BackSince) + peer.Deadtime;
+        var death = MonotonicTime.Max(peer.Heartbeats.Last, transport.Reception.BackSince) + peer.Deadtime;
         return nodes.HasBeenMember ? death : MonotonicTime.Max(death, nodes.GraceEnd);
     }
 }

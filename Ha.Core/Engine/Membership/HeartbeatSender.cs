@@ -8,7 +8,7 @@ namespace Ha.Core.Engine.Membership;
 /// may heal.
 /// </summary>
 internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender,
-    ReceptionMonitor hearing, ViewAgreement views, Workload work)
+    ReceptionMonitor reception, ViewAgreement views, Workload work)
 {
     private static readonly TimeSpan HopeOfReturn = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(20);
@@ -51,7 +51,7 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
     /// <summary>The others must know of a new view, status or longer deadtime at once.</summary>
     public void SendWhenNews()
     {
-        if (greetingDue || announcedView != nodes.ViewId || announcedStatus != Status || work.IsUntold) Send();
+        if (greetingDue || announcedView != nodes.ViewId || announcedStatus != Status || work.MustAnnounce) Send();
     }
 
     /// <summary>
@@ -59,7 +59,7 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
     /// </summary>
     public void SendWhenOverdue()
     {
-        if (work.IsAtWork && step.At > NextDeadline + (work.LongestDeadtime / 4)) Send();
+        if (work.IsAtWork && step.At > NextDeadline + (work.MaxDeadtime / 4)) Send();
     }
 
     /// <summary>By the clock.</summary>
@@ -104,8 +104,8 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
     public bool IsAtRisk(Peer peer)
     {
         if (!peer.IsAlive || peer.Product != NodeProduct.HaAppliance || !peer.Echo.Exists) return false;
-        var unheard = peer.Heard.Last - peer.Echo.SentAt;
-        return step.At - peer.Heard.Last > options.ToleranceOf(peer.Deadtime)
+        var unheard = peer.Heartbeats.Last - peer.Echo.SentAt;
+        return step.At - peer.Heartbeats.Last > options.ToleranceOf(peer.Deadtime)
             || (unheard > options.ToleranceOf(options.Deadtime) && unheard < HopeOfReturn);
     }
 
@@ -119,7 +119,7 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
             foreach (var link in peer.Links) silence = MonotonicTime.Max(silence, link.LastHeard);
         }
 
-        return hearing.DeafSince(silence, options.Deadtime / 2);
+        return reception.DeafSince(silence, options.Deadtime / 2);
     }
 
     // A cut may heal at any moment, and until the first status passes both sides serve: for a minute after a peer was
@@ -129,7 +129,7 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
         foreach (var peer in nodes.Peers)
         {
             if ((peer is { State: NodeState.Dead, Product: NodeProduct.HaAppliance }
-                && step.At - peer.Heard.Last < HopeOfReturn) || IsAtRisk(peer)) return QuickPause;
+                && step.At - peer.Heartbeats.Last < HopeOfReturn) || IsAtRisk(peer)) return QuickPause;
         }
 
         return options.Keepalive;
@@ -142,9 +142,9 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
         var at = 0;
         foreach (var peer in nodes.Peers)
         {
-            if (!peer.IsAlive || peer.Heard.LastSequence == 0
+            if (!peer.IsAlive || peer.Heartbeats.LastSequence == 0
                 || at + peer.NameUtf8.Length + EchoField.RoomBesideName > echo.Length) continue;
-            at = EchoField.Add(echo, at, peer.NameUtf8, peer.Generation, peer.Heard.LastSequence);
+            at = EchoField.Add(echo, at, peer.NameUtf8, peer.Generation, peer.Heartbeats.LastSequence);
         }
 
         if (at > 0) encoder.Add(ClusterFields.Echo, echo[..at]);

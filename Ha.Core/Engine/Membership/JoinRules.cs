@@ -12,7 +12,7 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
     public bool MayJoin(Peer peer) =>
         peer.Product == NodeProduct.HaAppliance && peer.IsAlive && peer.State != NodeState.HalfConnected
         && peer.Status is HeartbeatStatus.Up or HeartbeatStatus.Active
-        && peer.HearsUs(work.LongestDeadtime) && peer.Protection?.Refusal is null
+        && peer.ReceivesOurs(work.MaxDeadtime) && peer.Protection?.Refusal is null
         // Confirmed to be off, and heard: until it is known whether the device lied it is no member.
         && !isFenced(peer)
         && !IsLeftOut(peer);

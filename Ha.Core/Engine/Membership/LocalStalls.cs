@@ -8,7 +8,7 @@ namespace Ha.Core.Engine.Membership;
 /// own. What was decided before is not gone on with until every member has been heard again.
 /// </summary>
 internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
-    LocalResourceSet local, ReceptionMonitor hearing, Workload work)
+    LocalResourceSet local, ReceptionMonitor reception, Workload work)
 {
     /// <summary>With a deadtime of some milliseconds a busy machine gives shorter ones all the time.</summary>
     private static readonly TimeSpan MinReportedStall = TimeSpan.FromMilliseconds(50);
@@ -28,21 +28,21 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
     public bool AreExcused => work.IsExcused;
 
     /// <summary>This node is about to stand still.</summary>
-    public void Expect(PauseExpected pause)
+    public void Expect(StallExpected pause)
     {
-        if (pause == PauseExpected.Restart) work.ExpectRestart();
+        if (pause == StallExpected.Restart) work.ExpectRestart();
         else work.ExpectPause();
     }
 
     /// <summary>This node did not run, and now reads what waited meanwhile.</summary>
-    public void Forgive(TimeSpan gap)
+    public void Begin(TimeSpan gap)
     {
         length += gap;
         if (unawareUntil is not null) unawareUntil = step.At;
-        foreach (var peer in nodes.Peers) peer.ForgivePause(gap, step.At);
-        hearing.ForgivePause(gap, step.At);
+        foreach (var peer in nodes.Peers) peer.DiscountStall(gap, step.At);
+        reception.DiscountStall(gap, step.At);
         if (nodes.View is null) nodes.WaitingSince += gap;
-        if (gap < MinReportedStall || (AreExcused && gap < work.LongestDeadtime)) return;
+        if (gap < MinReportedStall || (AreExcused && gap < work.MaxDeadtime)) return;
         events.Emit(EventKind.LoopStalled, gap >= options.Deadtime ? EventSeverity.Error : EventSeverity.Warning,
             nodes.LocalName, LifecycleMessages.AgentStalled(nodes.LocalName, gap));
     }
@@ -52,7 +52,7 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
     public TimeSpan End()
     {
         if (length >= options.Deadtime) endedAt = step.At;
-        if (length >= (AreExcused ? work.LongestDeadtime : options.Deadtime) / 2) LongPauses++;
+        if (length >= (AreExcused ? work.MaxDeadtime : options.Deadtime) / 2) LongPauses++;
         // Who stands still again before he has heard anybody knows no more than before.
         if (length >= options.Deadtime / 2 || unawareUntil is not null)
         {
@@ -71,7 +71,7 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
     /// counts together with the silence around it. Bounded by the deadtime: whoever is not heard for that long is no
     /// member any more.
     /// </summary>
-    public Peer? FindUnheard()
+    public Peer? FindUnconfirmed()
     {
         var unheard = FindAwaitedPeer();
         hasHeldUp |= unheard is not null;
@@ -83,7 +83,7 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
         foreach (var peer in nodes.Peers)
         {
             if (peer.IsAlive && MayHaveGoneOn(peer)
-                && (peer.Echo.SentAt < unawareUntil || peer.Echo.MayHoldUsForDead(options.Deadtime, step.At)))
+                && (peer.Echo.SentAt < unawareUntil || peer.Echo.MayConsiderUsDead(options.Deadtime, step.At)))
                 return peer;
         }
 
@@ -93,13 +93,13 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
     }
 
     /// <summary>Why that node is waited for.</summary>
-    public string WhyUnheard(Peer unheard) => (unheard.State == NodeState.Dead
+    public string WhyUnconfirmed(Peer unheard) => (unheard.State == NodeState.Dead
         ? LifecycleMessages.AgentAwaitsPeerAfterOutage(nodes.LocalName, unheard.Name, unheard.Deadtime)
         : unheard.IsAlive ? LifecycleMessages.AgentAwaitsPeerAfterStall(nodes.LocalName, unheard.Name)
         : LifecycleMessages.AgentAwaitsPeerThatLeft(nodes.LocalName, unheard.Name, options.Deadtime)).Text;
 
     /// <summary>A peer is heard: perhaps nobody has to be waited for any more.</summary>
-    public void NoteHeardAgain(Peer peer)
+    public void NoteHeartbeat(Peer peer)
     {
         if (unawareUntil is null && peer.Echo.Forgiven <= TimeSpan.Zero) return;
         // A large plan is a pause itself: made because of one, it would call for the next without end.
@@ -119,10 +119,10 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
     {
         foreach (var peer in nodes.Peers)
         {
-            var end = hearing.BackSince + peer.Deadtime;
-            if (peer.State != NodeState.Dead || peer.Heard.Last >= hearing.BackSince || step.At >= end
-                || peer.Heard.Last + peer.Deadtime <= hearing.DarkSince) continue;
-            step.DecideBy(end);
+            var end = reception.BackSince + peer.Deadtime;
+            if (peer.State != NodeState.Dead || peer.Heartbeats.Last >= reception.BackSince || step.At >= end
+                || peer.Heartbeats.Last + peer.Deadtime <= reception.DisconnectedSince) continue;
+            step.RequestPlanBy(end);
             return peer;
         }
 
@@ -139,7 +139,7 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
             if (!peer.Past.LeftUnseen) continue;
             if (peer.State == NodeState.Left && step.At < end)
             {
-                step.DecideBy(end);
+                step.RequestPlanBy(end);
                 return peer;
             }
 

@@ -5,7 +5,7 @@ namespace Ha.Core.Engine.Membership;
 
 /// <summary>Describes the nodes and their links for operators.</summary>
 internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, ClusterTransport transport,
-    ResourceExecutor executor, JoinRules joining, HeartbeatSender beat, Func<Peer, bool> isFenced)
+    ResourceExecutor executor, JoinRules joining, HeartbeatSender heartbeats, Func<Peer, bool> isFenced)
 {
     public ImmutableArray<NodeSnapshot> Read() =>
         [.. nodes.Names.Select((_, index) => nodes.Find(index) is { } peer ? ReadPeer(peer) : ReadLocalNode())];
@@ -30,7 +30,7 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         IsLocal = true,
         IsCoordinator = nodes.IsCoordinator,
         Product = NodeProduct.HaAppliance,
-        HeartbeatStatus = beat.Status.ToString().ToLowerInvariant(),
+        HeartbeatStatus = heartbeats.Status.ToString().ToLowerInvariant(),
         Generation = options.Generation,
         Uuid = options.Uuid,
         DeadtimeMs = (long)options.Deadtime.TotalMilliseconds,
@@ -60,7 +60,7 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         Generation = peer.Generation,
         Uuid = peer.Uuid == Guid.Empty ? null : peer.Uuid,
         DeadtimeMs = (long)peer.Deadtime.TotalMilliseconds,
-        LastHeardAt = Wall(peer.Heard.LastUnixMs),
+        LastHeardAt = Wall(peer.Heartbeats.LastUnixMs),
         Hardware = peer.Hardware,
         MayStillServe = MayStillServe(peer),
         IsDeaf = peer.IsDeaf,

@@ -13,8 +13,8 @@ internal sealed class OneWayPeers(EngineOptions options, EngineStep step, NodeTa
     public void Note(Peer peer, bool wasDeaf)
     {
         if (peer.IsDeaf == wasDeaf) return;
-        step.Show();
-        step.Decide();
+        step.RequestSnapshot();
+        step.RequestPlan();
         if (!peer.IsDeaf)
         {
             if (peer.State == NodeState.HalfConnected)
@@ -38,7 +38,7 @@ internal sealed class OneWayPeers(EngineOptions options, EngineStep step, NodeTa
     /// last of our statuses that it heard.
     /// </summary>
     public bool IsDeaf(Peer peer) =>
-        !peer.HearsUs(work.LongestDeadtime) && peer.Heard.Last - peer.Heard.Since > work.LongestDeadtime;
+        !peer.ReceivesOurs(work.MaxDeadtime) && peer.Heartbeats.Last - peer.Heartbeats.Since > work.MaxDeadtime;
 
     // Its own time of service ended when it could not be reached any more: where nothing else decides, who was reached
     // keeps what both hold.
@@ -52,7 +52,7 @@ internal sealed class OneWayPeers(EngineOptions options, EngineStep step, NodeTa
                 if (theirs.Id != resource.Definition.Id || theirs.State != ResourceState.Started) continue;
                 var since = step.At - TimeSpan.FromMilliseconds(theirs.ActiveForMs) - age - options.Deadtime;
                 resource.ActiveSince = MonotonicTime.Min(resource.ActiveSince, since);
-                step.Report();
+                step.RequestReport();
             }
         }
     }

@@ -12,7 +12,7 @@ internal sealed class StatusReader(EngineOptions options, EngineStep step, NodeT
     public void Read(Peer peer, in HeartbeatMessage message)
     {
         if (message.TryGetHex(FieldNames.Sequence, out var sequence))
-            peer.Heard.LastSequence = Math.Max(peer.Heard.LastSequence, sequence);
+            peer.Heartbeats.LastSequence = Math.Max(peer.Heartbeats.LastSequence, sequence);
         if (message.TryGetHex(FieldNames.Deadtime, out var deadtime) && deadtime is > 0 and < int.MaxValue)
         {
             var announced = TimeSpan.FromMilliseconds((long)deadtime);
@@ -23,8 +23,8 @@ internal sealed class StatusReader(EngineOptions options, EngineStep step, NodeT
             && StatusValues.Read(word) is var status && status != peer.Status)
         {
             peer.Status = status;
-            step.Show();
-            step.Decide();
+            step.RequestSnapshot();
+            step.RequestPlan();
             transport.Events.Emit(EventKind.NodeStatus, EventSeverity.Info, peer.Name,
                 NodeMessages.NodeStatusUpdate(peer.Name, status.ToString().ToLowerInvariant()));
         }
@@ -36,13 +36,13 @@ internal sealed class StatusReader(EngineOptions options, EngineStep step, NodeT
         }
 
         peer.Product = NodeProduct.HaAppliance;
-        peer.Heard.ReadsChanges = message.TryGet(ClusterFields.ReadsChanges, out _);
-        peer.HearsNobody = message.TryGet(ReceptionMonitor.DeafField, out _)
+        peer.Heartbeats.ReadsChanges = message.TryGet(ClusterFields.ReadsChanges, out _);
+        peer.ReceivesNothing = message.TryGet(ReceptionMonitor.DeafField, out _)
             && step.At > transport.Reception.SpeaksSince + options.Deadtime;
         if (message.TryGet(ClusterFields.View, out var text) && ViewId.TryParse(text, out var id))
         {
             // Who confirms a view lets the coordinator go on.
-            if (peer.AnnouncedView != id) HearView(peer, id);
+            if (peer.AnnouncedView != id) ReadView(peer, id);
         }
 
         if (message.TryGetHex(ClusterFields.Epoch, out var epoch)) views.Learn(epoch);
@@ -51,9 +51,9 @@ internal sealed class StatusReader(EngineOptions options, EngineStep step, NodeT
         if (message.TryGet(ClusterFields.Echo, out var echo)) ReadEcho(peer, echo);
     }
 
-    private void HearView(Peer peer, ViewId id)
+    private void ReadView(Peer peer, ViewId id)
     {
-        step.Decide();
+        step.RequestPlan();
         peer.AnnouncedView = id;
         if (id.Exists && id != nodes.ViewId && id.ToString() != (peer.Report ?? peer.Past.Report)?.View)
             peer.MayHaveStarted = true;
@@ -63,7 +63,7 @@ internal sealed class StatusReader(EngineOptions options, EngineStep step, NodeT
     private void ReadEcho(Peer peer, ReadOnlySpan<byte> echo)
     {
         if (!EchoField.TryFind(echo, nodes.LocalNameUtf8, out var generation, out var sequence)) return;
-        if (generation != options.Generation) transport.Identity.HearOwnName(generation, sequence);
-        else if (transport.Sender.TrySentAt(sequence, out var at)) peer.Echo.Hear(at);
+        if (generation != options.Generation) transport.Identity.RecordOwnName(generation, sequence);
+        else if (transport.Sender.TrySentAt(sequence, out var at)) peer.Echo.Record(at);
     }
 }

@@ -11,8 +11,8 @@ namespace Ha.Core.Engine.Membership;
 /// only the first node it hears itself, so that partial connectivity settles instead of electing for ever.
 /// </summary>
 /// <remarks>
-/// After each change the engine calls <see cref="Agree"/>, for messages <see cref="Hear"/> and <see
-/// cref="HearAcknowledgement"/>. Each answers with a view that all its members agreed to: the engine enters it (<see
+/// After each change the engine calls <see cref="Agree"/>, for messages <see cref="Receive"/> and <see
+/// cref="ReceiveAcknowledgement"/>. Each answers with a view that all its members agreed to: the engine enters it (<see
 /// cref="Install"/>), tells the others (<see cref="Commit"/>), and may <see cref="Leave"/> if they went on without it.
 /// </remarks>
 internal sealed class ViewAgreement(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender,
@@ -62,7 +62,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
 
     /// <summary>A peer proposes a view, or says that all have agreed to one.</summary>
     /// <returns>The view, when it holds now.</returns>
-    public MembershipView? Hear(Peer from, ViewMessage body)
+    public MembershipView? Receive(Peer from, ViewMessage body)
     {
         if (!ViewId.TryParse(Encoding.ASCII.GetBytes(body.View), out var id)) return null;
         Learn(id.Epoch);
@@ -85,7 +85,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
 
     /// <summary>A peer agrees to what this node has proposed.</summary>
     /// <returns>The view, when all have.</returns>
-    public MembershipView? HearAcknowledgement(Peer from, in HeartbeatMessage message)
+    public MembershipView? ReceiveAcknowledgement(Peer from, in HeartbeatMessage message)
     {
         if (proposal is null || !message.TryGet(ClusterFields.View, out var text)
             || !ViewId.TryParse(text, out var id) || id != proposal.Id || !proposal.Contains(from.Member)) return null;
@@ -161,7 +161,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
                 return false;
         }
 
-        return view.Coordinator == nodes.LocalIndex && !confirmations.AreInVain(view, HighestEpoch);
+        return view.Coordinator == nodes.LocalIndex && !confirmations.HaveFailed(view, HighestEpoch);
     }
 
     private MembershipView? Propose()

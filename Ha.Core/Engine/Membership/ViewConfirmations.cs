@@ -44,7 +44,7 @@ internal sealed class ViewConfirmations(EngineOptions options, EngineStep step, 
     }
 
     /// <summary>Whether a member has acknowledged the view and will not come in: it has promised a newer one.</summary>
-    public bool AreInVain(MembershipView view, ulong highestEpoch)
+    public bool HaveFailed(MembershipView view, ulong highestEpoch)
     {
         if (AreComplete(view)) return false;
         if (step.At >= installedAt + (options.Keepalive * 4)) return true;

@@ -41,9 +41,9 @@ internal sealed class EngineStep
     }
 
     /// <summary>An input of the placement has changed.</summary>
-    public void Decide() => Plans.IsDue = Plans.HasNews = true;
+    public void RequestPlan() => Plans.IsDue = Plans.HasNews = true;
 
-    public void DecideBy(MonotonicTime time) => Plans.NextDeadline = MonotonicTime.Min(Plans.NextDeadline, time);
+    public void RequestPlanBy(MonotonicTime time) => Plans.NextDeadline = MonotonicTime.Min(Plans.NextDeadline, time);
 
     /// <summary>An action has gone as planned, so the next ones may be ready.</summary>
     public void Proceed() => Plans.IsDue = true;
@@ -51,11 +51,11 @@ internal sealed class EngineStep
     /// <summary>The next transition names the latest cause.</summary>
     public void NoteCause(TransitionCause cause) => (Plans.Cause, Plans.HasNews) = (cause, true);
 
-    public void Report() => Reports.IsDue = true;
+    public void RequestReport() => Reports.IsDue = true;
 
-    public void ReportWhole() => Reports.IsDue = Reports.IsFullDue = true;
+    public void RequestFullReport() => Reports.IsDue = Reports.IsFullDue = true;
 
-    public void Show() => SnapshotVersion++;
+    public void RequestSnapshot() => SnapshotVersion++;
 }
 
 internal sealed class PlanRequests

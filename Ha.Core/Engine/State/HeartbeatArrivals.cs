@@ -26,7 +26,7 @@ internal sealed class HeartbeatArrivals
     public MonotonicTime Since { get; set; }
 
     /// <summary>This node did not run for a while: silence during it does not count.</summary>
-    public void ForgivePause(TimeSpan gap, MonotonicTime now)
+    public void DiscountStall(TimeSpan gap, MonotonicTime now)
     {
         Last = MonotonicTime.Min(now, Last + gap);
         Since = MonotonicTime.Min(now, Since + gap);

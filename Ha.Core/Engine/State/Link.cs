@@ -23,7 +23,7 @@ public sealed class Link
 
     /// <summary>A packet of the peer came in.</summary>
     /// <returns>True when the link was not up before.</returns>
-    public bool Heard(ClusterTime now, UInt128 source)
+    public bool RecordPacket(ClusterTime now, UInt128 source)
     {
         if (source != 0) Source = source;
         LastHeard = now.Monotonic;
@@ -36,14 +36,14 @@ public sealed class Link
     }
 
     /// <summary>This node did not run for a while: silence during it does not count.</summary>
-    public void ForgivePause(TimeSpan gap, MonotonicTime now)
+    public void DiscountStall(TimeSpan gap, MonotonicTime now)
     {
         if (Packets > 0) LastHeard = MonotonicTime.Min(now, LastHeard + gap);
     }
 
     /// <summary>Judges silence.</summary>
     /// <returns>True when the state changed.</returns>
-    public bool Judge(MonotonicTime now, TimeSpan warntime, TimeSpan deadtime, MonotonicTime graceEnd)
+    public bool UpdateState(MonotonicTime now, TimeSpan warntime, TimeSpan deadtime, MonotonicTime graceEnd)
     {
         var before = State;
         if (Packets == 0)
@@ -60,7 +60,7 @@ public sealed class Link
     }
 
     /// <summary>When silence will change the state next.</summary>
-    public MonotonicTime NextJudgement(TimeSpan warntime, TimeSpan deadtime, MonotonicTime graceEnd)
+    public MonotonicTime NextDeadline(TimeSpan warntime, TimeSpan deadtime, MonotonicTime graceEnd)
     {
         if (State == LinkState.Dead) return MonotonicTime.Never;
         if (Packets == 0) return graceEnd;

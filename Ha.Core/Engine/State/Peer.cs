@@ -52,7 +52,7 @@ internal sealed class Peer
     public TimeSpan Deadtime { get; set; }
 
     /// <summary>When this node has heard it.</summary>
-    public HeartbeatArrivals Heard { get; } = new();
+    public HeartbeatArrivals Heartbeats { get; } = new();
 
     /// <summary>When it has heard this node.</summary>
     public PeerEcho Echo { get; } = new();
@@ -87,16 +87,16 @@ internal sealed class Peer
     public PeerProtection? Protection { get; set; }
 
     /// <summary>It says that it hears nobody at all.</summary>
-    public bool HearsNobody { get; set; }
+    public bool ReceivesNothing { get; set; }
 
     /// <summary>
     /// It is heard, but hears neither us nor anybody else: the sick one of the two. It is lost to us, whatever it does.
     /// </summary>
-    public bool IsDeaf => HearsNobody && State == NodeState.HalfConnected;
+    public bool IsDeaf => ReceivesNothing && State == NodeState.HalfConnected;
 
     /// <summary>Whether messages for it must be clear text. A node that counts as dead may still receive them.
     /// </summary>
-    public bool NeedsClearText => Heard.CannotDecrypt && State != NodeState.Left;
+    public bool NeedsClearText => Heartbeats.CannotDecrypt && State != NodeState.Left;
 
     /// <summary>It is deaf, and claims addresses that this node holds.</summary>
     public bool ClaimsOurs { get; set; }
@@ -115,13 +115,13 @@ internal sealed class Peer
     /// Whether it had heard us lately when it spoke last. Measured at its last status, not now: silence is death, and
     /// must not be taken for deafness.
     /// </summary>
-    public bool HearsUs(TimeSpan within) => Echo.Exists && Heard.Last - Echo.SentAt <= within;
+    public bool ReceivesOurs(TimeSpan within) => Echo.Exists && Heartbeats.Last - Echo.SentAt <= within;
 
     /// <summary>A new life begins, or the old one is over: what was known of the old one is void.</summary>
-    public void ForgetLife()
+    public void EndGeneration()
     {
         AnnouncedView = ViewId.None;
-        HearsNobody = false;
+        ReceivesNothing = false;
         ClaimsOurs = false;
         Past.UnprovenSince = null;
         Past.Report = Report ?? Past.Report;
@@ -131,11 +131,11 @@ internal sealed class Peer
     }
 
     /// <summary>This node did not run for a while: silence during it does not count.</summary>
-    public void ForgivePause(TimeSpan gap, MonotonicTime now)
+    public void DiscountStall(TimeSpan gap, MonotonicTime now)
     {
-        Heard.ForgivePause(gap, now);
-        Echo.ForgivePause(gap, now);
+        Heartbeats.DiscountStall(gap, now);
+        Echo.DiscountStall(gap, now);
         ReportedAt = MonotonicTime.Min(now, ReportedAt + gap);
-        foreach (var link in Links) link.ForgivePause(gap, now);
+        foreach (var link in Links) link.DiscountStall(gap, now);
     }
 }

@@ -16,7 +16,7 @@ internal sealed class PeerEcho
     public bool Exists => SentAt != MonotonicTime.LongAgo;
 
     /// <summary>The peer has heard what this node sent then.</summary>
-    public void Hear(MonotonicTime sentAt)
+    public void Record(MonotonicTime sentAt)
     {
         if (sentAt <= SentAt) return;
         SentAt = sentAt;
@@ -29,7 +29,7 @@ internal sealed class PeerEcho
     /// </summary>
     /// <param name="deadtime">The silence that this node allows others to count.</param>
     /// <param name="now">The time.</param>
-    public bool MayHoldUsForDead(TimeSpan deadtime, MonotonicTime now) =>
+    public bool MayConsiderUsDead(TimeSpan deadtime, MonotonicTime now) =>
         Forgiven > TimeSpan.Zero && now - SentAt + Forgiven >= deadtime;
 
     /// <summary>The peer's life is over, and what it had heard with it.</summary>
@@ -40,7 +40,7 @@ internal sealed class PeerEcho
     }
 
     /// <summary>This node did not run for a while: silence during it does not count.</summary>
-    public void ForgivePause(TimeSpan gap, MonotonicTime now)
+    public void DiscountStall(TimeSpan gap, MonotonicTime now)
     {
         if (!Exists) return;
         SentAt = MonotonicTime.Min(now, SentAt + gap);

@@ -8,7 +8,7 @@ namespace Ha.Core.Engine.State;
 /// </summary>
 /// <remarks>
 /// Whoever has such work asks <see cref="MayBegin"/>, and comes again in the next step when it may not. The status beat
-/// sends when <see cref="IsUntold"/>, and takes what it says from <see cref="Announce"/>.
+/// sends when <see cref="MustAnnounce"/>, and takes what it says from <see cref="Announce"/>.
 /// </remarks>
 internal sealed class Workload(EngineOptions options, EngineStep step, RunningConfiguration running)
 {
@@ -31,11 +31,11 @@ internal sealed class Workload(EngineOptions options, EngineStep step, RunningCo
     public bool IsLarge => Resources >= ManyResources;
 
     /// <summary>The deadtime of a node at work; never shorter than that of ha.cf.</summary>
-    public TimeSpan LongestDeadtime => new(Math.Max(
-        options.Deadtime.Ticks, Math.Max(PauseExpected.MaxDuration.Ticks, Resources * SilencePerResource.Ticks)));
+    public TimeSpan MaxDeadtime => new(Math.Max(
+        options.Deadtime.Ticks, Math.Max(StallExpected.MaxDuration.Ticks, Resources * SilencePerResource.Ticks)));
 
     /// <summary>Whether the others count on a shorter deadtime than this node needs.</summary>
-    public bool IsUntold => announced < NeededDeadtime;
+    public bool MustAnnounce => announced < NeededDeadtime;
 
     /// <summary>Whether the last status asked the others to wait longer than ha.cf says.</summary>
     public bool IsExcused => announced > options.Deadtime;
@@ -43,11 +43,11 @@ internal sealed class Workload(EngineOptions options, EngineStep step, RunningCo
     /// <summary>Whether the next one will, too.</summary>
     public bool IsAtWork => IsExcused && step.At < busyUntil;
 
-    private TimeSpan NeededDeadtime => step.At < restartUntil ? LongestDeadtime + PauseExpected.RestartGrace
-        : step.At < busyUntil ? LongestDeadtime : options.Deadtime;
+    private TimeSpan NeededDeadtime => step.At < restartUntil ? MaxDeadtime + StallExpected.RestartGrace
+        : step.At < busyUntil ? MaxDeadtime : options.Deadtime;
 
     /// <summary>The agent is about to be restarted, while its resources keep running.</summary>
-    public void ExpectRestart() => restartUntil = step.At + PauseExpected.RestartWindow;
+    public void ExpectRestart() => restartUntil = step.At + StallExpected.RestartWindow;
 
     /// <summary>Work comes that this node cannot put off.</summary>
     public void Expect()
@@ -63,17 +63,17 @@ internal sealed class Workload(EngineOptions options, EngineStep step, RunningCo
     public bool MayBegin()
     {
         Expect();
-        return !IsUntold && announcedIn != step.Number;
+        return !MustAnnounce && announcedIn != step.Number;
     }
 
     /// <summary>The deadtime for the status that is being written.</summary>
     public TimeSpan Announce()
     {
-        if (IsUntold) announcedIn = step.Number;
+        if (MustAnnounce) announcedIn = step.Number;
         return announced = NeededDeadtime;
     }
 
     /// <summary>How much later than usual a peer may be heard, because it or this node is at work.</summary>
-    public TimeSpan GraceOf(Peer peer) => IsExcused || peer.Deadtime == LongestDeadtime
-        ? LongestDeadtime - options.Deadtime : TimeSpan.Zero;
+    public TimeSpan GraceOf(Peer peer) => IsExcused || peer.Deadtime == MaxDeadtime
+        ? MaxDeadtime - options.Deadtime : TimeSpan.Zero;
 }

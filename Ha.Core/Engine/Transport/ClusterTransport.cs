@@ -34,13 +34,13 @@ internal sealed class ClusterTransport
         Sender = new MessageSender(options, step, nodes);
         Events = new EventLog(options, step, nodes, Sender);
         Reception = new ReceptionMonitor();
-        Links = new LinkWatch(options, step, nodes, Events, work);
+        Links = new LinkMonitor(options, step, nodes, Events, work);
         Identity = new NodeIdentity(options, step, nodes, Sender, Events);
         Retransmission = new Retransmission(options, step, nodes, Sender, Events);
         keys = new KeyChange(options, step, nodes, Events);
         nodeLists = new NodeLists(step, nodes, Sender);
-        var strangers = new UnknownSenders(options, step, Events, Reception);
-        packets = new PacketReceiver(step, nodes, Events, keys, strangers, Identity, Links, Retransmission);
+        var unknownSenders = new UnknownSenders(options, step, Events, Reception);
+        packets = new PacketReceiver(step, nodes, Events, keys, unknownSenders, Identity, Links, Retransmission);
         encryption = new MessageEncryption(options.Keys);
     }
 
@@ -50,7 +50,7 @@ internal sealed class ClusterTransport
 
     public ReceptionMonitor Reception { get; }
 
-    public LinkWatch Links { get; }
+    public LinkMonitor Links { get; }
 
     public NodeIdentity Identity { get; }
 
@@ -63,7 +63,7 @@ internal sealed class ClusterTransport
             var next = MonotonicTime.Never;
             foreach (var peer in nodes.Peers)
             {
-                next = MonotonicTime.Min(next, Links.NextJudgementOf(peer));
+                next = MonotonicTime.Min(next, Links.NextDeadlineOf(peer));
                 if (!peer.IsAlive) continue;
                 next = MonotonicTime.Min(next, peer.Sequence.NextRequest);
                 if (peer.NextReportRequest != default) next = MonotonicTime.Min(next, peer.NextReportRequest);
@@ -76,7 +76,7 @@ internal sealed class ClusterTransport
     public void AdvanceTime()
     {
         foreach (var peer in nodes.Peers) Retransmission.RequestWhatIsMissing(peer);
-        nodeLists.Ask();
+        nodeLists.Request();
     }
 
     public Arrival? Receive(PacketReceived packet, out HeartbeatMessage message) =>
@@ -87,7 +87,7 @@ internal sealed class ClusterTransport
     public bool TryDeliver(Arrival arrival, ref HeartbeatMessage message)
     {
         var peer = arrival.Peer;
-        if (arrival.Lost > 0 && Events.MayComplain(EventKind.PacketsLost, peer.Name, out var losses))
+        if (arrival.Lost > 0 && Events.MayRepeat(EventKind.PacketsLost, peer.Name, out var losses))
             Events.Warn(EventKind.PacketsLost, peer.Name, PacketMessages.PacketsLost(peer.Name, arrival.Lost, losses));
         if (peer.Sequence.TryTakeAck(out var acknowledged)) Retransmission.SendAck(peer, acknowledged);
         if (message.TryGet(FieldNames.Destination, out var to) && !to.SequenceEqual(nodes.LocalNameUtf8)) return false;
@@ -112,7 +112,7 @@ internal sealed class ClusterTransport
         body = MessageBody.Read(message, type);
         if (body is not null) return true;
         var name = from?.Name ?? "a peer";
-        if (Events.MayComplain(EventKind.MalformedPacket, name, out var repeated))
+        if (Events.MayRepeat(EventKind.MalformedPacket, name, out var repeated))
         {
             Events.Warn(EventKind.MalformedPacket, name,
                 PacketMessages.PacketUnparsable(from?.Name, Encoding.ASCII.GetString(message.Type), repeated));
@@ -129,7 +129,7 @@ internal sealed class ClusterTransport
         var isHeard = side.Peer is null ? nodes.AnyListens()
             : to is { IsAlive: true, Product: NodeProduct.HaAppliance };
         if (!isHeard) return;
-        if (side.IsConfidential && (to is not { Heard.LacksManagedFiles: false } || !Sender.Encrypts(to))) return;
+        if (side.IsConfidential && (to is not { Heartbeats.LacksManagedFiles: false } || !Sender.Encrypts(to))) return;
         Sender.Send(
             ClusterMessageTypes.Side, new SideMessage(side.Topic, side.Text), EngineJson.Default.SideMessage, to);
     }
@@ -178,7 +178,7 @@ internal sealed class ClusterTransport
         }
         else if (!encryption.TryDecrypt(message, keys.Decoder.Key, out inner))
         {
-            if (Events.MayComplain(EventKind.MalformedPacket, peer.Name, out var more))
+            if (Events.MayRepeat(EventKind.MalformedPacket, peer.Name, out var more))
                 Events.Warn(EventKind.MalformedPacket, peer.Name, PacketMessages.PacketUndecryptable(peer.Name, more));
             return false;
         }
@@ -192,9 +192,9 @@ internal sealed class ClusterTransport
         var type = message.Type;
         if (type.SequenceEqual(ClusterMessageTypes.Event)) ReceiveEvent(message);
         else if (type.SequenceEqual(ClusterMessageTypes.Side)) ReceiveSideMessage(peer, message);
-        else if (type.SequenceEqual(ClusterMessageTypes.ReportRequest)) step.ReportWhole();
+        else if (type.SequenceEqual(ClusterMessageTypes.ReportRequest)) step.RequestFullReport();
         else if (type.SequenceEqual(MessageTypes.NodeListRequest)) nodeLists.Answer(peer);
-        else if (type.SequenceEqual(MessageTypes.NodeListAnswer)) nodeLists.HearAnswer();
+        else if (type.SequenceEqual(MessageTypes.NodeListAnswer)) nodeLists.ReceiveResponse();
         else return false;
         return true;
     }

@@ -7,10 +7,11 @@ namespace Ha.Core.Engine.Transport;
 /// replaced and is switched on again. Whoever is heard stays; the other is refused and named.
 /// </summary>
 /// <remarks>
-/// For each status of a newer life from another machine the engine calls <see cref="Hear"/>: as long as it says refuse,
+/// For each status of a newer life from another machine the engine calls <see cref="Rejects"/>: as long as it says
+/// refuse,
 /// nothing of that life counts. A restart looks the same at first, so that is told only when the known life goes on
 /// (<see cref="TryReport"/>). <see cref="TakeGone"/> says when a machine that was told of is gone. For the name of this
-/// node itself <see cref="HearOwnName"/> collects signs that somebody else bears it.
+/// node itself <see cref="RecordOwnName"/> collects signs that somebody else bears it.
 /// </remarks>
 internal sealed class DuplicateNames
 {
@@ -32,7 +33,7 @@ internal sealed class DuplicateNames
     /// <param name="timeout">Silence of the known life after which it was a restart.</param>
     /// <param name="now">The time.</param>
     /// <returns>True: refuse it. False: the known life is silent, so this is its successor.</returns>
-    public bool Hear(Peer peer, uint generation, Guid uuid, UInt128 source, TimeSpan timeout, MonotonicTime now)
+    public bool Rejects(Peer peer, uint generation, Guid uuid, UInt128 source, TimeSpan timeout, MonotonicTime now)
     {
         if (!others.TryGetValue(peer.Index, out var other) || other.Generation != generation || other.Source != source)
         {
@@ -40,7 +41,7 @@ internal sealed class DuplicateNames
         }
 
         other.LastHeard = now;
-        if (now - MonotonicTime.Max(peer.Heard.Last, other.Since) <= timeout) return true;
+        if (now - MonotonicTime.Max(peer.Heartbeats.Last, other.Since) <= timeout) return true;
         others.Remove(peer.Index);
         return false;
     }
@@ -51,7 +52,7 @@ internal sealed class DuplicateNames
     public bool TryReport(Peer peer, out string name)
     {
         name = "";
-        if (!others.TryGetValue(peer.Index, out var other) || other.IsReported || peer.Heard.Last <= other.Since)
+        if (!others.TryGetValue(peer.Index, out var other) || other.IsReported || peer.Heartbeats.Last <= other.Since)
             return false;
         other.IsReported = true;
         name = other.Name;
@@ -75,7 +76,7 @@ internal sealed class DuplicateNames
     /// <param name="sequence">Number of its status.</param>
     /// <param name="now">The time.</param>
     /// <returns>True when that is certain.</returns>
-    public bool HearOwnName(uint generation, ulong sequence, MonotonicTime now)
+    public bool RecordOwnName(uint generation, ulong sequence, MonotonicTime now)
     {
         if (own.Generation != generation) own = (generation, sequence, 0);
         if (sequence <= own.Sequence) return false;

@@ -5,7 +5,7 @@ namespace Ha.Core.Engine.Transport;
 /// all nodes have the same history.
 /// </summary>
 /// <remarks>
-/// Call <see cref="MayComplain"/> before an event that a remote host can cause at any rate. The engine calls
+/// Call <see cref="MayRepeat"/> before an event that a remote host can cause at any rate. The engine calls
 /// <see cref="Share"/> after it has sent actions and reports, because no node waits for an event.
 /// </remarks>
 internal sealed class EventLog(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender)
@@ -47,7 +47,7 @@ internal sealed class EventLog(EngineOptions options, EngineStep step, NodeTable
             Data = kind == EventKind.ConfigurationDrift && data is not null ? data : message.ToEventData(data),
         };
         step.Effects.Add(new AppendEvent(happened));
-        step.Show();
+        step.RequestSnapshot();
         if (!step.IsStalled) unshared.Add(happened);
     }
 
@@ -63,7 +63,7 @@ internal sealed class EventLog(EngineOptions options, EngineStep step, NodeTable
     /// <param name="subject">Its subject.</param>
     /// <param name="more">The end of the message, with the number of suppressed events, if any.</param>
     /// <returns>True if the event may be raised.</returns>
-    public bool MayComplain(EventKind kind, string subject, out Message more)
+    public bool MayRepeat(EventKind kind, string subject, out Message more)
     {
         more = Message.None;
         if (complaints.Count > MaxComplaints) complaints.Clear();
@@ -87,7 +87,7 @@ internal sealed class EventLog(EngineOptions options, EngineStep step, NodeTable
         {
             foreach (var one in unshared)
             {
-                if ((sender.AnyOlder ? OlderNodeEvents.Say(one) : one) is not { } happened) continue;
+                if ((sender.AnyOlder ? OlderNodeEvents.Translate(one) : one) is not { } happened) continue;
                 sender.Send(ClusterMessageTypes.Event, happened, EngineJson.Default.ClusterEvent);
             }
         }

@@ -6,7 +6,8 @@ namespace Ha.Core.Engine.Transport;
 /// A change to a stronger key of authkeys, one node after the other: which nodes sign with it already. Until all do, a
 /// weaker key that is listed is accepted, so that there is no second in which the nodes do not hear each other.
 /// </summary>
-/// <remarks>The engine reads packets with <see cref="Decoder"/>, and calls <see cref="Hear"/> for each authentic one of
+/// <remarks>The engine reads packets with <see cref="Decoder"/>, and calls <see cref="RecordKey"/> for each authentic
+/// one of
 /// a peer.</remarks>
 internal sealed class KeyChange(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events)
 {
@@ -16,7 +17,7 @@ internal sealed class KeyChange(EngineOptions options, EngineStep step, NodeTabl
     public MessageDecoder Decoder { get; } = new(options.Keys);
 
     /// <summary>The message that was read last came from this peer.</summary>
-    public void Hear(Peer peer)
+    public void RecordKey(Peer peer)
     {
         if (!Decoder.AcceptsWeaker) return;
         if (Decoder.IsWeak) changed &= ~NodeTable.Bit(peer.Index);
@@ -27,7 +28,7 @@ internal sealed class KeyChange(EngineOptions options, EngineStep step, NodeTabl
         }
 
         Decoder.RefuseWeaker();
-        step.Show();
+        step.RequestSnapshot();
         events.Emit(EventKind.FilesAgree, EventSeverity.Info, "authkeys",
             PacketMessages.AuthkeysUpgradeComplete(options.Keys.Active.Id, options.Keys.Active.Method.ToString()));
     }

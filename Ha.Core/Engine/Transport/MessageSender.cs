@@ -14,7 +14,7 @@ namespace Ha.Core.Engine.Transport;
 /// A message of our own that is too long for the path travels compressed and, if it is still too long, in pieces: each
 /// a message of the same type with a number and a signature of its own, so that a lost one is asked for like any other
 /// (<see cref="IncomingPieces"/> joins them). Who does not read pieces gets it whole: the engine tells what each peer
-/// reads (<see cref="HearProtocol"/>).
+/// reads (<see cref="ReadProtocol"/>).
 /// <para>A message that may carry a secret is encrypted, unless a receiver is known to need clear text.</para>
 /// </remarks>
 internal sealed class MessageSender
@@ -72,25 +72,25 @@ internal sealed class MessageSender
     public bool IsOlder(Peer peer) => (readsWholeOnly & (1UL << peer.Index)) != 0;
 
     /// <summary>Notes what a peer understands. Call it after the echo of the status was read.</summary>
-    public void HearProtocol(Peer peer, in HeartbeatMessage status)
+    public void ReadProtocol(Peer peer, in HeartbeatMessage status)
     {
         var isOurs = status.TryGet(ClusterFields.Product, out _);
         if (!status.TryGetDecimal(ClusterFields.Product, out var protocol)) protocol = ClusterProtocol.Whole;
-        if (isOurs) Hear(peer, protocol);
+        if (isOurs) SetProtocol(peer, protocol);
         // A recorded status of the time before an upgrade must not switch encryption off: only a peer that echoes a
         // status of this generation is live.
         var cannotDecrypt = isOurs && protocol < ClusterProtocol.Encryption
-            && (peer.Heard.CannotDecrypt || peer.Echo.Exists);
-        if (cannotDecrypt != peer.Heard.CannotDecrypt) step.Show();
-        peer.Heard.CannotDecrypt = cannotDecrypt;
-        peer.Heard.LacksManagedFiles = protocol < ClusterProtocol.ManagedFiles;
+            && (peer.Heartbeats.CannotDecrypt || peer.Echo.Exists);
+        if (cannotDecrypt != peer.Heartbeats.CannotDecrypt) step.RequestSnapshot();
+        peer.Heartbeats.CannotDecrypt = cannotDecrypt;
+        peer.Heartbeats.LacksManagedFiles = protocol < ClusterProtocol.ManagedFiles;
     }
 
     /// <summary>Whether a message to a peer, or to all, would be encrypted.</summary>
     public bool Encrypts(Peer? to) => encryption.IsPossible && !NeedsClearText(to);
 
     /// <summary>Notes whether a peer of this product reads pieces.</summary>
-    public void Hear(Peer peer, long protocol)
+    public void SetProtocol(Peer peer, long protocol)
     {
         var bit = 1UL << peer.Index;
         readsWholeOnly = protocol >= ClusterProtocol.Pieces ? readsWholeOnly & ~bit : readsWholeOnly | bit;
@@ -120,7 +120,7 @@ internal sealed class MessageSender
         var own = Encoder.Written.Length;
         AddControlFields(to, LastSequence + 1);
         var readsPieces = isEncrypted || (to is null ? !AnyOlder : !IsOlder(to));
-        if (IsOwnType && readsPieces && Encoder.FinishedLength > path.Longest)
+        if (IsOwnType && readsPieces && Encoder.FinishedLength > path.MaxLength)
             SendInPieces(Encoder.Written[..own].ToArray(), Encoder.FinishedLength - own, to, compress: !isEncrypted);
         else
             Transmit();
@@ -184,7 +184,7 @@ internal sealed class MessageSender
         ReadOnlySpan<ulong> occasion =
             [(ulong)nodes.LocalIndex, options.Generation, LastSequence + 1, (ulong)step.Now.UnixMilliseconds];
         var encryptedType = encryption.Encrypt(
-            Encoder, type.AsSpan(0, typeLength), compress: length > path.Longest, MemoryMarshal.AsBytes(occasion));
+            Encoder, type.AsSpan(0, typeLength), compress: length > path.MaxLength, MemoryMarshal.AsBytes(occasion));
         encryptedType.CopyTo(type, 0);
         typeLength = encryptedType.Length;
     }
@@ -203,7 +203,7 @@ internal sealed class MessageSender
         var isPacked = compress
             && BrotliEncoder.TryCompress(message, packed, out length, CompressionQuality, CompressionWindow);
         ReadOnlySpan<byte> rest = isPacked ? packed.AsSpan(0, length) : message;
-        var room = Math.Max(MinPieceLength, path.Longest - frame - PieceFields - typeLength);
+        var room = Math.Max(MinPieceLength, path.MaxLength - frame - PieceFields - typeLength);
         var count = (rest.Length + room - 1) / room;
         for (var index = 0; index < count; index++)
         {

@@ -24,7 +24,7 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
     /// A newer life from where the known one sends is a restart, and nobody shall notice. From elsewhere it may be a
     /// copy.
     /// </summary>
-    public bool IsRefusedNamesake(Peer peer, PacketReceived packet, in HeartbeatMessage message, uint generation)
+    public bool IsRejectedDuplicate(Peer peer, PacketReceived packet, in HeartbeatMessage message, uint generation)
     {
         if (generation <= peer.Generation || peer.Generation == 0 || !peer.IsAlive) return false;
         message.TryGetUuid(FieldNames.SourceUuid, out var uuid);
@@ -33,11 +33,11 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
             : uuid != Guid.Empty && peer.Uuid != Guid.Empty && uuid != peer.Uuid;
         if (!isElsewhere) return false;
         var tolerance = options.ToleranceOf(options.Deadtime) * 2;
-        if (!duplicates.Hear(peer, generation, uuid, packet.Source, tolerance, step.At))
+        if (!duplicates.Rejects(peer, generation, uuid, packet.Source, tolerance, step.At))
             return false;
         if (duplicates.TryReport(peer, out var other))
         {
-            step.Show();
+            step.RequestSnapshot();
             events.Emit(EventKind.DuplicateNode, EventSeverity.Error, peer.Name,
                 DuplicateNodeMessages.DuplicateNodeRejected(
                     peer.Name, other, known == 0 ? null : DuplicateNames.Text(known)));
@@ -51,7 +51,7 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
     {
         if (peer.Uuid == Guid.Empty || generation != peer.Generation
             || !message.TryGetUuid(FieldNames.SourceUuid, out var uuid) || uuid == peer.Uuid) return false;
-        if (events.MayComplain(EventKind.DuplicateNode, peer.Name, out var repeated))
+        if (events.MayRepeat(EventKind.DuplicateNode, peer.Name, out var repeated))
         {
             events.Warn(EventKind.DuplicateNode, peer.Name,
                 DuplicateNodeMessages.DuplicateNodeIgnored(
@@ -62,10 +62,10 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
     }
 
     /// <summary>Reports that a rejected duplicate has stopped sending.</summary>
-    public void NoticeNamesakeGone(Peer peer)
+    public void ReportDuplicateGone(Peer peer)
     {
         if (duplicates.TakeGone(peer.Index, options.Deadtime, step.At) is not { } gone) return;
-        step.Show();
+        step.RequestSnapshot();
         events.Emit(EventKind.DuplicateNode, EventSeverity.Info, peer.Name,
             DuplicateNodeMessages.DuplicateNodeGone(peer.Name, gone));
     }
@@ -75,15 +75,15 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
     /// sent after the last word of that life lives now; no packet of before can say so. The same holds for a member
     /// that a newer life has just pushed aside.
     /// </summary>
-    public bool IsSetBack(Peer peer, in HeartbeatMessage message, uint generation)
+    public bool IsRestored(Peer peer, in HeartbeatMessage message, uint generation)
     {
         if (!message.TryGet(ClusterFields.Echo, out var echo)
             || !EchoField.TryFind(echo, nodes.LocalNameUtf8, out var ours, out var sequence)
             || ours != options.Generation || !sender.TrySentAt(sequence, out var at)) return false;
-        if (!peer.IsAlive) return at > peer.Heard.Last;
-        if (peer.State != NodeState.Joining || at <= peer.Heard.Since) return false;
+        if (!peer.IsAlive) return at > peer.Heartbeats.Last;
+        if (peer.State != NodeState.Joining || at <= peer.Heartbeats.Since) return false;
         // The higher generation may be known only from delayed packets: it has echoed nothing recent.
-        return peer.Echo.SentAt < peer.Heard.Since
+        return peer.Echo.SentAt < peer.Heartbeats.Since
             || nodes.View?.Contains(new Member(peer.Index, generation)) == true;
     }
 
@@ -107,7 +107,7 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
         // Whoever is refused as well is no member, and tells so.
         if (message.Type.SequenceEqual(MessageTypes.Status) && message.TryGetHex(FieldNames.Sequence, out var sequence)
             && message.TryGet(FieldNames.Status, out var word) && StatusValues.Read(word) == HeartbeatStatus.Active)
-            HearOwnName(generation, sequence);
+            RecordOwnName(generation, sequence);
         if (!duplicates.IsNewDouble(uuid, generation)) return;
         events.Warn(EventKind.DuplicateNode, nodes.LocalName,
             DuplicateNodeMessages.DuplicateNodeUsesLocalName(nodes.LocalName, DuplicateNames.Name(uuid, source)));
@@ -116,11 +116,11 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
     /// <summary>
     /// Whoever is a member goes on: the others decide, and they keep whom they know. A newcomer serves nothing.
     /// </summary>
-    public void HearOwnName(uint generation, ulong sequence)
+    public void RecordOwnName(uint generation, ulong sequence)
     {
         var knew = IsRefused;
-        if (!duplicates.HearOwnName(generation, sequence, step.At) || knew || !IsRefused) return;
-        step.Show();
+        if (!duplicates.RecordOwnName(generation, sequence, step.At) || knew || !IsRefused) return;
+        step.RequestSnapshot();
         events.Emit(EventKind.DuplicateNode, EventSeverity.Critical, nodes.LocalName,
             DuplicateNodeMessages.DuplicateNodeCannotJoin(nodes.LocalName, generation));
         rejection = DuplicateNodeMessages.DuplicateNodeIsMember(nodes.LocalName);
@@ -141,7 +141,7 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
     {
         foreach (var peer in nodes.Peers)
         {
-            if (peer.IsAlive && peer.HearsUs(options.Deadtime)) return true;
+            if (peer.IsAlive && peer.ReceivesOurs(options.Deadtime)) return true;
         }
 
         return false;

@@ -25,7 +25,7 @@ internal sealed class NodeLists(EngineStep step, NodeTable nodes, MessageSender 
     }
 
     /// <summary>Asks for the list once, as Heartbeat does.</summary>
-    public void Ask()
+    public void Request()
     {
         if (isAnswered || nodes.View is null || requests >= MaxRequests
             || step.At < nextRequest) return;
@@ -41,5 +41,5 @@ internal sealed class NodeLists(EngineStep step, NodeTable nodes, MessageSender 
     }
 
     /// <summary>A peer has answered.</summary>
-    public void HearAnswer() => isAnswered = true;
+    public void ReceiveResponse() => isAnswered = true;
 }

@@ -4,7 +4,7 @@ namespace Ha.Core.Engine.Transport;
 
 /// <summary>Authenticates packets, and rejects replays and duplicates.</summary>
 internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog events, KeyChange keys,
-    UnknownSenders strangers, NodeIdentity identity, LinkWatch links, Retransmission lost)
+    UnknownSenders unknownSenders, NodeIdentity identity, LinkMonitor links, Retransmission retransmission)
 {
     /// <returns>Null if the packet is rejected, or concerns only the transport.</returns>
     public Arrival? Receive(PacketReceived packet, out HeartbeatMessage message)
@@ -12,8 +12,8 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
         var result = keys.Decoder.TryDecode(packet.Datagram.Span, out message);
         if (result != DecodeResult.Ok)
         {
-            strangers.NoteForeignPacket();
-            strangers.ComplainAboutPacket(result, packet.Medium, packet.Source);
+            unknownSenders.NoteForeignPacket();
+            unknownSenders.ReportPacket(result, packet.Medium, packet.Source);
             return null;
         }
 
@@ -24,7 +24,7 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
         {
             // Ping answers (NS_st) carry no generation; everything else without one is not a Heartbeat message.
             if (!message.Type.SequenceEqual(MessageTypes.PingStatus))
-                strangers.ComplainAboutPacket(DecodeResult.Malformed, packet.Medium, packet.Source);
+                unknownSenders.ReportPacket(DecodeResult.Malformed, packet.Medium, packet.Source);
             return null;
         }
 
@@ -36,14 +36,14 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
 
         if (nodes.Find(source) is not { } peer)
         {
-            strangers.ComplainAboutUnknownNode(packet.Source, packet.Medium);
+            unknownSenders.ReportUnknownNode(packet.Source, packet.Medium);
             // It knows this node, and shall learn why it gets no answer.
-            if (message.Type.SequenceEqual(ClusterMessageTypes.ReportRequest)) step.ReportWhole();
+            if (message.Type.SequenceEqual(ClusterMessageTypes.ReportRequest)) step.RequestFullReport();
             return null;
         }
 
         if (identity.IsDoubleOf(peer, message, (uint)generation, packet)) return null;
-        keys.Hear(peer);
+        keys.RecordKey(peer);
         if (!MessageTypes.IsUnsequenced(message.Type)) return ReceiveSequenced(peer, packet, message, (uint)generation);
         ReceiveUnsequenced(peer, packet, message, (uint)generation);
         return null;
@@ -53,23 +53,23 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
     {
         if (!message.TryGetHex(FieldNames.Sequence, out var sequence))
         {
-            strangers.ComplainAboutPacket(DecodeResult.Malformed, packet.Medium, packet.Source);
+            unknownSenders.ReportPacket(DecodeResult.Malformed, packet.Medium, packet.Source);
             return null;
         }
 
         var isStatus = message.Type.SequenceEqual(MessageTypes.Status);
-        if (isStatus && identity.IsRefusedNamesake(peer, packet, message, generation)) return null;
-        var verdict = peer.Sequence.Judge(
+        if (isStatus && identity.IsRejectedDuplicate(peer, packet, message, generation)) return null;
+        var verdict = peer.Sequence.Classify(
             generation, sequence, isStatus, peer.State is NodeState.Dead, step.At, out var missing);
-        if (verdict is SequenceVerdict.Replay && isStatus && identity.IsSetBack(peer, message, generation))
+        if (verdict is SequenceVerdict.Replay && isStatus && identity.IsRestored(peer, message, generation))
         {
-            peer.Sequence.Return(generation);
-            verdict = peer.Sequence.Judge(generation, sequence, isStatus, senderIsDead: false, step.At, out missing);
+            peer.Sequence.ResumeGeneration(generation);
+            verdict = peer.Sequence.Classify(generation, sequence, isStatus, senderIsDead: false, step.At, out missing);
         }
 
         if (verdict is SequenceVerdict.Replay)
         {
-            if (!identity.MayProveItself(peer) && events.MayComplain(EventKind.ReplayRejected, peer.Name, out var more))
+            if (!identity.MayProveItself(peer) && events.MayRepeat(EventKind.ReplayRejected, peer.Name, out var more))
             {
                 events.Warn(EventKind.ReplayRejected, peer.Name,
                     PacketMessages.PacketReplayed(peer.Name, generation, peer.Generation, more));
@@ -79,9 +79,9 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
         }
 
         if (verdict is SequenceVerdict.Stale) return null;
-        links.Hear(peer, packet);
+        links.RecordPacket(peer, packet);
         if (isStatus && sequence >= peer.Sequence.LastStatusSequence)
-            links.HearStatus(peer, packet, generation, isFirst: verdict.IsAccepted());
+            links.RecordHeartbeat(peer, packet, generation, isFirst: verdict.IsAccepted());
         if (!verdict.IsAccepted()) return null;
         return new Arrival(peer, generation, sequence, missing, verdict is SequenceVerdict.HealedPartition);
     }
@@ -91,9 +91,9 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
         // These types have no sequence number, so a copy cannot be told from the original: they change nothing but
         // what is sent again, and only for the life we know.
         if (generation != peer.Generation) return;
-        links.Hear(peer, packet);
+        links.RecordPacket(peer, packet);
         if (!message.TryGet(FieldNames.Destination, out var to) || !to.SequenceEqual(nodes.LocalNameUtf8)) return;
-        lost.Receive(peer, message);
+        retransmission.Receive(peer, message);
     }
 }
 

@@ -4,7 +4,8 @@ namespace Ha.Core.Engine.Transport;
 /// How long a datagram may be to get through. It begins with what nearly every path carries; when long datagrams are
 /// asked for again and again while short ones arrive, the next ones are shorter.
 /// </summary>
-/// <remarks><see cref="MessageSender"/> asks for <see cref="Longest"/> with each message and tells of each one that it
+/// <remarks><see cref="MessageSender"/> asks for <see cref="MaxLength"/> with each message and tells of each one that
+/// it
 /// sends again.</remarks>
 internal sealed class PathWidth
 {
@@ -21,7 +22,7 @@ internal sealed class PathWidth
     private int stuck;
 
     /// <summary>Longest datagram, bytes.</summary>
-    public int Longest => Steps[step];
+    public int MaxLength => Steps[step];
 
     /// <summary>A datagram is sent again.</summary>
     /// <param name="length">Its length.</param>

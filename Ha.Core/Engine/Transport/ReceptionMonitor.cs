@@ -8,7 +8,8 @@ namespace Ha.Core.Engine.Transport;
 /// </summary>
 /// <remarks>
 /// The engine tells it of each change of a medium (<see cref="Change"/>), of each packet or claim that is no peer's
-/// (<see cref="HearStranger"/>), of a peer's status (<see cref="HearPeer"/>) and of its own pauses. It asks
+/// (<see cref="RecordForeignPacket"/>), of a peer's status (<see cref="RecordHeartbeat"/>) and of its own pauses. It
+/// asks
 /// <see cref="DeafSince"/> when it writes a status, so that the others learn it, and <see cref="BackSince"/> before it
 /// takes silence for a death. Allocates nothing.
 /// </remarks>
@@ -26,7 +27,7 @@ internal sealed class ReceptionMonitor
     private ulong failed;
     private ulong unplugged;
     private int returns;
-    private MonotonicTime strangerAt = MonotonicTime.LongAgo;
+    private MonotonicTime foreignPacketAt = MonotonicTime.LongAgo;
 
     /// <summary>
     /// When the first medium worked again after none had: what was not heard before that proves nothing. Long ago when
@@ -35,10 +36,10 @@ internal sealed class ReceptionMonitor
     public MonotonicTime BackSince { get; private set; } = MonotonicTime.LongAgo;
 
     /// <summary>Whether no medium works.</summary>
-    public bool IsDark { get; private set; }
+    public bool IsDisconnected { get; private set; }
 
     /// <summary>When the last medium failed: who had been silent for long enough by then is dead.</summary>
-    public MonotonicTime DarkSince { get; private set; } = MonotonicTime.LongAgo;
+    public MonotonicTime DisconnectedSince { get; private set; } = MonotonicTime.LongAgo;
 
     /// <summary>
     /// Since when this node could be heard, as far as it knows: it did not run before, or no medium worked. Whoever
@@ -56,22 +57,22 @@ internal sealed class ReceptionMonitor
     /// <param name="now">The time.</param>
     public void Change(int medium, bool works, bool isCarrier, int media, MonotonicTime now)
     {
-        var wasDark = IsDark;
+        var wasDark = IsDisconnected;
         ref var changed = ref isCarrier ? ref unplugged : ref failed;
         if (works) changed &= ~(1UL << medium);
         else changed |= 1UL << medium;
-        IsDark = BitOperations.PopCount(failed | unplugged) == media;
-        if (IsDark && !wasDark) DarkSince = now;
-        if (!wasDark || IsDark) return;
+        IsDisconnected = BitOperations.PopCount(failed | unplugged) == media;
+        if (IsDisconnected && !wasDark) DisconnectedSince = now;
+        if (!wasDark || IsDisconnected) return;
         SpeaksSince = now;
         if (returns++ < MaxReturns) BackSince = now;
     }
 
     /// <summary>A peer's status came in.</summary>
-    public void HearPeer() => returns = 0;
+    public void RecordHeartbeat() => returns = 0;
 
     /// <summary>Something came in that no peer sent: a foreign packet, a claim to an address on the link.</summary>
-    public void HearStranger(MonotonicTime now) => strangerAt = now;
+    public void RecordForeignPacket(MonotonicTime now) => foreignPacketAt = now;
 
     /// <summary>
     /// Whether nothing at all was heard since the peers fell silent. What came just after their last word may have been
@@ -79,13 +80,13 @@ internal sealed class ReceptionMonitor
     /// </summary>
     /// <param name="silence">When the last peer was heard last.</param>
     /// <param name="margin">What counts as just after.</param>
-    public bool DeafSince(MonotonicTime silence, TimeSpan margin) => strangerAt <= silence + margin;
+    public bool DeafSince(MonotonicTime silence, TimeSpan margin) => foreignPacketAt <= silence + margin;
 
     /// <summary>This node did not run for a while: silence during it does not count.</summary>
-    public void ForgivePause(TimeSpan gap, MonotonicTime now)
+    public void DiscountStall(TimeSpan gap, MonotonicTime now)
     {
         SpeaksSince = now;
-        if (strangerAt != MonotonicTime.LongAgo) strangerAt = MonotonicTime.Min(now, strangerAt + gap);
+        if (foreignPacketAt != MonotonicTime.LongAgo) foreignPacketAt = MonotonicTime.Min(now, foreignPacketAt + gap);
         if (BackSince != MonotonicTime.LongAgo) BackSince = MonotonicTime.Min(now, BackSince + gap);
     }
 }

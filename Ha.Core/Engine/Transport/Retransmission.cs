@@ -86,17 +86,17 @@ internal sealed class Retransmission(EngineOptions options, EngineStep step, Nod
         {
             switch (sender.History.Find(wanted, step.At, out var datagram))
             {
-                case RetransmitAnswer.Send:
+                case RetransmitDecision.Send:
                     Repeat(peer, wanted, datagram);
                     break;
-                case RetransmitAnswer.TooLow:
+                case RetransmitDecision.TooLow:
                     Refuse(peer, wanted, "seqno too low"u8);
                     break;
-                case RetransmitAnswer.NotFound:
+                case RetransmitDecision.NotFound:
                     Refuse(peer, wanted, "seqno not found"u8);
                     break;
-                case RetransmitAnswer.TooSoon:
-                case RetransmitAnswer.TooHigh:
+                case RetransmitDecision.TooSoon:
+                case RetransmitDecision.TooHigh:
                     break;
             }
         }

@@ -6,16 +6,17 @@ namespace Ha.Core.Engine.Transport;
 /// Machines that send on this cluster's port, or with its key, and are no node of it: each is named with its address,
 /// once, and again only when it was quiet for an hour.
 /// </summary>
-internal sealed class UnknownSenders(EngineOptions options, EngineStep step, EventLog events, ReceptionMonitor hearing)
+internal sealed class UnknownSenders(
+    EngineOptions options, EngineStep step, EventLog events, ReceptionMonitor reception)
 {
     /// <summary>Senders that are remembered; of further ones only their number is told.</summary>
-    private const int MaxStrangers = 64;
-    private static readonly TimeSpan StrangerIsForgotten = TimeSpan.FromHours(1);
+    private const int MaxSenders = 64;
+    private static readonly TimeSpan Retention = TimeSpan.FromHours(1);
 
     private readonly Dictionary<(UInt128 Source, EventKind Kind), MonotonicTime> known = [];
 
     /// <summary>A node that ha.cf does not list has the key of this cluster.</summary>
-    public void ComplainAboutUnknownNode(UInt128 source, int medium)
+    public void ReportUnknownNode(UInt128 source, int medium)
     {
         if (!MayName(source, EventKind.MalformedPacket, "unknown node", out var repeated)) return;
         events.Warn(EventKind.MalformedPacket, "unknown node",
@@ -23,7 +24,7 @@ internal sealed class UnknownSenders(EngineOptions options, EngineStep step, Eve
     }
 
     /// <summary>A packet could not be read.</summary>
-    public void ComplainAboutPacket(DecodeResult result, int medium, UInt128 source)
+    public void ReportPacket(DecodeResult result, int medium, UInt128 source)
     {
         var from = options.Media[medium];
         var forged = result is DecodeResult.Unauthentic or DecodeResult.UnknownKey or DecodeResult.WeakKey;
@@ -42,23 +43,23 @@ internal sealed class UnknownSenders(EngineOptions options, EngineStep step, Eve
     }
 
     /// <summary>Even a packet that cannot be authenticated proves that this node can receive.</summary>
-    public void NoteForeignPacket() => hearing.HearStranger(step.At);
+    public void NoteForeignPacket() => reception.RecordForeignPacket(step.At);
 
     // Without a source address (a serial line), or with too many senders, the general rate limit applies.
     private bool MayName(UInt128 source, EventKind kind, string subject, out Message repeated)
     {
         repeated = Message.None;
-        if (source == 0) return events.MayComplain(kind, subject, out repeated);
+        if (source == 0) return events.MayRepeat(kind, subject, out repeated);
         var isKnown = known.TryGetValue((source, kind), out var last);
-        if (!isKnown && known.Count >= MaxStrangers)
+        if (!isKnown && known.Count >= MaxSenders)
         {
             foreach (var (one, at) in known.ToList())
-                if (step.At - at >= StrangerIsForgotten) known.Remove(one);
-            if (known.Count >= MaxStrangers) return events.MayComplain(kind, subject, out repeated);
+                if (step.At - at >= Retention) known.Remove(one);
+            if (known.Count >= MaxSenders) return events.MayRepeat(kind, subject, out repeated);
         }
 
         known[(source, kind)] = step.At;
-        return !isKnown || step.At - last >= StrangerIsForgotten;
+        return !isKnown || step.At - last >= Retention;
     }
 
     private static string? AddressOf(UInt128 source) => source == 0 ? null : DuplicateNames.Text(source);

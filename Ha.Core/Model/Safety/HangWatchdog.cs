@@ -22,7 +22,7 @@ public static class HangWatchdog
     /// <param name="isInTime">Whether a hung node is reset before the others take over.</param>
     public static WatchdogSettings Settings(TimeSpan deadtime, TimeSpan keepalive, out bool isInTime)
     {
-        var longest = SelfFencing.LongestWatchdog(deadtime, keepalive, ResetLatency);
+        var longest = SelfFencing.MaxWatchdogTimeout(deadtime, keepalive, ResetLatency);
         isInTime = longest >= MinTimeout;
         return new WatchdogSettings(
             !isInTime ? Unprotected : longest < MaxTimeout ? longest : MaxTimeout, ResetLatency);

@@ -36,7 +36,7 @@ public static class SelfFencing
     /// <summary>The shortest D with which the inequality holds.</summary>
     /// <param name="authorityValidity">A, of the holder.</param>
     /// <param name="watchdog">W and epsilon, of the holder.</param>
-    public static TimeSpan LeastTakeoverDelay(TimeSpan authorityValidity, WatchdogSettings watchdog) =>
+    public static TimeSpan MinTakeoverDelay(TimeSpan authorityValidity, WatchdogSettings watchdog) =>
         FromMicros(DivideUp(Needed(authorityValidity, watchdog), Million - DriftPpm));
 
     /// <summary>The longest time until a holder without authority is certainly gone, on any node's clock.</summary>
@@ -49,7 +49,7 @@ public static class SelfFencing
     /// <param name="takeoverDelay">D.</param>
     /// <param name="authorityValidity">A.</param>
     /// <param name="resetLatency">Epsilon.</param>
-    public static TimeSpan LongestWatchdog(TimeSpan takeoverDelay, TimeSpan authorityValidity, TimeSpan resetLatency)
+    public static TimeSpan MaxWatchdogTimeout(TimeSpan takeoverDelay, TimeSpan authorityValidity, TimeSpan resetLatency)
     {
         var left = ((Int128)Micros(takeoverDelay) * (Million - DriftPpm)) - ((Int128)Micros(Margin) * Million);
         var sum = left < 0 ? -1 : left / (Million + DriftPpm);
@@ -110,7 +110,7 @@ public static class SelfFencing
 
     private static Message DelayNeededFor(SafetyTimes owner) => AuthorityMessages.AuthorityDelayNeeded(
         owner.AuthorityValidity, owner.Watchdog!.Timeout, owner.Watchdog.ResetLatency,
-        LeastTakeoverDelay(owner.AuthorityValidity, owner.Watchdog));
+        MinTakeoverDelay(owner.AuthorityValidity, owner.Watchdog));
 
     private static void CheckWatchdog(SafetySettings safety, WatchdogSettings watchdog, TimeSpan deadtime,
         TimeSpan keepalive, ImmutableArray<SafetyFinding>.Builder findings)
@@ -135,12 +135,12 @@ public static class SelfFencing
 
         var delay = TakeoverDelayOf(safety, deadtime);
         if (Holds(delay, safety.AuthorityValidity, watchdog)) return;
-        var longest = LongestWatchdog(delay, safety.AuthorityValidity, watchdog.ResetLatency);
+        var longest = MaxWatchdogTimeout(delay, safety.AuthorityValidity, watchdog.ResetLatency);
         findings.Add(new("/fencing/watchdog/timeout",
             $"a node can keep running for {Exact(GoneWithin(safety.AuthorityValidity, watchdog))} after it loses "
                 + $"contact, but its peer takes over after {Exact(delay)}",
             "set takeoverDelay (or deadtime) to at least "
-                + Exact(LeastTakeoverDelay(safety.AuthorityValidity, watchdog))
+                + Exact(MinTakeoverDelay(safety.AuthorityValidity, watchdog))
                 + (longest > TimeSpan.Zero ? $", or the watchdog timeout to at most {Exact(longest)}" : "")));
     }
 
@@ -151,12 +151,12 @@ public static class SelfFencing
         findings.Add(new("/fencing/arbiter/lease",
             $"a lease of {Exact(safety.ArbiterLease)} leaves its holder only {Exact(validity)} to serve, because the "
                 + "holder must have stopped or been reset before the lease expires",
-            $"set it to at least {Exact(LeastLease(safety.Watchdog))}"));
+            $"set it to at least {Exact(MinLease(safety.Watchdog))}"));
     }
 
     /// <summary>The shortest lease that leaves <see cref="MinLeaseValidity"/>.</summary>
     /// <param name="watchdog">W and epsilon; null when nodes do not fence themselves.</param>
-    public static TimeSpan LeastLease(WatchdogSettings? watchdog)
+    public static TimeSpan MinLease(WatchdogSettings? watchdog)
     {
         var used = Micros(MinLeaseValidity) + Micros(KickJitter)
             + (watchdog is null ? 0 : Micros(watchdog.Timeout) + Micros(watchdog.ResetLatency));

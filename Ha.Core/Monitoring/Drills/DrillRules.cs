@@ -7,13 +7,13 @@ namespace Ha.Core.Monitoring.Drills;
 /// <param name="On">The active node, which the drill disrupts.</param>
 /// <param name="From">The failover candidate, which leads the drill and connects as a client.</param>
 /// <param name="Groups">The groups on <paramref name="On"/>, which must return there afterwards.</param>
-public sealed record DrillParts(string Group, string Address, string On, string From, ImmutableArray<string> Groups);
+public sealed record DrillRoles(string Group, string Address, string On, string From, ImmutableArray<string> Groups);
 
 /// <summary>Whether a drill may begin, and when it is over. Pure.</summary>
 public static class DrillRules
 {
     /// <returns>Null, with a rejection, if the drill may not begin.</returns>
-    public static DrillParts? Find(ClusterSnapshot cluster, DrillRequest request, out CommandRejection? refusal)
+    public static DrillRoles? Find(ClusterSnapshot cluster, DrillRequest request, out CommandRejection? refusal)
     {
         refusal = Unready(cluster, request);
         if (refusal is not null) return null;
@@ -62,7 +62,7 @@ public static class DrillRules
     /// Whether the cluster has recovered: the group is active on one node, and each node of the drill runs it or could
     /// take it over.
     /// </summary>
-    public static bool IsOver(ClusterSnapshot cluster, DrillParts parts) =>
+    public static bool IsOver(ClusterSnapshot cluster, DrillRoles parts) =>
         cluster is { View: not null, Transition: null }
         && cluster.Groups.FirstOrDefault(one => one.Id == parts.Group) is
             { State: GroupState.Active, ActiveOn.Length: 1 } group

@@ -28,7 +28,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     private readonly TimelineRecorder recorder = new(localNode, new OutageCauses(deadping));
     private readonly Leadership leadership = new(localNode);
     private readonly ActiveProblems problems = new();
-    private readonly IncidentStore book = new();
+    private readonly IncidentStore store = new();
     private readonly Dictionary<string, NodeTimeline> others = new(StringComparer.Ordinal);
     private List<ActiveProblem> active = [];
     private HashSet<string> critical = [];
@@ -41,7 +41,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     private bool mayHaveDuplicates;
 
     /// <summary>Increases whenever an incident changes, and when a service is first observed.</summary>
-    public long Version => book.Version + (observedFrom is null ? 0 : 1);
+    public long Version => store.Version + (observedFrom is null ? 0 : 1);
 
     /// <summary>Whether the last update had nothing to do.</summary>
     public bool IsIdle { get; private set; }
@@ -54,7 +54,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
 
     /// <summary>Everything that other nodes may need. The local timeline comes first.</summary>
     public IncidentState State =>
-        new([recorder.Timeline, .. others.Values], book.Incidents, observedFrom, book.EvictedUntil);
+        new([recorder.Timeline, .. others.Values], store.Incidents, observedFrom, store.EvictedUntil);
 
     public StoredIncidents Stored => new(localNode, State, [.. recorder.Served],
         HasLeft: latest?.Nodes.Any(static node => node is { IsLocal: true, State: NodeState.Leaving }) == true);
@@ -64,7 +64,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     {
         get
         {
-            var recorded = book.Incidents.SelectMany(static incident => incident.Problems
+            var recorded = store.Incidents.SelectMany(static incident => incident.Problems
                 .Where(static entry => entry.EndedAt is null).Select(entry =>
                     new ProblemStart(entry.Problem.Id!, entry.StartedAt, incident.Id)
                     {
@@ -98,9 +98,9 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         }
 
         if (!(observedFrom <= state.ObservedFrom)) observedFrom = state.ObservedFrom ?? observedFrom;
-        var before = book.Version;
-        book.Merge(state, winsTies: node == leadership.Leader);
-        mayHaveDuplicates |= book.Version != before;
+        var before = store.Version;
+        store.Merge(state, winsTies: node == leadership.Leader);
+        mayHaveDuplicates |= store.Version != before;
     }
 
     /// <summary>Whether the tracker needs events of this kind.</summary>
@@ -161,7 +161,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         if (IsLeader) Revise(cluster, now);
         else if (others.GetValueOrDefault(leadership.Leader ?? "")?.Term is { } term)
             recorder.Yield(term with { To = now - LeaderDelay });
-        isClosing = book.Incidents.Any(static incident => incident is { EndedAt: not null, IsClosed: false });
+        isClosing = store.Incidents.Any(static incident => incident is { EndedAt: not null, IsClosed: false });
         return CriticalChanges();
     }
 
@@ -176,30 +176,30 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     private void Revise(ClusterSnapshot cluster, DateTimeOffset now)
     {
         List<NodeTimeline> timelines = [recorder.Timeline, .. others.Values];
-        var revision = new IncidentRevision(book.Incidents, cluster, Outages.DrillsOf(timelines), now);
+        var revision = new IncidentRevision(store.Incidents, cluster, Outages.DrillsOf(timelines), now);
         var isSettled = !leadership.IsSettling;
         if (isSettled && mayHaveDuplicates) revision.MergeDuplicates();
         mayHaveDuplicates &= !isSettled;
         var unassigned = revision.Update(active);
         if (isSettled)
         {
-            var horizon = Period.Later(book.EvictedUntil, timelines.Max(static timeline => timeline.CompleteFrom));
+            var horizon = Period.Later(store.EvictedUntil, timelines.Max(static timeline => timeline.CompleteFrom));
             revision.Apply(Outages.Of(timelines[0], others.Values), horizon);
             foreach (var problem in unassigned) revision.Add(problem);
         }
 
-        book.Commit(revision.Finish(mayAlert: isSettled));
+        store.Commit(revision.Finish(mayAlert: isSettled));
     }
 
     // Followers keep the set too, so that a new leader reports the recovery and does not repeat the failure.
     private List<ShellReported> CriticalChanges()
     {
         var before = critical;
-        critical = [.. book.Incidents.Where(IncidentSummary.IsCritical).Select(static incident => incident.Id)];
+        critical = [.. store.Incidents.Where(IncidentSummary.IsCritical).Select(static incident => incident.Id)];
         if (!IsLeader) return [];
         return
         [
-            .. book.Incidents.Where(incident =>
+            .. store.Incidents.Where(incident =>
                     critical.Contains(incident.Id) != incident.MergedIds.Append(incident.Id).Any(before.Contains))
                 .Select(incident => critical.Contains(incident.Id)
                     ? Event(EventKind.CheckFailed, EventSeverity.Critical,

@@ -45,7 +45,7 @@ internal sealed class OutageCauses(TimeSpan deadping)
     public bool? IsTransitionPlanned { get; private set; }
 
     /// <summary>Takes the event of a transition's start.</summary>
-    public void Note(ClusterEvent started, DateTimeOffset now)
+    public void RecordTransition(ClusterEvent started, DateTimeOffset now)
     {
         (transitionAt, transitionText) = (now, started.Sentence.TrimEnd('.'));
         var isKnown = Enum.TryParse<CauseKind>(started.Fact("cause"), ignoreCase: true, out var kind);

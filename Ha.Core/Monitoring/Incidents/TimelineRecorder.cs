@@ -71,7 +71,7 @@ internal sealed class TimelineRecorder(string localNode, OutageCauses causes)
     /// <summary>Takes the event of a transition's start.</summary>
     public void Transition(ClusterEvent started, DateTimeOffset now)
     {
-        causes.Note(started, now);
+        causes.RecordTransition(started, now);
         if (causes.IsTransitionPlanned != true) return;
         foreach (var group in groups.Values) group.MarkPlanned(now);
     }

@@ -15,14 +15,14 @@ public sealed class DelayRecord(TimeSpan outage)
     private const int None = -1;
 
     // From 0.1 ms to 800 s, ten buckets per decade.
-    private static readonly long[] Borders =
+    private static readonly long[] BucketBounds =
     [
         .. from decade in (long[])[1, 10, 100, 1_000, 10_000, 100_000, 1_000_000]
            from step in (long[])[100, 120, 150, 200, 250, 300, 400, 500, 600, 800]
            select decade * step,
     ];
 
-    private readonly long[] counts = new long[Borders.Length];
+    private readonly long[] counts = new long[BucketBounds.Length];
     private readonly long[] longest = new long[Kept];
     private long leastKept;
     private long second;
@@ -45,8 +45,8 @@ public sealed class DelayRecord(TimeSpan outage)
         }
 
         var length = delay.Ticks / TimeSpan.TicksPerMicrosecond;
-        var found = Borders.AsSpan().BinarySearch(length);
-        ref var count = ref counts[Math.Min(found < 0 ? ~found : found, Borders.Length - 1)];
+        var found = BucketBounds.AsSpan().BinarySearch(length);
+        ref var count = ref counts[Math.Min(found < 0 ? ~found : found, BucketBounds.Length - 1)];
         Volatile.Write(ref count, count + 1);
         Volatile.Write(ref total, total + length);
         Keep(length, now.Monotonic.Microseconds / 1_000_000);
@@ -66,7 +66,7 @@ public sealed class DelayRecord(TimeSpan outage)
     {
         Buckets =
         [
-            .. Borders.Zip(counts).Where(static one => one.Second > 0)
+            .. BucketBounds.Zip(counts).Where(static one => one.Second > 0)
                 .Select(static one => new DelayBucket(one.First / 1000.0, one.Second)),
         ],
         LongestMs = Volatile.Read(ref most) / 1000.0,

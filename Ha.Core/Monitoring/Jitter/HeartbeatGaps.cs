@@ -18,16 +18,16 @@ public sealed class HeartbeatGaps(int nodes, int media, TimeSpan outage, TimeSpa
     /// <param name="peer">The peer's index in ha.cf.</param>
     /// <param name="generation">No heartbeats are expected between two generations.</param>
     /// <param name="isFirst">Whether no other medium has delivered this heartbeat yet.</param>
-    public void Hear(int peer, int medium, uint generation, ClusterTime now, bool isFirst)
+    public void Record(int peer, int medium, uint generation, ClusterTime now, bool isFirst)
     {
-        Hear(ref sources[(peer * (media + 1)) + medium], generation, now);
+        Record(ref sources[(peer * (media + 1)) + medium], generation, now);
         if (!isFirst) return;
-        Hear(ref sources[(peer * (media + 1)) + media], generation, now);
+        Record(ref sources[(peer * (media + 1)) + media], generation, now);
         Tallies[peer].Record(now.Monotonic);
     }
 
     /// <summary>Ignores the peer's next interval, because a grace period extends its deadtime.</summary>
-    public void Excuse(int peer)
+    public void IgnoreNextGap(int peer)
     {
         foreach (var source in sources.AsSpan(peer * (media + 1), media + 1)) source?.Generation = 0;
     }
@@ -38,7 +38,7 @@ public sealed class HeartbeatGaps(int nodes, int media, TimeSpan outage, TimeSpa
     /// <summary>The intervals across all media; null before the first heartbeat.</summary>
     public DelayRecord? Of(int peer) => Over(peer, media);
 
-    private void Hear(ref Source? source, uint generation, ClusterTime now)
+    private void Record(ref Source? source, uint generation, ClusterTime now)
     {
         source ??= new Source(outage);
         if (source.Generation == generation) source.Gaps.Record(now, now.Monotonic - source.Last);

@@ -10,7 +10,7 @@ public sealed class JitterReader(EngineOptions options, HeartbeatGaps gaps, Dela
     private const double MaxPerYear = 12;
 
     /// <summary>The measurement time needed before an extrapolation causes a warning.</summary>
-    private static readonly TimeSpan Enough = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MinMeasurement = TimeSpan.FromHours(1);
 
     /// <summary>The threshold between a delay and an outage.</summary>
     public static TimeSpan OutageFrom(TimeSpan deadtime) =>
@@ -38,7 +38,7 @@ public sealed class JitterReader(EngineOptions options, HeartbeatGaps gaps, Dela
             Gaps = [.. Enumerable.Range(0, options.Nodes.Length).SelectMany(GapsOf)],
             Pauses = pauses.Read(),
         };
-        return report.FalseFailoversPerYear > MaxPerYear && (longest > options.Deadtime || measured >= Enough)
+        return report.FalseFailoversPerYear > MaxPerYear && (longest > options.Deadtime || measured >= MinMeasurement)
             ? report with { Warning = Warn(report) } : report;
     }
 
@@ -47,14 +47,14 @@ public sealed class JitterReader(EngineOptions options, HeartbeatGaps gaps, Dela
         [.. gaps.Tallies.Zip(options.Nodes, (tally, node) => tally.Read(node, now)).OfType<HeartbeatCounters>()];
 
     /// <summary>The estimate has at most two significant digits.</summary>
-    public static string Often(double perYear) => perYear < 0.1 ? "less than once in ten years"
+    public static string FormatFrequency(double perYear) => perYear < 0.1 ? "less than once in ten years"
         : perYear < 1 ? $"once in {1 / perYear:0} years"
         : perYear < 1.5 ? "once a year" : $"{Round((long)perYear):N0} times a year";
 
     private static string Warn(JitterReport report) =>
         $"deadtime {report.DeadtimeMs}ms is too short: {report.Node} has measured heartbeat gaps of up to "
             + $"{TimeText.Milliseconds(TimeSpan.FromMilliseconds(report.SafeDeadtimeMs))}, so a healthy node would be "
-            + $"declared unreachable {Often(report.FalseFailoversPerYear!.Value)}. Set "
+            + $"declared unreachable {FormatFrequency(report.FalseFailoversPerYear!.Value)}. Set "
             + $"'deadtime {report.AdvisedDeadtimeMs}ms' in ha.cf on all nodes, or run 'ha-agent jitter' to find the "
             + "source of the delays";
 

@@ -79,7 +79,7 @@ internal sealed class ActionSet(WorkingCluster cluster)
     {
         var action = new PlannedAction(actions.Count, ActionKind.Milestone, null, null, 0)
         {
-            Least = least, Runnable = false,
+            Min = least, Runnable = false,
         };
         Append(action);
         return action;

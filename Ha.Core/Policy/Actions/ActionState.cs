@@ -26,7 +26,7 @@ internal readonly record struct ActionState(bool Optional, bool Runnable)
             ? OfParts(action, whole, node) : new ActionState(action.Optional, action.Runnable);
 
     private static ActionState OfParts(PlannedAction action, Instance whole, NodeView? node) =>
-        whole.Kind == ResourceKind.Group ? OfMembers(action, whole, node) : OfCopies(action, whole, node);
+        whole.Kind == ResourceKind.Group ? OfMembers(action, whole, node) : OfInstances(action, whole, node);
 
     // A group's action is required if any member's is; its end is runnable only if every member's is.
     private static ActionState OfMembers(PlannedAction action, Instance group, NodeView? node)
@@ -58,7 +58,7 @@ internal readonly record struct ActionState(bool Optional, bool Runnable)
     }
 
     // A clone's action is required if any instance's is, and runnable if any instance's is.
-    private static ActionState OfCopies(PlannedAction action, Instance clone, NodeView? node)
+    private static ActionState OfInstances(PlannedAction action, Instance clone, NodeView? node)
     {
         var optional = true;
         var runnable = false;

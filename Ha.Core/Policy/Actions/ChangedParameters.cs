@@ -57,9 +57,10 @@ internal sealed class ChangedParameters(ActionSet actions)
         if (resource.Reports.Expired.Contains((node, record)))
         {
             if (cluster.Options.Pacemaker.BeginsExpiredMonitorsAgain && resource.Target is not null)
-                WatchAnew(resource, resource.Reports.Monitors.Find(one => Is(one.Record, record)).Node ?? node, record);
+                RescheduleMonitor(
+                    resource, resource.Reports.Monitors.Find(one => Is(one.Record, record)).Node ?? node, record);
             else if (resource.Target == node && !resource.Blocked)
-                WatchAnew(resource, node, record);
+                RescheduleMonitor(resource, node, record);
             return;
         }
 
@@ -102,7 +103,7 @@ internal sealed class ChangedParameters(ActionSet actions)
         if (resource.Target != node) return;
         if (record.IntervalMs > 0)
         {
-            if (!resource.Blocked) WatchAnew(resource, node, record);
+            if (!resource.Blocked) RescheduleMonitor(resource, node, record);
             return;
         }
 
@@ -125,7 +126,7 @@ internal sealed class ChangedParameters(ActionSet actions)
         ActionSet.Last(resource, ActionKind.Cancel, node, intervalMs) is not null;
 
     // Rescheduling a monitor implicitly cancels the old one.
-    private static void WatchAnew(Instance resource, NodeView node, OperationRecord record)
+    private static void RescheduleMonitor(Instance resource, NodeView node, OperationRecord record)
     {
         if (!node.Unclean && !Ends(resource, node, record.IntervalMs)
             && ActionSet.Last(resource, ActionKind.Monitor, node, record.IntervalMs) is { } monitor)

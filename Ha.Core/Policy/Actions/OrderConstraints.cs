@@ -29,7 +29,7 @@ internal sealed class OrderConstraints(ActionSet actions)
         var effect = OrderEffect.Order | Effect(constraint, then);
         var (firstKind, thenKind) = (Kind(constraint.FirstAction), Kind(constraint.ThenAction));
         var clone = first is [{ Kind: ResourceKind.Clone } single] ? single : null;
-        var least = constraint.CountsCopies && clone is { Clone.Least: > 0 and var number } ? number
+        var least = constraint.CountsCopies && clone is { Clone.Min: > 0 and var number } ? number
             : constraint.RequireAll || constraint.FirstAction == OrderedAction.Stop ? 0 : 1;
         if (least == 0)
         {

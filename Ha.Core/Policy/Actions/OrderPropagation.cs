@@ -31,11 +31,11 @@ internal sealed class OrderPropagation
         {
             action.IsQueued = false;
             if (run.withChangedParts.Remove(action)) run.EnqueueFollowers(action);
-            run.Look(action);
+            run.Evaluate(action);
         }
     }
 
-    private void Look(PlannedAction then)
+    private void Evaluate(PlannedAction then)
     {
         // This makes the beginning of a group required when the action of a member is.
         if (then is { IsEnd: false, Resource.Kind: ResourceKind.Group }) _ = ActionState.Of(then, node: null);
@@ -59,7 +59,7 @@ internal sealed class OrderPropagation
             update.Apply(first, then, state, ordering);
         }
 
-        if (then.Kind == ActionKind.Milestone && then.Runnable != possible >= then.Least)
+        if (then.Kind == ActionKind.Milestone && then.Runnable != possible >= then.Min)
         {
             then.Runnable = !then.Runnable;
             Changed(then);

@@ -21,7 +21,7 @@ internal sealed class OrderUpdate(Action<PlannedAction> changed)
             Require(then);
         }
 
-        if (ordering.Has(OrderEffect.Asks)) Ask(first, then, state, ordering);
+        if (ordering.Has(OrderEffect.Asks)) ApplyProbeOrdering(first, then, state, ordering);
         if (ordering.Has(OrderEffect.NeedsFirst))
         {
             if (then.Resource is not null) Update(then.Resource, first, then, state, OrderEffect.NeedsFirst);
@@ -40,7 +40,7 @@ internal sealed class OrderUpdate(Action<PlannedAction> changed)
             Forbid(then);
     }
 
-    private void Ask(PlannedAction first, PlannedAction then, ActionState state, Ordering ordering)
+    private void ApplyProbeOrdering(PlannedAction first, PlannedAction then, ActionState state, Ordering ordering)
     {
         if (!state.Runnable && first.Resource!.RunningOn.Count > 0) ordering.Effect = OrderEffect.None;
         else if (then.Resource is not null) Update(then.Resource, first, then, state, OrderEffect.NeedsFirst);
@@ -67,12 +67,12 @@ internal sealed class OrderUpdate(Action<PlannedAction> changed)
                 break;
             case ResourceKind.Clone:
                 if (Interleaves(first, then)) Interleave(first, then, effect);
-                else UpdateCopies(first, then, state, effect);
+                else UpdateInstances(first, then, state, effect);
                 break;
         }
     }
 
-    private void UpdateCopies(PlannedAction first, PlannedAction then, ActionState state, OrderEffect effect)
+    private void UpdateInstances(PlannedAction first, PlannedAction then, ActionState state, OrderEffect effect)
     {
         UpdateOne(first, then, state, effect);
         foreach (var copy in then.Resource!.Members)

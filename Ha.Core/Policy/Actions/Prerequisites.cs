@@ -20,7 +20,7 @@ internal sealed class Prerequisites(int[] numbers)
         foreach (var ordering in action.Before)
         {
             var first = ordering.First;
-            if (!Sequence.Holds(ordering)) continue;
+            if (!Sequence.Applies(ordering)) continue;
             if (numbers[first.Number] >= 0) found.Add(numbers[first.Number]);
             else if (inherited is null || !IsBeginning(first, inherited, action.Kind))
                 found.UnionWith(known[first.Number]);
@@ -41,7 +41,7 @@ internal sealed class Prerequisites(int[] numbers)
     {
         foreach (var ordering in end.Before)
         {
-            if (numbers[ordering.First.Number] < 0 || !Sequence.Holds(ordering)) continue;
+            if (numbers[ordering.First.Number] < 0 || !Sequence.Applies(ordering)) continue;
             foreach (var step in known[ordering.First.Number]) found.Remove(step);
         }
     }
@@ -56,7 +56,7 @@ internal sealed class Prerequisites(int[] numbers)
         foreach (var ordering in action.Before)
         {
             var member = ordering.First;
-            if (member.Kind == action.Kind && member.Resource?.Parent == whole && Sequence.Holds(ordering)
+            if (member.Kind == action.Kind && member.Resource?.Parent == whole && Sequence.Applies(ordering)
                 && (!action.IsEnd || FollowsBeginning(member, whole))) return whole;
         }
 
@@ -69,7 +69,7 @@ internal sealed class Prerequisites(int[] numbers)
         foreach (var ordering in action.Before)
         {
             var first = ordering.First;
-            if (!Sequence.Holds(ordering)) continue;
+            if (!Sequence.Applies(ordering)) continue;
             if (IsBeginning(first, whole, action.Kind)) return true;
             if (action.IsEnd && IsBeginning(first, action.Resource!, action.Kind) && FollowsBeginning(first, whole))
                 return true;

@@ -35,13 +35,13 @@ internal sealed class Sequence
     {
         var run = new Sequence(actions);
         var sequence = run.InRounds();
-        if (sequence.Count < run.listed.Count && run.HasCircle(sequence) is { } stuck)
+        if (sequence.Count < run.listed.Count && run.FindCycle(sequence) is { } stuck)
             actions.Cluster.Remarks.Add($"ordering constraints form a cycle at {stuck}; the action is skipped");
         return sequence;
     }
 
     /// <summary>Whether one action waits for another that is in the plan.</summary>
-    public static bool Holds(Ordering ordering)
+    public static bool Applies(Ordering ordering)
     {
         if (ordering.Effect == OrderEffect.None || !ordering.First.IsWanted) return false;
         return !ordering.Has(OrderEffect.Apart) || ordering.First.Node == ordering.Then.Node;
@@ -64,12 +64,12 @@ internal sealed class Sequence
     {
         foreach (var ordering in listed[index].Before)
         {
-            if (Holds(ordering))
+            if (Applies(ordering))
             {
                 (followers[position[ordering.First.Number]] ??= []).Add(index);
                 waits[index]++;
             }
-            else if (IsInVain(ordering))
+            else if (IsUnsatisfiable(ordering))
             {
                 waits[index]++;
             }
@@ -77,7 +77,7 @@ internal sealed class Sequence
     }
 
     // A prerequisite that is unrunnable or not allowed never completes.
-    private static bool IsInVain(Ordering ordering)
+    private static bool IsUnsatisfiable(Ordering ordering)
     {
         var first = ordering.First;
         if (ordering.Effect == OrderEffect.None || first.IsWanted || (first.Optional && !first.Shown)) return false;
@@ -111,14 +111,14 @@ internal sealed class Sequence
     }
 
     // The remaining actions are either blocked or part of a cycle.
-    private PlannedAction? HasCircle(List<PlannedAction> sequence)
+    private PlannedAction? FindCycle(List<PlannedAction> sequence)
     {
         var done = new bool[listed.Count];
         foreach (var action in sequence) done[position[action.Number]] = true;
         var vain = new Stack<int>();
         for (var i = 0; i < listed.Count; i++)
         {
-            if (!done[i] && listed[i].Before.Exists(IsInVain)) vain.Push(i);
+            if (!done[i] && listed[i].Before.Exists(IsUnsatisfiable)) vain.Push(i);
         }
 
         while (vain.TryPop(out var index))

@@ -22,7 +22,8 @@ internal static class Unfencing
             if (!node.Online || node.Unclean || node.Pending) continue;
             // A node that is shutting down gets no initial unfencing.
             var isIn = node.Model.ShuttingDown || node.Attribute("#node-unfenced") is { } since && since != "0";
-            var again = node.HasOtherFenceDevice || devices.Exists(device => IsDefinedAnew(cluster, device, node));
+            var again = node.HasOtherFenceDevice
+                || devices.Exists(device => HasDefinitionChanged(cluster, device, node));
             if (!isIn || again) Add(actions, node, again);
         }
     }
@@ -49,7 +50,7 @@ internal static class Unfencing
     }
 
     // A node keeps digests of the devices that have unfenced it.
-    private static bool IsDefinedAnew(WorkingCluster cluster, Instance device, NodeView node)
+    private static bool HasDefinitionChanged(WorkingCluster cluster, Instance device, NodeView node)
     {
         if (node.Attribute("#digests-all") is not { } all) return false;
         var parameters = ParameterDigests.Parameters(cluster, device, node, "stonith-on", intervalMs: 0);

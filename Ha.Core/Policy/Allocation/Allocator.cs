@@ -7,7 +7,7 @@ namespace Ha.Core.Policy.Allocation;
 internal sealed class Allocator(WorkingCluster cluster)
 {
     private readonly ColocationScores colocations = new(cluster);
-    private readonly ColocationWishes wishes = new(cluster);
+    private readonly DependentPreferences wishes = new(cluster);
 
     public void AssignAll()
     {
@@ -66,7 +66,7 @@ internal sealed class Allocator(WorkingCluster cluster)
                 colocations.Follow(primitive, colocation);
         }
 
-        wishes.Heed(primitive);
+        wishes.Apply(primitive);
         if (cluster.LacksFencing) primitive.Managed = false;
         if (!primitive.Managed)
         {

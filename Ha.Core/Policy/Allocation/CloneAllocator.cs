@@ -4,7 +4,7 @@ using Ha.Core.Policy.Working;
 namespace Ha.Core.Policy.Allocation;
 
 /// <summary>Assigns clone instances, starting with those that can stay on their node.</summary>
-internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator, ColocationWishes wishes)
+internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator, DependentPreferences wishes)
 {
     private static readonly NodeReason NodeIsFull = new(NodeReasonKind.CloneNodeMax);
 
@@ -13,7 +13,7 @@ internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator
     public void Assign(Instance clone)
     {
         foreach (var colocation in clone.ThisWith) allocator.Assign(colocation.Primary);
-        wishes.HeedWithoutHarm(clone);
+        wishes.ApplyWithoutBanning(clone);
         var copies = Sorted(clone);
         // Dependents of the clone see its instances in placement order.
         clone.Members.Clear();

@@ -4,7 +4,7 @@ using Ha.Core.Policy.Working;
 namespace Ha.Core.Policy.Allocation;
 
 /// <summary>
-/// Lets dependents follow their placed primaries. The other direction: <see cref="ColocationWishes"/>.
+/// Lets dependents follow their placed primaries. The other direction: <see cref="DependentPreferences"/>.
 /// </summary>
 internal sealed class ColocationScores(WorkingCluster cluster)
 {

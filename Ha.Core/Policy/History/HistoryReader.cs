@@ -26,7 +26,7 @@ internal sealed class HistoryReader(WorkingCluster cluster)
     {
         var any = Candidate(history, node);
         var copies = any.OfClone?.Members.Count;
-        var instance = any.OfClone is { Clone.Unique: false } ? CopyOn(any, node) : any;
+        var instance = any.OfClone is { Clone.Unique: false } ? InstanceOn(any, node) : any;
         var observation = new Observation(cluster, instance, node, history);
         observation.Read();
         if (observation.Role <= Role.Stopped && any.OfClone is { } clone && clone.Members.Count > copies)
@@ -59,7 +59,7 @@ internal sealed class HistoryReader(WorkingCluster cluster)
 
     // The instance of a cloned group that already has a member on the node, else the first inactive one. A resource
     // that needs no fencing does not use up an instance that could start elsewhere.
-    private Instance CopyOn(Instance any, NodeView node)
+    private Instance InstanceOn(Instance any, NodeView node)
     {
         var clone = any.OfClone!;
         Instance? found = null;

@@ -6,7 +6,7 @@ namespace Ha.Core.Policy.History;
 /// <summary>Decides which nodes are online and which are unclean.</summary>
 internal static class NodeStates
 {
-    public static void Judge(WorkingCluster cluster)
+    public static void Evaluate(WorkingCluster cluster)
     {
         foreach (var node in cluster.Nodes)
         {

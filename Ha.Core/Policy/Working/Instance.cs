@@ -158,8 +158,8 @@ internal sealed class Instance(ResourceModel model, string id, Instance? parent,
 
 /// <param name="Unique">Whether instances differ from each other.</param>
 /// <param name="Interleave">Whether orderings apply only between instances on the same node.</param>
-/// <param name="Least">Instances that must run before successors start; 0 leaves it to the constraint.</param>
-internal sealed record CloneSettings(int Max, int NodeMax, bool Unique, bool Interleave, int Least, bool Promotable,
+/// <param name="Min">Instances that must run before successors start; 0 leaves it to the constraint.</param>
+internal sealed record CloneSettings(int Max, int NodeMax, bool Unique, bool Interleave, int Min, bool Promotable,
     ImmutableArray<AttributeSet> Inherited);
 
 /// <summary>A dependent placed relative to a primary.</summary>

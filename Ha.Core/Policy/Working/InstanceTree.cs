@@ -6,7 +6,7 @@ namespace Ha.Core.Policy.Working;
 /// <summary>Expands configured resources into instances, with clone instances and inherited meta attributes.</summary>
 internal static class InstanceTree
 {
-    private const int MaxCopies = 1024;
+    private const int MaxInstances = 1024;
 
     public static Instance Build(WorkingCluster cluster, ResourceModel model) =>
         Build(cluster, model, model.Id, null, []);
@@ -39,7 +39,7 @@ internal static class InstanceTree
                     instance.Members.Add(Build(cluster, member, member.Id + suffix, instance, sets));
                 break;
             case ResourceKind.Clone:
-                AddCopies(cluster, instance, meta, sets);
+                AddInstances(cluster, instance, meta, sets);
                 break;
         }
 
@@ -47,14 +47,14 @@ internal static class InstanceTree
         return instance;
     }
 
-    private static void AddCopies(WorkingCluster cluster, Instance clone, SortedDictionary<string, string> meta,
+    private static void AddInstances(WorkingCluster cluster, Instance clone, SortedDictionary<string, string> meta,
         ImmutableArray<AttributeSet> sets)
     {
         var unique = Flag(meta, "globally-unique", false);
-        var nodeMax = (int)Math.Clamp(Number(meta, "clone-node-max", 1), 0, MaxCopies);
-        var max = (int)Math.Clamp(Number(meta, "clone-max", Math.Max(1, cluster.Nodes.Length)), 0, MaxCopies);
+        var nodeMax = (int)Math.Clamp(Number(meta, "clone-node-max", 1), 0, MaxInstances);
+        var max = (int)Math.Clamp(Number(meta, "clone-max", Math.Max(1, cluster.Nodes.Length)), 0, MaxInstances);
         if (!unique) nodeMax = Math.Min(nodeMax, 1);
-        var least = (int)Math.Clamp(Number(meta, "clone-min", 0), 0, MaxCopies);
+        var least = (int)Math.Clamp(Number(meta, "clone-min", 0), 0, MaxInstances);
         // A default stickiness keeps clone instances from being shuffled needlessly.
         ImmutableArray<AttributeSet> inherited =
         [

@@ -66,7 +66,7 @@ internal sealed class PlannedAction(int number, ActionKind kind, Instance? resou
     public bool Implied { get; set; }
 
     /// <summary>For a milestone: the minimum number of runnable prerequisites.</summary>
-    public int Least { get; init; }
+    public int Min { get; init; }
 
     /// <summary>Both lists of orderings are in creation order.</summary>
     public List<Ordering> Before { get; } = [];

@@ -4,7 +4,7 @@ namespace Ha.Core.Protocol.Packets;
 /// Diagnoses a serial line that delivers no heartbeats from the data that it does deliver. Silence alone is a fault
 /// only while the peer is reachable over another link, because a failed peer is silent too.
 /// </summary>
-/// <remarks>Call <see cref="Heard"/> for each message; it clears the fault.</remarks>
+/// <remarks>Call <see cref="Reset"/> for each message; it clears the fault.</remarks>
 /// <param name="baud">Used only in messages.</param>
 /// <param name="timeout">The longest tolerated time without a heartbeat.</param>
 public sealed class LineFault(int baud, TimeSpan timeout)
@@ -21,7 +21,7 @@ public sealed class LineFault(int baud, TimeSpan timeout)
     public string? Text => Problem?.Text;
 
     /// <summary>Call when a message arrives or the line is opened.</summary>
-    public void Heard(MonotonicTime now)
+    public void Reset(MonotonicTime now)
     {
         begun = true;
         heard = now;
@@ -31,9 +31,9 @@ public sealed class LineFault(int baud, TimeSpan timeout)
     /// <param name="isHeardElsewhere">Whether the peer is reachable over another medium.</param>
     /// <param name="isEcho">Whether messages of this node came back.</param>
     /// <param name="isStuck">Whether output is blocked.</param>
-    public void Judge(MonotonicTime now, bool isHeardElsewhere, LineReader reader, bool isEcho, bool isStuck)
+    public void Diagnose(MonotonicTime now, bool isHeardElsewhere, LineReader reader, bool isEcho, bool isStuck)
     {
-        if (!begun) Heard(now);
+        if (!begun) Reset(now);
         if (Problem is not null || now - heard <= timeout) return;
         if (isEcho)
         {

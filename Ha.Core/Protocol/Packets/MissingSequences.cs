@@ -7,7 +7,7 @@ internal sealed class MissingSequences
     public const int Capacity = 250;
 
     // After this many requests the interval backs off exponentially, up to a factor of 32.
-    private const int AskedEvenly = 4;
+    private const int RequestsBeforeBackoff = 4;
     private const int MaxDoublings = 5;
 
     private readonly ulong[] sequences = new ulong[Capacity];
@@ -59,7 +59,7 @@ internal sealed class MissingSequences
         var index = 0;
         while (requestAt[index] != NextRequest) index++;
         sequence = sequences[index];
-        var doublings = Math.Clamp(asked[index] - AskedEvenly, 0, MaxDoublings);
+        var doublings = Math.Clamp(asked[index] - RequestsBeforeBackoff, 0, MaxDoublings);
         requestAt[index] = now + ((again - now) * (1 << doublings));
         if (asked[index] < byte.MaxValue) asked[index]++;
         FindNextRequest();

@@ -1,7 +1,7 @@
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>The response to a retransmit request (docs/wire-format.md).</summary>
-public enum RetransmitAnswer
+public enum RetransmitDecision
 {
     /// <summary>Send it again, unchanged, over all media.</summary>
     Send,
@@ -75,18 +75,18 @@ public sealed class SentHistory
 
     /// <summary>Finds a requested message and records its retransmission.</summary>
     /// <param name="datagram">Set if the result is Send; valid until the message is evicted.</param>
-    public RetransmitAnswer Find(ulong sequence, MonotonicTime now, out ReadOnlyMemory<byte> datagram)
+    public RetransmitDecision Find(ulong sequence, MonotonicTime now, out ReadOnlyMemory<byte> datagram)
     {
         datagram = default;
-        if (sequence > Highest) return RetransmitAnswer.TooHigh;
-        if (sequence < Lowest) return RetransmitAnswer.TooLow;
+        if (sequence > Highest) return RetransmitDecision.TooHigh;
+        if (sequence < Lowest) return RetransmitDecision.TooLow;
         ref var entry = ref entries[sequence % Capacity];
-        if (sequence == 0 || entry.Sequence != sequence) return RetransmitAnswer.NotFound;
-        if (entry.SentAgain is { } before && now < before + Spacing) return RetransmitAnswer.TooSoon;
+        if (sequence == 0 || entry.Sequence != sequence) return RetransmitDecision.NotFound;
+        if (entry.SentAgain is { } before && now < before + Spacing) return RetransmitDecision.TooSoon;
         entry.SentAgain = now;
         entry.Repeats++;
         datagram = entry.Buffer.AsMemory(0, entry.Length);
-        return RetransmitAnswer.Send;
+        return RetransmitDecision.Send;
     }
 
     /// <summary>How often a message was sent again; 0 when it is not kept.</summary>

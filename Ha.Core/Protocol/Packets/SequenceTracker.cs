@@ -47,7 +47,7 @@ public sealed class SequenceTracker
         acknowledgeAt = (ulong)random.Next(0, AcknowledgeEvery);
     }
 
-    /// <summary>0 until the peer is first seen. Only <see cref="Return"/> decreases it.</summary>
+    /// <summary>0 until the peer is first seen. Only <see cref="ResumeGeneration"/> decreases it.</summary>
     public uint Generation { get; private set; }
 
     /// <summary>Highest number accepted since the last <see cref="Reset"/>, restart or heal; 0 when none.</summary>
@@ -71,7 +71,7 @@ public sealed class SequenceTracker
     /// <param name="generation">Its <c>hg</c>.</param>
     /// <param name="sequence">Its <c>seq</c>; 0 is always Stale.</param>
     /// <param name="newlyLost">How many numbers it shows to be missing.</param>
-    public SequenceVerdict Judge(
+    public SequenceVerdict Classify(
         uint generation, ulong sequence, bool isStatus, bool senderIsDead, MonotonicTime now, out int newlyLost)
     {
         newlyLost = 0;
@@ -94,8 +94,8 @@ public sealed class SequenceTracker
         }
 
         return sequence > LastSequence
-            ? JudgeNew(sequence, isStatus, now, out newlyLost)
-            : JudgeOld(sequence, isStatus);
+            ? ClassifyNew(sequence, isStatus, now, out newlyLost)
+            : ClassifyOld(sequence, isStatus);
     }
 
     /// <summary>
@@ -103,7 +103,7 @@ public sealed class SequenceTracker
     /// All other generations up to the newest remain replays. Tracking starts with its next status.
     /// </summary>
     /// <param name="generation">Its <c>hg</c>.</param>
-    public void Return(uint generation)
+    public void ResumeGeneration(uint generation)
     {
         Reset();
         Generation = generation;
@@ -152,7 +152,7 @@ public sealed class SequenceTracker
         return true;
     }
 
-    private SequenceVerdict JudgeNew(ulong sequence, bool isStatus, MonotonicTime now, out int newlyLost)
+    private SequenceVerdict ClassifyNew(ulong sequence, bool isStatus, MonotonicTime now, out int newlyLost)
     {
         var lost = sequence - LastSequence - 1;
         newlyLost = (int)Math.Min(lost, int.MaxValue);
@@ -172,7 +172,7 @@ public sealed class SequenceTracker
         return verdict;
     }
 
-    private SequenceVerdict JudgeOld(ulong sequence, bool isStatus)
+    private SequenceVerdict ClassifyOld(ulong sequence, bool isStatus)
     {
         if (missing.Remove(sequence))
         {

@@ -41,7 +41,7 @@ public sealed partial class LivePage
 
     /// <summary>The content below the cluster health.</summary>
     [Parameter, EditorRequired]
-    public RenderFragment<LivePicture> ChildContent { get; set; } = default!;
+    public RenderFragment<LiveState> ChildContent { get; set; } = default!;
 
     [Inject]
     private FeedPool Feeds { get; set; } = default!;
@@ -248,7 +248,7 @@ public sealed partial class LivePage
     {
         if (this.followed is not { } followed
             || cluster.Operations.FirstOrDefault(one => one.Id == followed.OperationId) is not { } operation
-            || ProgressAppearance.IsUnderWay(operation.State))
+            || ProgressAppearance.IsInProgress(operation.State))
         {
             return;
         }

@@ -52,7 +52,7 @@ public sealed partial class Account
     private string Key => OfferedKey is { Length: KeyLength } ? OfferedKey : newKey;
 
     private string Access => answer?.Value is { } account ? $" · {AccountAppearance.Role(account)}"
-        : caller is null ? "" : $" · {PeoplePlan.Words(caller.Rights)}";
+        : caller is null ? "" : $" · {TokenPlan.TextOf(caller.Rights)}";
 
     private string? Outcome => (Changed, answer?.Value, error) switch
     {

@@ -16,7 +16,7 @@ internal sealed class ArbiterSeat : IDisposable
 
     public static readonly ArbiterProgram Client = new(AgentProgram.Path, ArbiterClient.Verb);
 
-    private readonly BlockingCollection<ArbiterAnswered> answers = [];
+    private readonly BlockingCollection<ArbiterResponded> answers = [];
     private readonly ArbiterCalls calls;
     private long number;
 
@@ -24,7 +24,7 @@ internal sealed class ArbiterSeat : IDisposable
     {
         calls = new ArbiterCalls(new(node, node + "-uuid", ["s1", "s2"]), program ?? Client, input =>
         {
-            answers.Add((ArbiterAnswered)input);
+            answers.Add((ArbiterResponded)input);
             return true;
         });
         calls.Configure(safety);
@@ -33,16 +33,16 @@ internal sealed class ArbiterSeat : IDisposable
     /// <summary>When the last question was sent.</summary>
     public MonotonicTime AskedAt { get; private set; }
 
-    public ArbiterAnswered Ask(bool want, double seconds = 5)
+    public ArbiterResponded Ask(bool want, double seconds = 5)
     {
         AskedAt = LoopClocks.Monotonic;
-        calls.Ask(new AskArbiter { Number = ++number, Want = want, Timeout = TimeSpan.FromSeconds(seconds) });
+        calls.Submit(new QueryArbiter { Number = ++number, Want = want, Timeout = TimeSpan.FromSeconds(seconds) });
         Assert.True(answers.TryTake(out var answer, WaitTimeout), "no answer");
         Assert.Equal(number, answer.Number);
         return answer;
     }
 
-    public ArbiterAnswered AskUntil(bool want, Func<ArbiterAnswered, bool> isGood, double seconds = 5)
+    public ArbiterResponded AskUntil(bool want, Func<ArbiterResponded, bool> isGood, double seconds = 5)
     {
         var until = LoopClocks.Monotonic + WaitTimeout;
         while (true)
@@ -54,7 +54,7 @@ internal sealed class ArbiterSeat : IDisposable
         }
     }
 
-    public ArbiterAnswered TakeUntilGranted() => AskUntil(true, static one => one.Grant == ArbiterGrant.Mine);
+    public ArbiterResponded TakeUntilGranted() => AskUntil(true, static one => one.Grant == ArbiterGrant.Mine);
 
     public void Dispose()
     {

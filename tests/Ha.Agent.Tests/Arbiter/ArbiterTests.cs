@@ -91,7 +91,7 @@ public sealed class ArbiterTests
         {
             for (var i = 0; i < 100; i++)
             {
-                gateway.Ask("/v3/kv/txn", new EtcdTransaction(
+                gateway.Request("/v3/kv/txn", new EtcdTransaction(
                     [], [new() { RequestPut = new([1], new byte[20_000]) }], []), EtcdJson.Default.EtcdTransaction,
                     EtcdJson.Default.EtcdTransactionAnswer, until);
             }
@@ -115,7 +115,7 @@ public sealed class ArbiterTests
         Assert.True(grant.Compact(until));
         Assert.Equal("s1", grant.Read(until)?.Holder);
 
-        gateway.Ask("/v3/kv/txn", new EtcdTransaction([], [new() { RequestPut = new([7], [7]) }], []),
+        gateway.Request("/v3/kv/txn", new EtcdTransaction([], [new() { RequestPut = new([7], [7]) }], []),
             EtcdJson.Default.EtcdTransaction, EtcdJson.Default.EtcdTransactionAnswer, until);
         Assert.False(grant.Compact(until));
     }

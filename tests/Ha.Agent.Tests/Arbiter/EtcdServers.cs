@@ -46,7 +46,7 @@ internal sealed class EtcdServers : IDisposable
     };
 
     public EtcdGateway Open() =>
-        new(new ArbiterPlace("test", "", ["s1", "s2"]).Settings(Settings(TimeSpan.FromSeconds(1)))!);
+        new(new ArbiterIdentity("test", "", ["s1", "s2"]).Settings(Settings(TimeSpan.FromSeconds(1)))!);
 
     public void Start(int member)
     {

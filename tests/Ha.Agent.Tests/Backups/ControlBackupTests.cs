@@ -15,10 +15,11 @@ public sealed class ControlBackupTests
         string path;
         using (var client = agent.Connect())
         {
-            Assert.Throws<RequestFailedException>(() => client.Ask(Request));
+            Assert.Throws<RequestFailedException>(() => client.Request(Request));
             Assert.Throws<RequestFailedException>(
-                () => client.Ask(Request with { Backup = new() { Passphrase = "" } }));
-            path = client.Ask(Request with { Backup = new() { Passphrase = "correct horse battery" } }).Backup!.Path!;
+                () => client.Request(Request with { Backup = new() { Passphrase = "" } }));
+            path =
+                client.Request(Request with { Backup = new() { Passphrase = "correct horse battery" } }).Backup!.Path!;
             Assert.Equal("correct horse battery", await File.ReadAllTextAsync(path));
         }
 

@@ -13,7 +13,7 @@ public sealed class ConnectionPublisherTests
     private readonly ConnectionPublisher own = new();
     private readonly PeersClients heard = new();
 
-    public ConnectionPublisherTests() => own.BeginAnew(1);
+    public ConnectionPublisherTests() => own.StartSeries(1);
 
     [Fact]
     public void OnlyChangesAreTold()
@@ -53,11 +53,11 @@ public sealed class ConnectionPublisherTests
     {
         own.Wanted([Number(Vip)], []);
 
-        Assert.Empty(own.Look(Of(200), isQuick: true));
+        Assert.Empty(own.CollectUpdates(Of(200), isQuick: true));
         Assert.True(own.HasUntold);
-        Assert.Equal(200, own.Look(Of(200), isQuick: true).Sum(static news => news.Connections.Count));
+        Assert.Equal(200, own.CollectUpdates(Of(200), isQuick: true).Sum(static news => news.Connections.Count));
         Assert.False(own.HasUntold);
-        Assert.Empty(own.Look(Of(0), isQuick: true));
+        Assert.Empty(own.CollectUpdates(Of(0), isQuick: true));
         Assert.Equal(200, Look(Of(0), Vip).Sum(static news => news.Count));
     }
 
@@ -101,9 +101,9 @@ public sealed class ConnectionPublisherTests
     public void NewSeries_ReplacesWhatWasToldBefore_AndAnOldOneThatComesLateIsIgnored()
     {
         Look(Of(5), Vip);
-        own.BeginAnew(2);
+        own.StartSeries(2);
         Assert.Equal([(ClientChange.Opened, 2)], Look(Of(2), Vip));
-        heard.Hear("s1", new ConnectionUpdate(ClientChange.Opened, 1, [.. Of(9)]), Start);
+        heard.Receive("s1", new ConnectionUpdate(ClientChange.Opened, 1, [.. Of(9)]), Start);
 
         Assert.Equal(Of(2), TakenOver(Vip, gone: true));
     }
@@ -114,7 +114,7 @@ public sealed class ConnectionPublisherTests
         foreach (var peer in new[] { "s1", "s3", "s4" })
         {
             for (var i = 0; i < 10_000; i += 40)
-                heard.Hear(peer, new ConnectionUpdate(ClientChange.Opened, 1, [.. Of(40, first: i)]), Start);
+                heard.Receive(peer, new ConnectionUpdate(ClientChange.Opened, 1, [.. Of(40, first: i)]), Start);
         }
 
         var found = heard.Take(static _ => true, static _ => true, Start).Sum(static one => one.Connections.Count);
@@ -126,7 +126,7 @@ public sealed class ConnectionPublisherTests
     {
         Look(Of(5), Vip);
         heard.Take(static _ => false, static _ => true, Start);
-        heard.Take(static _ => false, static _ => true, Start + PeersClients.Memory + TimeSpan.FromSeconds(1));
+        heard.Take(static _ => false, static _ => true, Start + PeersClients.Retention + TimeSpan.FromSeconds(1));
 
         Assert.Empty(TakenOver(Vip, gone: true));
     }
@@ -141,8 +141,8 @@ public sealed class ConnectionPublisherTests
     private List<(ClientChange Change, int Count)> Look(HashSet<ClientConnection> open, string[] held, string[] left)
     {
         own.Wanted(held.Select(Number), left.Select(Number));
-        var news = own.Look(open);
-        foreach (var one in news) heard.Hear("s1", ConnectionUpdate.Read(one.ToText())!, Start);
+        var news = own.CollectUpdates(open);
+        foreach (var one in news) heard.Receive("s1", ConnectionUpdate.Read(one.ToText())!, Start);
         return [.. news.Select(static one => (one.Change, one.Connections.Count))];
     }
 

@@ -14,7 +14,7 @@ public sealed class ConnectionUpdateTests
     [InlineData("fd77::100", 13)]
     public void WhatIsTold_IsReadAsItWas_AndFitsIntoOnePacket(string own, int most)
     {
-        Assert.Equal(most, ConnectionUpdate.Most(isFour: !own.Contains(':')));
+        Assert.Equal(most, ConnectionUpdate.MaxConnections(isFour: !own.Contains(':')));
         foreach (var change in Enum.GetValues<ClientChange>())
         {
             var news = new ConnectionUpdate(change, 0x7_0000_0002, [.. Connections.Of(most, own)]);

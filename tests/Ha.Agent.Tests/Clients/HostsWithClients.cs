@@ -166,7 +166,7 @@ internal sealed class ServingNode : IDisposable
         var link = routes.FindInterface("eth0")!;
         var isSix = parsed.AddressFamily == AddressFamily.InterNetworkV6;
         Assert.Equal([0], routes.AddAddresses([new VipClaim(link.Index, parsed, isSix ? 64 : 24, null, null)]));
-        announcer.AnnounceNow(link, parsed, new AnnouncementRhythm(3, TimeSpan.FromMilliseconds(100), TimeSpan.Zero));
+        announcer.AnnounceNow(link, parsed, new AnnouncementSchedule(3, TimeSpan.FromMilliseconds(100), TimeSpan.Zero));
         var vip = new ManagedAddress(address, new VirtualIpSettings { Address = parsed, TickleCount = tickles })
         {
             Phase = AddressPhase.Held, Link = link, IsNewlyAdded = true,
@@ -249,7 +249,7 @@ internal sealed class ServingNode : IDisposable
         }
 
         if (input is not SendSideMessage told || isCutOff) return true;
-        Other?.watch.Hear(new SideMessageReceived(name, told.Topic, told.Text));
+        Other?.watch.Receive(new SideMessageReceived(name, told.Topic, told.Text));
         var news = ConnectionUpdate.Read(told.Text)!;
         if (news.Change == ClientChange.Cut) Interlocked.Add(ref cutCount, news.Connections.Count);
         lock (Told)

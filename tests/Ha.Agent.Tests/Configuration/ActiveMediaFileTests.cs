@@ -11,7 +11,7 @@ public sealed class ActiveMediaFileTests : IDisposable
     public ActiveMediaFileTests()
     {
         Write("udpport 694\nbcast lo", "auth 1\n1 md5 old");
-        ActiveMediaFile.Note(directory.Root, Files);
+        ActiveMediaFile.Record(directory.Root, Files);
     }
 
     private BootstrapConfiguration Files => BootstrapFiles.Read(directory.Root, "s1").Configuration!;
@@ -28,7 +28,7 @@ public sealed class ActiveMediaFileTests : IDisposable
 
         Write("udpport 694\nbcast lo\nudpport 695\nbcast lo", "auth 1\n1 md5 old");
         Assert.Null(Refusal);
-        ActiveMediaFile.Note(directory.Root, Files);
+        ActiveMediaFile.Record(directory.Root, Files);
         Write("udpport 695\nbcast lo", "auth 1\n1 md5 old");
         Assert.Null(Refusal);
     }

@@ -13,7 +13,7 @@ public sealed class PingNodesTests : IDisposable
     private static readonly TimeSpan Quick = TimeSpan.FromMilliseconds(400);
 
     private readonly HostPair hosts = new();
-    private readonly ConcurrentQueue<PingHeard> heard = new();
+    private readonly ConcurrentQueue<PingCompleted> heard = new();
 
     [Fact]
     public void EachAnswersInItsWay_AndTheCableIsPulledAndPutBack()
@@ -26,15 +26,15 @@ public sealed class PingNodesTests : IDisposable
         ];
         using var asked = hosts.One.Run(() => new PingNodes(nodes, Quick, Quick * 10, Hear, Assert.Fail));
 
-        AllAre(PingSight.Answered, 0, 1, 2);
-        AllAre(PingSight.Missed, 3, 5);
-        AllAre(PingSight.Own, 4);
+        AllAre(PingOutcome.Answered, 0, 1, 2);
+        AllAre(PingOutcome.Missed, 3, 5);
+        AllAre(PingOutcome.Own, 4);
 
         hosts.Two.Execute("ip", "link", "set", "eth0", "down");
-        AllAre(PingSight.Missed, 0, 1, 2);
+        AllAre(PingOutcome.Missed, 0, 1, 2);
         hosts.Two.Execute("ip", "link", "set", "eth0", "up");
         hosts.Two.Execute("ip", "addr", "replace", "fd77::2/64", "dev", "eth0", "nodad");
-        AllAre(PingSight.Answered, 0, 1, 2);
+        AllAre(PingOutcome.Answered, 0, 1, 2);
         Assert.DoesNotContain(heard, static one => one.Node == 6);
     }
 
@@ -57,12 +57,12 @@ public sealed class PingNodesTests : IDisposable
 
     private bool Hear(ClusterInput input)
     {
-        heard.Enqueue((PingHeard)input);
+        heard.Enqueue((PingCompleted)input);
         return true;
     }
 
     // From now on, so that what was under way does not count.
-    private void AllAre(PingSight sight, params int[] nodes)
+    private void AllAre(PingOutcome sight, params int[] nodes)
     {
         heard.Clear();
         Wait.Until(() => nodes.All(node => heard.Count(one => one.Node == node && one.Sight == sight) >= 2),

@@ -23,7 +23,7 @@ public sealed class DrillRunTests : IDisposable
     {
         var run = Drill(command => Moved(command, command.To == "s2" ? CommandState.Failed : CommandState.Succeeded));
 
-        var report = await run.GoAsync(TimeSpan.Zero, CancellationToken.None);
+        var report = await run.RunAsync(TimeSpan.Zero, CancellationToken.None);
 
         Assert.True(run.HasActed);
         Assert.Equal(["s2", "s1"], movedTo);
@@ -37,7 +37,7 @@ public sealed class DrillRunTests : IDisposable
     {
         var run = Drill(_ => new CommandAnswer(null, new(RejectionCode.Busy, "s2 is leaving")));
 
-        var report = await run.GoAsync(TimeSpan.Zero, CancellationToken.None);
+        var report = await run.RunAsync(TimeSpan.Zero, CancellationToken.None);
 
         Assert.Equal((false, 0, "s2 is leaving"), (run.HasActed, report.Tried, report.Problem));
     }
@@ -48,7 +48,7 @@ public sealed class DrillRunTests : IDisposable
         var run = Drill(command => command.To == "s2" ? Moved(command, CommandState.Succeeded)
             : throw new InvalidOperationException("too many commands wait"));
 
-        var report = await run.GoAsync(TimeSpan.Zero, CancellationToken.None);
+        var report = await run.RunAsync(TimeSpan.Zero, CancellationToken.None);
 
         Assert.Equal(("s2", DrillMessages.DrillAborted("too many commands wait").Text),
             (report.ServedBy, report.Problem));
@@ -64,7 +64,7 @@ public sealed class DrillRunTests : IDisposable
         Assert.True(service.Server.Poll(TimeSpan.FromMinutes(1), SelectMode.SelectRead));
 
         var report = await Drill(command => Moved(command, CommandState.Succeeded))
-            .GoAsync(TimeSpan.Zero, CancellationToken.None);
+            .RunAsync(TimeSpan.Zero, CancellationToken.None);
 
         Assert.Empty(movedTo);
         Assert.Equal(DrillMessages.DrillPortClosed(report.Address).Text, report.Problem);
@@ -91,6 +91,6 @@ public sealed class DrillRunTests : IDisposable
             On = parts.On, From = parts.From, Actor = "anna", StartedAt = DateTimeOffset.UtcNow,
         };
         return new DrillRun(request, parts, begun,
-            new DrillOutlets(() => cluster, command => Task.FromResult(answer(command)), static _ => { }));
+            new DrillCallbacks(() => cluster, command => Task.FromResult(answer(command)), static _ => { }));
     }
 }

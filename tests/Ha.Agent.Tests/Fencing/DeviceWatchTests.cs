@@ -30,8 +30,8 @@ public sealed class DeviceWatchTests : IDisposable
         watch.Configure(Using("right"));
         found = Assert.Single(place.Next<FenceDevicesSeen>().Devices);
         Assert.Equal((true, "on"), (found.Answers, found.Detail));
-        Assert.True(Assert.Single(watch.Ask("s1")).Answers);
-        Assert.Empty(watch.Ask("s2"));
+        Assert.True(Assert.Single(watch.Query("s1")).Answers);
+        Assert.Empty(watch.Query("s2"));
     }
 
     [Theory]

@@ -73,7 +73,7 @@ public sealed class RealAgentTests : IDisposable
         watch.Configure(new SafetySettings { Devices = [device] });
 
         // Its monitor checks that this kernel has memory reserved for a crash kernel.
-        var state = Assert.Single(watch.Ask(node));
+        var state = Assert.Single(watch.Query(node));
         Assert.Equal(File.ReadAllText("/proc/cmdline").Contains("crashkernel=", StringComparison.Ordinal)
             ? (true, "controlled by this device") : (false, "fence_kdump monitor exited with 1"),
             (state.Answers, state.Detail));

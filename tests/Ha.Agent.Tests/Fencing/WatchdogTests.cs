@@ -26,7 +26,7 @@ public sealed class WatchdogTests : IDisposable
         var mayGoOn = true;
         var alarms = new List<Message>();
         using var watchdog = Open(new FakeWatchdogDriver());
-        watchdog.Obey(() => Volatile.Read(ref mayGoOn), alarm => { lock (alarms) alarms.Add(alarm); });
+        watchdog.RequireAuthority(() => Volatile.Read(ref mayGoOn), alarm => { lock (alarms) alarms.Add(alarm); });
         Await(() => Written.Length > 2, "it is not petted");
 
         Volatile.Write(ref mayGoOn, false);
@@ -48,7 +48,8 @@ public sealed class WatchdogTests : IDisposable
         var alarms = new List<Message>();
         using var watchdog = Open(new FakeWatchdogDriver());
 
-        watchdog.Obey(() => Interlocked.Increment(ref asked) != 2, alarm => { lock (alarms) alarms.Add(alarm); });
+        watchdog.RequireAuthority(
+            () => Interlocked.Increment(ref asked) != 2, alarm => { lock (alarms) alarms.Add(alarm); });
         Await(() => Volatile.Read(ref asked) > 4, "nobody asks for the authority");
 
         lock (alarms) Assert.Empty(alarms);
@@ -132,7 +133,7 @@ public sealed class WatchdogTests : IDisposable
     {
         var alarms = new List<Message>();
         using var watchdog = Open(new FakeWatchdogDriver { Options = 0 });
-        watchdog.Obey(static () => true, alarm => { lock (alarms) alarms.Add(alarm); });
+        watchdog.RequireAuthority(static () => true, alarm => { lock (alarms) alarms.Add(alarm); });
 
         watchdog.Configure(Promised);
 

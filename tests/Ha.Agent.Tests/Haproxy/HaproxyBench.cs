@@ -198,7 +198,7 @@ internal sealed class HaproxyBench : IDisposable
     // Its threads belong to the thread that makes them: so does their network.
     private HaproxyInstances NewLife() => host.Run(() =>
     {
-        var life = new HaproxyInstances(new HaproxySurroundings(
+        var life = new HaproxyInstances(new HaproxyContext(
             "s1", folder.File("run"), new ProgramRun(null, null), Environment, Posted.Enqueue)
         {
             Turn = _ =>

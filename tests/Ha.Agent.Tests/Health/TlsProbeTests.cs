@@ -97,7 +97,7 @@ public sealed class TlsProbeTests : IDisposable
 
         var url = server.Url.Replace("http:", "https:", StringComparison.Ordinal);
 
-        Bad("TLS", new TlsProbe(At(CheckKind.Http, ("url", url)), Now).Look());
+        Bad("TLS", new TlsProbe(At(CheckKind.Http, ("url", url)), Now).Probe());
     }
 
     [Fact]
@@ -141,7 +141,7 @@ public sealed class TlsProbeTests : IDisposable
 
     private static CheckFinding Look(HttpServer server, string name, params (string, string)[] more) =>
         new TlsProbe(At(CheckKind.Http, [("url", $"https://{name}:{server.Port}/"), ("address", "127.0.0.1"), .. more]),
-            Now).Look();
+            Now).Probe();
 
     private X509Certificate2 Certificate(
         string name, DateTimeOffset end, X509Certificate2? issuer = null, X509Extension? more = null)

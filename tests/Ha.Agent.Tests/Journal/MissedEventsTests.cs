@@ -109,7 +109,7 @@ public sealed class MissedEventsTests : IDisposable
             var told = Assert.IsType<SendSideMessage>(input);
             Assert.Equal(Other!.Name, told.Peer);
             Assert.InRange(told.Text.Length, 1, SendSideMessage.MaxTextLength);
-            Other.Missed.Hear(new SideMessageReceived(Name, told.Topic, told.Text));
+            Other.Missed.Receive(new SideMessageReceived(Name, told.Topic, told.Text));
             return true;
         }
     }

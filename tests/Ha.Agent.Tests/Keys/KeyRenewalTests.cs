@@ -58,7 +58,7 @@ public sealed class KeyRenewalTests
         var other = new Thread(() =>
         {
             using var line = Meet(meeting.OpenPort, code, "s2");
-            while (line.Take() is { } text)
+            while (line.ReceiveKeys() is { } text)
             {
                 taken.Add(Encoding.UTF8.GetString(text));
                 line.Answer(taken.Count == 2 ? "its disk is full" : null);
@@ -67,9 +67,9 @@ public sealed class KeyRenewalTests
         other.Start();
 
         var s2 = Assert.Single(meeting.Await(["s2"], WaitTimeout, told.Add));
-        s2.Give("one"u8.ToArray());
+        s2.SendKeys("one"u8.ToArray());
         s2.AwaitChange();
-        s2.Give("two"u8.ToArray());
+        s2.SendKeys("two"u8.ToArray());
         var refused = Assert.Throws<SetupException>(s2.AwaitChange);
         s2.End();
 
@@ -96,7 +96,7 @@ public sealed class KeyRenewalTests
         Assert.True(other.Join(WaitTimeout));
     }
 
-    private static KeyLine Meet(int port, JoinCode code, string node)
+    private static KeyRotationChannel Meet(int port, JoinCode code, string node)
     {
         var client = new TcpClient();
         client.Connect(IPAddress.Loopback, port);
@@ -106,7 +106,7 @@ public sealed class KeyRenewalTests
         JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(
             new JoinAsk(node, code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(node))),
             JoinMessages.Default.JoinAsk));
-        return new KeyLine(tls, code, hash, "s1");
+        return new KeyRotationChannel(tls, code, hash, "s1");
     }
 
     private static void Hears(AuthenticationKeys one, AuthenticationKeys other)

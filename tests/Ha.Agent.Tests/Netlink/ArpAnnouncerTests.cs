@@ -9,7 +9,7 @@ public sealed class ArpAnnouncerTests : IDisposable
 {
     private static readonly IPAddress Vip = IPAddress.Parse("10.77.0.100");
     private static readonly IPAddress Vip6 = IPAddress.Parse("fd77::100");
-    private static readonly AnnouncementRhythm Rhythm = new(6, TimeSpan.FromMilliseconds(200), TimeSpan.Zero);
+    private static readonly AnnouncementSchedule Rhythm = new(6, TimeSpan.FromMilliseconds(200), TimeSpan.Zero);
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     private readonly HostPair hosts = new();
@@ -57,7 +57,7 @@ public sealed class ArpAnnouncerTests : IDisposable
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
 
         // The first repeat is due after the test has given up.
-        announcer.AnnounceNow(eth0, Vip, new AnnouncementRhythm(6, 2 * WaitTimeout, TimeSpan.Zero));
+        announcer.AnnounceNow(eth0, Vip, new AnnouncementSchedule(6, 2 * WaitTimeout, TimeSpan.Zero));
 
         Assert.NotNull(sniffer.Next(IsArp, WaitTimeout));
     }
@@ -77,7 +77,7 @@ public sealed class ArpAnnouncerTests : IDisposable
     public void AfterTheRepeats_ItIsRefreshedAsOftenAsWanted()
     {
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
-        var rhythm = new AnnouncementRhythm(1, TimeSpan.FromMilliseconds(10), TimeSpan.FromMilliseconds(50));
+        var rhythm = new AnnouncementSchedule(1, TimeSpan.FromMilliseconds(10), TimeSpan.FromMilliseconds(50));
 
         announcer.AnnounceNow(eth0, Vip, rhythm);
 

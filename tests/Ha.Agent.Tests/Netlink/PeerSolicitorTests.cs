@@ -49,9 +49,9 @@ public sealed class PeerSolicitorTests : IDisposable
         for (var i = 0; i < 50; i++)
         {
             now += Keepalive;
-            solicitor.Heard(1, now);
-            solicitor.Heard(2, now);
-            solicitor.AskForSilent(now);
+            solicitor.OnReceived(1, now);
+            solicitor.OnReceived(2, now);
+            solicitor.SolicitSilentPeers(now);
         }
 
         Assert.Null(sniffer.Next(frame => IsQuestion(frame), TimeSpan.FromMilliseconds(100)));
@@ -62,7 +62,7 @@ public sealed class PeerSolicitorTests : IDisposable
     {
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
 
-        solicitor.AskForSilent(now);
+        solicitor.SolicitSilentPeers(now);
 
         var arp = sniffer.Next(frame => IsQuestion(frame) && frame[13] == 6, WaitTimeout);
         Assert.NotNull(arp);
@@ -70,7 +70,7 @@ public sealed class PeerSolicitorTests : IDisposable
         Assert.Equal(IPAddress.Parse("10.77.0.2").GetAddressBytes(), arp[38..42]);
         using var again = hosts.Two.Run(() => new FrameSniffer());
         now += PeerSolicitor.RefreshInterval;
-        solicitor.AskForSilent(now);
+        solicitor.SolicitSilentPeers(now);
         var ask = again.Next(frame => IsQuestion(frame) && frame[13] != 6, WaitTimeout);
         Assert.NotNull(ask);
         Assert.Equal(IPAddress.Parse("fd77::1").GetAddressBytes(), ask[22..38]);
@@ -88,11 +88,11 @@ public sealed class PeerSolicitorTests : IDisposable
     [Fact]
     public void PeerHeardAfterSilence_IsAskedForOnceMoreAtOnce()
     {
-        solicitor.AskForSilent(now);
+        solicitor.SolicitSilentPeers(now);
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
 
-        solicitor.Heard(1, now);
-        solicitor.Heard(1, now);
+        solicitor.OnReceived(1, now);
+        solicitor.OnReceived(1, now);
 
         Assert.NotNull(sniffer.Next(frame => IsQuestion(frame) && frame[13] == 6, WaitTimeout));
         Assert.Null(sniffer.Next(frame => IsQuestion(frame) && frame[13] == 6, TimeSpan.FromMilliseconds(100)));
@@ -111,7 +111,7 @@ public sealed class PeerSolicitorTests : IDisposable
             hosts.One.Run(() => File.WriteAllText($"/proc/sys/net/{family}/neigh/eth0/retrans_time_ms", "300000"));
         hosts.One.Execute("ip", "neigh", "replace", two, "dev", "eth0", "nud", "incomplete");
 
-        solicitor.AskForSilent(now);
+        solicitor.SolicitSilentPeers(now);
 
         Wait.Until(() => Knows(hosts.One, two) && Knows(hosts.Two, one), "both neighbours known");
     }
@@ -124,7 +124,7 @@ public sealed class PeerSolicitorTests : IDisposable
         using var asking = hosts.One.Run(() => new PeerSolicitor(odd, Keepalive, routes));
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
 
-        asking.AskForSilent(now);
+        asking.SolicitSilentPeers(now);
 
         Assert.Null(sniffer.Next(frame => IsQuestion(frame), TimeSpan.FromMilliseconds(200)));
     }
@@ -132,16 +132,16 @@ public sealed class PeerSolicitorTests : IDisposable
     [Fact]
     public void AskingAllocatesNothing_BetweenTwoLookUps()
     {
-        solicitor.AskForSilent(now);
+        solicitor.SolicitSilentPeers(now);
         now += Keepalive;
-        solicitor.AskForSilent(now);
+        solicitor.SolicitSilentPeers(now);
 
         Assert.Equal(0, Allocated.Least(() =>
         {
             for (var i = 0; i < 6; i++)
             {
                 now += Keepalive / 4;
-                solicitor.AskForSilent(now);
+                solicitor.SolicitSilentPeers(now);
             }
         }));
     }
@@ -166,7 +166,7 @@ public sealed class PeerSolicitorTests : IDisposable
         for (var passed = TimeSpan.Zero; passed < time; passed += TimeSpan.FromMilliseconds(5))
         {
             now += TimeSpan.FromMilliseconds(5);
-            solicitor.AskForSilent(now);
+            solicitor.SolicitSilentPeers(now);
         }
 
         var count = 0;

@@ -127,7 +127,7 @@ public sealed class RouteSocketTests(HostPair hosts) : IClassFixture<HostPair>
     public void MoreOrdersThanOneCallTakes_AreAllCarriedOut() => On(routes =>
     {
         var index = routes.FindInterface("lo")!.Index;
-        const int many = (3 * RouteSocket.MaxTogether) + 1;
+        const int many = (3 * RouteSocket.MaxBatchSize) + 1;
         List<VipClaim> claims =
         [
             .. Enumerable.Range(0, many).Select(i =>

@@ -31,7 +31,7 @@ public sealed class AddressConflictTests : IDisposable
         (routes, announcer) = hosts.One.Run(() => (new RouteSocket(), new ArpAnnouncer()));
         keeper = hosts.One.Run(() => new VirtualIpKeeper(
             announcer, ["eth0"],
-            new KeeperOutlets(() => true, posted.Enqueue) { NodeOf = _ => node, IsDeaf = name => name == "deaf" },
+            new KeeperCallbacks(() => true, posted.Enqueue) { NodeOf = _ => node, IsDeaf = name => name == "deaf" },
             prepareThread: static () => RealTime.ScheduleCallingThread(1)));
         addresses = new VirtualIps(new VirtualIpResource(routes, announcer), keeper);
         foreignMac = Text(LinkOfTwo().HardwareAddress.Span);
@@ -78,7 +78,7 @@ public sealed class AddressConflictTests : IDisposable
         hosts.Two.Execute("ip", "addr", "add", "10.77.0.100/24", "dev", "eth0");
         using var other = hosts.Two.Run(() => new ArpAnnouncer());
         other.AnnounceNow(LinkOfTwo(), System.Net.IPAddress.Parse("10.77.0.100"),
-            new AnnouncementRhythm(30, TimeSpan.FromMilliseconds(20), TimeSpan.Zero));
+            new AnnouncementSchedule(30, TimeSpan.FromMilliseconds(20), TimeSpan.Zero));
 
         Wait.Until(() => posted.OfType<ShellReported>().Any(one => one.Kind == EventKind.AddressConflict), "heard");
         var message = posted.OfType<ShellReported>().First(one => one.Kind == EventKind.AddressConflict).Message;
@@ -122,7 +122,7 @@ public sealed class AddressConflictTests : IDisposable
 
         Assert.Equal(OperationResult.Succeeded(), Start("10.77.0.100", urgent: true, out _, ("arp_count", "1")));
         using var foreign = hosts.Two.Run(() => new ArpAnnouncer());
-        var rhythm = new AnnouncementRhythm(30, TimeSpan.FromMilliseconds(20), TimeSpan.Zero);
+        var rhythm = new AnnouncementSchedule(30, TimeSpan.FromMilliseconds(20), TimeSpan.Zero);
         foreign.AnnounceNow(LinkOfTwo(), System.Net.IPAddress.Parse("10.77.0.100"), rhythm);
         Wait.Until(() => posted.OfType<ShellReported>().Any(), "told");
         var report = posted.OfType<ShellReported>().First();

@@ -22,7 +22,7 @@ public sealed class DuplicateDetectorTests
     private MonotonicTime now;
 
     public DuplicateDetectorTests() => detector = new DuplicateDetector(
-        new KeeperOutlets(() => true, _ => Assert.Fail("the engine must not be involved"))
+        new KeeperCallbacks(() => true, _ => Assert.Fail("the engine must not be involved"))
         {
             Cluster = () => cluster, NodeOf = hardware => hardware == Peer ? "s2" : null, HardwareOf = _ => [Peer],
         },

@@ -188,15 +188,15 @@ public sealed class HeartbeatServiceTests : IDisposable
     public void TextOfAScript_TellsWhetherItKnowsStatus(string body, bool knows)
     {
         folder.Add("script", body);
-        Assert.Equal(knows, ScriptText.KnowsStatus(Path.Combine(folder.Directory, "resource.d", "script")));
+        Assert.Equal(knows, ScriptText.ImplementsStatus(Path.Combine(folder.Directory, "resource.d", "script")));
     }
 
     [Fact]
     public void ScriptsOfTheDistribution_KnowStatus()
     {
         foreach (var name in new[] { "apache", "Filesystem", "MailTo", "Delay", "LVM", "OCF", "db2" })
-            Assert.True(ScriptText.KnowsStatus($"/etc/ha.d/resource.d/{name}"), name);
-        Assert.True(ScriptText.KnowsStatus("/bin/true"));
+            Assert.True(ScriptText.ImplementsStatus($"/etc/ha.d/resource.d/{name}"), name);
+        Assert.True(ScriptText.ImplementsStatus("/bin/true"));
     }
 
     [Theory]

@@ -41,7 +41,7 @@ internal sealed class KeeperNode : IDisposable
         service = Listen(Host);
         See("1", "2");
         clients = new ClientWatch(publication, Post);
-        keeper = Host.Run(() => new VirtualIpKeeper(announcer, [], new KeeperOutlets(() => true, Posted.Enqueue)
+        keeper = Host.Run(() => new VirtualIpKeeper(announcer, [], new KeeperCallbacks(() => true, Posted.Enqueue)
         {
             IsServedOn = static _ => true, Paths = new ClientPaths(folder.File("paths"), RunNft),
             HardwareOf = node => KnowsHardware ? [$"02:00:00:00:00:0{node}"] : [],
@@ -132,7 +132,7 @@ internal sealed class KeeperNode : IDisposable
         if (input is not SendSideMessage told) Posted.Enqueue(input);
         else if (Other is { } other)
         {
-            other.clients.Hear(new SideMessageReceived(name, told.Topic, told.Text));
+            other.clients.Receive(new SideMessageReceived(name, told.Topic, told.Text));
             if (ConnectionUpdate.Read(told.Text) is { Change: ClientChange.Opened } news)
                 Interlocked.Add(ref opened, news.Connections.Count);
         }

@@ -33,7 +33,7 @@ public abstract class KeeperOnAHost : IDisposable
     {
         (routes, announcer) = hosts.One.Run(() => (new RouteSocket(), new ArpAnnouncer(() => mayClaim)));
         keeper = hosts.One.Run(() => new VirtualIpKeeper(
-            announcer, ["eth0"], new KeeperOutlets(() => mayClaim, Post),
+            announcer, ["eth0"], new KeeperCallbacks(() => mayClaim, Post),
             // As in the agent: a busy machine must not keep it from renewing a lease of a second.
             prepareThread: static () => RealTime.ScheduleCallingThread(1)));
         keeper.Guard([Address, "fd77::100"]);

@@ -26,7 +26,7 @@ public sealed class LocalResourcesTests : IDisposable
     public LocalResourcesTests()
     {
         (routes, announcer) = host.Run(() => (new RouteSocket(), new ArpAnnouncer()));
-        keeper = host.Run(() => new VirtualIpKeeper(announcer, [], new KeeperOutlets(() => true, _ => { })));
+        keeper = host.Run(() => new VirtualIpKeeper(announcer, [], new KeeperCallbacks(() => true, _ => { })));
         resources = new LocalResources(
             new VirtualIps(new VirtualIpResource(routes, announcer), keeper),
             new AgentClasses(folder.Environment, folder.Programs), end =>
@@ -132,7 +132,7 @@ public sealed class LocalResourcesTests : IDisposable
         var told = Next().Output;
 
         Assert.DoesNotContain("hunter2", told, StringComparison.Ordinal);
-        var result = Assert.Single(Assert.Single(resources.Results.Tell("db", "s1")).Results);
+        var result = Assert.Single(Assert.Single(resources.Results.Read("db", "s1")).Results);
         Assert.Equal((OperationKind.Start, OperationOutcome.NotImplemented, 3, "start with ***"),
             (result.Operation, result.Outcome, result.ExitCode!.Value, result.Output));
         Assert.StartsWith($"{script} start exited with 3", result.Reason, StringComparison.Ordinal);

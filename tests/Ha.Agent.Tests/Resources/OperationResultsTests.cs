@@ -23,7 +23,7 @@ public sealed class OperationResultsTests
 
         var known = Of("web");
 
-        Assert.Equal("s1", Assert.Single(results.Tell("web", "s1")).Node);
+        Assert.Equal("s1", Assert.Single(results.Read("web", "s1")).Node);
         Assert.Equal(
             new ResourceResult
             {
@@ -83,8 +83,8 @@ public sealed class OperationResultsTests
         for (var i = 0; i <= OperationResults.MaxResources; i++)
             Add($"r{i}", OperationKind.Probe, null, new(OperationOutcome.NotRunning, ""));
 
-        Assert.Empty(results.Tell("r0", "s1"));
-        Assert.Equal(OperationResults.MaxResources, results.Tell(null, "s1").Length);
+        Assert.Empty(results.Read("r0", "s1"));
+        Assert.Equal(OperationResults.MaxResources, results.Read(null, "s1").Length);
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class OperationResultsTests
         Add("web", OperationKind.Start, null, OperationResult.Succeeded());
 
         Assert.Equal(["db 2", "web 3"],
-            results.Tell(null, "s1").Select(static one => $"{one.Resource} {Assert.Single(one.Results).Number}"));
+            results.Read(null, "s1").Select(static one => $"{one.Resource} {Assert.Single(one.Results).Number}"));
     }
 
     [Fact]
@@ -124,5 +124,5 @@ public sealed class OperationResultsTests
             program, At, TimeSpan.FromMilliseconds(12.3456));
 
     private ImmutableArray<ResourceResult> Of(string resource) =>
-        Assert.Single(results.Tell(resource, "s1")).Results;
+        Assert.Single(results.Read(resource, "s1")).Results;
 }

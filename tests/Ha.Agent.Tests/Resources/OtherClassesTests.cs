@@ -156,10 +156,10 @@ public sealed class OtherClassesTests : IDisposable
             System.Text.Encoding.UTF8.GetBytes($$"""{"resources":[{"id":"shop","type":"exec:{{his}}"}]}"""));
         var active = DocumentCompiler.Compile(document, ["s1"]);
 
-        Assert.Empty(ResourcePrograms.Foreign(folder.Environment, active));
+        Assert.Empty(ResourcePrograms.FindInsecure(folder.Environment, active));
         Chown(his);
 
-        var told = Assert.Single(ResourcePrograms.Foreign(folder.Environment, active));
+        var told = Assert.Single(ResourcePrograms.FindInsecure(folder.Environment, active));
         Assert.Equal((his, $"chown root {his}"), (told.File, told.Advice));
     }
 

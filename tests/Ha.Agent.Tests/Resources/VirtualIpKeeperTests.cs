@@ -240,7 +240,7 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
 
         using var other = hosts.Two.Run(() => new ArpAnnouncer());
         other.AnnounceNow(LinkOf(hosts.Two), System.Net.IPAddress.Parse(Address),
-            new AnnouncementRhythm(1, TimeSpan.FromMilliseconds(20), TimeSpan.Zero));
+            new AnnouncementSchedule(1, TimeSpan.FromMilliseconds(20), TimeSpan.Zero));
         Wait.Until(() => mappings.Contains(new AddressMapping(Address, HardwareOf(hosts.Two), false)), "heard");
     }
 

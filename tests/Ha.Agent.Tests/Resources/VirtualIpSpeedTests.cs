@@ -35,7 +35,7 @@ public sealed class VirtualIpSpeedTests : IDisposable
         (routes, announcer) = hosts.One.Run(() => (new RouteSocket(), new ArpAnnouncer()));
         hosts.One.Run(() => RealTime.ScheduleCallingThread(1));
         keeper = hosts.One.Run(() => new VirtualIpKeeper(
-            announcer, ["eth0"], new KeeperOutlets(() => true, _ => { })));
+            announcer, ["eth0"], new KeeperCallbacks(() => true, _ => { })));
         addresses = new VirtualIps(new VirtualIpResource(routes, announcer), keeper);
     }
 

@@ -87,7 +87,7 @@ public sealed class RespawnTests : IDisposable
     [Fact]
     public void ProgramThatLivesShortly_IsTriedEverMoreRarely_UntilItLives()
     {
-        var pause = new RespawnPause();
+        var pause = new RespawnBackoff();
         var failed = new ChildExit(ChildEnd.Exited, 1, "");
 
         Assert.Equal([1, 2, 4, 8, 16, 32, 64, 128, 256, 300, 300],
@@ -104,7 +104,7 @@ public sealed class RespawnTests : IDisposable
     private RespawnedPrograms Start(string user, string script, params string[] arguments) =>
         Start([Program(user, script, arguments)]);
 
-    private RespawnedPrograms Start(ImmutableArray<ChildProgram> programs) => new(programs, new RespawnOutlets(
+    private RespawnedPrograms Start(ImmutableArray<ChildProgram> programs) => new(programs, new RespawnContext(
         () => isMember, new RunningScripts(Path.Combine(folder.Path, "running")),
         ["PATH=/usr/bin:/bin", "HA_site=east"],
         (severity, _, message) => reports.Enqueue((severity, message)), () => Interlocked.Increment(ref leavings))

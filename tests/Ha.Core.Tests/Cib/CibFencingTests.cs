@@ -45,7 +45,7 @@ public sealed class CibFencingTests
     public void AgentNameWithAPath_IsNotLookedUp() =>
         Assert.Empty(Import("fence_x/../fence_on_target").LostProtection);
 
-    private static CibImporting Import(string agent, string inner = "", string levels = "") => CibImport.Import($"""
+    private static CibImportResult Import(string agent, string inner = "", string levels = "") => CibImport.Import($"""
         <cib><configuration><crm_config/><nodes><node id="1" uname="s1"/></nodes><resources>
           <primitive id="d" class="stonith" type="{agent}">{inner}</primitive>
           <primitive id="bmc" class="stonith" type="fence_ipmilan"/>

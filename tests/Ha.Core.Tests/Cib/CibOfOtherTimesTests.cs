@@ -100,17 +100,17 @@ public class CibOfOtherTimesTests
     public void OptionalConstraints_ProtectNothing() => Assert.Empty(ImportDrbd(
         "<rsc_colocation id='c' rsc='fs' with-rsc='ms' with-rsc-role='Master' score='100'/>").LostProtection);
 
-    private static CibImporting ImportDrbd(string constraint) => Import($"""
+    private static CibImportResult ImportDrbd(string constraint) => Import($"""
         {Nodes}<resources>
           <master id="ms"><primitive id="drbd" class="ocf" provider="linbit" type="drbd"/></master>
           <primitive id="fs" class="ocf" provider="heartbeat" type="Filesystem"/>
         </resources><constraints>{constraint}</constraints>
         """);
 
-    private static CibImporting Import(string configuration, string attributes = "") =>
+    private static CibImportResult Import(string configuration, string attributes = "") =>
         CibImport.Import($"<cib {attributes}><configuration>{configuration}</configuration><status/></cib>");
 
-    private static ImmutableArray<DocumentFinding> Check(CibImporting importing) => ConfigurationReader.Read(
+    private static ImmutableArray<DocumentFinding> Check(CibImportResult importing) => ConfigurationReader.Read(
         ConfigurationText.Write(importing.Document!),
         new ClusterFacts(importing.Nodes, TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(1))).Findings;
 }

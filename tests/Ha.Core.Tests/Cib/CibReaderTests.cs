@@ -10,7 +10,7 @@ public sealed class CibReaderTests
 {
     private static readonly DateTimeOffset Now = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
-    private static CibReading Read(string configuration, string status = "") => CibReader.Read(
+    private static CibReadResult Read(string configuration, string status = "") => CibReader.Read(
         $"<cib have-quorum=\"1\"><configuration>{configuration}</configuration><status>{status}</status></cib>", Now);
 
     [Theory]

@@ -52,14 +52,14 @@ public sealed class ConfigurationReferenceTests
         ObjectShape known => Link(known.Name),
         ReferenceShape reference => Link(reference.Name),
         ListShape list => $"list of {TypeOf(list.Item)} ({Count(list.Min, list.Max)})",
-        NamesShape map => $"map of strings ({Count(map.Min, map.Max)})",
+        MapShape map => $"map of strings ({Count(map.Min, map.Max)})",
         TextShape text => text == Texts.Id ? "ID" : "string",
-        WordShape words => string.Join(", ", words.Words.Select(static word => $"`{word}`")),
+        EnumShape words => string.Join(", ", words.Choices.Select(static word => $"`{word}`")),
         FlagShape => "boolean",
         NumberShape number => $"integer, {number.Min} to {number.Max}",
         ScoreShape score => score.CanBeNegative ? "score" : "score, at least 0",
         DurationShape duration => $"duration, {duration.Range}",
-        MomentShape => "timestamp",
+        TimestampShape => "timestamp",
         _ => throw new InvalidOperationException($"The reference has no name for {shape.GetType().Name}."),
     };
 

@@ -32,7 +32,7 @@ public class ConfigurationTransferTests
             {
                 var request = transfer.Fetch(peer, Version, ConfigurationText.Hash(text));
                 Assert.InRange(request.Missing.Length, 1, ConfigurationTransfer.MaxRequested);
-                foreach (var chunk in ConfigurationTransfer.Answer(request, Version, request.Hash, text))
+                foreach (var chunk in ConfigurationTransfer.GetRequestedChunks(request, Version, request.Hash, text))
                 {
                     Assert.InRange(chunk.Data.Length, 1, ConfigurationTransfer.ChunkBytes);
                     if (random.Chance(1, 4)) continue;
@@ -61,7 +61,7 @@ public class ConfigurationTransferTests
         transfer.Fetch("s2", Version, Hash);
         var outcomes = Enumerable.Range(0, ConfigurationTransfer.CountOf(Text.Length)).Select(index =>
         {
-            var chunk = ConfigurationTransfer.Cut(Version, Hash, Text, index);
+            var chunk = ConfigurationTransfer.GetChunk(Version, Hash, Text, index);
             if (index != 7) return transfer.Receive("s2", chunk).Outcome;
             var data = chunk.Data.ToArray();
             data[500] ^= 1;
@@ -79,7 +79,7 @@ public class ConfigurationTransferTests
     {
         var transfer = new ConfigurationTransfer(2);
         transfer.Fetch("s2", Version, Hash);
-        var chunk = ConfigurationTransfer.Cut(Version, Hash, Text, 1);
+        var chunk = ConfigurationTransfer.GetChunk(Version, Hash, Text, 1);
 
         Assert.Equal(ChunkOutcome.Kept, transfer.Receive("s2", chunk).Outcome);
         Assert.Equal(ChunkOutcome.Repeated, transfer.Receive("s2", chunk).Outcome);
@@ -102,7 +102,7 @@ public class ConfigurationTransferTests
         transfer.Fetch("s2", Version, Hash);
         Assert.Equal(20, ConfigurationTransfer.CountOf(Text.Length));
         Assert.Equal(ChunkOutcome.Kept,
-            transfer.Receive("s2", ConfigurationTransfer.Cut(Version, Hash, Text, 5)).Outcome);
+            transfer.Receive("s2", ConfigurationTransfer.GetChunk(Version, Hash, Text, 5)).Outcome);
 
         var result = transfer.Receive("s2", new ConfigurationChunk(Version, Hash, index, count, new byte[bytes]));
 
@@ -115,7 +115,7 @@ public class ConfigurationTransferTests
     public void WhatWasNotAskedFor_IsRefused()
     {
         var transfer = new ConfigurationTransfer(1);
-        var chunk = ConfigurationTransfer.Cut(Version, Hash, Text, 0);
+        var chunk = ConfigurationTransfer.GetChunk(Version, Hash, Text, 0);
         Assert.Equal(ChunkOutcome.Refused, transfer.Receive("s2", chunk).Outcome);
 
         transfer.Fetch("s2", Version, Hash);
@@ -129,7 +129,7 @@ public class ConfigurationTransferTests
     {
         var transfer = new ConfigurationTransfer(1);
         transfer.Fetch("s2", Version, Hash);
-        var old = ConfigurationTransfer.Cut(Version, Hash, Text, 0);
+        var old = ConfigurationTransfer.GetChunk(Version, Hash, Text, 0);
         transfer.Fetch("s2", new ConfigurationVersion(4, 0), Hash);
 
         Assert.Equal(ChunkOutcome.Refused, transfer.Receive("s2", old).Outcome);
@@ -141,7 +141,7 @@ public class ConfigurationTransferTests
         var request = new ConfigurationRequest(Version, Hash, [0, 1, 1, -1, 500, 19]);
 
         Assert.Equal([0, 1, 19],
-            ConfigurationTransfer.Answer(request, Version, Hash, Text).Select(chunk => chunk.Index));
-        Assert.Empty(ConfigurationTransfer.Answer(request, new ConfigurationVersion(4, 0), Hash, Text));
+            ConfigurationTransfer.GetRequestedChunks(request, Version, Hash, Text).Select(chunk => chunk.Index));
+        Assert.Empty(ConfigurationTransfer.GetRequestedChunks(request, new ConfigurationVersion(4, 0), Hash, Text));
     }
 }

@@ -45,7 +45,7 @@ public sealed class ConnectivityScenarios
 
         pings.Find("s1");
         cluster.Run(Second);
-        Assert.True(IsActiveOnly(cluster, "s2"), cluster.Story.ToString());
+        Assert.True(IsActiveOnly(cluster, "s2"), cluster.Transcript.ToString());
         cluster.RunUntil(() => IsActiveOnly(cluster, "s1"), 5 * Second);
         cluster.Run(60 * Second);
         Assert.Equal(3, Moves(cluster));
@@ -129,7 +129,7 @@ public sealed class ConnectivityScenarios
             });
             pings.Lose("s1");
             cluster.Run(30 * Second);
-            Assert.True(IsActiveOnly(cluster, "s1"), $"{kind}: {cluster.Story}");
+            Assert.True(IsActiveOnly(cluster, "s1"), $"{kind}: {cluster.Transcript}");
         }
     }
 
@@ -167,11 +167,11 @@ public sealed class ConnectivityScenarios
         pings.Lose("s1");
         cluster.RunUntil(() =>
         {
-            Assert.True(cluster.HoldersOf(Group).Count() <= 1, cluster.Story.ToString());
+            Assert.True(cluster.HoldersOf(Group).Count() <= 1, cluster.Transcript.ToString());
             return IsActiveOnly(cluster, "s2");
         }, 10 * Second);
         cluster.Run(30 * Second);
-        Assert.True(IsActiveOnly(cluster, "s2"), cluster.Story.ToString());
+        Assert.True(IsActiveOnly(cluster, "s2"), cluster.Transcript.ToString());
 
         // Its network comes back before it hears the other one.
         pings.Find("s1");
@@ -179,7 +179,7 @@ public sealed class ConnectivityScenarios
         cluster.HealAll();
         cluster.RunUntil(() =>
         {
-            Assert.True(cluster.HoldersOf(Group).Count() <= 1, cluster.Story.ToString());
+            Assert.True(cluster.HoldersOf(Group).Count() <= 1, cluster.Transcript.ToString());
             return IsActiveOnly(cluster, "s1");
         }, 30 * Second);
     }
@@ -194,7 +194,7 @@ public sealed class ConnectivityScenarios
         cluster.CutBoth("s1", "s2");
         pings.Lose("s2");
         cluster.Run(60 * Second);
-        Assert.True(IsActiveOnly(cluster, "s1"), cluster.Story.ToString());
+        Assert.True(IsActiveOnly(cluster, "s1"), cluster.Transcript.ToString());
         Assert.Equal(1, Moves(cluster));
     }
 

@@ -43,9 +43,9 @@ internal sealed class PingRounds
         for (var ping = 0; ping < cluster.PingNodes.Length; ping++)
         {
             if (cluster[name].IsOlder) break;
-            var sight = Own == (name, ping) ? PingSight.Own
-                : lost.Contains((name, ping)) || luck.Next(0, 100) < Loses ? PingSight.Missed : PingSight.Answered;
-            misses[(name, ping)] = sight == PingSight.Missed ? misses.GetValueOrDefault((name, ping)) + 1 : 0;
+            var sight = Own == (name, ping) ? PingOutcome.Own
+                : lost.Contains((name, ping)) || luck.Next(0, 100) < Loses ? PingOutcome.Missed : PingOutcome.Answered;
+            misses[(name, ping)] = sight == PingOutcome.Missed ? misses.GetValueOrDefault((name, ping)) + 1 : 0;
             cluster[name].HearsPing(ping, sight);
         }
 

@@ -10,15 +10,15 @@ namespace Ha.Core.Tests.Connectivity;
 public sealed class PingWatchTests
 {
     private static readonly TimeSpan Deadping = TimeSpan.FromSeconds(10);
-    private static readonly PingHeard Answered = new(0, PingSight.Answered);
-    private static readonly PingHeard Missed = new(0, PingSight.Missed);
+    private static readonly PingCompleted Answered = new(0, PingOutcome.Answered);
+    private static readonly PingCompleted Missed = new(0, PingOutcome.Missed);
 
     private readonly PingWatch watch = new(["gateway"], Deadping);
     private int second = 100;
 
-    private PingState After(int seconds, PingHeard heard)
+    private PingState After(int seconds, PingCompleted heard)
     {
-        for (var end = second + seconds; second < end; second++) watch.Hear(heard, At(second));
+        for (var end = second + seconds; second < end; second++) watch.Record(heard, At(second));
         return watch.StateOf(0);
     }
 
@@ -75,7 +75,7 @@ public sealed class PingWatchTests
         After(2, Answered);
         Assert.Equal(0, Allocated.Least(() =>
         {
-            for (var i = 0; i < 1000; i++) watch.Hear(i % 3 == 0 ? Missed : Answered, At(second));
+            for (var i = 0; i < 1000; i++) watch.Record(i % 3 == 0 ? Missed : Answered, At(second));
         }));
     }
 }

@@ -66,7 +66,7 @@ public sealed class ArbiterScenarios
         {
             Reconfigure = With(new()
             {
-                Watchdog = watchdog, ArbiterLease = SelfFencing.LeastLease(watchdog), TakeoverDelay = 8 * Second,
+                Watchdog = watchdog, ArbiterLease = SelfFencing.MinLease(watchdog), TakeoverDelay = 8 * Second,
             }),
             Arbiter = (name, _) => name == "s1" ? ArbiterGrant.Mine : ArbiterGrant.Others,
         });

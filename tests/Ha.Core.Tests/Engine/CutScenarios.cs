@@ -26,7 +26,7 @@ public sealed class CutScenarios
         Assert.True(took < Second, $"{took}");
         Assert.True(cluster["s1"].Operations.Exists(one => one.Text == $"Announce {Group}"),
             string.Join("\n", cluster["s1"].Events.Where(one => one.Kind == EventKind.TransitionStarted)
-                .Select(one => one.Sentence + "\n" + one.Data["plan"])) + cluster.Story);
+                .Select(one => one.Sentence + "\n" + one.Data["plan"])) + cluster.Transcript);
     }
 
     [Fact]

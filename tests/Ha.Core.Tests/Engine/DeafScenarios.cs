@@ -30,7 +30,7 @@ public sealed class DeafScenarios
         Deafen(cluster, "s1");
         cluster.RunUntil(() => cluster["s2"].Runs(Address), Deadtime + Heartbeat);
         cluster.Run(20 * Second);
-        Assert.True(cluster["s2"].Runs(Address), cluster.Story.ToString());
+        Assert.True(cluster["s2"].Runs(Address), cluster.Transcript.ToString());
         Assert.DoesNotContain(cluster["s2"].Events, one => one.Kind == EventKind.AuthorityLost);
         Assert.Equal(NodeMessages.NodeReceivesNothingReason().Text, cluster["s2"].Snapshot.Nodes[0].Reason);
 
@@ -47,7 +47,7 @@ public sealed class DeafScenarios
         cluster.RunUntil(() => cluster["s2"].Runs(Address), Second);
         cluster.RunUntil(() => Count(cluster, "s1", $"Announce {Address}") > 0, Heartbeat);
         cluster.Run(20 * Second);
-        Assert.True(cluster["s1"].Runs(Address), cluster.Story.ToString());
+        Assert.True(cluster["s1"].Runs(Address), cluster.Transcript.ToString());
         Assert.DoesNotContain(cluster["s1"].Events, one => one.Kind == EventKind.AuthorityLost);
         Assert.InRange(Count(cluster, "s1", $"Announce {Address}"), 1, 3);
 

@@ -56,7 +56,7 @@ public sealed class FailoverScenarios
         cluster.RunUntil(() => Serves(cluster, "s2"), 2 * Second);
         cluster["s1"].Start();
         cluster.Run(5 * Second);
-        Assert.True(Serves(cluster, "s2"), cluster.Story.ToString());
+        Assert.True(Serves(cluster, "s2"), cluster.Transcript.ToString());
         Assert.Equal(2, cluster["s1"].Snapshot.View!.Members.Length);
     }
 
@@ -70,7 +70,7 @@ public sealed class FailoverScenarios
         cluster["s1"].Start();
         cluster.RunUntil(() => AtRest(cluster) && cluster["s2"].Snapshot.View!.Members.Length == 2, 2 * Second);
         cluster.Run(3 * Second);
-        Assert.True(Serves(cluster, "s1"), cluster.Story.ToString());
+        Assert.True(Serves(cluster, "s1"), cluster.Transcript.ToString());
         var probesAndMonitors = 2 + 2;
         Assert.Equal(before + probesAndMonitors, cluster["s1"].Operations.Count + cluster["s2"].Operations.Count);
     }
@@ -174,7 +174,7 @@ public sealed class FailoverScenarios
             run.Kind == OperationKind.Start && run.Resource.Id == Proxy ? OperationOutcome.Failed : null;
         cluster["s1"].Ask(Command(CommandKind.Takeover, "s2"));
         cluster.RunUntil(() => cluster["s1"].Snapshot.Operations is [{ State: CommandState.Failed }], 3 * Second);
-        Assert.True(Serves(cluster, "s1"), cluster.Story.ToString());
+        Assert.True(Serves(cluster, "s1"), cluster.Transcript.ToString());
         var failure = ResourceMessages.ResourceFailureDetail(
             OperationKind.Start, Proxy, OperationOutcome.Failed, TimeSpan.Zero, detail: null);
         Assert.Contains(failure.Text, cluster["s1"].Snapshot.Operations[0].Detail, StringComparison.Ordinal);

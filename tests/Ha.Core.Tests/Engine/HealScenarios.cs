@@ -36,7 +36,7 @@ public sealed class HealScenarios
             Assert.Equal(["s1", "s2"], cluster.HoldersOf(Group));
             cluster.HealAll();
             var took = cluster.RunUntil(() => cluster.HoldersOf(Group).SequenceEqual(["s1"]), 3 * Second);
-            Assert.True(took < TimeSpan.FromMilliseconds(50), $"{took} at phase {phase} ms\n{cluster.Story}");
+            Assert.True(took < TimeSpan.FromMilliseconds(50), $"{took} at phase {phase} ms\n{cluster.Transcript}");
         }
     }
 

@@ -85,7 +85,7 @@ public sealed class IdentityScenarios
 
         Assert.Equal(["s1"], cluster.HoldersOf(Group));
         Assert.True(cluster["s2"].Snapshot.Nodes[0] is { State: NodeState.Online, Generation: 101 },
-            cluster.Story.ToString());
+            cluster.Transcript.ToString());
         Assert.All(cluster.Names, name => Assert.Contains(
             "192.168.1.204", Assert.Single(Doubles(cluster[name])).Fact("machine"), StringComparison.Ordinal));
         Assert.Contains(Doubles(copy), one => one.Is(nameof(DuplicateNodeMessages.DuplicateNodeCannotJoin)));
@@ -138,7 +138,7 @@ public sealed class IdentityScenarios
         copy.Start();
         cluster.Run(5 * Second);
         Assert.True(cluster["s2"].Snapshot.Nodes[0] is { State: NodeState.Online, Generation: 101 },
-            cluster.Story.ToString());
+            cluster.Transcript.ToString());
         Assert.Equal(["s1"], cluster.HoldersOf(Group));
     }
 

@@ -78,20 +78,21 @@ public sealed class LongMessageScenarios
         var nodes = new NodeTable(options);
         var sender = new MessageSender(options, step, nodes);
         var old = nodes.Peers[0];
-        old.Heard.CannotDecrypt = true;
+        old.Heartbeats.CannotDecrypt = true;
         var text = string.Concat(Enumerable.Range(0, 2000).Select(number => $"{number * 7919 % 10007}"));
 
         Assert.True(Datagrams(sender, step, text) > 1);
-        sender.Hear(old, ClusterProtocol.Whole);
+        sender.SetProtocol(old, ClusterProtocol.Whole);
         Assert.Equal(1, Datagrams(sender, step, text));
-        sender.Hear(old, ClusterProtocol.Pieces);
+        sender.SetProtocol(old, ClusterProtocol.Pieces);
         Assert.True(Datagrams(sender, step, text) > 1);
 
         var news = Event(EventKind.FilesDiffer, EventSeverity.Warning);
-        Assert.Equal(news.Sentence, OlderNodeEvents.Say(news)!.Sentence);
-        Assert.True(OlderNodeEvents.IsKnown(OlderNodeEvents.Say(news)!.Kind));
-        Assert.Null(OlderNodeEvents.Say(Event(EventKind.FilesAgree, EventSeverity.Info)));
-        Assert.Equal(EventKind.NodeDead, OlderNodeEvents.Say(Event(EventKind.NodeDead, EventSeverity.Error))!.Kind);
+        Assert.Equal(news.Sentence, OlderNodeEvents.Translate(news)!.Sentence);
+        Assert.True(OlderNodeEvents.IsKnown(OlderNodeEvents.Translate(news)!.Kind));
+        Assert.Null(OlderNodeEvents.Translate(Event(EventKind.FilesAgree, EventSeverity.Info)));
+        Assert.Equal(
+            EventKind.NodeDead, OlderNodeEvents.Translate(Event(EventKind.NodeDead, EventSeverity.Error))!.Kind);
     }
 
     private static int Datagrams(MessageSender sender, EngineStep step, string text)

@@ -46,7 +46,7 @@ public sealed class MonitorScenarios
         cluster["s1"].Ask(Ask(CommandKind.Standby));
         cluster.RunUntil(() => !cluster["s1"].Runs(Haproxy), Long);
 
-        Assert.True(Times(cluster, $"Stop {Haproxy}")[0] - begun >= 4 * Second, cluster.Story.ToString());
+        Assert.True(Times(cluster, $"Stop {Haproxy}")[0] - begun >= 4 * Second, cluster.Transcript.ToString());
         Assert.Equal(["s2"], cluster.HoldersOf(Address));
     }
 
@@ -96,6 +96,6 @@ public sealed class MonitorScenarios
         cluster["s2"].Ask(Ask(CommandKind.Cleanup));
         cluster.RunUntil(() => cluster["s1"].Runs(Address), Long);
 
-        Assert.True(Times(cluster, $"Probe {Haproxy}").Count > probes, cluster.Story.ToString());
+        Assert.True(Times(cluster, $"Probe {Haproxy}").Count > probes, cluster.Transcript.ToString());
     }
 }

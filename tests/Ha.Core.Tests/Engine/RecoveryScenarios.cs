@@ -75,7 +75,7 @@ public sealed class RecoveryScenarios
         var count = cluster.Names.Sum(name => cluster[name].Events.Count);
         cluster.Run(600 * Second);
         count = cluster.Names.Sum(name => cluster[name].Events.Count) - count;
-        Assert.True(count < 60, $"{count} events in ten minutes:\n{cluster.Story.ToString()[^6000..]}");
+        Assert.True(count < 60, $"{count} events in ten minutes:\n{cluster.Transcript.ToString()[^6000..]}");
         var group = cluster["s2"].Snapshot.Groups[0];
         Assert.NotNull(group.NextTry);
         Assert.EndsWith(SnapshotMessages.SnapshotNextRetry("", group.NextTry.Node, group.NextTry.At!.Value).Text,

@@ -18,7 +18,7 @@ public sealed class ReleaseSupportTests
         var options = new ScenarioCluster().Options("s1", 1);
         var peers = new NodeTable(options).Peers;
         var peer = peers.Single();
-        (peer.State, peer.Product, peer.Heard.LacksManagedFiles) = (state, NodeProduct.HaAppliance, isOlder);
+        (peer.State, peer.Product, peer.Heartbeats.LacksManagedFiles) = (state, NodeProduct.HaAppliance, isOlder);
 
         var rejection = ReleaseSupport.Reject(
             peers, options.Configuration, () => options.Configuration with { HasServices = true });
@@ -38,7 +38,7 @@ public sealed class ReleaseSupportTests
         var options = new ScenarioCluster().Options("s1", 1);
         var peers = new NodeTable(options).Peers;
         var peer = peers.Single();
-        (peer.State, peer.Product, peer.Heard.CannotDecrypt) = (state, NodeProduct.HaAppliance, isOlder);
+        (peer.State, peer.Product, peer.Heartbeats.CannotDecrypt) = (state, NodeProduct.HaAppliance, isOlder);
         ActiveConfiguration With(CheckKind kind) =>
             options.Configuration with { Checks = [new CheckDefinition { Id = "check", Kind = kind }] };
 

@@ -100,7 +100,7 @@ public sealed class SafetyScenarios
         cluster.Run(20 * Second);
         Assert.Single(cluster["s1"].Fencings);
         Assert.Empty(cluster["s2"].Fencings);
-        Assert.True(IsActiveOnly(cluster, "s1"), cluster.Story.ToString());
+        Assert.True(IsActiveOnly(cluster, "s1"), cluster.Transcript.ToString());
     }
 
     [Fact]
@@ -184,7 +184,7 @@ public sealed class SafetyScenarios
             PlacementMessages.PlacementNoQuorum(["s1"], 3, "stop").Text, cluster["s1"].Snapshot.Groups[0].Reason);
         cluster.HealAll();
         cluster.Run(3 * Second);
-        Assert.True(IsActiveOnly(cluster, "s2"), cluster.Story.ToString());
+        Assert.True(IsActiveOnly(cluster, "s2"), cluster.Transcript.ToString());
     }
 
     [Fact]
@@ -195,7 +195,7 @@ public sealed class SafetyScenarios
         cluster.Run(10 * Second);
         cluster.CutBoth("s1", "s2");
         cluster.Run(60 * Second);
-        Assert.True(IsActiveOnly(cluster, "s1"), cluster.Story.ToString());
+        Assert.True(IsActiveOnly(cluster, "s1"), cluster.Transcript.ToString());
         Assert.True(cluster["s1"].AuthorityUntil > cluster.Now);
     }
 
@@ -252,14 +252,14 @@ public sealed class SafetyScenarios
         cluster.CutBoth("s1", "s3");
         cluster["s1"].Start();
         cluster.Run(after * Second);
-        Assert.True(IsActiveOnly(cluster, "s2"), cluster.Story.ToString());
+        Assert.True(IsActiveOnly(cluster, "s2"), cluster.Transcript.ToString());
 
         cluster.HealAll();
         cluster.CutBoth("s1", "s2");
         cluster.CutBoth("s2", "s3");
         cluster.RunUntil(() =>
         {
-            Assert.True(cluster.HoldersOf(Group).Count() <= 1, cluster.Story.ToString());
+            Assert.True(cluster.HoldersOf(Group).Count() <= 1, cluster.Transcript.ToString());
             return cluster["s1"].Runs(Group);
         }, 30 * Second);
     }

@@ -70,7 +70,7 @@ internal sealed class ScenarioCluster
 
     public MonotonicTime Now { get; private set; } = new(1_000_000);
 
-    public StringBuilder Story { get; } = new();
+    public StringBuilder Transcript { get; } = new();
 
     /// <summary>Which of so many packets is lost, counted over all; 0: none.</summary>
     public int LosesEvery { get; set; }
@@ -126,7 +126,7 @@ internal sealed class ScenarioCluster
         var start = Now;
         while (!condition())
         {
-            if (Now - start > limit) throw new Xunit.Sdk.XunitException($"not reached within {limit}:\n{Story}");
+            if (Now - start > limit) throw new Xunit.Sdk.XunitException($"not reached within {limit}:\n{Transcript}");
             Run(TimeSpan.FromMilliseconds(1));
         }
 

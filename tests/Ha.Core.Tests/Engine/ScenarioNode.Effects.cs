@@ -23,8 +23,8 @@ internal sealed partial class ScenarioNode
                 break;
             case AppendEvent append when append.Event.Node == Name:
                 Events.Add(append.Event);
-                cluster.Story.AppendLine($"{cluster.Now} {Machine} {append.Event.Kind}: {append.Event.Sentence}");
-                if (append.Event.Data.TryGetValue("plan", out var plan)) cluster.Story.Append(plan);
+                cluster.Transcript.AppendLine($"{cluster.Now} {Machine} {append.Event.Kind}: {append.Event.Sentence}");
+                if (append.Event.Data.TryGetValue("plan", out var plan)) cluster.Transcript.Append(plan);
                 break;
             case AppendEvent append:
                 EventsOfOthers.Add(append.Event);
@@ -48,7 +48,7 @@ internal sealed partial class ScenarioNode
                 Fencings.Add(fence);
                 Fence(fence);
                 break;
-            case AskArbiter ask:
+            case QueryArbiter ask:
                 var asked = (engine, life);
                 var problem = cluster.ArbiterProblem(Name);
                 var grant = problem is null ? cluster.Arbiter(Name, ask.Want) : ArbiterGrant.Unknown;
@@ -58,7 +58,7 @@ internal sealed partial class ScenarioNode
                 {
                     if ((engine, life) == asked)
                     {
-                        Step(new ArbiterAnswered
+                        Step(new ArbiterResponded
                         {
                             Number = ask.Number, Grant = grant, Lease = Lease, Epoch = 1, Problem = problem,
                             Holder = holder,

@@ -140,9 +140,9 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     }
 
     /// <summary>Its agent says that it is about to collect garbage.</summary>
-    public void ExpectPause() => Step(PauseExpected.Instance);
+    public void ExpectPause() => Step(StallExpected.Instance);
 
-    public void ExpectRestart() => Step(PauseExpected.Restart);
+    public void ExpectRestart() => Step(StallExpected.Restart);
 
     public void Pause()
     {
@@ -189,7 +189,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     public bool IsOlder { get; set; }
 
     /// <summary>Its agent has asked a ping node.</summary>
-    public void HearsPing(int node, PingSight sight) => Step(new PingHeard(node, sight));
+    public void HearsPing(int node, PingOutcome sight) => Step(new PingCompleted(node, sight));
 
     /// <summary>So many clients are connected to it, and stay when an address moves away.</summary>
     public int Clients { get; set; }

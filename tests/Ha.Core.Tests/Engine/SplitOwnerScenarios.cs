@@ -67,10 +67,10 @@ public sealed class SplitOwnerScenarios
     {
         var cluster = new ScenarioCluster(AutoFailback.Off) { PingNodes = ["192.168.1.2"], HasIpfail = false };
         cluster.StartAll();
-        Ping(cluster, PingSight.Answered, rounds: 10);
+        Ping(cluster, PingOutcome.Answered, rounds: 10);
         Assert.True(Serves(cluster, "s1"));
         cluster.CutBoth("s1", "s2");
-        Ping(cluster, PingSight.Missed, rounds: 50);
+        Ping(cluster, PingOutcome.Missed, rounds: 50);
 
         HealAndExpect(cluster, "s2");
     }
@@ -101,12 +101,12 @@ public sealed class SplitOwnerScenarios
         }
     }
 
-    private static void Ping(ScenarioCluster cluster, PingSight ofS1, int rounds)
+    private static void Ping(ScenarioCluster cluster, PingOutcome ofS1, int rounds)
     {
         for (var i = 0; i < rounds; i++)
         {
             cluster["s1"].HearsPing(0, ofS1);
-            cluster["s2"].HearsPing(0, PingSight.Answered);
+            cluster["s2"].HearsPing(0, PingOutcome.Answered);
             cluster.Run(cluster.Keepalive);
         }
     }

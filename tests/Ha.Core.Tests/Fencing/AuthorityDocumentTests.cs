@@ -33,7 +33,7 @@ public sealed class AuthorityDocumentTests(ITestOutputHelper output)
         {
             var watchdog = new WatchdogSettings(example[1], example[2]);
             Assert.Equal(example[3], SelfFencing.GoneWithin(example[0], watchdog));
-            Assert.Equal(example[4], SelfFencing.LeastTakeoverDelay(example[0], watchdog));
+            Assert.Equal(example[4], SelfFencing.MinTakeoverDelay(example[0], watchdog));
         }
     }
 

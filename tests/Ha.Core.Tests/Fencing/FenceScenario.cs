@@ -83,7 +83,7 @@ internal sealed class FenceScenario
     /// <summary>A status came in that proves when its life ran.</summary>
     public void HearOf(MonotonicTime ranAt, string node = "s2", uint generation = 5)
     {
-        Fencer.Hear(node, generation, ranAt);
+        Fencer.NoteHeartbeat(node, generation, ranAt);
         Take();
     }
 

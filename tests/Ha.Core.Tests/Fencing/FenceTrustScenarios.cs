@@ -287,7 +287,7 @@ public sealed class FenceTrustScenarios
 
         void Spin()
         {
-            story.Fencer.Hear("s2", 5, now.Monotonic);
+            story.Fencer.NoteHeartbeat("s2", 5, now.Monotonic);
             story.Fencer.CallOff("s2", reason);
             story.Fencer.AdvanceTime(now, effects);
             story.Fencer.EvidenceFor("s2", 5);

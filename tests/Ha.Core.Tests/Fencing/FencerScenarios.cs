@@ -223,7 +223,7 @@ public sealed class FencerScenarios
         var story = new FenceScenario(OneDevice).Lost();
         story.Request(extraDelay: 5);
         story.Pass(1);
-        story.Fencer.ForgivePause(Seconds(10));
+        story.Fencer.DiscountStall(Seconds(10));
         story.Pass(13.9);
         Assert.Empty(story.Timeline);
         story.Pass(0.1);

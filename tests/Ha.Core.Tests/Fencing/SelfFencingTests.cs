@@ -26,7 +26,7 @@ public sealed class SelfFencingTests
     public void ShortestTakeoverDelay_IsExact(double a, double w, double epsilon, long micros)
     {
         var watchdog = new WatchdogSettings(Seconds(w), Seconds(epsilon));
-        var least = SelfFencing.LeastTakeoverDelay(Seconds(a), watchdog);
+        var least = SelfFencing.MinTakeoverDelay(Seconds(a), watchdog);
         Assert.Equal(TimeSpan.FromMicroseconds(micros), least);
         Assert.True(SelfFencing.Holds(least, Seconds(a), watchdog));
         Assert.False(SelfFencing.Holds(least - Microsecond, Seconds(a), watchdog));
@@ -39,7 +39,7 @@ public sealed class SelfFencingTests
     [InlineData(3599.999999)]
     public void LongestWatchdog_IsExact(double delay)
     {
-        var longest = SelfFencing.LongestWatchdog(Seconds(delay), Seconds(1), Seconds(1));
+        var longest = SelfFencing.MaxWatchdogTimeout(Seconds(delay), Seconds(1), Seconds(1));
         Assert.True(SelfFencing.Holds(Seconds(delay), Seconds(1), new(longest, Seconds(1))));
         Assert.False(SelfFencing.Holds(Seconds(delay), Seconds(1), new(longest + Microsecond, Seconds(1))));
     }
@@ -47,8 +47,8 @@ public sealed class SelfFencingTests
     [Fact]
     public void NoWatchdogIsShortEnough_LongestIsNotAboveZero()
     {
-        Assert.True(SelfFencing.LongestWatchdog(Seconds(1), Seconds(1), Seconds(1)) <= TimeSpan.Zero);
-        Assert.True(SelfFencing.LongestWatchdog(TimeSpan.Zero, Seconds(1), Seconds(1)) <= TimeSpan.Zero);
+        Assert.True(SelfFencing.MaxWatchdogTimeout(Seconds(1), Seconds(1), Seconds(1)) <= TimeSpan.Zero);
+        Assert.True(SelfFencing.MaxWatchdogTimeout(TimeSpan.Zero, Seconds(1), Seconds(1)) <= TimeSpan.Zero);
     }
 
     [Fact]
@@ -73,7 +73,7 @@ public sealed class SelfFencingTests
     public void Advice_IsGoodAdvice()
     {
         var bad = Sound with { Watchdog = new(Seconds(30), Seconds(1)), HasArbiter = false };
-        var delay = SelfFencing.LeastTakeoverDelay(bad.AuthorityValidity, bad.Watchdog!);
+        var delay = SelfFencing.MinTakeoverDelay(bad.AuthorityValidity, bad.Watchdog!);
         Assert.Empty(SelfFencing.Check(bad with { TakeoverDelay = delay }, Seconds(30), Seconds(0.25)));
         Assert.Empty(SelfFencing.Check(bad with { Watchdog = new(Seconds(27.370264), Seconds(1)) },
             Seconds(30), Seconds(0.25)));
@@ -105,7 +105,7 @@ public sealed class SelfFencingTests
     [Fact]
     public void Lease_MustLeaveTimeToActOnIt()
     {
-        var least = SelfFencing.LeastLease(TwoSeconds);
+        var least = SelfFencing.MinLease(TwoSeconds);
         Assert.Equal(SelfFencing.MinLeaseValidity, SelfFencing.LeaseValidity(least, TwoSeconds));
         Assert.Empty(SelfFencing.Check(Sound with { ArbiterLease = least }, Seconds(5), Seconds(0.25)));
         var finding = Assert.Single(SelfFencing.Check(

@@ -150,7 +150,7 @@ public class HealthCheckTests
         var check = new HealthCheck(Web with { Fall = 1 }, now);
         Look(check, "+");
         check.Begin(now);
-        check.ForgivePause();
+        check.IgnoreProbeAfterStall();
         Assert.Null(check.Complete(false, "no answer in 500 ms", now + TimeSpan.FromSeconds(30)));
         Assert.Equal(CheckState.Healthy, check.State);
 

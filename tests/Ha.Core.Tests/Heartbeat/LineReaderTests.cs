@@ -61,10 +61,10 @@ public sealed class LineReaderTests
         Judge(11);
         Assert.Equal((Message.CodeOf(cause), baud), (fault.Problem?.Code, fault.Problem?.Fact("baud")));
 
-        fault.Heard(new(12_000_000));
+        fault.Reset(new(12_000_000));
         Assert.Null(fault.Text);
 
-        void Judge(int second) => fault.Judge(new(second * 1_000_000L), true, reader, isEcho: false, isStuck: false);
+        void Judge(int second) => fault.Diagnose(new(second * 1_000_000L), true, reader, isEcho: false, isStuck: false);
     }
 
     [Theory]
@@ -73,8 +73,8 @@ public sealed class LineReaderTests
     public void WhatBecomesOfOwnMessages_NamesTheCauseAsWell(bool isEcho, bool isStuck, string cause)
     {
         var fault = new LineFault(19200, TimeSpan.FromSeconds(10));
-        fault.Heard(new(0));
-        fault.Judge(new(11_000_000), true, reader, isEcho, isStuck);
+        fault.Reset(new(0));
+        fault.Diagnose(new(11_000_000), true, reader, isEcho, isStuck);
 
         Assert.Equal(Message.CodeOf(cause), fault.Problem?.Code);
     }
@@ -84,7 +84,7 @@ public sealed class LineReaderTests
     {
         var fault = new LineFault(19200, TimeSpan.FromSeconds(10));
         for (var second = 0; second < 100; second++)
-            fault.Judge(new MonotonicTime(second * 1_000_000L), false, reader, isEcho: false, isStuck: true);
+            fault.Diagnose(new MonotonicTime(second * 1_000_000L), false, reader, isEcho: false, isStuck: true);
 
         Assert.Null(fault.Text);
     }

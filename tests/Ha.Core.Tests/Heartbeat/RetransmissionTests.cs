@@ -37,7 +37,7 @@ public sealed class RetransmissionTests
             var other = new SequenceTracker(MaxDelay, seed);
             for (var sequence = 1ul; sequence <= 10; sequence++)
             {
-                other.Judge(7, sequence, true, false, now, out _);
+                other.Classify(7, sequence, true, false, now, out _);
                 if (other.TryTakeAck(out var ack)) triggers.Add(ack % 10);
             }
         }
@@ -103,8 +103,8 @@ public sealed class RetransmissionTests
     public void ShortMaximumDelay_NeverMakesAnEndlessLoop(int milliseconds)
     {
         var hasty = new SequenceTracker(TimeSpan.FromMilliseconds(milliseconds), seed: 3);
-        hasty.Judge(7, 1, true, false, now, out _);
-        hasty.Judge(7, 200, true, false, now, out _);
+        hasty.Classify(7, 1, true, false, now, out _);
+        hasty.Classify(7, 200, true, false, now, out _);
         now += TimeSpan.FromSeconds(1);
 
         var taken = 0;
@@ -193,7 +193,7 @@ public sealed class RetransmissionTests
             requester.AddDecimal(FieldNames.LastSequence, (long)wanted);
             Assert.Equal(DecodeResult.Ok, decoder.TryDecode(requester.Finish(), out var request));
             Assert.True(request.TryGetDecimal(FieldNames.FirstSequence, out var first));
-            Assert.Equal(RetransmitAnswer.Send, history.Find((ulong)first, now, out var again));
+            Assert.Equal(RetransmitDecision.Send, history.Find((ulong)first, now, out var again));
             Assert.Equal(Status(sender, wanted).ToArray(), again.ToArray());
             Assert.Equal(SequenceVerdict.Recovered, Receive(decoder, again.Span));
         }
@@ -237,5 +237,5 @@ public sealed class RetransmissionTests
         return Judge(sequence);
     }
 
-    private SequenceVerdict Judge(ulong sequence) => tracker.Judge(7, sequence, true, false, now, out _);
+    private SequenceVerdict Judge(ulong sequence) => tracker.Classify(7, sequence, true, false, now, out _);
 }

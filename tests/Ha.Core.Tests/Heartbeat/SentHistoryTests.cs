@@ -14,25 +14,25 @@ public sealed class SentHistoryTests
     {
         history.Record(1, "first"u8);
 
-        Assert.Equal(RetransmitAnswer.Send, history.Find(1, Now, out var datagram));
+        Assert.Equal(RetransmitDecision.Send, history.Find(1, Now, out var datagram));
         Assert.Equal("first"u8.ToArray(), datagram.ToArray());
-        Assert.Equal(RetransmitAnswer.TooSoon, history.Find(1, Now + TimeSpan.FromMilliseconds(239), out datagram));
+        Assert.Equal(RetransmitDecision.TooSoon, history.Find(1, Now + TimeSpan.FromMilliseconds(239), out datagram));
         Assert.True(datagram.IsEmpty);
-        Assert.Equal(RetransmitAnswer.Send, history.Find(1, Now + TimeSpan.FromMilliseconds(240), out _));
-        Assert.Equal(RetransmitAnswer.TooSoon, history.Find(1, Now + TimeSpan.FromMilliseconds(479), out _));
+        Assert.Equal(RetransmitDecision.Send, history.Find(1, Now + TimeSpan.FromMilliseconds(240), out _));
+        Assert.Equal(RetransmitDecision.TooSoon, history.Find(1, Now + TimeSpan.FromMilliseconds(479), out _));
     }
 
     [Fact]
     public void NumbersThatAreNotKept_SayWhy()
     {
-        Assert.Equal(RetransmitAnswer.TooHigh, history.Find(1, Now, out _));
+        Assert.Equal(RetransmitDecision.TooHigh, history.Find(1, Now, out _));
         history.Record(1, "1"u8);
         history.Record(3, "3"u8);
 
-        Assert.Equal(RetransmitAnswer.TooLow, history.Find(0, Now, out _));
-        Assert.Equal(RetransmitAnswer.NotFound, history.Find(2, Now, out _));
-        Assert.Equal(RetransmitAnswer.TooHigh, history.Find(4, Now, out _));
-        Assert.Equal(RetransmitAnswer.TooHigh, history.Find(ulong.MaxValue, Now, out _));
+        Assert.Equal(RetransmitDecision.TooLow, history.Find(0, Now, out _));
+        Assert.Equal(RetransmitDecision.NotFound, history.Find(2, Now, out _));
+        Assert.Equal(RetransmitDecision.TooHigh, history.Find(4, Now, out _));
+        Assert.Equal(RetransmitDecision.TooHigh, history.Find(ulong.MaxValue, Now, out _));
     }
 
     [Fact]
@@ -41,10 +41,10 @@ public sealed class SentHistoryTests
         for (var sequence = 1ul; sequence <= 1234; sequence++) history.Record(sequence, Datagram(sequence, 300));
 
         Assert.Equal((735ul, 1234ul), (history.Lowest, history.Highest));
-        Assert.Equal(RetransmitAnswer.TooLow, history.Find(734, Now, out _));
+        Assert.Equal(RetransmitDecision.TooLow, history.Find(734, Now, out _));
         for (var sequence = 735ul; sequence <= 1234; sequence++)
         {
-            Assert.Equal(RetransmitAnswer.Send, history.Find(sequence, Now, out var datagram));
+            Assert.Equal(RetransmitDecision.Send, history.Find(sequence, Now, out var datagram));
             Assert.Equal(Datagram(sequence, 300), datagram.ToArray());
         }
     }
@@ -56,10 +56,10 @@ public sealed class SentHistoryTests
 
         var kept = history.Highest - history.Lowest + 1;
         Assert.InRange(kept * 60_000, 4_000_000ul, (ulong)SentHistory.MaxBytes);
-        Assert.Equal(RetransmitAnswer.TooLow, history.Find(history.Lowest - 1, Now, out _));
+        Assert.Equal(RetransmitDecision.TooLow, history.Find(history.Lowest - 1, Now, out _));
         for (var sequence = history.Lowest; sequence <= 500; sequence++)
         {
-            Assert.Equal(RetransmitAnswer.Send, history.Find(sequence, Now, out var datagram));
+            Assert.Equal(RetransmitDecision.Send, history.Find(sequence, Now, out var datagram));
             Assert.Equal(Datagram(sequence, 60_000), datagram.ToArray());
         }
 
@@ -75,7 +75,7 @@ public sealed class SentHistoryTests
         for (var sequence = 10_000ul; sequence <= 10_003; sequence++)
             history.Record(sequence, Datagram(sequence, 60_000));
 
-        Assert.Equal(RetransmitAnswer.Send, history.Find(10_003, Now, out var datagram));
+        Assert.Equal(RetransmitDecision.Send, history.Find(10_003, Now, out var datagram));
         Assert.Equal(Datagram(10_003, 60_000), datagram.ToArray());
         Assert.InRange(history.Lowest, 9_504ul, 10_003ul);
     }

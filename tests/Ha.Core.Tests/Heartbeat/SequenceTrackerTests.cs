@@ -219,7 +219,7 @@ public sealed class SequenceTrackerTests
             var dead = random.Chance(1, 200);
             if (dead) tracker.Reset();
             var isStatus = packet.Sequence % 2 == 1;
-            var verdict = tracker.Judge(packet.Generation, packet.Sequence, isStatus, dead, Now, out var lost);
+            var verdict = tracker.Classify(packet.Generation, packet.Sequence, isStatus, dead, Now, out var lost);
             Assert.True(!verdict.IsAccepted() || handled.Add(packet), $"{packet} {verdict} in step {step}");
             Assert.True(lost == 0 || verdict is SequenceVerdict.Accept or SequenceVerdict.TooManyLost);
             Assert.InRange(tracker.MissingCount, 0, 250);
@@ -232,7 +232,7 @@ public sealed class SequenceTrackerTests
         ulong sequence, bool isStatus = true, uint generation = Life, bool dead = false, int lost = 0)
     {
         var before = (tracker.Generation, tracker.LastSequence, tracker.LastStatusSequence, tracker.MissingCount);
-        var verdict = tracker.Judge(generation, sequence, isStatus, dead, Now, out var newlyLost);
+        var verdict = tracker.Classify(generation, sequence, isStatus, dead, Now, out var newlyLost);
         Assert.Equal(lost, newlyLost);
         var after = (tracker.Generation, tracker.LastSequence, tracker.LastStatusSequence, tracker.MissingCount);
         if (!verdict.IsAccepted()) Assert.Equal(before, after);

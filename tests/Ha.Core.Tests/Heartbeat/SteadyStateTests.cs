@@ -65,7 +65,7 @@ public sealed class SteadyStateTests
                 var datagram = Write(sequence);
                 history.Record(sequence, datagram);
                 acknowledged += Read(datagram, new MonotonicTime((long)sequence * 100_000)) ? 1 : 0;
-                if (history.Find(sequence - (sequence % 2), new MonotonicTime(0), out _) == RetransmitAnswer.NotFound)
+                if (history.Find(sequence - (sequence % 2), new MonotonicTime(0), out _) == RetransmitDecision.NotFound)
                     throw new InvalidOperationException($"{sequence} is not in the history");
             }
 
@@ -97,7 +97,7 @@ public sealed class SteadyStateTests
                 & message.TryGetUuid(FieldNames.SourceUuid, out var uuid)
                 & message.TryGet(FieldNames.Source, out _);
             var isStatus = message.Type.SequenceEqual(MessageTypes.Status);
-            var verdict = tracker.Judge((uint)generation, sequence, isStatus, false, now, out _);
+            var verdict = tracker.Classify((uint)generation, sequence, isStatus, false, now, out _);
             if (!isRead || uuid != Uuid || verdict != SequenceVerdict.Accept)
                 throw new InvalidOperationException($"{sequence}: {verdict}");
             return tracker.TryTakeAck(out _);

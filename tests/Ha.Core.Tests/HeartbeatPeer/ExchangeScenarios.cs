@@ -51,7 +51,7 @@ public sealed class ExchangeScenarios
         story.Advance();
         Assert.Equal("Offers All", story.Said);
         story.Hear(Accepts, All);
-        Assert.True(story.Sharing.IsUnderWay("op"));
+        Assert.True(story.Sharing.IsInProgress("op"));
         story.Obey();
         Assert.Equal("Holds None unstable standby, Done All", story.Said);
 
@@ -59,7 +59,7 @@ public sealed class ExchangeScenarios
         story.Holds(All, isStable: true);
         story.Hear(Done, All);
 
-        Assert.Equal(new ExchangeEnd("op", null), story.End);
+        Assert.Equal(new HandoverResult("op", null), story.End);
         Assert.Equal((None, All), (story.Sharing.Ours, story.Sharing.Theirs));
     }
 
@@ -75,7 +75,7 @@ public sealed class ExchangeScenarios
 
         story.Obey();
 
-        Assert.Equal(new ExchangeEnd("op", null), story.End);
+        Assert.Equal(new HandoverResult("op", null), story.End);
         Assert.Equal(All, story.Sharing.Ours);
     }
 

@@ -35,7 +35,7 @@ internal sealed class SharingScenario(bool isByName = false)
 
     public List<Message> Notes { get; } = [];
 
-    public ExchangeEnd? End { get; private set; }
+    public HandoverResult? End { get; private set; }
 
     /// <summary>What was said since the last call.</summary>
     public string Said
@@ -58,8 +58,8 @@ internal sealed class SharingScenario(bool isByName = false)
             TheirGroups = TheirGroups,
         });
         while (Sharing.TryTakeMessage(out var message)) said.Add(Describe(message));
-        while (Sharing.TryTakeNote(out var note)) Notes.Add(note);
-        if (Sharing.TryTakeEnd(out var end)) End = end;
+        while (Sharing.TryTakeWarning(out var note)) Notes.Add(note);
+        if (Sharing.TryTakeResult(out var end)) End = end;
     }
 
     /// <summary>Groups are started and stopped as it was decided.</summary>
@@ -77,7 +77,7 @@ internal sealed class SharingScenario(bool isByName = false)
 
     public void Hear(ResourceMessage message)
     {
-        Sharing.Hear(message with { Sequence = message.Sequence == 0 ? ++sequence : message.Sequence });
+        Sharing.Receive(message with { Sequence = message.Sequence == 0 ? ++sequence : message.Sequence });
         Advance();
     }
 

@@ -79,8 +79,8 @@ public sealed class JitterReaderTests
         var links = new HeartbeatGaps(nodes: 2, media: 2, TimeSpan.FromSeconds(1), Options.Keepalive);
         for (var beat = 0; beat < 10; beat++)
         {
-            links.Hear(Peer, 0, 1, Clock, isFirst: true);
-            if (beat % 2 == 0) links.Hear(Peer, 1, 1, Clock, isFirst: false);
+            links.Record(Peer, 0, 1, Clock, isFirst: true);
+            if (beat % 2 == 0) links.Record(Peer, 1, 1, Clock, isFirst: false);
             now += TimeSpan.FromMilliseconds(5);
         }
 
@@ -97,7 +97,7 @@ public sealed class JitterReaderTests
             for (var beat = 0; beat < 10_000; beat++)
             {
                 now += TimeSpan.FromMicroseconds(5000 + (beat % 700));
-                gaps.Hear(Peer, 0, 1, Clock, isFirst: true);
+                gaps.Record(Peer, 0, 1, Clock, isFirst: true);
             }
         }));
     }
@@ -109,7 +109,7 @@ public sealed class JitterReaderTests
     [InlineData(3.4, "3 times a year")]
     [InlineData(98_765, "99,000 times a year")]
     public void HowOften_IsSaidWithTwoDigits(double perYear, string words) =>
-        Assert.Equal(words, JitterReader.Often(perYear));
+        Assert.Equal(words, JitterReader.FormatFrequency(perYear));
 
     private ClusterTime Clock => new(now, now.Microseconds / 1000);
 
@@ -120,7 +120,7 @@ public sealed class JitterReaderTests
     private void Hear(double lateMs)
     {
         now += TimeSpan.FromMilliseconds(5 + lateMs);
-        gaps.Hear(Peer, 0, 1, Clock, isFirst: true);
+        gaps.Record(Peer, 0, 1, Clock, isFirst: true);
     }
 
     private JitterReport Read() => new JitterReader(Options, gaps, pauses, new MonotonicTime(0)).Read(Clock);

@@ -75,7 +75,7 @@ public sealed class GuardedScene : IAsyncLifetime
         }
         catch
         {
-            output.WriteLine(scene.Cluster.Story);
+            output.WriteLine(scene.Cluster.Transcript);
             foreach (var node in scene.Cluster.Nodes) output.WriteLine($"{node.Api?.Output}\n{node.Web?.Output}");
             throw;
         }
@@ -112,12 +112,12 @@ public sealed class GuardedScene : IAsyncLifetime
         foreach (var program in Programs)
         {
             // The command line of the agent has the same name, and is smaller.
-            var most = node.Node.Processes(program).Select(MostMemory).DefaultIfEmpty().Max();
+            var most = node.Node.Processes(program).Select(MaxMemory).DefaultIfEmpty().Max();
             yield return $"{node.Node.Name} {program} {most / 1024} MiB";
         }
     }
 
-    private static int MostMemory(int pid) => int.Parse(File.ReadLines($"/proc/{pid}/status")
+    private static int MaxMemory(int pid) => int.Parse(File.ReadLines($"/proc/{pid}/status")
         .First(static line => line.StartsWith("VmHWM:", StringComparison.Ordinal))[6..^2],
         CultureInfo.InvariantCulture);
 }

@@ -35,7 +35,7 @@ internal static class FencingBenchmark
     {
         LabClock.WaitUntil(() => boards.AreKnown && cluster.Nodes.All(static node => node.Snapshot is
             { Transition: null, View.Members.Length: 2 }), WaitTimeout,
-            () => "the cluster did not stabilize:\n" + cluster.Story);
+            () => "the cluster did not stabilize:\n" + cluster.Transcript);
         probe.WaitUntilServedBy(cluster.Lab.S1, WaitTimeout, TimeSpan.FromSeconds(1));
     }
 
@@ -50,7 +50,7 @@ internal static class FencingBenchmark
         }
 
         HaNode? Lost() => cluster.Nodes.Where((node, at) => boards[node].Requests.Count > before[at]).FirstOrDefault();
-        LabClock.WaitUntil(() => Lost() is not null, WaitTimeout, () => "no node was fenced:\n" + cluster.Story);
+        LabClock.WaitUntil(() => Lost() is not null, WaitTimeout, () => "no node was fenced:\n" + cluster.Transcript);
         var holderLives = Lost() != cluster.S1;
         // What the fenced node had of it has gone with its power.
         _ = (holderLives ? cluster.S1 : cluster.S2).Node.Try("nft", "delete table inet cut");

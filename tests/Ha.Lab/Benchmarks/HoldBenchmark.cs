@@ -44,13 +44,13 @@ internal static class HoldBenchmark
         cluster.StartAgents();
         LabClock.WaitUntil(() => cluster.S1.Snapshot is { Transition: null } now
             && now.Groups.All(group => group.State == GroupState.Active),
-            WaitTimeout, () => "not all resources started:\n" + cluster.Story);
+            WaitTimeout, () => "not all resources started:\n" + cluster.Transcript);
         cluster.S1.Node.Write(TokenFile, Token + "\n", ClusterFiles.SecretMode);
         cluster.S1.StartApi(TokenFile);
         using (var api = new RestClient(cluster.Lab.S1, Token))
         {
             LabClock.WaitUntil(() => api.TryGet("/api/v1/nodes") is { Status: System.Net.HttpStatusCode.OK },
-                WaitTimeout, () => "the API is not responding:\n" + cluster.Story);
+                WaitTimeout, () => "the API is not responding:\n" + cluster.Transcript);
         }
 
         var from = LabClock.Now;

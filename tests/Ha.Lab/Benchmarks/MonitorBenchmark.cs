@@ -33,7 +33,7 @@ internal static class MonitorBenchmark
         cluster.StartAgents();
         LabClock.WaitUntil(() => cluster.S1.Snapshot is { Transition: null } now && now.Groups.Length == resources
             && now.Groups.All(group => group is { State: GroupState.Active, ActiveOn: ["s1"] }),
-            WaitTimeout, () => "not all resources started on s1:\n" + cluster.Story);
+            WaitTimeout, () => "not all resources started on s1:\n" + cluster.Transcript);
         LabClock.Pause(TimeSpan.FromSeconds(10));
 
         using var wire = PacketCapture.AtPortOf(cluster.Lab.S2, LatenessBenchmark.IsStatus);

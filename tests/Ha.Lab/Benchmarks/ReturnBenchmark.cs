@@ -69,7 +69,7 @@ internal static class ReturnBenchmark
             LabClock.Pause(TimeSpan.FromMilliseconds(100));
             return cluster.S2.Snapshot is { Transition: null } now && now.Groups.Length == Groups
                 && now.Groups.All(group => group.State == GroupState.Active && condition(group));
-        }, WaitTimeout, () => "the groups did not stabilize:\n" + cluster.Story);
+        }, WaitTimeout, () => "the groups did not stabilize:\n" + cluster.Transcript);
 
     private static IPAddress Address(int group) => new([10, 77, 0, (byte)(group + 1)]);
 

@@ -13,11 +13,11 @@ public static class ControlClient
 
     /// <summary>The agent's present snapshot; null when no agent answers.</summary>
     public static ClusterSnapshot? Snapshot(LabNode node) =>
-        Ask(node, new ControlRequest { Id = 1, Method = ControlMethod.Snapshot })?.Snapshot;
+        Request(node, new ControlRequest { Id = 1, Method = ControlMethod.Snapshot })?.Snapshot;
 
     /// <summary>The incidents that the agent retains, newest first; empty when no agent responds.</summary>
     public static IReadOnlyList<Incident> Incidents(LabNode node) =>
-        Ask(node, new ControlRequest { Id = 1, Method = ControlMethod.Incidents })?.Incidents?.Incidents ?? [];
+        Request(node, new ControlRequest { Id = 1, Method = ControlMethod.Incidents })?.Incidents?.Incidents ?? [];
 
     /// <summary>Every event that the node's journal still has; empty when no agent answers.</summary>
     public static IReadOnlyList<JournalEntry> Events(LabNode node)
@@ -25,7 +25,7 @@ public static class ControlClient
         var all = new List<JournalEntry>();
         while (true)
         {
-            var page = Ask(node, new ControlRequest
+            var page = Request(node, new ControlRequest
             {
                 Id = 1,
                 Method = ControlMethod.Events,
@@ -69,11 +69,11 @@ public static class ControlClient
 
     /// <summary>Sends a command.</summary>
     public static CommandAnswer Command(LabNode node, OperatorCommand command) =>
-        Ask(node, new ControlRequest { Id = 1, Method = ControlMethod.Command, Command = command })?.Answer
+        Request(node, new ControlRequest { Id = 1, Method = ControlMethod.Command, Command = command })?.Answer
             ?? throw new InvalidOperationException($"the agent on {node.Name} did not respond to a command");
 
     /// <summary>Sends any request; null when no agent responds.</summary>
-    internal static ControlReply? Ask(LabNode node, ControlRequest request)
+    internal static ControlReply? Request(LabNode node, ControlRequest request)
     {
         var path = node.PathOf($"/run/ha-appliance/{ControlProtocol.SocketName}");
         if (!node.IsRunning || !File.Exists(path))

@@ -134,6 +134,6 @@ public sealed class HaNode(LabNode node)
         Events.Any(e => e.Kind == kind && (where is null || where(e)));
 
     /// <summary>The newest events as text, for the message of a failed test.</summary>
-    public string Story => string.Join('\n', Events.TakeLast(40).Select(e =>
+    public string Transcript => string.Join('\n', Events.TakeLast(40).Select(e =>
         $"{e.At:HH:mm:ss.fff} {e.Node} {e.Severity} {e.Kind} {e.Subject}: {e.Sentence}"));
 }

@@ -70,7 +70,7 @@ public sealed class InteropPair : IDisposable
     /// <summary>Waits for <see cref="BothAreActive"/>.</summary>
     public void WaitUntilBothAreActive(TimeSpan limit) => LabClock.WaitUntil(() => BothAreActive, limit, () =>
         $"Heartbeat reports s1 as '{Heartbeat.StatusOf("s1")}', ha-agent reports s2 as '{Ours.View("s2")?.State}' "
-        + $"({Ours.View("s2")?.Product}, {Ours.View("s2")?.HeartbeatStatus})\n{Ours.Story}\n{Heartbeat.Log}");
+        + $"({Ours.View("s2")?.Product}, {Ours.View("s2")?.HeartbeatStatus})\n{Ours.Transcript}\n{Heartbeat.Log}");
 
     /// <summary>Lines of Heartbeat's log that are no plain information.</summary>
     public IReadOnlyList<string> HeartbeatComplaints => [.. Heartbeat.Log.Split('\n').Where(line =>

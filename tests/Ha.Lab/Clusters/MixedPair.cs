@@ -131,7 +131,7 @@ public sealed class MixedPair : IDisposable
 
     /// <summary>The same, with a description that is made when it was in vain.</summary>
     public void WaitUntil(Func<bool> condition, Func<string> otherwise) => LabClock.WaitUntil(condition, Soon,
-        () => $"{otherwise()}\n{string.Join('\n', ours.Values.Select(one => one.Story))}\n"
+        () => $"{otherwise()}\n{string.Join('\n', ours.Values.Select(one => one.Transcript))}\n"
             + string.Join('\n', heartbeats.Values.Select(one => one.Log)));
 
     /// <inheritdoc/>

@@ -65,8 +65,8 @@ public sealed class ReferenceCluster : IDisposable
     }
 
     /// <summary>What the nodes tell, for the message of a failed test.</summary>
-    public string Story => string.Join("\n\n", Nodes.Where(n => n.Node.IsRunning).Select(n =>
-        $"{n.Node.Name}:\n{n.Story}\n{n.Agent?.Output}").Append($"web server: {Lab.BackendState}"));
+    public string Transcript => string.Join("\n\n", Nodes.Where(n => n.Node.IsRunning).Select(n =>
+        $"{n.Node.Name}:\n{n.Transcript}\n{n.Agent?.Output}").Append($"web server: {Lab.BackendState}"));
 
     /// <inheritdoc/>
     public void Dispose()

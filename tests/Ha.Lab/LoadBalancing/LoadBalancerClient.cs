@@ -111,11 +111,11 @@ internal sealed class LoadBalancerClient(LabNode node)
     }
 
     private ControlReply? Send(FileRequest request) =>
-        ControlClient.Ask(node, new() { Id = 1, Method = ControlMethod.Files, Files = request });
+        ControlClient.Request(node, new() { Id = 1, Method = ControlMethod.Files, Files = request });
 
     private ControlReply? Send(ServiceRequest request) =>
-        ControlClient.Ask(node, new() { Id = 1, Method = ControlMethod.Services, Services = request });
+        ControlClient.Request(node, new() { Id = 1, Method = ControlMethod.Services, Services = request });
 
     private ControlReply? Send(CertificateRequestMessage request) =>
-        ControlClient.Ask(node, new() { Id = 1, Method = ControlMethod.Certificates, Certificates = request });
+        ControlClient.Request(node, new() { Id = 1, Method = ControlMethod.Certificates, Certificates = request });
 }

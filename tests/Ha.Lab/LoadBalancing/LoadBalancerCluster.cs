@@ -65,7 +65,7 @@ internal sealed class LoadBalancerCluster : IDisposable
     /// <summary>Status, events and logs, for the message of a failure.</summary>
     internal string Describe() => string.Join("\n\n", [S1.Describe(), S2.Describe(),
         .. Cluster.Nodes.Where(static node => node.Node.IsRunning).Select(static node => node.Cli("status").Output),
-        Cluster.Story, authority?.Log]);
+        Cluster.Transcript, authority?.Log]);
 
     public void Dispose()
     {

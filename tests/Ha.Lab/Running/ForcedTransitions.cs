@@ -37,7 +37,7 @@ public sealed class ForcedTransitions(ReferenceCluster cluster)
             var target = leave ? "s2" : "s1";
             LabClock.WaitUntil(() => cluster.Nodes.All(node => node.Snapshot is { Transition: null } now
                 && now.Groups[0] is { State: GroupState.Active, ActiveOn: [var active] } && active == target),
-                WaitTimeout, () => $"transition {i + 1}: the group did not move to {target}\n{cluster.Story}");
+                WaitTimeout, () => $"transition {i + 1}: the group did not move to {target}\n{cluster.Transcript}");
         }
     }
 

@@ -115,7 +115,7 @@ internal sealed class ReferenceRun : IDisposable
         using var probe = new Probe(cluster.Lab);
         if (!LabClock.Holds(() => end.IsSet || probe.LastAnswer > 0, WaitTimeout) || end.IsSet)
         {
-            Console.Error.WriteLine(end.IsSet ? "stopped" : "the service did not start:\n" + cluster.Story);
+            Console.Error.WriteLine(end.IsSet ? "stopped" : "the service did not start:\n" + cluster.Transcript);
             return false;
         }
         var seconds = LabClock.Milliseconds(from, probe.LastAnswer) / 1000;

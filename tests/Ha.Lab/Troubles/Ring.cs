@@ -119,7 +119,8 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
         var folder = Path.Combine(Programs.RepositoryRoot, "artifacts", "troubles");
         Directory.CreateDirectory(folder);
         File.WriteAllText(Path.Combine(folder, trouble.Id.Replace('/', '-') + ".txt"),
-            $"{verdict}\n\n{string.Join("\n\n", kept!.Cluster.Nodes.Select(kept.Status))}\n\n{kept.Cluster.Story}\n"
+            $"{verdict}\n\n{string.Join("\n\n", kept!.Cluster.Nodes.Select(kept.Status))}\n\n"
+            + $"{kept.Cluster.Transcript}\n"
             + $"{kept.Reports.Describe()}\n\n{network}");
     }
 

@@ -62,7 +62,7 @@ internal static class SafetyDraw
         var watchdog = new WatchdogSettings(
             TimeSpan.FromMilliseconds(random.Next(2_000, 6_000)), TimeSpan.FromMilliseconds(random.Next(200, 1_500)));
         var validity = (2 * profile.Keepalive) + TimeSpan.FromMilliseconds(random.Next(200, 3_000));
-        var delay = SelfFencing.LeastTakeoverDelay(validity, watchdog);
+        var delay = SelfFencing.MinTakeoverDelay(validity, watchdog);
         return profile with
         {
             VirtualMachines = random.Chance(1, 8),
@@ -79,7 +79,7 @@ internal static class SafetyDraw
         Safety = profile.Safety with
         {
             HasArbiter = true, ArbiterEndpoints = ["http://arbiter:2379"],
-            ArbiterLease = SelfFencing.LeastLease(profile.Safety.Watchdog)
+            ArbiterLease = SelfFencing.MinLease(profile.Safety.Watchdog)
                 + TimeSpan.FromMilliseconds(random.Next(2_000, 10_000)),
         },
     };

@@ -6,7 +6,7 @@ using Ha.Simulation.Faults;
 namespace Ha.Simulation.World;
 
 /// <summary>A question on its way to the arbiter and back.</summary>
-/// <param name="Number">Number of the <see cref="AskArbiter"/>.</param>
+/// <param name="Number">Number of the <see cref="QueryArbiter"/>.</param>
 /// <param name="Node">Who asks.</param>
 /// <param name="Generation">The life that asks.</param>
 /// <param name="Want">Take or renew the grant, or give it back.</param>
@@ -79,7 +79,7 @@ public sealed class SimulatedArbiter
     public long AnswerTakes() => random.Next(200, 15_000);
 
     /// <summary>Carries out a question: what it answers is true from this moment on.</summary>
-    public ArbiterAnswered Answer(long now, ArbiterQuestion question)
+    public ArbiterResponded Answer(long now, ArbiterQuestion question)
     {
         // Questions overtake each other. What was given back before the last grant does not end that.
         if ((question.Generation, question.Number).CompareTo(newest[question.Node]) < 0)
@@ -110,7 +110,7 @@ public sealed class SimulatedArbiter
         grantsFrom = now + lease + (lease / 500);
     }
 
-    private ArbiterAnswered Say(ArbiterQuestion question, ArbiterGrant grant) => new()
+    private ArbiterResponded Say(ArbiterQuestion question, ArbiterGrant grant) => new()
     {
         Number = question.Number, Grant = grant, Epoch = epoch, Revision = revision,
         Lease = grant == ArbiterGrant.Mine ? Micros.Span(lease) : TimeSpan.Zero,

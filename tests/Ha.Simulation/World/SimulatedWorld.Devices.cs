@@ -49,7 +49,7 @@ public sealed partial class SimulatedWorld
                 ArbiterHears((ArbiterQuestion)next.Item!);
                 break;
             case WorldEventKind.ArbiterReplies:
-                ArbiterReplies(nodes[next.Node], (uint)next.Index, (ArbiterAnswered)next.Item!);
+                ArbiterReplies(nodes[next.Node], (uint)next.Index, (ArbiterResponded)next.Item!);
                 break;
             default:
                 throw new UnreachableException($"event {next.Kind}");
@@ -135,7 +135,7 @@ public sealed partial class SimulatedWorld
         Queue.Schedule(now + Boot(), WorldEventKind.PowerReturns, node.Index, 0);
     }
 
-    private void Ask(long at, SimulatedNode node, AskArbiter asked)
+    private void Ask(long at, SimulatedNode node, QueryArbiter asked)
     {
         var question = new ArbiterQuestion(
             asked.Number, node.Index, node.Generation, asked.Want, at + Micros.From(asked.Timeout));
@@ -157,7 +157,7 @@ public sealed partial class SimulatedWorld
             Reply(question, back, answer);
     }
 
-    private void ArbiterReplies(SimulatedNode node, uint generation, ArbiterAnswered answer)
+    private void ArbiterReplies(SimulatedNode node, uint generation, ArbiterResponded answer)
     {
         if (!Lives(node.Index, generation)) return;
         Coverage.Reach(answer.Grant switch
@@ -170,10 +170,10 @@ public sealed partial class SimulatedWorld
         node.Input(now, answer);
     }
 
-    private void Reply(ArbiterQuestion question, long at, ArbiterAnswered answer) =>
+    private void Reply(ArbiterQuestion question, long at, ArbiterResponded answer) =>
         Queue.Schedule(at, WorldEventKind.ArbiterReplies, question.Node, (int)question.Generation, answer);
 
-    private static ArbiterAnswered Silence(ArbiterQuestion question) =>
+    private static ArbiterResponded Silence(ArbiterQuestion question) =>
         new() { Number = question.Number, Grant = ArbiterGrant.Unknown };
 
     private bool Lives(int node, uint generation) =>

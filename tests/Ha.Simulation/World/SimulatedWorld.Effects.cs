@@ -49,7 +49,7 @@ public sealed partial class SimulatedWorld
                 case FenceNode fence:
                     Fence(at, node, fence);
                     break;
-                case AskArbiter ask:
+                case QueryArbiter ask:
                     Ask(at, node, ask);
                     break;
                 case RenewAuthority renew:

@@ -30,7 +30,7 @@ internal sealed class CibConstraintImport(
                 "rsc_order" => Order(element, sets),
                 _ => "this constraint type is not supported",
             };
-            if (problem is not null) lost.LeftOut(element, Named(element, sets).Where(resources.Contains));
+            if (problem is not null) lost.ConstraintSkipped(element, Named(element, sets).Where(resources.Contains));
             foreach (var inner in element.DescendantsAndSelf())
             {
                 if (problem is not null) report.NotSupported(inner, problem);
@@ -52,13 +52,13 @@ internal sealed class CibConstraintImport(
 
     private IEnumerable<string> Named(XElement element, List<ResourceSet> sets) =>
     [
-        .. References.Select(name => Text(element, name)).OfType<string>().SelectMany(id => cib.Meant(id)),
+        .. References.Select(name => Text(element, name)).OfType<string>().SelectMany(id => cib.ExpandId(id)),
         .. sets.SelectMany(set => set.Resources),
     ];
 
     private string? Location(XElement element, List<ResourceSet> sets)
     {
-        IEnumerable<string> named = Text(element, "rsc") is { } single ? cib.Meant(single)
+        IEnumerable<string> named = Text(element, "rsc") is { } single ? cib.ExpandId(single)
             : sets.SelectMany(set => set.Resources);
         ResourceDiscovery? discovery = Text(element, "resource-discovery") switch
         {
@@ -128,9 +128,9 @@ internal sealed class CibConstraintImport(
 
         if (Text(element, "rsc") is not { } dependent || Text(element, "with-rsc") is not { } primary)
             return "rsc or with-rsc is missing";
-        foreach (var one in cib.Meant(dependent))
+        foreach (var one in cib.ExpandId(dependent))
         {
-            foreach (var other in cib.Meant(primary))
+            foreach (var other in cib.ExpandId(primary))
                 Colocations.Add(plain with { Id = Id(element), Resource = one, With = other });
         }
 
@@ -174,9 +174,9 @@ internal sealed class CibConstraintImport(
         if ((firstAction is not null && Action(firstAction) is null)
             || (thenAction is not null && Action(thenAction) is null))
             return "only start and stop can be ordered";
-        foreach (var one in cib.Meant(first))
+        foreach (var one in cib.ExpandId(first))
         {
-            foreach (var other in cib.Meant(then))
+            foreach (var other in cib.ExpandId(then))
             {
                 Orders.Add(plain with
                 {

@@ -13,7 +13,7 @@ public static class CibImport
     private const string NoEffect = "has no effect in HaAppliance";
 
     /// <summary>Imports a CIB. Never throws; the status section is not part of a configuration.</summary>
-    public static CibImporting Import(string text, Func<string, AgentMetaData?>? metaDataOf = null)
+    public static CibImportResult Import(string text, Func<string, AgentMetaData?>? metaDataOf = null)
     {
         var findings = new CibFindings();
         if (CibReader.Open(text, findings) is not { } cib)

@@ -13,7 +13,7 @@ internal sealed class LostProtection
     private readonly List<string> all = [];
 
     /// <param name="kept">The imported resources that the skipped constraint refers to.</param>
-    public void LeftOut(XElement constraint, IEnumerable<string> kept)
+    public void ConstraintSkipped(XElement constraint, IEnumerable<string> kept)
     {
         var name = constraint.Name.LocalName;
         if (name is not ("rsc_colocation" or "rsc_order" or "rsc_ticket") || !IsMandatory(constraint)) return;

@@ -1,0 +1,67 @@
+using Ha.Web.Client;
+
+namespace Ha.Web.Model;
+
+/// <summary>The actions on named API tokens, with their effects.</summary>
+public static class TokenPlan
+{
+    /// <summary>The permissions that can be granted, each with its description.</summary>
+    public static readonly ImmutableArray<(Right Right, string Name, string Meaning)> Rights =
+    [
+        (Right.Operate, "Operate", "Standby, switchover, maintenance and HAProxy backend servers"),
+        (Right.Fence, "Fence", "Power nodes off through their fence devices"),
+        (Right.Configure, "Configure", "Edit the cluster configuration and alerts; equivalent to root on every node"),
+        (Right.Administer, "Administer", "Manage users and permissions, and read the audit log"),
+    ];
+
+    /// <summary>The lifetimes on offer, in days; 0 means no expiry.</summary>
+    public static readonly ImmutableArray<(int Days, string Text)> Lifetimes =
+        [(0, "never"), (1, "in 1 day"), (7, "in 7 days"), (30, "in 30 days"), (90, "in 90 days"), (365, "in 1 year")];
+
+    /// <summary>A short list of a user's permissions.</summary>
+    public static string TextOf(ImmutableArray<Right> rights) =>
+        rights.All(right => right == Right.Read) ? "read-only"
+            : string.Join(
+                ", ", Rights.Where(one => rights.Contains(one.Right)).Select(one => one.Name.ToLowerInvariant()));
+
+    public static CommandPlan Add(string name, ImmutableArray<Right> rights, DateTimeOffset? expiresAt) => new(
+        $"Create the token {name}?",
+        "Create token",
+        [
+            $"Permissions: {TextOf(rights)}.",
+            expiresAt is { } end ? $"It expires on {end.UtcDateTime:yyyy-MM-dd} (UTC)." : "It never expires.",
+            "The token is shown once. It works on all nodes.",
+        ],
+        $"API token for {name}",
+        (_, _) => ClusterCommand.AddPerson(new PersonSettings { Name = name, Rights = rights, ExpiresAt = expiresAt }))
+    {
+        TakesReason = false, Secret = "token",
+    };
+
+    public static CommandPlan Change(Person person, ImmutableArray<Right> rights) => new(
+        $"Change the permissions of {person.Name}?",
+        "Save",
+        [$"Current: {TextOf(person.Rights)}.", $"New: {TextOf(rights)}."],
+        $"Permissions of {person.Name} updated.",
+        (_, _) => ClusterCommand.ChangePerson(person.Id, new PersonSettings { Name = person.Name, Rights = rights }))
+    {
+        TakesReason = false,
+    };
+
+    public static CommandPlan Renew(Person person) => new(
+        $"Rotate the token of {person.Name}?",
+        "Rotate token",
+        [
+            "The old token is revoked immediately on all nodes, and its sessions end.",
+            person.ExpiresAt is null ? "The new token never expires." : "The new token has the same lifetime.",
+        ],
+        $"New API token for {person.Name}",
+        (_, _) => ClusterCommand.RenewToken(person.Id)) { TakesReason = false, Secret = "token" };
+
+    public static CommandPlan Remove(Person person) => new(
+        $"Delete the token {person.Name}?",
+        "Delete",
+        ["The token is revoked immediately on all nodes, and its sessions end.", "Audit log entries are kept."],
+        $"Token {person.Name} deleted.",
+        (_, _) => ClusterCommand.RemovePerson(person.Id)) { TakesReason = false };
+}
