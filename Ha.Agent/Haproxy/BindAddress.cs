@@ -1,9 +1,6 @@
 namespace Ha.Agent.Haproxy;
 
 /// <summary>One TCP address of a <c>bind</c> line.</summary>
-/// <param name="Address">The IP address.</param>
-/// <param name="Port">The port, or the first of a range.</param>
-/// <param name="LastPort">The last port of the range.</param>
 internal sealed record BindAddress(IPAddress Address, int Port, int LastPort)
 {
     /// <summary>Reads <c>*:80</c>, <c>192.168.1.100:80-90</c> and the like; null for host names and other protocols.

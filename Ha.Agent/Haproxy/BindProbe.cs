@@ -13,7 +13,6 @@ internal static class BindProbe
 
     /// <summary>Describes the first address that HAProxy could not bind; null if none.</summary>
     /// <param name="config">Files and directories, separated by spaces.</param>
-    /// <param name="environment">NAME=value entries that HAProxy gets.</param>
     /// <param name="worker">Process id of the current worker, whose listeners the new one inherits.</param>
     public static string? FindProblem(string config, IReadOnlyList<string> environment, int worker)
     {

@@ -11,7 +11,6 @@ internal sealed class BusyTracker
     private MonotonicTime began, last;
     private bool wasBusy;
 
-    /// <summary>Whether a busy period has begun and not ended.</summary>
     public bool IsOpen { get; private set; }
 
     /// <summary>The length of the current or last busy period.</summary>

@@ -12,7 +12,7 @@ internal sealed class CertificateEnds
 
     private readonly HashSet<(HaproxyCertificate Certificate, bool HasEnded)> reported = [];
 
-    /// <summary>Those that end within two weeks or have ended, the first to end first.</summary>
+    /// <summary>The certificates that expire within two weeks or have expired, earliest first.</summary>
     public static ImmutableArray<HaproxyCertificate> Find(HaproxyFiles files, DateTimeOffset now) =>
         [.. files.Certificates.Select(Read).OfType<HaproxyCertificate>()
             .Where(one => one.EndsAt - now <= Soon).OrderBy(static one => one.EndsAt)];

@@ -5,10 +5,8 @@ namespace Ha.Agent.Haproxy;
 /// <summary>A request through HAProxy. A stopped or hung process accepts connections but does not respond.</summary>
 internal static class CheckRequest
 {
-    /// <summary>The status line is in there.</summary>
     private const int MaxAnswerLength = 64 * 1024;
 
-    /// <summary>Sends the request.</summary>
     /// <returns>Its problem is null for a 2xx or 3xx response.</returns>
     public static SocketAnswer Send(HaproxyCheckUrl url, TimeSpan limit)
     {
@@ -24,7 +22,6 @@ internal static class CheckRequest
             : answer with { IsReached = answer.IsReached || socket.Connected };
     }
 
-    /// <summary>The text of a GET request.</summary>
     public static string Text(string host, string path) =>
         $"GET {path} HTTP/1.1\r\nHost: {host}\r\nUser-Agent: ha-agent\r\nAccept: */*\r\nConnection: close\r\n\r\n";
 

@@ -1,17 +1,15 @@
 namespace Ha.Agent.Haproxy;
 
 /// <summary>
-/// Cuts lines of a configuration into words as HAProxy does (sections 2.2 and 2.3 of its manual): quotes, backslashes,
+/// Splits configuration lines into tokens as HAProxy does (sections 2.2 and 2.3 of its manual): quotes, backslashes,
 /// comments, and environment variables within double quotes.
 /// </summary>
-/// <param name="environment">NAME=value entries that HAProxy gets.</param>
 internal sealed class ConfigurationTokenizer(IEnumerable<string> environment)
 {
     private readonly Dictionary<string, string> variables = environment.Select(static one => one.Split('=', 2))
         .Where(static pair => pair.Length == 2).DistinctBy(static pair => pair[0], StringComparer.Ordinal)
         .ToDictionary(static pair => pair[0], static pair => pair[1], StringComparer.Ordinal);
 
-    /// <summary>The words of a line.</summary>
     public List<string> Cut(string line)
     {
         var words = new List<string>();
@@ -41,8 +39,8 @@ internal sealed class ConfigurationTokenizer(IEnumerable<string> environment)
         return words;
     }
 
-    /// <summary>Does what a line says about variables.</summary>
-    /// <returns>False: it is about something else.</returns>
+    /// <summary>Applies a directive that changes environment variables.</summary>
+    /// <returns>False for any other directive.</returns>
     public bool Change(List<string> words)
     {
         switch (words)
@@ -81,7 +79,7 @@ internal sealed class ConfigurationTokenizer(IEnumerable<string> environment)
         word.Append(letter);
     }
 
-    // $NAME, ${NAME} or ${NAME-what stands for it when it is not set}.
+    // $NAME, ${NAME} or ${NAME-default}.
     private void Variable(string line, ref int i, StringBuilder word)
     {
         var isBraced = i + 1 < line.Length && line[i + 1] == '{';

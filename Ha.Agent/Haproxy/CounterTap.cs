@@ -9,7 +9,6 @@ internal sealed class CounterTap
     private readonly Lock gate = new();
     private TaskCompletionSource<ImmutableArray<HaproxyStatus>>? waiting;
 
-    /// <summary>Passes a status to the waiting readers, if any.</summary>
     public void Offer(ImmutableArray<HaproxyStatus> statuses)
     {
         lock (gate)

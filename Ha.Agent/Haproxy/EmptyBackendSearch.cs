@@ -1,15 +1,11 @@
 namespace Ha.Agent.Haproxy;
 
-/// <summary>
-/// HAProxy runs, answers, and tells clients 503, because a backend has no server left. Only the node where it runs can
-/// see that.
-/// </summary>
+/// <summary>Finds the backends without an available server, whose clients get 503.</summary>
 internal sealed class EmptyBackendSearch
 {
-    // Sessions of each empty backend when it was first found so: more of them are clients who got an error.
+    // The session count when each backend became empty. Further sessions are clients that got an error.
     private Dictionary<(string Resource, string Backend), long> foundWith = [];
 
-    /// <summary>Finds them in what the HAProxies of this node say.</summary>
     public IEnumerable<EmptyBackend> In(IEnumerable<HaproxyStatus> haproxies)
     {
         var before = foundWith;
@@ -26,9 +22,9 @@ internal sealed class EmptyBackendSearch
         {
             var key = (haproxy.Resource, backend.Name);
             var sessions = backend.Traffic.SessionsTotal;
-            // A worker that was started anew counts from zero.
+            // A restarted worker counts from zero.
             foundWith[key] = Math.Min(before.GetValueOrDefault(key, sessions), sessions);
-            // One that is switched off on purpose, beside another that serves, gets no clients.
+            // A backend that is disabled on purpose, beside one that serves, gets no clients.
             if (!isOneLeft || sessions > foundWith[key]) empty.Add(new(haproxy.Node, haproxy.Resource, backend.Name));
         }
 

@@ -3,13 +3,11 @@ using Ha.Agent.Programs;
 
 namespace Ha.Agent.Haproxy;
 
-/// <summary>What a look at an HAProxy found.</summary>
-/// <param name="Result">As the engine judges it.</param>
+/// <summary>The result of probing an HAProxy.</summary>
 /// <param name="Master">Process id of the master; 0 when there is none.</param>
 /// <param name="Worker">Process id of the worker that serves; 0 when it does not answer.</param>
 internal readonly record struct HaproxyProbeResult(OperationResult Result, int Master, int Worker)
 {
-    /// <summary>Whether all is well.</summary>
     public bool IsHealthy => Result.Outcome == OperationOutcome.Succeeded;
 
     /// <summary>Whether the worker was started by this very operation, and has read its files for it.</summary>
@@ -18,7 +16,7 @@ internal readonly record struct HaproxyProbeResult(OperationResult Result, int M
     /// <summary>Process id of one that was stopped (SIGSTOP) and does not answer; 0: none.</summary>
     public int Stopped { get; init; }
 
-    /// <summary>Whether it only has not answered in time, and has a reason for that.</summary>
+    /// <summary>Whether the response is only late, for a known reason.</summary>
     public bool IsLate { get; init; }
 
     /// <summary>Whether that reason is a reload in progress.</summary>
@@ -32,18 +30,15 @@ internal readonly record struct HaproxyProbeResult(OperationResult Result, int M
 }
 
 /// <summary>
-/// Whether an HAProxy is well, busy or broken. Broken is what a restart mends: a process that is gone or stands still,
-/// a runtime socket that is dead, a request that is refused. One that has no connection left answers no request either,
-/// and a restart would cut all that it has.
+/// Classifies an HAProxy as healthy, busy or failed. Only what a restart repairs is a failure: a missing or stopped
+/// process, a dead runtime socket, or a refused request. At its connection limit HAProxy does not respond either, but a
+/// restart would drop all its connections.
 /// </summary>
 internal sealed partial class HaproxyControl
 {
-    /// <summary>Whoever is stopped at the first look and has not answered by then is looked at again.</summary>
+    /// <summary>A process that was stopped at the first probe is probed again after this time.</summary>
     private static readonly TimeSpan StoppedLimit = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Processes, runtime socket, and when wanted a request through it.</summary>
-    /// <param name="limit">How long it may take to answer.</param>
-    /// <param name="through">Whether the request belongs to it.</param>
     public HaproxyProbeResult Probe(TimeSpan limit, bool through)
     {
         var begin = Stopwatch.GetTimestamp();
@@ -59,17 +54,12 @@ internal sealed partial class HaproxyControl
             if (found.Master is { } master) return Question(master, found.All, limit, through);
             if (Stopwatch.GetElapsedTime(begin) >= limit)
                 return Bad($"HAProxy process {found.All[0].Id} remains, but its master or worker has exited", 0);
-            // One that has lost the other ends itself at once,
-            // and a reload by hand is between two workers for a moment.
+            // A lone master or worker exits at once, and a manual reload briefly has no worker.
             Thread.Sleep(MinPause);
         }
     }
 
-    /// <summary>The part of a look that asks: runtime socket, and when wanted a request through it.</summary>
-    /// <param name="master">The master.</param>
-    /// <param name="all">It and its workers.</param>
-    /// <param name="limit">How long each answer may take.</param>
-    /// <param name="through">Whether the request belongs to it.</param>
+    /// <summary>Queries the runtime socket and, with <c>through</c>, sends a request through a frontend.</summary>
     public HaproxyProbeResult Question(
         RunningProcess master, IReadOnlyList<RunningProcess> all, TimeSpan limit, bool through)
     {
@@ -84,7 +74,7 @@ internal sealed partial class HaproxyControl
             if (look.IsHealthy) return look;
             if (stopped is { IsStopped: true, Id: var id })
                 return Bad(HaproxyMessages.HaproxyProcessStopped(id).Text, master.Id) with { Stopped = id };
-            // While it is reloaded by hand, nobody answers for a moment.
+            // During a manual reload, no process responds for a moment.
             reloads |= master.IsReloading;
             if (Stopwatch.GetElapsedTime(begin) >= limit || master.EndsWithin(pause))
             {

@@ -4,13 +4,9 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Haproxy;
 
 /// <summary>
-/// Looks at, starts, stops and reloads one HAProxy in master-worker mode. It lives apart from this process: its own
-/// session, no open file of ours, found again by its processes. One operation at a time.
+/// Probes, starts, stops and reloads one HAProxy in master-worker mode, one operation at a time. HAProxy has its own
+/// session and inherits no descriptor, so it outlives the agent.
 /// </summary>
-/// <param name="settings">Which one.</param>
-/// <param name="programs">Runs <c>haproxy</c>.</param>
-/// <param name="environment">NAME=value entries that it gets.</param>
-/// <param name="line">Asks its workers.</param>
 /// <param name="unit">Starts it; null: it is started as a daemon.</param>
 internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRun programs,
     IReadOnlyList<string> environment, WorkerLine line, HaproxyUnit? unit = null)
@@ -21,8 +17,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
     private static readonly TimeSpan MaxPause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Starts it. A daemon that runs is kept; a unit that runs is restarted with the current files.</summary>
-    /// <param name="call">The operation.</param>
-    /// <param name="check">What is known of the configuration; it is checked when that is not enough.</param>
+    /// <param name="check">The last validation, which is repeated if it is outdated.</param>
     public HaproxyProbeResult Start(ProgramCall call, HaproxyFilesCheck? check)
     {
         using (var found = HaproxyProcesses.Find(settings))
@@ -62,7 +57,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         return AwaitAnswer(call, 0, "HAProxy was started");
     }
 
-    /// <summary>Stops it, in order if it can be, and leaves no process.</summary>
+    /// <summary>Stops HAProxy, gracefully if possible, and leaves no process.</summary>
     public OperationResult Stop(TimeSpan limit)
     {
         var begin = Stopwatch.GetTimestamp();
@@ -70,7 +65,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         using (var found = HaproxyProcesses.Find(settings))
         {
             if (found.All.IsEmpty) return OperationResult.Succeeded();
-            // What is stopped (SIGSTOP) does not hear anything but SIGKILL.
+            // A stopped process (SIGSTOP) reacts only to SIGKILL.
             var hears = !found.All.Any(static one => one.IsStopped);
             if (hears && settings.StopGrace > TimeSpan.Zero && found.Master is { } master)
             {
@@ -80,7 +75,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
 
             if (hears)
             {
-                // The master tells its workers; those that have lost theirs are told here.
+                // The master signals its own workers, so only orphans are signalled here.
                 foreach (var one in found.All.Where(one => one.Parent != found.Master?.Id))
                     one.Signal(Libc.SignalTerminate);
                 found.AwaitEnd(Min(MaxOrderlyStop, Left() / 2));
@@ -93,18 +88,14 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
     }
 
     /// <summary>
-    /// Has it read its configuration anew, without a connection being refused or cut. A broken configuration is refused
-    /// before, and what runs goes on.
+    /// Reloads without refusing or dropping a connection. An invalid configuration is rejected first.
     /// </summary>
-    /// <param name="call">The operation.</param>
-    /// <param name="check">Gets the check of the configuration.</param>
     public HaproxyProbeResult Reload(ProgramCall call, out HaproxyFilesCheck check)
     {
         check = Check(call);
         return Reload(call, check);
     }
 
-    /// <summary>The same with a configuration that was checked already.</summary>
     public HaproxyProbeResult Reload(ProgramCall call, HaproxyFilesCheck check)
     {
         var before = Probe(settings.CheckTimeout, through: false);
@@ -124,11 +115,9 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         return AwaitAnswer(call, before.Worker, "HAProxy was reloaded");
     }
 
-    /// <summary>Checks the configuration.</summary>
     public HaproxyFilesCheck Check(ProgramCall call) =>
         HaproxyFilesCheck.Run(settings, programs, environment, call);
 
-    /// <summary>Asks the worker that serves.</summary>
     public SocketAnswer Ask(params IEnumerable<string> commands) =>
         line.Ask(settings.Socket, settings.CheckTimeout, commands);
 
@@ -241,7 +230,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
-            // A socket without a listener harms nobody: the next start replaces it.
+            // A socket without a listener is harmless: the next start replaces it.
         }
     }
 }

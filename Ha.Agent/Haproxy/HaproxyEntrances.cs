@@ -4,7 +4,6 @@ namespace Ha.Agent.Haproxy;
 
 /// <summary>A port on which HAProxy serves clients. A port that expects the PROXY protocol counts as plain TCP.
 /// </summary>
-/// <param name="Number">The port number.</param>
 /// <param name="IsTls">Whether a client begins with a TLS handshake.</param>
 /// <param name="IsHttp">Whether a client begins with an HTTP/1 request.</param>
 /// <param name="HasDefaultRoute">Whether the frontend has a destination for requests that match no rule.</param>
@@ -17,7 +16,6 @@ internal sealed record FrontendPort(
 /// itself are omitted. The configuration is read again when it has changed.
 /// </summary>
 /// <param name="config">Files and directories, separated by spaces.</param>
-/// <param name="environment">The NAME=value entries that HAProxy gets.</param>
 internal sealed class HaproxyEntrances(string config, IReadOnlyList<string> environment)
 {
     private const int HttpPort = 80;

@@ -7,10 +7,8 @@ namespace Ha.Agent.Haproxy;
 /// certificates, in the configuration of a filter, through a variable, beside a certificate, in a directory. One object
 /// reads one configuration.
 /// </summary>
-/// <param name="environment">NAME=value entries that HAProxy gets.</param>
 internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
 {
-    /// <summary>How many files are followed at most.</summary>
     private const int MaxCount = 10_000;
 
     private const int MaxConfigLength = 8 * 1024 * 1024;
@@ -22,7 +20,6 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
         "stats-file", "shm-stats-file", "backing-file", "account-key", "ocsp", "chroot", "socket", "bind", "log",
         "unix-bind", "localpeer", "command");
 
-    /// <summary>The words that begin a section.</summary>
     public static readonly FrozenSet<string> Sections = FrozenSet.Create(StringComparer.Ordinal,
         "global", "defaults", "frontend", "backend", "listen", "peers", "resolvers", "mailers", "http-errors",
         "userlist", "cache", "program", "ring", "fcgi-app", "log-forward", "log-profile", "crt-store", "acme",
@@ -43,7 +40,6 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
     // Where relative names begin: HAProxy is started in the root directory.
     private string root = "/";
 
-    /// <summary>Reads it.</summary>
     /// <param name="config">Files and directories, separated by spaces.</param>
     public HaproxyFiles Read(string config)
     {
@@ -72,7 +68,7 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
     {
         if (Sections.Contains(words[0])) EnterSection(words[0]);
         if (words is ["default-path", _, ..]) root = Root(words, file);
-        // In conditions stand texts to compare with, such as "path_beg /etc/passwd": only -f names a file there.
+        // Conditions contain patterns such as "path_beg /etc/passwd": only -f names a file there.
         var isCondition = words[0] == "acl";
         for (var i = 1; i < words.Count; i++)
         {
@@ -103,9 +99,6 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
         };
     }
 
-    /// <summary>Takes a word that may name a file.</summary>
-    /// <param name="before">The word before it, which tells what it is.</param>
-    /// <param name="word">The word.</param>
     private void Take(string before, string word)
     {
         if (NotRead.Contains(before))

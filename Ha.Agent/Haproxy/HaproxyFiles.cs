@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Ha.Agent.Haproxy;
 
-/// <summary>A file or directory as it was when somebody looked.</summary>
+/// <summary>A file or directory, with its status at the time of the search.</summary>
 /// <param name="Path">As HAProxy names it; links are followed.</param>
 /// <param name="Status">What the kernel said of it; null when there was none.</param>
 internal readonly record struct SeenFile(string Path, FileStatus? Status);
@@ -10,18 +10,16 @@ internal readonly record struct SeenFile(string Path, FileStatus? Status);
 /// <summary>
 /// The files that a configuration consists of: the main file and all that HAProxy reads when it loads it.
 /// </summary>
-/// <param name="All">They, looked at before they were read: the main file first, then in order of their names.</param>
-/// <param name="Certificates">Those of them that are certificates of its own.</param>
+/// <param name="All">The main file first, then the others by name. Each status precedes the read.</param>
+/// <param name="Certificates">The server certificates among them.</param>
 internal sealed record HaproxyFiles(ImmutableArray<SeenFile> All, ImmutableArray<string> Certificates)
 {
     /// <summary>Finds them; the main file alone when it cannot be read.</summary>
     /// <param name="config">Files and directories, separated by spaces.</param>
-    /// <param name="environment">NAME=value entries that HAProxy gets.</param>
     public static HaproxyFiles Find(string config, IEnumerable<string> environment) =>
         new HaproxyFileSearch(environment).Read(config);
 
     /// <summary>The files that HAProxy parses, in order: of a directory, its <c>.cfg</c> files by name.</summary>
-    /// <param name="config">Files and directories, separated by spaces.</param>
     public static IEnumerable<string> Parsed(string config) => HaproxyParameters.ConfigPaths(config)
         .SelectMany(static path => !Directory.Exists(path) ? [path] : HaproxyFileSearch.Entries(path).Where(
             static file => file.EndsWith(".cfg", StringComparison.Ordinal) && !Path.GetFileName(file).StartsWith('.')));
@@ -39,10 +37,9 @@ internal sealed record HaproxyFiles(ImmutableArray<SeenFile> All, ImmutableArray
         }
     }
 
-    /// <summary>Their names.</summary>
     public IEnumerable<string> Paths => All.Select(static one => one.Path);
 
-    /// <summary>Whether one of them was written, replaced or is led to otherwise since.</summary>
+    /// <summary>Whether a file has been written or replaced, or a link to it has changed.</summary>
     public bool HaveChanged
     {
         get
@@ -56,7 +53,6 @@ internal sealed record HaproxyFiles(ImmutableArray<SeenFile> All, ImmutableArray
         }
     }
 
-    /// <summary>Whether both were the same files in the same state.</summary>
     public bool IsSameAs(HaproxyFiles? other) => other is not null && All.AsSpan().SequenceEqual(other.All.AsSpan());
 
     /// <summary>SHA-256 over names and contents, in lower-case hexadecimal; null when the main file cannot be
@@ -83,7 +79,7 @@ internal sealed record HaproxyFiles(ImmutableArray<SeenFile> All, ImmutableArray
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 
-    /// <summary>Whether a failure says something about a file; want of a descriptor does not.</summary>
+    /// <summary>A lack of descriptors says nothing about the file.</summary>
     public static bool IsUnreadable(Exception thrown) =>
         thrown is IOException or UnauthorizedAccessException && Shortage.Of(thrown) is null;
 }

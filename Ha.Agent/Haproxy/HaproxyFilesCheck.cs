@@ -2,8 +2,7 @@ using Ha.Agent.Programs;
 
 namespace Ha.Agent.Haproxy;
 
-/// <summary>What <c>haproxy -c</c> said about a configuration.</summary>
-/// <param name="Files">What it consisted of then.</param>
+/// <summary>The result of <c>haproxy -c</c>.</summary>
 /// <param name="Hash">Over all of them; null when the main file could not be read.</param>
 /// <param name="Problem">What is wrong, with file and line, one sentence without a full stop;
 /// null when nothing.</param>
@@ -24,15 +23,10 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
     /// <summary>Whether the configuration on the disk is still the one that was found good.</summary>
     public bool StillGood => Problem is null && !Files.HaveChanged;
 
-    /// <summary>Runs the check.</summary>
-    /// <param name="settings">Program and configuration.</param>
-    /// <param name="programs">Runs it.</param>
-    /// <param name="environment">NAME=value entries.</param>
-    /// <param name="call">The operation that it belongs to: its limit holds.</param>
     public static HaproxyFilesCheck Run(
         HaproxySettings settings, ProgramRun programs, IReadOnlyList<string> environment, ProgramCall call)
     {
-        // What is written meanwhile must not count as checked: looked at before.
+        // The status is read first, so that a concurrent write does not count as validated.
         var at = DateTimeOffset.UtcNow;
         var files = HaproxyFiles.Find(settings.Config, environment);
         var hash = files.Hash();
@@ -44,14 +38,14 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
         };
     }
 
-    /// <summary>What HAProxy said first against it: its first line of severity ALERT, without the ceremony.</summary>
+    /// <summary>The first ALERT line, without its prefix.</summary>
     public static string FirstError(string output)
     {
         var lines = output.Split('\n');
         var at = Math.Max(
             0, Array.FindIndex(lines, static line => line.StartsWith(Alert, StringComparison.Ordinal)));
         var line = lines[at].TrimEnd();
-        // From 3.0 on what is wrong with a certificate stands on the next line.
+        // From 3.0 on, the error of a certificate is on the next line.
         if (line.EndsWith(" :", StringComparison.Ordinal) && at + 1 < lines.Length) line += " " + lines[at + 1].Trim();
         var end = line.IndexOf(" : ", StringComparison.Ordinal);
         if (line.StartsWith('[') && end > 0) line = line[(end + 3)..];

@@ -3,7 +3,6 @@ using Ha.Agent.Loop;
 
 namespace Ha.Agent.Haproxy;
 
-/// <summary>What its own thread does about its files besides checking them.</summary>
 internal sealed partial class HaproxyInstance
 {
     private static readonly TimeSpan BetweenLooksAtUnread = TimeSpan.FromMilliseconds(250);
@@ -73,7 +72,7 @@ internal sealed partial class HaproxyInstance
         reportedFailure = refusal ?? "";
     }
 
-    // With each check: time goes on though no file changes.
+    // Runs after each validation, because certificates expire without a file change.
     private void CheckCertificates()
     {
         HaproxyFilesCheck? known;

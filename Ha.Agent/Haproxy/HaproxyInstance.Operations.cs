@@ -3,7 +3,6 @@ using Ha.Agent.Programs;
 
 namespace Ha.Agent.Haproxy;
 
-/// <summary>What is done with it: by the engine's order, or by an operator's.</summary>
 internal sealed partial class HaproxyInstance
 {
     private static readonly TimeSpan MaxReload = TimeSpan.FromSeconds(30);
@@ -17,10 +16,9 @@ internal sealed partial class HaproxyInstance
     private readonly ServerIntents servers = new();
     private ImmutableArray<ServerIntent> wanted = [];
 
-    /// <summary>Carries out an operation of the engine.</summary>
     public OperationResult Run(AgentCall call, HaproxySettings configured)
     {
-        // Whoever reloads it looks at it; a name that is slow to resolve must not pass for a failure.
+        // The reload probes HAProxy itself, and slow name resolution must not count as a failure.
         if (call.Kind == OperationKind.Monitor && reloading && !AwaitReload(call.Left / 2))
             return OperationResult.Succeeded("HAProxy is reloading its configuration.");
         lock (operations)
@@ -55,8 +53,7 @@ internal sealed partial class HaproxyInstance
         return true;
     }
 
-    /// <summary>Has it read its configuration anew.</summary>
-    /// <returns>What went wrong; null when it was done.</returns>
+    /// <returns>The error; null on success.</returns>
     public string? Reload()
     {
         lock (operations)
@@ -66,7 +63,7 @@ internal sealed partial class HaproxyInstance
         }
     }
 
-    // By whoever holds the operations. What was checked as it is now need not be checked again.
+    // The caller holds the operations lock. Unchanged files are not validated again.
     private HaproxyProbeResult ReloadNow(HaproxyFilesCheck? check)
     {
         var now = settings;
@@ -129,7 +126,7 @@ internal sealed partial class HaproxyInstance
         return look.Result;
     }
 
-    // What an earlier life of the agent has started is watched from its probe on.
+    // An HAProxy that an earlier generation of the agent started is monitored from its first probe.
     private OperationResult ApplyProbe(ProgramCall call, HaproxySettings asked, HaproxyProbeResult look)
     {
         ProcessRun known;
@@ -167,10 +164,9 @@ internal sealed partial class HaproxyInstance
         return look with { Result = OperationResult.Succeeded($"HAProxy is busy: {late}."), Busy = late };
     }
 
-    /// <summary>Another life begins, or it has ended.</summary>
-    /// <param name="now">With these settings.</param>
-    /// <param name="look">What was found; nothing when it was stopped.</param>
-    /// <param name="check">What it was had to read, when this agent has done that.</param>
+    /// <summary>Begins a new run.</summary>
+    /// <param name="look">The default value after a stop.</param>
+    /// <param name="check">The configuration that this agent has had it load, if any.</param>
     private void Enter(HaproxySettings now, HaproxyProbeResult look, HaproxyFilesCheck? check = null)
     {
         var runs = look.IsHealthy && look.Master != 0;
@@ -198,12 +194,11 @@ internal sealed partial class HaproxyInstance
         return loaded;
     }
 
-    // What counts is what runs; where nothing does, what would be read. By whoever holds the gate, so that the last
-    // word is the last one posted.
+    // Reports the loaded configuration, or else the one on disk. The caller holds the gate, which orders the posts.
     private void ReportConfiguration()
     {
         if (configuration is not { } check) return;
-        // Before the first operation it may run already, started by an earlier life of the agent.
+        // An earlier generation of the agent may have started HAProxy.
         var loaded = run.IsRunning ? loadedHash : run.State == RunState.Unknown ? LoadedContent.Kept(settings)?.Hash
             : null;
         // An empty hash is compared with no other.

@@ -22,14 +22,12 @@ internal sealed partial class HaproxyInstance : IFileService
         }
     }
 
-    /// <summary>The files that the configuration on disk consists of.</summary>
     public IEnumerable<string> FilePaths => FindFiles(Settings).All
         .Where(static file => file.Status is { IsFile: true }).Select(static file => file.Path);
 
     /// <summary>Sends a command to the worker; null if HAProxy does not run.</summary>
     public SocketAnswer? Ask(string command) => IsRunning ? Control(Settings).Ask(command) : null;
 
-    /// <inheritdoc/>
     public ImmutableArray<FileError> Validate()
     {
         var of = RefreshCommand(Settings) ?? Settings;
@@ -43,7 +41,6 @@ internal sealed partial class HaproxyInstance : IFileService
             ? ErrorsOf(BindProbe.FindProblem(of.Config, of.EnvironmentWith(surroundings.Environment), now.Worker)) : [];
     }
 
-    /// <inheritdoc/>
     public ImmutableArray<FileError> Load(Func<bool> write)
     {
         lock (gate) rolloutDeadline = LoopClocks.Monotonic + MaxRolloutTime;

@@ -1,9 +1,8 @@
 namespace Ha.Agent.Haproxy;
 
-/// <summary>Its status.</summary>
 internal sealed partial class HaproxyInstance
 {
-    /// <summary>Reads its state; takes as long as it takes to answer, within the check timeout.</summary>
+    /// <summary>Blocks for at most the check timeout.</summary>
     public HaproxyStatus Status()
     {
         HaproxySettings of;

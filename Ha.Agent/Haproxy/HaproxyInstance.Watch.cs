@@ -9,10 +9,10 @@ internal sealed partial class HaproxyInstance
     private static readonly TimeSpan BetweenChecks = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan BetweenLooksAtFiles = TimeSpan.FromSeconds(1);
 
-    // Looking at thousands of certificates shall not take more of a processor than looking at a few.
+    // Scales the interval, so that thousands of certificates take no more CPU than a few.
     private static readonly TimeSpan ForEachFile = TimeSpan.FromMilliseconds(1);
 
-    // While it is bad somebody waits for it, and a name that cannot be resolved changes no file when it can.
+    // A start may be waiting, and a name can become resolvable without a file change.
     private static readonly TimeSpan BetweenChecksWhileBad = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan BetweenChecksWhileItRuns = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan BetweenLooksWhileBad = TimeSpan.FromMilliseconds(250);
@@ -41,7 +41,7 @@ internal sealed partial class HaproxyInstance
             }
             catch (Exception lack) when (Shortage.Of(lack) is not null)
             {
-                // Nothing was found out: what is held is looked for anew.
+                // The result is unknown, so the processes are opened again.
                 held.Release();
                 held = new Held(-1, null, null);
                 Thread.Sleep(ShortagePause);
@@ -71,7 +71,6 @@ internal sealed partial class HaproxyInstance
         else Turn(now, of);
     }
 
-    /// <summary>Holds the processes of the present life; those of another are let go.</summary>
     private (ProcessRun Run, HaproxySettings Settings) Hold()
     {
         ProcessRun now;
@@ -116,9 +115,7 @@ internal sealed partial class HaproxyInstance
         if (now.IsRunning && time >= nextUnread) CheckPendingReload();
     }
 
-    /// <summary>
-    /// A process has ended. When the master goes on with another worker, somebody has reloaded it by hand.
-    /// </summary>
+    /// <summary>If the master continues with another worker, the exit was a manual reload.</summary>
     private void HandleExit(ProcessRun now, HaproxySettings of)
     {
         if (held.Master is { HasEnded: false } master && FindSuccessor(master, now, of) is { } successor)
@@ -128,7 +125,7 @@ internal sealed partial class HaproxyInstance
         }
 
         var isMaster = held.Master is not { HasEnded: false };
-        // Nothing is left to be waited for; the next life brings processes of its own.
+        // The next run opens its own processes.
         held.Release();
         held = new Held(now.Number, null, null);
         if (!FollowRestart(now, of))
@@ -158,7 +155,7 @@ internal sealed partial class HaproxyInstance
     {
         if (held.Master is not { } master || held.Worker is not { } worker) return;
         var look = TolerateDelay(Control(of).Question(master, [master, worker], of.CheckTimeout, through: true));
-        // Its end is heard otherwise, and what is reloaded right now is looked at by whoever reloads it.
+        // An exit is detected by its descriptor, and a reload runs its own probe.
         if (reloading || master.HasEnded) return;
         if (busy.Update(look.Busy is not null, LoopClocks.Monotonic)) ReportBusy(look.Busy);
         if (look.Stopped != 0)
@@ -204,7 +201,7 @@ internal sealed partial class HaproxyInstance
         surroundings.Post(new ResourceDisturbed(id, detail));
     }
 
-    // A file that is being written is checked when it is at rest.
+    // A file that is being written is validated once it is stable.
     private void CheckFiles(HaproxySettings of)
     {
         HaproxyFilesCheck? known;
@@ -230,7 +227,6 @@ internal sealed partial class HaproxyInstance
         ownProgram = null;
     }
 
-    /// <summary>The processes that are held for one life; null: not held, or not any more.</summary>
     private sealed record Held(long Number, RunningProcess? Master, RunningProcess? Worker)
     {
         public void Release()

@@ -4,12 +4,7 @@ using Ha.Agent.Systemd;
 
 namespace Ha.Agent.Haproxy;
 
-/// <summary>What every HAProxy of a node shares.</summary>
-/// <param name="Node">Name of this node.</param>
-/// <param name="SocketDirectory">Where their sockets are unless configured.</param>
-/// <param name="Programs">Runs <c>haproxy</c>.</param>
-/// <param name="Environment">NAME=value entries that it gets.</param>
-/// <param name="Post">Gets what the engine shall know; must not wait.</param>
+/// <param name="Post">Passes an input to the engine; must not block.</param>
 internal sealed record HaproxyContext(string Node, string SocketDirectory, ProgramRun Programs,
     IReadOnlyList<string> Environment, Action<ClusterInput> Post)
 {
@@ -24,9 +19,8 @@ internal sealed record HaproxyContext(string Node, string SocketDirectory, Progr
 }
 
 /// <summary>
-/// One <c>builtin:haproxy</c> of this node, whether it runs here or not. A thread of its own hears at once when a
-/// process of it ends, looks at it again and again, and checks its configuration when a file of it has changed and from
-/// time to time: also on a node that waits for its turn. There it has it read what has changed.
+/// One <c>builtin:haproxy</c> of this node, running or not. Its thread detects the exit of a process, probes HAProxy,
+/// and validates the configuration periodically and after changes. On a standby it also reloads changed files.
 /// </summary>
 internal sealed partial class HaproxyInstance : IDisposable
 {
@@ -65,7 +59,6 @@ internal sealed partial class HaproxyInstance : IDisposable
         thread.Start();
     }
 
-    /// <summary>Whether it was started or found here and not stopped since.</summary>
     public bool IsRunning
     {
         get
@@ -74,10 +67,9 @@ internal sealed partial class HaproxyInstance : IDisposable
         }
     }
 
-    /// <summary>Whether it runs, and nothing has been found wrong with it.</summary>
     public bool Serves => IsRunning && !hasReportedFailure;
 
-    /// <summary>Why it may not answer requests in time although it is well; null when it should.</summary>
+    /// <summary>Why a healthy HAProxy may respond late; null if it should not.</summary>
     public string? FindBusy()
     {
         HaproxySettings of;
@@ -90,7 +82,7 @@ internal sealed partial class HaproxyInstance : IDisposable
         return busy.IsOpen ? "HAProxy is busy" : Control(of).FindUsedUp()?.Text;
     }
 
-    /// <summary>It is configured like this from now on, unless it runs: then from its next start on.</summary>
+    /// <summary>A running HAProxy keeps its settings until its next start.</summary>
     public void Configure(HaproxySettings next)
     {
         lock (gate)
@@ -103,8 +95,7 @@ internal sealed partial class HaproxyInstance : IDisposable
         Wake();
     }
 
-    /// <summary>Operators want this of its servers; applied as soon as it runs, and again whenever it runs
-    /// anew.</summary>
+    /// <summary>Sets the server overrides, which are applied again after each start and reload.</summary>
     public void Want(ImmutableArray<ServerIntent> intents)
     {
         lock (gate)
@@ -116,7 +107,6 @@ internal sealed partial class HaproxyInstance : IDisposable
         Wake();
     }
 
-    /// <summary>Kills its processes, as a fault of theirs would end them.</summary>
     public void KillProcesses()
     {
         HaproxySettings of;
@@ -125,7 +115,7 @@ internal sealed partial class HaproxyInstance : IDisposable
         foreach (var one in found.All) one.Signal(Interop.Libc.SignalKill);
     }
 
-    /// <summary>It is watched no more; its thread ends by itself. Does not wait.</summary>
+    /// <summary>Ends the monitoring without waiting for the thread.</summary>
     public void Retire()
     {
         closed = true;
@@ -133,7 +123,6 @@ internal sealed partial class HaproxyInstance : IDisposable
         Wake();
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         Retire();

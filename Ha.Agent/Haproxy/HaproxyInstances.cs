@@ -2,11 +2,7 @@ using Ha.Agent.Programs;
 
 namespace Ha.Agent.Haproxy;
 
-/// <summary>
-/// The agent class <c>builtin</c> for what is not a virtual IP: every HAProxy of this node, from when it is configured
-/// on, also where it only could run.
-/// </summary>
-/// <param name="surroundings">What they share.</param>
+/// <summary>The resource class of all configured HAProxies of this node, running or not.</summary>
 internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClass, IDisposable
 {
     private readonly Lock gate = new();
@@ -16,10 +12,8 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
 
     private bool closed;
 
-    /// <summary>Supplies the counters for statistics.</summary>
     public CounterTap Counters { get; } = new();
 
-    /// <inheritdoc/>
     public OperationResult Run(AgentCall call)
     {
         if (!HaproxySettings.Knows(call.Resource))
@@ -30,9 +24,7 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
             : new(OperationOutcome.Cancelled, "The agent is shutting down.");
     }
 
-    /// <summary>
-    /// These are all resources from now on. What runs and is configured no more is watched until it was stopped.
-    /// </summary>
+    /// <summary>A running HAProxy that is no longer configured is monitored until it has stopped.</summary>
     public void Configure(IEnumerable<ResourceDefinition> definitions)
     {
         var configured = new HashSet<string>(StringComparer.Ordinal);
@@ -57,7 +49,6 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
         foreach (var instance in gone) instance.Retire();
     }
 
-    /// <summary>Operators want this of the servers of one HAProxy; kept for when it runs.</summary>
     public void Want(ApplyServerIntents effect)
     {
         HaproxyInstance? instance;
@@ -70,7 +61,6 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
         instance?.Want(effect.Intents);
     }
 
-    /// <summary>The state of each, asked now.</summary>
     public ImmutableArray<HaproxyStatus> Status()
     {
         List<HaproxyInstance> all;
@@ -83,19 +73,15 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
     /// <summary>The files and directories of an HAProxy, separated by spaces; null if there is none.</summary>
     public string? ConfigOf(string resource) => SettingsOf(resource)?.Config;
 
-    /// <summary>The current settings of an HAProxy; null if there is none.</summary>
     public HaproxySettings? SettingsOf(string resource) => Find(resource)?.Settings;
 
-    /// <summary>Sends a command to the worker of an HAProxy; null if it does not run.</summary>
     public SocketAnswer? Ask(string resource, string command) => Find(resource)?.Ask(command);
 
-    /// <summary>An HAProxy by its id; null if there is none.</summary>
     public HaproxyInstance? Find(string resource)
     {
         lock (gate) return byId.GetValueOrDefault(resource);
     }
 
-    /// <summary>Why an HAProxy of this node may not answer requests in time; null when all should.</summary>
     public string? FindBusy()
     {
         List<HaproxyInstance> all;
@@ -113,7 +99,6 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
                 .Sum(static backend => backend.Traffic.Retries + backend.Traffic.ConnectionErrors);
     }
 
-    /// <summary>Whether one runs here.</summary>
     public bool AnyRuns
     {
         get
@@ -122,13 +107,11 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
         }
     }
 
-    /// <summary>Whether one runs here, and nothing has been found wrong with it.</summary>
     public bool Serves(string resource)
     {
         lock (gate) return byId.GetValueOrDefault(resource) is { Serves: true };
     }
 
-    /// <summary>Kills the processes of each that runs, as a fault of theirs would end them.</summary>
     public void KillProcesses()
     {
         List<HaproxyInstance> all;
@@ -136,8 +119,7 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
         foreach (var instance in all) instance.KillProcesses();
     }
 
-    /// <summary>Has one read its configuration anew.</summary>
-    /// <returns>What went wrong; null when it was done.</returns>
+    /// <returns>The error; null on success.</returns>
     public string? Reload(string resource)
     {
         HaproxyInstance? instance;
@@ -145,7 +127,6 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
         return instance is null ? $"this node has no HAProxy resource {resource}" : instance.Reload();
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         List<HaproxyInstance> all;

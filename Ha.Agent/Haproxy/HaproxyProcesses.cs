@@ -3,17 +3,14 @@ using System.Diagnostics;
 namespace Ha.Agent.Haproxy;
 
 /// <summary>
-/// All processes of one HAProxy at one moment, found by the master socket on their command lines: so it does not matter
-/// which life of the agent has started them, nor whether somebody has reloaded it.
+/// The processes of one HAProxy, found by the master socket on their command lines. This works across restarts of the
+/// agent and manual reloads.
 /// </summary>
-/// <param name="all">They, in the order of their numbers.</param>
-/// <param name="stranger">Number of the master of an HAProxy with the same configuration in the same network that is
-/// none of them; 0 when there is none.</param>
 internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int stranger) : IDisposable
 {
     private const int KillRounds = 10;
 
-    /// <summary>A killed process gets so long at least, however late it is.</summary>
+    /// <summary>The minimum wait for a killed process, even after the timeout.</summary>
     private static readonly TimeSpan MinKill = TimeSpan.FromSeconds(1);
 
     /// <summary>Masters, workers and former workers.</summary>
@@ -26,11 +23,9 @@ internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int s
     public RunningProcess? Master =>
         All.FirstOrDefault(one => All.Any(other => other.Parent == one.Id) && !one.HasEnded);
 
-    /// <summary>Workers of the master, former ones too.</summary>
     public IEnumerable<RunningProcess> Workers => Master is { } master
         ? All.Where(one => one.Parent == master.Id && !one.HasEnded) : [];
 
-    /// <summary>Finds them.</summary>
     public static HaproxyProcesses Find(HaproxySettings settings)
     {
         var all = ImmutableArray.CreateBuilder<RunningProcess>();
@@ -74,7 +69,6 @@ internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int s
             + settings.Socket;
     }
 
-    /// <summary>Waits for the end of all.</summary>
     /// <returns>One that has not ended within the limit; null when all have.</returns>
     public RunningProcess? AwaitEnd(TimeSpan limit)
     {
@@ -87,7 +81,6 @@ internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int s
         return null;
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         foreach (var one in All) one.Dispose();

@@ -13,22 +13,17 @@ internal sealed record HaproxySettings
     /// <summary>The command line of that unit, which determines the paths; null until it has been read.</summary>
     public UnitCommand? Command { get; init; }
 
-    /// <summary>Only what the cluster configuration says.</summary>
     public HaproxySettings AsConfigured() => this with { Command = null };
 
     /// <summary>Configuration files and directories, separated by spaces.</summary>
     public required string Config { get => string.Join(' ', ConfigPaths); init => configured = value; }
 
-    /// <summary>The main file or directory.</summary>
     public string MainPath => GivenPaths.First();
 
-    /// <summary>Where the cluster puts its generated files.</summary>
     public GeneratedLayout Generated => GeneratedLayout.Beside(MainPath);
 
-    /// <summary>Whether generated services are on disk.</summary>
     public bool HasServices => File.Exists(Generated.ServicesFile);
 
-    /// <summary>The files and directories of the user.</summary>
     public IEnumerable<string> UserPaths => GivenPaths.Where(path => path != Generated.Directory);
 
     /// <summary>The directories in which its files can be managed.</summary>
@@ -48,20 +43,17 @@ internal sealed record HaproxySettings
     public IReadOnlyList<string> CheckArguments => Command is null ? ["-c", .. ConfigArguments]
         : ["-c", .. Command.Arguments.Where(static word => word != "-q"), .. Command.MissingArguments()];
 
-    /// <summary>The program.</summary>
     public required string Binary { get => Command?.Program ?? field; init; }
 
     /// <summary>Socket of its master. By this path all its processes are known.</summary>
     public required string Socket { get => Command?.Socket ?? field; init; }
 
-    /// <summary>What is asked for through it; null: nothing.</summary>
+    /// <summary>The URL that the monitor requests through HAProxy, if any.</summary>
     public HaproxyCheckUrl? CheckUrl { get; init; }
 
-    /// <summary>Time between two looks at it.</summary>
     public TimeSpan CheckInterval { get; init; } =
         TimeSpan.FromMilliseconds(HaproxyParameters.CheckInterval.Preset);
 
-    /// <summary>How long an answer may take.</summary>
     public TimeSpan CheckTimeout { get; init; } = TimeSpan.FromMilliseconds(HaproxyParameters.CheckTimeout.Preset);
 
     /// <summary>How long sessions may go on at a stop.</summary>
@@ -74,13 +66,9 @@ internal sealed record HaproxySettings
         : [.. Command.Environment.Concat(common)
             .DistinctBy(static entry => entry.Split('=')[0], StringComparer.Ordinal)];
 
-    /// <summary>Whether a resource is one of these.</summary>
     public static bool Knows(ResourceDefinition definition) => definition is { Class: "builtin", Type: "haproxy" };
 
-    /// <summary>Reads a resource's definition; null when it makes no sense, with the problem in words.</summary>
-    /// <param name="resource">The resource.</param>
-    /// <param name="socketDirectory">Where its socket is unless it is configured.</param>
-    /// <param name="problem">What is wrong, without a full stop.</param>
+    /// <summary>Null if the definition is invalid. The problem has no final period.</summary>
     public static HaproxySettings? Read(ResourceDefinition resource, string socketDirectory, out string problem)
     {
         var values = resource.Parameters;

@@ -5,23 +5,18 @@ namespace Ha.Agent.Haproxy;
 /// <summary>Whether clients come through the HAProxy of this node.</summary>
 internal enum HaproxyTurn
 {
-    /// <summary>Nobody can tell, or nothing may be touched.</summary>
+    /// <summary>The state is unknown, or the resource is unmanaged.</summary>
     Unknown = 0,
 
-    /// <summary>No address that leads to it is here: it runs for the case of a takeover.</summary>
+    /// <summary>This node owns none of its virtual IPs: it is a warm standby.</summary>
     Waits = 1,
 
-    /// <summary>An address is here, or comes.</summary>
+    /// <summary>One of its virtual IPs is here or is arriving.</summary>
     Serves = 2,
 }
 
-/// <summary>Finds that out from what the engine has published last.</summary>
 internal static class HaproxyTurns
 {
-    /// <summary>Whose turn it is.</summary>
-    /// <param name="resource">Id of the HAProxy.</param>
-    /// <param name="configuration">What is configured; null: nothing yet.</param>
-    /// <param name="cluster">How it stands; null: nothing is known yet.</param>
     public static HaproxyTurn Of(string resource, ActiveConfiguration? configuration, ClusterSnapshot? cluster)
     {
         // One that runs only where its address is never waits.

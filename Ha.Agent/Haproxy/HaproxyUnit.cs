@@ -4,8 +4,6 @@ using Ha.Agent.Systemd;
 namespace Ha.Agent.Haproxy;
 
 /// <summary>The systemd unit of an HAProxy: its command line, its start and its stop.</summary>
-/// <param name="name">The complete name of the unit.</param>
-/// <param name="systemd">Runs systemctl.</param>
 internal sealed class HaproxyUnit(string name, SystemdUnit systemd)
 {
     private const string Properties = UnitState.Properties + ",ExecStart,Environment,EnvironmentFiles";

@@ -3,9 +3,8 @@ using System.Security.Cryptography;
 namespace Ha.Agent.Haproxy;
 
 /// <summary>
-/// What the worker of an HAProxy has read, as the hash that nodes compare. Whoever has it load what was just checked
-/// keeps that by <see cref="Keep"/>, beside the master's socket: the next life of the agent may find other files. Of a
-/// worker that somebody else has had started, <see cref="Find"/> finds it out.
+/// The hash of the configuration that a worker has loaded. It is stored beside the master's socket, because the files
+/// may have changed when the agent restarts. For a worker that the agent did not start, it is derived from file times.
 /// </summary>
 internal static class LoadedContent
 {
@@ -14,7 +13,6 @@ internal static class LoadedContent
     /// <summary>Times of files and processes are measured by two clocks that tick this coarsely.</summary>
     private static readonly TimeSpan Coarseness = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>Keeps it for as long as the worker lives.</summary>
     public static void Keep(HaproxySettings settings, int worker, string hash)
     {
         try
@@ -23,17 +21,11 @@ internal static class LoadedContent
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
-            // Then the next life of the agent finds it out by the times of the files.
+            // The next generation of the agent then uses the file times.
         }
     }
 
-    /// <summary>
-    /// What a worker has read. When its files are younger than it, that is something else than is on the disk, and
-    /// nobody knows what: such a hash equals no other.
-    /// </summary>
-    /// <param name="settings">Which HAProxy.</param>
-    /// <param name="environment">NAME=value entries that it gets.</param>
-    /// <param name="worker">Process id of the worker.</param>
+    /// <summary>If the files are newer than the worker, its content is unknown, and the hash equals no other.</summary>
     /// <param name="started">When HAProxy began to load its configuration; null if it does not report that.</param>
     /// <returns>Null when that has ended, or nothing can be read.</returns>
     public static string? Find(
@@ -69,7 +61,6 @@ internal static class LoadedContent
         }
     }
 
-    /// <summary>Nobody runs any more.</summary>
     public static void Forget(HaproxySettings settings)
     {
         try

@@ -19,7 +19,6 @@ internal sealed unsafe class RunningProcess : IDisposable
         Parent = parent;
     }
 
-    /// <summary>Process id.</summary>
     public int Id { get; }
 
     /// <summary>Process id of its parent when it was found.</summary>
@@ -64,7 +63,6 @@ internal sealed unsafe class RunningProcess : IDisposable
     /// <summary>The ids of its children as the kernel lists them; only good for noticing a change.</summary>
     public string Children => ReadText($"/proc/{Id}/task/{Id}/children");
 
-    /// <summary>Holds a process when it belongs to an HAProxy.</summary>
     public static RunningProcess? Open(int id, HaproxySettings settings)
     {
         int descriptor;
@@ -86,7 +84,6 @@ internal sealed unsafe class RunningProcess : IDisposable
         NamesSocket(arguments, settings.Socket) && !arguments.Contains("-c")
         && (settings.Unit is not { } unit || IsInUnit(id, unit));
 
-    /// <summary>Whether a process runs in a systemd unit of this host.</summary>
     public static bool IsInUnit(int id, string unit) =>
         ReadText($"/proc/{id}/cgroup").Contains($"/{unit}\n", StringComparison.Ordinal)
         && Link($"/proc/{id}/ns/pid") is var space && (space is null || space == Link("/proc/self/ns/pid"));
@@ -133,14 +130,13 @@ internal sealed unsafe class RunningProcess : IDisposable
         {
             var length = Read($"/proc/{id}/cmdline", buffer);
             if (length > 0) return Encoding.UTF8.GetString(buffer[..length]).TrimEnd('\0').Split('\0');
-            // A master executes its program anew after each start and reload: for a moment it has memory, but no name,
-            // and on a busy machine it may wait for its turn in that moment. Nobody else is without a name.
+            // A master re-executes itself at each start and reload. Meanwhile it has memory but no command line, which
+            // is true of no other process.
             if (round == MaxExecLength || !HasMemory(id)) return [];
             Thread.Sleep(1);
         }
     }
 
-    /// <summary>Process id of the parent; 0 when there is no such process.</summary>
     public static int ParentOf(int id) =>
         Stat(id) is { } stat ? int.Parse(stat[1], CultureInfo.InvariantCulture) : 0;
 
@@ -148,7 +144,6 @@ internal sealed unsafe class RunningProcess : IDisposable
     public static long BeginOf(int id) =>
         Stat(id) is { } stat ? long.Parse(stat[BeginTime], CultureInfo.InvariantCulture) : 0;
 
-    /// <summary>Waits for its end.</summary>
     public bool EndsWithin(TimeSpan limit)
     {
         var entry = new PollEntry { Descriptor = Descriptor, Events = Libc.PollIn };
@@ -158,7 +153,6 @@ internal sealed unsafe class RunningProcess : IDisposable
     /// <summary>Sends a signal; nothing happens when it has ended.</summary>
     public void Signal(int signal) => _ = Libc.SendSignal(Descriptor, signal);
 
-    /// <inheritdoc/>
     public void Dispose() => _ = Libc.Close(Descriptor);
 
     private static long WorkOf(string[] stat) =>
@@ -183,7 +177,7 @@ internal sealed unsafe class RunningProcess : IDisposable
         return Read($"/proc/{id}/statm", first) == 1 && first[0] != (byte)'0';
     }
 
-    // Want of a descriptor does not mean that there is no such process.
+    // A lack of descriptors does not mean that the process is gone.
     private static bool MayAskAgain(bool isFirst)
     {
         var errno = Marshal.GetLastPInvokeError();
@@ -191,7 +185,7 @@ internal sealed unsafe class RunningProcess : IDisposable
         return isFirst && DescriptorReserve.Release() ? true : throw new IOException(Errno.Text(errno), errno);
     }
 
-    // Some hundred files for each search: without the ways of .NET, which cost more than the kernel's.
+    // A search reads hundreds of files, for which .NET's file API costs more than the system calls.
     private static int Read(string path, Span<byte> buffer)
     {
         int file;

@@ -4,8 +4,7 @@ using System.Net.Sockets;
 
 namespace Ha.Agent.Haproxy;
 
-/// <summary>What an HAProxy or what is behind it answered, or why it did not.</summary>
-/// <param name="Text">The answer; empty when there is a problem.</param>
+/// <summary>A response of HAProxy or a backend, or the reason for its absence.</summary>
 /// <param name="Problem">What went wrong, without a full stop; null when nothing.</param>
 /// <param name="IsLate">Whether that is only that no answer came in time.</param>
 internal readonly record struct SocketAnswer(string Text, string? Problem, bool IsLate = false)
@@ -14,7 +13,7 @@ internal readonly record struct SocketAnswer(string Text, string? Problem, bool 
     public bool IsReached { get; init; }
 }
 
-/// <summary>Asks within a time and a size, over sockets that never block.</summary>
+/// <summary>Request and response over non-blocking sockets, bounded in time and size.</summary>
 internal static class RuntimeSocket
 {
     /// <summary>Longest answer that is read: some ten thousand servers.</summary>
@@ -23,19 +22,14 @@ internal static class RuntimeSocket
     private const int Buffer = 64 * 1024;
 
     /// <summary>Sends commands to the worker that serves and reads their answers.</summary>
-    /// <param name="path">The master's socket.</param>
-    /// <param name="limit">For all of it.</param>
     /// <param name="late">Gets the connection when no answer came in time; else it is closed.</param>
-    /// <param name="commands">Commands as the worker knows them.</param>
     public static SocketAnswer AskWorker(
         string path, TimeSpan limit, Action<Socket> late, params IEnumerable<string> commands) =>
         Ask(path, limit, string.Join(';', commands.Select(static command => "@1 " + command)), late);
 
-    /// <summary>Sends one line to the master and reads its answer.</summary>
     public static SocketAnswer AskMaster(string path, TimeSpan limit, string line) =>
         Ask(path, limit, line, static socket => socket.Dispose());
 
-    /// <summary>That no answer came in time.</summary>
     public static SocketAnswer Late(string name, TimeSpan limit) =>
         new("", $"{name} did not respond within {limit.TotalSeconds:0.###} s", IsLate: true);
 
@@ -50,13 +44,7 @@ internal static class RuntimeSocket
     }
 
     /// <summary>One exchange: connects, sends, reads until the other side closes or enough was read.</summary>
-    /// <param name="socket">Not connected yet.</param>
-    /// <param name="place">Where to.</param>
-    /// <param name="request">What is sent.</param>
-    /// <param name="limit">For all of it.</param>
     /// <param name="name">The destination as error messages name it.</param>
-    /// <param name="isEnough">Whether nothing more is needed.</param>
-    /// <param name="longest">Longest answer in bytes.</param>
     public static SocketAnswer Exchange(Socket socket, System.Net.EndPoint place, string request, TimeSpan limit,
         string name, Func<ReadOnlyMemory<byte>, bool> isEnough, int longest)
     {

@@ -1,20 +1,16 @@
 namespace Ha.Agent.Haproxy;
 
-/// <summary>
-/// What operators want of the servers of one HAProxy, kept for whenever it runs anew. Not for several threads at once.
-/// </summary>
+/// <summary>The server overrides of one HAProxy, kept for each new worker. Not thread-safe.</summary>
 internal sealed class ServerIntents
 {
     private readonly HashSet<(string Command, string Response)> reported = [];
     private ImmutableArray<ServerIntent> applied = [];
 
-    /// <summary>All of them.</summary>
     public ImmutableArray<ServerIntent> Wanted { get; set; } = [];
 
     /// <summary>The worker is a new one: it is as configured.</summary>
     public void Forget() => applied = [];
 
-    /// <summary>Sends all overrides to the worker.</summary>
     /// <param name="ask">Sends a command; an empty answer means success.</param>
     /// <returns>The rejections that are new; null if the worker does not respond and a retry is needed.</returns>
     public ImmutableArray<Message>? Apply(Func<string, SocketAnswer> ask)

@@ -10,8 +10,6 @@ internal sealed class StatRow
     private readonly List<ReadOnlyMemory<char>> fields = [];
     private readonly char separator;
 
-    /// <param name="header">The names of the columns.</param>
-    /// <param name="separator">What separates the fields, outside quotes.</param>
     public StatRow(ReadOnlyMemory<char> header, char separator)
     {
         this.separator = separator;
@@ -19,7 +17,6 @@ internal sealed class StatRow
         for (var i = 0; i < fields.Count; i++) columns.TryAdd(fields[i].ToString(), i);
     }
 
-    /// <summary>Replaces the current line.</summary>
     public StatRow MoveTo(ReadOnlyMemory<char> line)
     {
         fields.Clear();
@@ -37,17 +34,13 @@ internal sealed class StatRow
         return this;
     }
 
-    /// <summary>A text; empty when there is none.</summary>
     public string Text(string column) =>
         StatusText.Shortened(Field(column).ToString().Replace("\"\"", "\"", StringComparison.Ordinal));
 
-    /// <summary>A number; zero when there is none.</summary>
     public long Number(string column) => StatusText.Number(Field(column));
 
-    /// <summary>A number; null when there is none.</summary>
     public long? NumberOrNone(string column) => Field(column).IsEmpty ? null : Number(column);
 
-    /// <summary>What it has counted.</summary>
     public HaproxyTraffic Traffic() => new()
     {
         Sessions = Number("scur"),
@@ -80,7 +73,6 @@ internal sealed class StatRow
     }
 }
 
-/// <summary>Frontends, backends and servers as their lines come.</summary>
 internal sealed class Proxies
 {
     // Bits of srv_admin_state (management.txt, "show servers state"). In maintenance it is by a command (0x01), through
@@ -95,9 +87,7 @@ internal sealed class Proxies
     private readonly Dictionary<string, List<HaproxyServer>> servers = new(StringComparer.Ordinal);
     private readonly Dictionary<(string, string), HaproxyServerAdmin> states = [];
 
-    /// <summary>
-    /// Servers, by backend and name, that the file takes out of service, whatever they were told since.
-    /// </summary>
+    /// <summary>The servers that the file disables, regardless of later runtime commands.</summary>
     public HashSet<(string Backend, string Server)> Disabled { get; } = [];
 
     public ImmutableArray<HaproxyFrontend> Frontends => frontends.ToImmutable();
@@ -116,7 +106,6 @@ internal sealed class Proxies
         }),
     ];
 
-    /// <summary>Takes a line of <c>show stat</c>.</summary>
     public void Take(StatRow row)
     {
         var (proxy, name) = (row.Text("pxname"), row.Text("svname"));
@@ -139,7 +128,6 @@ internal sealed class Proxies
         }
     }
 
-    /// <summary>Takes a line of <c>show servers state</c>.</summary>
     public void TakeState(StatRow row)
     {
         if (row.NumberOrNone("srv_admin_state") is not { } bits) return;

@@ -1,23 +1,17 @@
 namespace Ha.Agent.Haproxy;
 
 /// <summary>
-/// Reads what the runtime socket says: <c>show info</c>, <c>show stat</c> (CSV: a twentieth of the JSON form) and
-/// <c>show servers state</c>. Columns are found by their names, so that other versions are read as far as they tell the
-/// same; what is missing or no number is empty or zero.
+/// Parses <c>show info</c>, <c>show stat</c> (CSV: a twentieth of the JSON form) and <c>show servers state</c>. Columns
+/// are found by name, so that other versions work; a missing value is empty or zero.
 /// </summary>
 internal static class StatusText
 {
-    /// <summary>The commands whose answers are read here, in this order.</summary>
     public static readonly ImmutableArray<string> Commands = ["show info", "show stat", "show servers state"];
 
     private const int MaxRaw = 200;
     private const int MaxTextLength = 200;
     private const int MaxRows = 20_000;
 
-    /// <summary>Reads the answer to <see cref="Commands"/>.</summary>
-    /// <param name="answer">All answers, one after the other.</param>
-    /// <param name="master">Process id of the master.</param>
-    /// <param name="status">Gets process, frontends and backends.</param>
     public static HaproxyStatus Read(string answer, int master, HaproxyStatus status)
     {
         var (info, proxies) = Read(answer);
@@ -54,14 +48,11 @@ internal static class StatusText
         return (info, proxies);
     }
 
-    /// <summary>A number; zero when it is none.</summary>
     public static long Number(ReadOnlySpan<char> text) =>
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
-    /// <summary>A number that fits, or the nearest.</summary>
     public static int Small(long number) => (int)Math.Clamp(number, int.MinValue, int.MaxValue);
 
-    /// <summary>A text of bounded length.</summary>
     public static string Shortened(string text) => text.Length <= MaxTextLength ? text : text[..MaxTextLength];
 
     private static HaproxyProcess Process(SortedDictionary<string, string> info, int master)

@@ -4,7 +4,6 @@ using Ha.Agent.Files;
 namespace Ha.Agent.Haproxy;
 
 /// <summary>How a systemd unit runs HAProxy. Its environment may hold secrets.</summary>
-/// <param name="Program">Path of the program.</param>
 /// <param name="Arguments">Arguments after the program's name, with variables expanded.</param>
 /// <param name="Environment">The unit's NAME=value entries, sorted by name.</param>
 internal sealed partial record UnitCommand(
@@ -18,7 +17,6 @@ internal sealed partial record UnitCommand(
     public string? Socket => ValuesOf("-S").FirstOrDefault(static value => value.StartsWith('/'))?.Split(',')[0];
 
     /// <summary>Builds the command as systemd does.</summary>
-    /// <param name="program">Path of the program.</param>
     /// <param name="words">The arguments of <c>ExecStart</c>.</param>
     /// <param name="assignments">The value of <c>Environment</c>, as <c>systemctl show</c> prints it.</param>
     /// <param name="files">The contents of the environment files, which override the assignments.</param>
@@ -63,11 +61,9 @@ internal sealed partial record UnitCommand(
         return this with { Arguments = own.ToImmutable() };
     }
 
-    /// <inheritdoc/>
     public bool Equals(UnitCommand? other) => other is not null && Program == other.Program
         && Arguments.SequenceEqual(other.Arguments) && Environment.SequenceEqual(other.Environment);
 
-    /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Program, Arguments.Length, Environment.Length);
 
     private IEnumerable<string> ValuesOf(string option) =>

@@ -14,7 +14,6 @@ internal static class UnreadDirectory
             .OfType<ConfigurationFinding>();
 
     /// <summary>The warning for one HAProxy; null if it reads all files there.</summary>
-    /// <param name="resource">Id of the resource.</param>
     /// <param name="config">Its files and directories, separated by spaces.</param>
     public static ConfigurationFinding? Find(string resource, string config) => FindFile(config) is { } unread
         ? new(FindingSeverity.Warning, unread.Directory, 0, resource, $"HAProxy does not read {unread.Path}",

@@ -3,21 +3,17 @@ namespace Ha.Agent.Haproxy;
 /// <summary>What is to be done about files that a running HAProxy has not read.</summary>
 internal enum UnreadFilesAdvice
 {
-    /// <summary>Nothing, or nothing yet.</summary>
     None = 0,
 
-    /// <summary>It shall read them.</summary>
     Read = 1,
 
-    /// <summary>Its operators shall know.</summary>
     Report = 2,
 }
 
 /// <summary>
-/// What becomes of files that have changed since a running HAProxy has read them. One that waits for its turn reads
-/// them as soon as they are at rest, so that it is up to date when an address comes; when that comes first, it reads
-/// them at once. Whoever serves clients is left to its operators, who are told once when it lasts. Ask
-/// <see cref="Look"/> again and again, and say <see cref="Tried"/> after each reading. Belongs to one thread.
+/// Decides what to do about changed files that a running HAProxy has not loaded. A standby reloads once they are
+/// stable, or at once if a virtual IP arrives first. An active HAProxy is left to its operators, who get one warning.
+/// Belongs to one thread.
 /// </summary>
 internal sealed class UnreadFiles
 {
@@ -32,14 +28,10 @@ internal sealed class UnreadFiles
     private TimeSpan pause = FirstPause;
     private bool isOwn, told;
 
-    /// <summary>Whether there are such files.</summary>
     public bool IsOpen => since != MonotonicTime.Never;
 
-    /// <summary>Looks.</summary>
-    /// <param name="isUnread">Whether the files say something else than it has read.</param>
+    /// <param name="isUnread">Whether the files differ from the loaded ones.</param>
     /// <param name="isAtRest">Whether they were checked as they are now, and are good.</param>
-    /// <param name="turn">Whether clients come through it.</param>
-    /// <param name="now">The time.</param>
     public UnreadFilesAdvice Look(bool isUnread, bool isAtRest, HaproxyTurn turn, MonotonicTime now)
     {
         if (turn == HaproxyTurn.Waits) lastWaiting = now;
@@ -72,7 +64,7 @@ internal sealed class UnreadFiles
         }
     }
 
-    /// <summary>It was had to read them. Files that change all the time are read less and less often.</summary>
+    /// <summary>Records a reload. Files that keep changing are reloaded with a backoff.</summary>
     public void Tried(MonotonicTime now)
     {
         pause = now - lastTry > MaxPause * 2 ? FirstPause : pause * 2 < MaxPause ? pause * 2 : MaxPause;

@@ -4,9 +4,9 @@ using System.Net.Sockets;
 namespace Ha.Agent.Haproxy;
 
 /// <summary>
-/// Questions to the workers of one HAProxy, which its master passes on. The master takes ten connections, and one whose
-/// worker does not answer stays taken even when it is closed here. So a question without an answer is kept and waited
-/// for, and no other is asked meanwhile: the master goes on answering operators. For several threads.
+/// Thread-safe queries to the workers, through the master. The master accepts ten connections, and one whose worker
+/// does not respond stays in use even after it is closed. So no new query is sent while one is unanswered, which keeps
+/// the socket usable for operators.
 /// </summary>
 internal sealed class WorkerLine : IDisposable
 {
@@ -15,10 +15,6 @@ internal sealed class WorkerLine : IDisposable
     // One for each thread that had asked before the first of them was late.
     private readonly List<Socket> unanswered = [];
 
-    /// <summary>Sends commands to the worker that serves and reads their answers.</summary>
-    /// <param name="path">The master's socket.</param>
-    /// <param name="limit">For all of it.</param>
-    /// <param name="commands">Commands as the worker knows them.</param>
     public SocketAnswer Ask(string path, TimeSpan limit, params IEnumerable<string> commands)
     {
         var begin = Stopwatch.GetTimestamp();
@@ -34,7 +30,6 @@ internal sealed class WorkerLine : IDisposable
         return RuntimeSocket.AskWorker(path, left > TimeSpan.Zero ? left : TimeSpan.Zero, Keep, commands);
     }
 
-    /// <inheritdoc/>
     public void Dispose() => Release();
 
     private void Keep(Socket late)

@@ -56,7 +56,7 @@ internal sealed class AddressDefence(ManagedAddresses addresses, KeeperCallbacks
         }
 
         var now = LoopClocks.Monotonic;
-        // Clients believe whoever spoke last, and a deaf node serves none of them. Nor can it answer back.
+        // Clients follow the last announcement, and a node that receives nothing can neither serve nor respond.
         if (node is not null && callbacks.IsDeaf(node))
         {
             vip.DefendAt = MonotonicTime.Min(vip.DefendAt, now + RecallDelay);

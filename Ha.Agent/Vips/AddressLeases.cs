@@ -36,7 +36,7 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
                         Presence: AddressPresence.Present,
                 }) return;
             late = now - vip.RenewedAt >= vip.Lease;
-            // The kernel has ended it, and who was connected is gone.
+            // The lease has expired, and the connections with it.
             if (late && vip.Phase == AddressPhase.Draining)
             {
                 vip.NextRenewal = MonotonicTime.Never;
@@ -54,7 +54,7 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
             }
         }
 
-        // Without its interface it is away: that is told as what it waits for.
+        // A missing interface is reported as a wait condition.
         if (errno == Errno.NoDevice) vip.CheckAt = default;
         else if (errno != Errno.None)
         {

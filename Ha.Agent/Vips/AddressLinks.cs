@@ -11,7 +11,7 @@ namespace Ha.Agent.Vips;
 internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
     VirtualIpResource resource, EventRateLimit rateLimit)
 {
-    /// <summary>The kernel tells of all that matters: this is for what it could not tell.</summary>
+    /// <summary>A fallback for changes of which the kernel sends no notification.</summary>
     private static readonly TimeSpan LookPause = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan OrderPause = TimeSpan.FromMilliseconds(20);
@@ -26,7 +26,7 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
         var own = link.Index == vip.PlaceIndex || link.Name == vip.Settings.Interface;
         if (!own && vip.WaitsFor is { IsNone: true }) return;
         vip.CheckAt = default;
-        // Also a carrier that is back already by the time of the look was away.
+        // A carrier loss counts even if it has ended by the next check.
         if (own && vip.LackedSince == MonotonicTime.Never
             && (change.Kind == NetworkChangeKind.LinkGone || link is not { IsUp: true, HasCarrier: true }))
             vip.LackedSince = LoopClocks.Monotonic;
@@ -109,7 +109,7 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
         routes.ListAddresses().Exists(one => one.InterfaceIndex == interfaceIndex && one.Address.AddressFamily == family
             && !one.Address.IsIPv6LinkLocal && addresses.IsHostAddress(one.Address));
 
-    /// <summary>False while it may be a short loss of carrier that is not to be told.</summary>
+    /// <summary>False during the debounce time of a carrier loss.</summary>
     private static bool Lacks(ManagedAddress vip, NetworkInterface? link, MonotonicTime now)
     {
         vip.AnnounceAt = MonotonicTime.Never;
@@ -120,7 +120,7 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
         return false;
     }
 
-    /// <summary>Nothing is in the way any more; the answer is what is all the same.</summary>
+    /// <summary>Restores or announces the address once its link works. Returns any remaining condition.</summary>
     private WaitCondition HasAll(ManagedAddress vip, MonotonicTime now)
     {
         vip.CheckAt = now + LookPause;

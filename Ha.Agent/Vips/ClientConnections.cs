@@ -49,7 +49,7 @@ internal sealed class ClientConnections(KeeperCallbacks callbacks,
         }
         catch (NetlinkException)
         {
-            // Nobody can say who is connected: the address moves as if nobody were.
+            // Without a connection list, the address moves without a drain.
             connected.Clear();
         }
 

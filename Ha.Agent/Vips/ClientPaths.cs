@@ -11,7 +11,6 @@ namespace Ha.Agent.Vips;
 /// A marker file records that there may be changes, so that an agent that was killed undoes them when it starts again
 /// (<see cref="RemoveLeftOvers"/>). It lists the interfaces whose <c>accept_local</c> was switched on.
 /// </remarks>
-/// <param name="marker">That file.</param>
 /// <param name="nft">Runs a script and returns its error; null: <see cref="PacketFilter"/> does.</param>
 internal sealed class ClientPaths(string marker, Func<string, string?>? nft = null) : IDisposable
 {
@@ -36,7 +35,6 @@ internal sealed class ClientPaths(string marker, Func<string, string?>? nft = nu
     public void Remove(params IEnumerable<FilterTable> tables) =>
         Run(string.Concat(tables.Select(static table => table.Removal)));
 
-    /// <summary>Runs nft once.</summary>
     /// <returns>The error; null on success.</returns>
     public string? Run(string script) =>
         Record("") ?? (nft is null ? PacketFilter.Run(script, NftTimeout) : nft(script));
@@ -86,7 +84,6 @@ internal sealed class ClientPaths(string marker, Func<string, string?>? nft = nu
     }
 
     /// <summary>Undoes the changes of an agent that was killed, and removes the addresses that it drained.</summary>
-    /// <param name="routes">The kernel's network tables.</param>
     public void RemoveLeftOvers(RouteSocket routes)
     {
         if (!File.Exists(marker)) return;

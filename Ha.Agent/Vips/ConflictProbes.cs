@@ -5,22 +5,18 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Vips;
 
 /// <summary>
-/// Claims that can wait: the link is asked a few times who has the address (RFC 5227 2.1, with shorter times: an answer
-/// on a local network takes less than a millisecond), and it is claimed when nobody answers.
+/// Probes for another owner before a start that is not urgent (RFC 5227 2.1). The intervals are shorter than the RFC's,
+/// because a response on a local network takes less than a millisecond.
 /// </summary>
-/// <param name="resource">Puts the address there; belongs to the keeper's thread.</param>
-/// <param name="frames">Sends the questions.</param>
-/// <param name="nodeOf">The node of this cluster that has a hardware address; null for a stranger's.</param>
+/// <param name="nodeOf">The cluster node with a MAC address; null for any other host.</param>
 internal sealed class ConflictProbes(
     VirtualIpResource resource, FrameSocket frames, Func<string, string?> nodeOf) : IDisposable
 {
     private readonly ConcurrentQueue<Probe> asked = new();
     private readonly List<Probe> running = [];
 
-    /// <summary>True while an answer is waited for.</summary>
     public bool Any => running.Count > 0 || !asked.IsEmpty;
 
-    /// <summary>When something is to be done.</summary>
     public MonotonicTime Next
     {
         get
@@ -31,10 +27,10 @@ internal sealed class ConflictProbes(
         }
     }
 
-    /// <summary>Any thread: asks, then claims.</summary>
+    /// <summary>May be called on any thread.</summary>
     public void Begin(ManagedAddress vip, Action<OperationResult> done) => asked.Enqueue(new Probe(vip, done));
 
-    /// <summary>Somebody claims an address; true when it is one that is asked for.</summary>
+    /// <summary>True if the claim concerns an address that is being probed.</summary>
     public bool Answered(NeighbourClaim claim)
     {
         var index = running.FindIndex(probe => probe.Vip.Settings.Address.Equals(claim.Address)
@@ -63,7 +59,7 @@ internal sealed class ConflictProbes(
         return true;
     }
 
-    /// <summary>Sends the questions that are due, and claims what nobody has answered for.</summary>
+    /// <summary>Sends the probes that are due, and starts the addresses that got no response.</summary>
     public void Advance(MonotonicTime now)
     {
         while (asked.TryDequeue(out var probe))
@@ -89,7 +85,6 @@ internal sealed class ConflictProbes(
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         while (asked.TryDequeue(out var probe)) running.Add(probe);
@@ -97,7 +92,7 @@ internal sealed class ConflictProbes(
         running.Clear();
     }
 
-    // False: it is here already, or there is nobody to ask, or it cannot be claimed at all (which the start will say).
+    // False if the address is already here, has no shared link, or cannot be started.
     private bool Prepare(Probe probe)
     {
         try

@@ -21,17 +21,16 @@ internal sealed class ConnectionDrains(
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan ObstacleCheckInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>So long after the announcement nobody is on the way to the former node any more.</summary>
+    /// <summary>Packets to the former owner may be in flight for this long after the announcement.</summary>
     private static readonly TimeSpan LastArrival = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>An address that nobody takes is given up.</summary>
+    /// <summary>The address is removed if no node takes it within this time.</summary>
     public static readonly TimeSpan TakeoverTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>After so long a new holder that is not heard, because the link hides it, has the address all the same.
-    /// </summary>
+    /// <summary>Some links hide the new owner's announcement, so it is assumed after this time.</summary>
     private static readonly TimeSpan SilenceTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>Whoever stops this node waits for its clients for so long.</summary>
+    /// <summary>A shutdown waits at most this long for clients.</summary>
     private static readonly TimeSpan MaxShutdownDrain = TimeSpan.FromSeconds(30);
 
     public OperationResult Leave(ManagedAddress vip, string to)
@@ -85,7 +84,7 @@ internal sealed class ConnectionDrains(
         if (vip.PassedOn is { } passed && now >= passed.NextLook) forwarding.AdvanceForwarding(vip, passed, now);
     }
 
-    // The agent ends: nobody would come back to it.
+    // At shutdown, because no later agent would continue the drain.
     public void ForgetClients()
     {
         foreach (var vip in addresses.All)

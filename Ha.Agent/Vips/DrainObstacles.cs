@@ -8,9 +8,6 @@ namespace Ha.Agent.Vips;
 /// Applies <see cref="DrainObstacle"/> to this node while it drains: a health check can fail, or a service stop, after
 /// the drain has begun. Used by the keeper's thread.
 /// </summary>
-/// <param name="node">This node's name.</param>
-/// <param name="configuration">The active cluster configuration.</param>
-/// <param name="publication">Supplies the latest snapshot.</param>
 internal sealed class DrainObstacles(string node, Func<ActiveConfiguration> configuration, Publication publication)
 {
     // Hundreds of addresses may drain at once, so each snapshot is evaluated once for each group.

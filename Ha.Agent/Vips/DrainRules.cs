@@ -4,9 +4,6 @@ using Ha.Agent.Netlink;
 namespace Ha.Agent.Vips;
 
 /// <summary>An nftables table of the agent.</summary>
-/// <param name="Family">Its family, as nft names it.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Body">Its sets and chains.</param>
 internal sealed record FilterTable(string Family, string Name, string Body = "")
 {
     /// <summary>Deletes the table, whether or not it exists.</summary>
@@ -20,7 +17,6 @@ internal sealed record FilterTable(string Family, string Name, string Body = "")
 /// The nftables rules that keep connections apart while a virtual IP is on two nodes. The syntax is that of nft 0.9.8,
 /// except for the egress hook.
 /// </summary>
-/// <param name="vip">The virtual IP.</param>
 internal sealed class DrainRules(IPAddress vip)
 {
     public const string SilentPrefix = "ha_silent_";
@@ -67,9 +63,7 @@ internal sealed class DrainRules(IPAddress vip)
     /// New node: records its own connections in a set, whichever side opens them. The egress hook sees packets after
     /// any NAT. Without that hook (before Linux 5.16) every SYN-ACK counts as the reply to this node.
     /// </summary>
-    /// <param name="link">The interface of the address.</param>
     /// <param name="egress">The interfaces that packets from the address may leave by; empty: no egress hook.</param>
-    /// <param name="drain">The longest drain.</param>
     public FilterTable Tracking(NetworkInterface link, IReadOnlyList<NetworkInterface> egress, TimeSpan drain)
     {
         var opens = egress.Count > 0 ? "tcp flags & (syn|ack) == syn" : "tcp flags & syn == syn";
@@ -97,7 +91,6 @@ internal sealed class DrainRules(IPAddress vip)
     public FilterTable Forwarding => new("netdev", ForwardingPrefix + Suffix);
 
     /// <summary>New node: completes <see cref="Tracking"/>, so that all other TCP packets go to the old node.</summary>
-    /// <param name="link">The interface of the address.</param>
     /// <param name="hardware">The old node's hardware address, as <c>02:00:00:00:00:01</c>.</param>
     /// <param name="known">Connections that this node had before the tracking began.</param>
     public string Forward(NetworkInterface link, string hardware, IReadOnlyCollection<ClientConnection> known)
@@ -119,10 +112,7 @@ internal sealed class DrainRules(IPAddress vip)
     /// Old node: sends the new connections of its own programs to the new node. The address is still local, so they
     /// arrive on the loopback interface. A client that uses the virtual IP as its source gets the node's own address.
     /// </summary>
-    /// <param name="link">The interface of the address.</param>
     /// <param name="own">This node's own address on that interface.</param>
-    /// <param name="hardware">The new node's hardware address.</param>
-    /// <param name="drain">The longest drain.</param>
     public FilterTable LocalClients(NetworkInterface link, IPAddress own, string hardware, TimeSpan drain)
     {
         var (to, flow) = ($"{Ip} daddr {address}", $"{Ip} saddr . th sport . th dport");

@@ -8,13 +8,11 @@ namespace Ha.Agent.Vips;
 /// </summary>
 /// <remarks>Time is counted in rounds of probes, so a stall of this node neither starts nor ends a conflict. Belongs to
 /// the keeper's thread, except where noted.</remarks>
-/// <param name="callbacks">Provides the state of the cluster.</param>
 /// <param name="probe">Sends one probe for each of the addresses.</param>
 /// <param name="isLocal">Whether a MAC address belongs to this host.</param>
 internal sealed class DuplicateDetector(
     KeeperCallbacks callbacks, Action<IReadOnlyList<ManagedAddress>> probe, Func<string, bool> isLocal)
 {
-    /// <summary>The time between two rounds of probes.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>A switchover, or the end of a partition, has two holders for less time.</summary>
@@ -42,7 +40,6 @@ internal sealed class DuplicateDetector(
     /// <summary>Any thread: the current conflicts.</summary>
     public ImmutableArray<DuplicateAddress> Found => [.. found];
 
-    /// <summary>When <see cref="Advance"/> has to be called next.</summary>
     public MonotonicTime Next => suspects.Count > 0 || sweepLeft > 0 ? nextRound : MonotonicTime.Never;
 
     /// <summary>Any thread: has every held address probed.</summary>
@@ -164,7 +161,6 @@ internal sealed class DuplicateDetector(
         /// <summary>The hosts that respond, by MAC address.</summary>
         public Dictionary<string, (int Responses, long LastRound)> Hosts { get; } = [];
 
-        /// <summary>The round of the last claim.</summary>
         public long LastRound { get; set; }
 
         /// <summary>Whether another host has announced the address.</summary>

@@ -10,9 +10,6 @@ internal sealed class EventRateLimit
 
     private readonly Dictionary<(EventKind Kind, string Subject), (MonotonicTime Next, int Suppressed)> reported = [];
 
-    /// <summary>Whether the event may be reported now.</summary>
-    /// <param name="kind">The kind of the event.</param>
-    /// <param name="subject">Its subject.</param>
     /// <param name="repeats">The end of its message: the number of suppressed events, if any.</param>
     public bool Allows(EventKind kind, string subject, out Message repeats)
     {

@@ -6,7 +6,6 @@ namespace Ha.Agent.Vips;
 /// </summary>
 /// <remarks>An address waits until no other node has it: an earlier announcement would reset that node's clients.
 /// Used by the keeper's thread, except for <see cref="NoteHeal"/>.</remarks>
-/// <param name="cluster">The present snapshot; null before the first.</param>
 internal sealed class HealAnnouncements(Func<ClusterSnapshot?> cluster)
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
@@ -16,7 +15,6 @@ internal sealed class HealAnnouncements(Func<ClusterSnapshot?> cluster)
     private MonotonicTime until;
     private int heals;
 
-    /// <summary>When <see cref="TakeDue"/> has to be called next.</summary>
     public MonotonicTime Next { get; private set; } = MonotonicTime.Never;
 
     /// <summary>Any thread: a node that counted as dead is in contact again.</summary>

@@ -4,17 +4,16 @@ using Ha.Agent.Netlink;
 namespace Ha.Agent.Vips;
 
 /// <summary>
-/// Tells when an interface that the cluster uses - for heartbeats or for a virtual IP - comes and goes, and its own
-/// addresses and default routes. All other interfaces do not matter. One that flaps is told of as such, once, and again
-/// when it has come to rest. The engine learns each change of a medium's carrier: whoever could hear nobody must not
-/// take silence for a death.
+/// Reports changes of the interfaces that carry heartbeats or virtual IPs, and of their addresses and default routes.
+/// Flapping is reported once, and again when it ends. The engine gets every carrier change of a medium, because silence
+/// without a carrier proves no failure.
 /// </summary>
 internal sealed class InterfaceWatch
 {
-    /// <summary>Changes of one interface that are told one by one within <see cref="Calm"/>.</summary>
+    /// <summary>More changes than this within <see cref="Calm"/> count as flapping.</summary>
     public const int MaxChanges = 4;
 
-    /// <summary>So long without a change is rest.</summary>
+    /// <summary>An interface is stable after this time without a change.</summary>
     public static readonly TimeSpan Calm = TimeSpan.FromSeconds(10);
 
     private readonly ImmutableArray<string> media;
@@ -23,9 +22,7 @@ internal sealed class InterfaceWatch
     private readonly Dictionary<int, Interface> known = [];
     private readonly HashSet<(int Interface, IPAddress Address)> addresses = [];
 
-    /// <param name="routes">The kernel's tables, as they are now.</param>
     /// <param name="media">Interfaces that heartbeats go over, one for each medium in the order of ha.cf.</param>
-    /// <param name="callbacks">Whom it tells.</param>
     public InterfaceWatch(RouteSocket routes, IEnumerable<string> media, KeeperCallbacks callbacks)
     {
         this.media = [.. media];
@@ -40,7 +37,6 @@ internal sealed class InterfaceWatch
         foreach (var address in routes.ListAddresses()) addresses.Add((address.InterfaceIndex, address.Address));
     }
 
-    /// <summary>When a flapping interface is judged again.</summary>
     public MonotonicTime Next
     {
         get
@@ -52,7 +48,6 @@ internal sealed class InterfaceWatch
         }
     }
 
-    /// <summary>The kernel said something.</summary>
     public void Heard(in NetworkChange change, ManagedAddress[] managed)
     {
         switch (change.Kind)
@@ -75,10 +70,7 @@ internal sealed class InterfaceWatch
         }
     }
 
-    /// <summary>The kernel could not keep all that it had to say: finds what has gone or come without a word.</summary>
-    /// <param name="links">All interfaces that there are.</param>
-    /// <param name="present">All addresses that there are.</param>
-    /// <param name="hear">Takes each change, as the kernel would have told it.</param>
+    /// <summary>Derives the changes that were lost in an overrun of the kernel's notifications.</summary>
     public void Compare(
         List<NetworkInterface> links, List<InterfaceAddress> present, Action<NetworkChange> hear)
     {
@@ -101,7 +93,6 @@ internal sealed class InterfaceWatch
         }
     }
 
-    /// <summary>Tells of interfaces that have come to rest.</summary>
     public void Advance(MonotonicTime now)
     {
         foreach (var one in known.Values)

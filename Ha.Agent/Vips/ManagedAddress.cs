@@ -2,24 +2,20 @@ using Ha.Agent.Netlink;
 
 namespace Ha.Agent.Vips;
 
-/// <summary>What this node does with a virtual IP.</summary>
 internal enum AddressPhase
 {
-    /// <summary>Not known yet.</summary>
     Unknown = 0,
 
     /// <summary>It must not be here.</summary>
     Absent = 1,
 
-    /// <summary>It is found out whether somebody else has it.</summary>
+    /// <summary>Conflict probes are in progress.</summary>
     Probing = 2,
 
     /// <summary>It is here, and its lease is renewed.</summary>
     Held = 3,
 
-    /// <summary>
-    /// Another node has it. It is here only for clients that were connected before, and nobody else is answered.
-    /// </summary>
+    /// <summary>Another node owns it, and it remains here only for existing connections.</summary>
     Draining = 4,
 }
 
@@ -40,20 +36,15 @@ internal enum AddressPresence
 /// thread, which renews and watches: <see cref="Gate"/> is held across each of their changes to the kernel's tables, so
 /// that no renewal can bring an address back that an order has just removed.
 /// </summary>
-/// <param name="resource">Id of the resource.</param>
-/// <param name="settings">As configured.</param>
 internal sealed class ManagedAddress(string resource, VirtualIpSettings settings)
 {
     /// <summary>Guards everything below but what is the keeper's own.</summary>
     public Lock Gate { get; } = new();
 
-    /// <summary>Id of the resource.</summary>
     public string Resource { get; } = resource;
 
-    /// <summary>As configured.</summary>
     public VirtualIpSettings Settings { get; set; } = settings;
 
-    /// <summary>What is done with it.</summary>
     public AddressPhase Phase { get; set; }
 
     /// <summary>As it was added; null unless held.</summary>
@@ -65,13 +56,11 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// <summary>The request that renews its lease; null unless held with a lease.</summary>
     public byte[]? Renewal { get; set; }
 
-    /// <summary>When the lease began anew.</summary>
     public MonotonicTime RenewedAt { get; set; }
 
-    /// <summary>When it is to be renewed.</summary>
     public MonotonicTime NextRenewal { get; set; } = MonotonicTime.Never;
 
-    /// <summary>It is not on its interface any more, though this node should hold it: why. Null while it is.</summary>
+    /// <summary>Why an owned address is missing from its interface; null while it is present.</summary>
     public string? Lost { get; private set; }
 
     /// <summary>
@@ -91,7 +80,6 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// </summary>
     public WaitCondition? WaitsFor { get; set; } = WaitCondition.None;
 
-    /// <summary>The address, for messages.</summary>
     public string AddressText => Settings.Address.ToString();
 
     /// <summary>Grows with each operation that changes it.</summary>
@@ -101,12 +89,12 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     public int PlaceIndex { get; set; }
 
     /// <summary>
-    /// So long it is not put on its interface, which has just lost the host's own addresses: whoever comes first is
-    /// what the host speaks as.
+    /// After an interface has lost the host's own addresses, the virtual IP waits for them until then: the first
+    /// address becomes the host's source address.
     /// </summary>
     public MonotonicTime NetworkAwaitedUntil { get; set; }
 
-    /// <summary>So many looks more see whether the host's own address has come after it.</summary>
+    /// <summary>The remaining checks for a host address that was added after the virtual IP.</summary>
     public int OrderLooks { get; set; }
 
     /// <summary>Hardware address of another host that had it when it was to be started here; null: none.</summary>
@@ -116,13 +104,12 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     public WaitCondition ForeignCondition => Foreign is { } hardware
         ? WaitMessages.WaitForAddressRelease(AddressText, hardware, ForeignNode) : WaitCondition.None;
 
-    /// <summary>The node of this cluster that this other host is; null: a stranger.</summary>
+    /// <summary>The cluster node that has that hardware address, if any.</summary>
     public string? ForeignNode { get; set; }
 
     /// <summary>Keeper: questions that this other host has not answered.</summary>
     public int ForeignSilence { get; set; }
 
-    /// <summary>When it is looked what it lacks.</summary>
     public MonotonicTime CheckAt { get; set; }
 
     /// <summary>Keeper: since when it lacks something; Never while it does not.</summary>
@@ -131,10 +118,9 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// <summary>Keeper: when it is announced again because its link or the cluster is whole again.</summary>
     public MonotonicTime AnnounceAt { get; set; } = MonotonicTime.Never;
 
-    /// <summary>Keeper: when it was announced for that reason.</summary>
     public MonotonicTime AnnouncedAt { get; set; }
 
-    /// <summary>Keeper: when it is looked whether the address is where it must not be.</summary>
+    /// <summary>Keeper: when to check for the address on a node that does not own it.</summary>
     public MonotonicTime StrayCheckAt { get; set; } = MonotonicTime.Never;
 
     /// <summary>Keeper: when this node answers a foreign claim.</summary>
@@ -152,10 +138,10 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// <summary>Keeper: the link that was asked last; 0: none is shared with others.</summary>
     public int AskedLink { get; set; }
 
-    /// <summary>Keeper: what the engine was told last of who has it; null: nothing.</summary>
+    /// <summary>Keeper: the owner that was last reported to the engine.</summary>
     public AddressMapping? Reported { get; set; }
 
-    /// <summary>Keeper: the interface it was told with; null unless it was told as held here.</summary>
+    /// <summary>Keeper: the interface of that report, if this node was the owner.</summary>
     public NetworkInterface? ReportedLink { get; set; }
 
     /// <summary>Keeper: clients that the address has left behind here; null: none.</summary>
@@ -167,7 +153,6 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// <summary>Ordinary neighbour requests that are still to follow the last announcement.</summary>
     public int RouterUpdates { get; set; }
 
-    /// <summary>When the next of them is sent.</summary>
     public MonotonicTime RouterUpdateAt { get; set; } = MonotonicTime.Never;
 
     /// <summary>Keeper: when another program last removed the address, for the last few times.</summary>
@@ -183,14 +168,12 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// <summary>Seconds of the lease as a time; zero: for ever.</summary>
     public TimeSpan Lease => TimeSpan.FromSeconds(Settings.LeaseSeconds);
 
-    /// <summary>The lease begins now.</summary>
     public void Renewed(MonotonicTime now)
     {
         RenewedAt = now;
         NextRenewal = Renewal is null ? MonotonicTime.Never : now + (Lease / 4);
     }
 
-    /// <summary>It is not held any more.</summary>
     public void Release(AddressPhase next)
     {
         Phase = next;

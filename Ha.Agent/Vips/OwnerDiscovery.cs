@@ -10,13 +10,13 @@ namespace Ha.Agent.Vips;
 internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
     FrameSocket frames, VirtualIpResource resource)
 {
-    /// <summary>Questions before it is believed that nobody has an address.</summary>
+    /// <summary>An address counts as unowned after this many unanswered requests.</summary>
     private const int Questions = 3;
 
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan AskPause = TimeSpan.FromSeconds(15);
 
-    // Somebody waits for the address.
+    // Short, because a start is waiting for the address.
     private static readonly TimeSpan ForeignPause = TimeSpan.FromMilliseconds(500);
 
     private readonly List<AddressMapping> news = [];

@@ -6,10 +6,8 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Vips;
 
 /// <summary>
-/// Keeps the virtual IPs of this node on a thread of its own: renews their leases while this node may claim them, hears
-/// at once when the kernel says that something about them or their interfaces has changed, asks for foreign holders
-/// before a claim that can wait, and answers foreign claims within bounds. The kernel's tables have one lock for the
-/// whole machine; waiting for it here, the heartbeat loop does not wait.
+/// The thread that maintains this node's virtual IPs: leases, link changes, conflicts and drains. The kernel's network
+/// tables have one lock for the whole machine, and waiting for it here keeps the heartbeat loop responsive.
 /// </summary>
 internal sealed class VirtualIpKeeper : IDisposable
 {
@@ -49,9 +47,6 @@ internal sealed class VirtualIpKeeper : IDisposable
     private volatile bool closed;
 
     /// <summary>Starts the thread, on the calling thread's network.</summary>
-    /// <param name="announcer">Tells the neighbours.</param>
-    /// <param name="mediaInterfaces">Interfaces that heartbeats go over.</param>
-    /// <param name="callbacks">Whom it tells.</param>
     /// <param name="prepareThread">Called on the thread first: its scheduling.</param>
     /// <exception cref="NetlinkException">The kernel refuses a socket.</exception>
     public VirtualIpKeeper(
@@ -84,16 +79,14 @@ internal sealed class VirtualIpKeeper : IDisposable
         thread.Start();
     }
 
-    /// <summary>All virtual IPs.</summary>
     public IReadOnlyList<ManagedAddress> Managed => addresses.All;
 
-    /// <summary>Finds other hosts that respond for the addresses of this node.</summary>
     public DuplicateDetector Duplicates { get; }
 
     /// <summary>Loop: these are all virtual IPs from now on.</summary>
     public void Manage(ManagedAddress[] all) => addresses.All = all;
 
-    /// <summary>Loop: these virtual IPs are taken away where they are found without having been claimed.</summary>
+    /// <summary>Loop: these virtual IPs are removed if they appear without a start.</summary>
     public void Guard(ImmutableArray<string> resources)
     {
         addresses.Guarded = [.. resources];
@@ -115,9 +108,8 @@ internal sealed class VirtualIpKeeper : IDisposable
         LoopCalls.Signal(wake);
     }
 
-    /// <summary>Loop: asks for foreign holders, then claims.</summary>
-    /// <param name="vip">The address.</param>
-    /// <param name="done">Called on the keeper's thread with the end.</param>
+    /// <summary>Loop: probes for another owner, and then starts the address.</summary>
+    /// <param name="done">Called on the keeper's thread.</param>
     public void ProbeThenStart(ManagedAddress vip, Action<OperationResult> done)
     {
         probes.Begin(vip, result =>
@@ -128,7 +120,6 @@ internal sealed class VirtualIpKeeper : IDisposable
         Changed();
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         if (closed) return;
@@ -146,7 +137,6 @@ internal sealed class VirtualIpKeeper : IDisposable
     }
 
     /// <summary>Renews each lease once for longer, and waits until that is done.</summary>
-    /// <param name="extra">The additional lifetime.</param>
     /// <param name="hold">How long no usual renewal shortens it again.</param>
     public void ExtendLeases(TimeSpan extra, TimeSpan hold)
     {
@@ -156,24 +146,20 @@ internal sealed class VirtualIpKeeper : IDisposable
         SpinWait.SpinUntil(() => !ReferenceEquals(Volatile.Read(ref extension), request), hold);
     }
 
-    /// <summary>Ends; the addresses that are held now stay on this host until somebody takes them away.</summary>
+    /// <summary>Ends the keeper, and makes the owned addresses permanent.</summary>
     public void LeaveHeld()
     {
         leaving = true;
         Dispose();
     }
 
-    /// <summary>Loop: another node takes an address; who is connected stays.</summary>
-    /// <param name="vip">The address.</param>
-    /// <param name="to">That node.</param>
-    /// <param name="done">Called on the keeper's thread with the end of the stop.</param>
+    /// <summary>Loop: stops an address for a move to another node, and drains its connections.</summary>
+    /// <param name="done">Called on the keeper's thread.</param>
     public void LeaveClients(ManagedAddress vip, string to, Action<OperationResult> done) =>
         Move(() => done(drains.Leave(vip, to)));
 
-    /// <summary>Loop: takes an address; clients that another node has kept stay there.</summary>
-    /// <param name="vip">The address.</param>
-    /// <param name="from">That node.</param>
-    /// <param name="done">Called on the keeper's thread with the end of the start.</param>
+    /// <summary>Loop: starts an address, and forwards older connections to its former owner.</summary>
+    /// <param name="done">Called on the keeper's thread.</param>
     public void PassOnThenStart(ManagedAddress vip, string from, Action<OperationResult> done) => Move(() =>
     {
         forwarding.PassOn(vip, from);
@@ -275,7 +261,6 @@ internal sealed class VirtualIpKeeper : IDisposable
         guardChanged = false;
         foreach (var vip in addresses.All)
         {
-            // What has come meanwhile is judged by what holds now.
             if (look && vip.StrayCheckAt == MonotonicTime.Never) vip.StrayCheckAt = now + StrayTimeout;
             links.CheckPlacement(vip, now);
             leases.Renew(vip, now);

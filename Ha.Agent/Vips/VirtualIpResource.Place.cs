@@ -14,12 +14,11 @@ internal readonly record struct AddressPlace(
     VipClaim? Claim, NetworkInterface? Link, string Problem, WaitCondition WaitsFor);
 
 /// <summary>
-/// Finds the place of an address. What is not there now may come: an interface, its carrier, the network that covers
-/// the address. Wrong is only what nothing could make right by itself.
+/// Finds the interface and prefix of an address. A missing interface, carrier or network is a condition to wait for;
+/// only a problem that cannot end by itself is an error.
 /// </summary>
 internal sealed partial class VirtualIpResource
 {
-    /// <summary>Where an address is, or where it would be put.</summary>
     public AddressPlace Place(ManagedAddress vip)
     {
         // The route to an address that is here leads to the host itself.
@@ -74,11 +73,9 @@ internal sealed partial class VirtualIpResource
     }
 
     /// <summary>
-    /// Puts an address that is held behind the host's own one of the same network, when that has come later: the host
-    /// speaks as the first, and that must not be an address that moves.
+    /// Moves an owned address behind a host address of the same network that was added later. The first address is the
+    /// host's source address, which must not be a virtual IP.
     /// </summary>
-    /// <param name="vip">The address.</param>
-    /// <param name="isOwn">Whether an address is the host's own.</param>
     /// <returns>Whether the order is right; else another one that is held came first, or may come now.</returns>
     public bool PutBehindOwn(ManagedAddress vip, Func<IPAddress, bool> isOwn)
     {

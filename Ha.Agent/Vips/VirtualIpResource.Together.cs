@@ -4,19 +4,12 @@ using Ha.Agent.Programs;
 
 namespace Ha.Agent.Vips;
 
-/// <summary>
-/// Addresses that are claimed or given back at once: one look at the kernel's table for all, one call for all changes;
-/// each has its own answer.
-/// </summary>
+/// <summary>Starts or stops several addresses with one read of the kernel's table and one batch of changes.</summary>
 internal sealed partial class VirtualIpResource
 {
-    /// <summary>Carries out the same operation on several addresses.</summary>
-    /// <param name="vips">The addresses.</param>
-    /// <param name="kind">What to do.</param>
-    /// <returns>The end of each, in their order.</returns>
     public OperationResult[] Run(ManagedAddress[] vips, OperationKind kind)
     {
-        // The keeper holds one at a time, so nobody waits in a circle.
+        // The keeper takes only one lock at a time, so this cannot deadlock.
         foreach (var vip in vips) vip.Gate.Enter();
         try
         {
@@ -78,7 +71,7 @@ internal sealed partial class VirtualIpResource
             results[vip] = StartAdded(vips[vip], claim, link, errors[i]);
         }
 
-        // It matters when an address goes: nobody waits for it now.
+        // Done last, because the setting matters only when an address is removed.
         foreach (var name in claims.Where(static one => one.Claim.Address.AddressFamily == AddressFamily.InterNetwork)
             .Select(static one => one.Link.Name).Distinct()) KeepSecondaryAddresses(name);
         return results;

@@ -10,10 +10,9 @@ namespace Ha.Agent.Vips;
 /// the caller's thread; only the repeats of an announcement come later.
 /// </summary>
 /// <param name="routes">The kernel's network tables; the caller's thread's own.</param>
-/// <param name="announcer">Tells the neighbours.</param>
 internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer announcer)
 {
-    /// <summary>Each look puts one address behind the host's own: enough for several.</summary>
+    /// <summary>Each check moves one virtual IP behind the host's address.</summary>
     public const int OrderLooks = 10;
 
     private const int RouterUpdates = 3;
@@ -21,15 +20,11 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
     // After the gratuitous ARP of all addresses of a group, which most neighbours accept.
     private static readonly TimeSpan FirstRouterUpdate = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Carries out one operation.</summary>
-    /// <param name="vip">The address.</param>
-    /// <param name="kind">What to do.</param>
     public OperationResult Run(ManagedAddress vip, OperationKind kind) => Run([vip], kind)[0];
 
-    /// <summary>Where an address is; null when it is not on this node.</summary>
     public InterfaceAddress? Find(ManagedAddress vip) => routes.ListAddresses().Find(found => Is(vip, found));
 
-    /// <summary>Puts an address back, or lets its lease begin anew.</summary>
+    /// <summary>Restores an address, or renews its lease.</summary>
     /// <returns>0, or the error number.</returns>
     public int Renew(ManagedAddress vip) => routes.Renew(vip.Renewal!);
 
@@ -44,23 +39,20 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
         if (routes.Renew(renewal) == Errno.None) vip.Renewed(LoopClocks.Monotonic);
     }
 
-    /// <summary>Announces a held address anew.</summary>
     public OperationResult AnnounceAgain(ManagedAddress vip) => Announced(vip.Link!, vip);
 
     /// <summary>Ends the announcements of an address.</summary>
     public void Silence(ManagedAddress vip) => announcer.Cancel(vip.Settings.Address, vip.Link?.Index ?? 0);
 
-    /// <summary>Takes an address from wherever it is.</summary>
     public OperationResult Remove(ManagedAddress vip) => Remove([vip])[0];
 
-    /// <summary>The name of an interface.</summary>
     public string NameOf(int interfaceIndex) =>
         routes.FindInterface(interfaceIndex)?.Name ?? $"interface {interfaceIndex}";
 
     private bool Is(ManagedAddress vip, InterfaceAddress found) => found.Address.Equals(vip.Settings.Address)
         && (vip.Settings.Scope is not { } scope || routes.FindInterface(scope)?.Index == found.InterfaceIndex);
 
-    // Found at the start of an agent, it is what an earlier life has left: its lease goes on.
+    // An address that an earlier generation of the agent has left is adopted with its lease.
     private OperationResult Probe(ManagedAddress vip)
     {
         vip.CheckAt = default;
@@ -73,7 +65,7 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
 
         if (found.IsLeftBehind)
         {
-            // An earlier life kept it for its clients, and another node has it.
+            // An earlier generation was draining it, so another node owns it.
             routes.RemoveAddresses([found]);
             vip.Release(AddressPhase.Absent);
             return LeftBehind(vip);
@@ -161,7 +153,7 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
     /// Without this setting the kernel removes all other addresses of a subnet together with its first one: giving back
     /// one virtual address would take away the others.
     /// </summary>
-    /// <returns>Whether it holds.</returns>
+    /// <returns>Whether the setting is on.</returns>
     private static bool KeepSecondaryAddresses(string interfaceName)
     {
         try

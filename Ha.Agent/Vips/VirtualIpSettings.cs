@@ -11,7 +11,6 @@ internal sealed record VirtualIpSettings
         .. VirtualIpNumbers.All.Select(number => number.Name),
     ];
 
-    /// <summary>The address.</summary>
     public required IPAddress Address { get; init; }
 
     /// <summary>Prefix length; null: of the route that covers the address.</summary>
@@ -39,10 +38,10 @@ internal sealed record VirtualIpSettings
     /// <summary>Time between two announcements afterwards; zero: none.</summary>
     public TimeSpan AnnounceRefresh { get; init; } = TimeSpan.FromSeconds(VirtualIpNumbers.AnnounceRefresh.Preset);
 
-    /// <summary>How often it is asked for a foreign holder before a claim that can wait; 0: not at all.</summary>
+    /// <summary>Probes for another owner before a start that is not urgent; 0: none.</summary>
     public int ConflictProbes { get; init; } = VirtualIpNumbers.ConflictProbes.Preset;
 
-    /// <summary>Time after each such question.</summary>
+    /// <summary>The wait after each probe.</summary>
     public TimeSpan ConflictInterval { get; init; } =
         TimeSpan.FromMilliseconds(VirtualIpNumbers.ConflictInterval.Preset);
 
@@ -59,7 +58,6 @@ internal sealed record VirtualIpSettings
     /// <summary>How long connected clients may stay with a node that the address leaves; zero: not at all.</summary>
     public TimeSpan Drain { get; init; } = TimeSpan.FromSeconds(VirtualIpNumbers.Drain.Preset);
 
-    /// <summary>Whether it is of no use without carrier.</summary>
     public bool NeedsCarrier { get; init; } = true;
 
     /// <summary>The interface that a link-local address is unique on; null if the address is unique on the host.

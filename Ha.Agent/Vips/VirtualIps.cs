@@ -7,18 +7,14 @@ namespace Ha.Agent.Vips;
 /// All virtual IPs of this node: the orders of the engine, carried out on the heartbeat loop's thread. A claim that can
 /// wait is handed to the keeper, which asks for foreign holders first.
 /// </summary>
-/// <param name="resource">Does it, with network tables that belong to the loop's thread.</param>
-/// <param name="keeper">Renews leases and watches.</param>
 internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper keeper)
 {
     private readonly Dictionary<string, ManagedAddress> known = [];
     private readonly List<(RunOperation Operation, ManagedAddress Vip)> batch = [];
 
-    /// <summary>Whether an operation is one of these.</summary>
     public static bool Knows(ResourceDefinition definition) => definition is { Class: "builtin", Type: "vip" };
 
     /// <summary>Carries out operations, in their order; those of a kind that follow each other together.</summary>
-    /// <param name="operations">The orders.</param>
     /// <param name="done">Called once for each with its end: before this returns, or on the keeper's thread.</param>
     public void Run(IReadOnlyList<RunOperation> operations, Action<RunOperation, OperationResult> done)
     {
@@ -65,7 +61,7 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
         batch.Clear();
     }
 
-    // The address has another id now: whoever renewed it under the former would bring it back after its end.
+    // A renewal under the former id would restore the address after its stop.
     private void Forget(string id)
     {
         if (id.Length > 0 && known.Remove(id)) keeper.Manage([.. known.Values]);
@@ -84,12 +80,10 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
     }
 }
 
-/// <summary>What the keeper of virtual IPs tells the rest of the agent. None of these may wait.</summary>
-/// <param name="MayClaim">Whether this node may claim addresses now.</param>
-/// <param name="Post">Hands an input to the engine.</param>
+/// <summary>The keeper's calls to the rest of the agent. None of them may block.</summary>
 internal sealed record KeeperCallbacks(Func<bool> MayClaim, Action<ClusterInput> Post)
 {
-    /// <summary>The node of this cluster that has a hardware address; null for a stranger's.</summary>
+    /// <summary>The cluster node with a MAC address; null for any other host.</summary>
     public Func<string, string?> NodeOf { get; init; } = static _ => null;
 
     /// <summary>Hardware addresses of a node of this cluster; empty when it is not known.</summary>
@@ -98,7 +92,6 @@ internal sealed record KeeperCallbacks(Func<bool> MayClaim, Action<ClusterInput>
     /// <summary>Whether a node still has clients that an address has left behind there.</summary>
     public Func<string, string, bool> HasClients { get; init; } = static (_, _) => true;
 
-    /// <summary>Whether a node is no member of the cluster any more.</summary>
     public Func<string, bool> IsGone { get; init; } = static _ => false;
 
     /// <summary>How long an address waits with its announcement after its link has returned.</summary>
@@ -107,31 +100,29 @@ internal sealed record KeeperCallbacks(Func<bool> MayClaim, Action<ClusterInput>
     /// <summary>The cluster as this node sees it; null before the first snapshot.</summary>
     public Func<ClusterSnapshot?> Cluster { get; init; } = static () => null;
 
-    /// <summary>Whether a node hears nobody at all.</summary>
+    /// <summary>Whether a node receives no packets at all.</summary>
     public Func<string, bool> IsDeaf { get; init; } = static _ => false;
 
     /// <summary>Whether the service behind an address goes on here, and takes clients until the last moment.</summary>
     public Func<string, bool> IsServedOn { get; init; } = static _ => false;
 
-    /// <summary>Why this node cannot serve the clients of an address any more; null while it can.</summary>
+    /// <summary>Why this node can no longer serve the clients of an address; null while it can.</summary>
     public Func<string, DrainObstacle?> FindObstacle { get; init; } = static _ => null;
 
     /// <summary>Called when packets cannot be forwarded to a node: its clients of the address must be reset.</summary>
     public Action<string, IPAddress> AbandonClients { get; init; } = static (_, _) => { };
 
-    /// <summary>Told when an address is about to come from another node, with the index of its interface.</summary>
+    /// <summary>Called before an address arrives from another node, with the index of its interface.</summary>
     public Action<IPAddress, int> Comes { get; init; } = static (_, _) => { };
 
-    /// <summary>Whether this node is being stopped.</summary>
     public Func<bool> IsLeaving { get; init; } = static () => false;
 
     /// <summary>The packet filter for clients of addresses that move.</summary>
     public ClientPaths Paths { get; init; } = new(Path.Combine(Path.GetTempPath(), "ha-client-paths"));
 
-    /// <summary>Told on any thread when an address was claimed or given back.</summary>
+    /// <summary>Called on any thread when an address was added or removed.</summary>
     public Action Changed { get; init; } = static () => { };
 
-    /// <summary>Posts an event.</summary>
     public void Report(EventKind kind, EventSeverity severity, string subject, Message message) =>
         Post(new ShellReported { Kind = kind, Severity = severity, Subject = subject, Message = message });
 }

@@ -95,7 +95,6 @@ public sealed class ClusterEngine
 
     /// <summary>Handles one input. The only place where state changes.</summary>
     /// <param name="now">The driver's clocks; monotonic time never goes back.</param>
-    /// <param name="input">What happened.</param>
     /// <param name="effects">Receives what the driver must do, in order. The driver clears it.</param>
     /// <exception cref="InvariantBrokenException">This node must not continue.</exception>
     public void Step(ClusterTime now, ClusterInput input, EffectList effects)

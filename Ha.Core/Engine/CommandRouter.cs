@@ -25,7 +25,6 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
     /// <summary>When commands that wait for the coordinator are sent again.</summary>
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
 
-    /// <summary>Responds to a command that an operator sent to this node.</summary>
     public void Answer(OperatorCommanded asked) =>
         step.Effects.Add(new AnswerCommand(asked.Ticket, Accept(asked.Command, asked.Proposed)));
 

@@ -9,13 +9,9 @@ using Ha.Core.Protocol.Packets;
 namespace Ha.Core.Engine;
 
 /// <summary>
-/// How this node comes and goes. At the start it finds out what runs here. At a graceful stop its resources are handed
-/// over while it is still a member, then it says good-bye, so that nobody waits for a deadtime.
+/// Startup and graceful shutdown. A node hands over its resources while it is still a member, and then sends a leave
+/// message, so that no peer waits for the deadtime.
 /// </summary>
-/// <remarks>
-/// The engine calls <see cref="Begin"/> in its first step, <see cref="Stop"/> when it is asked to, and after each
-/// change <see cref="AdvanceStop"/>.
-/// </remarks>
 internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, ClusterTransport transport,
     ResourceExecutor executor, ClusterMembership membership, ClusterFencing fencing, ClusterController controller,
     ConfigurationStore configuration)
@@ -37,10 +33,8 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
 
     public bool HasLeft => departure.HasLeft;
 
-    /// <summary>Whether nothing is done any more.</summary>
     public bool IsOver => departure.IsHalted;
 
-    /// <summary>The first step.</summary>
     public void Begin()
     {
         fencing.Start();
@@ -57,7 +51,6 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
         executor.Start();
     }
 
-    /// <summary>This node is to be stopped.</summary>
     public void Stop()
     {
         if (nodes.IsLeaving) return;
@@ -71,7 +64,6 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
             LifecycleMessages.AgentStopping(nodes.LocalName));
     }
 
-    /// <summary>Does what the stop has come to.</summary>
     public void AdvanceStop()
     {
         if (!nodes.IsLeaving || departure.IsHalted) return;
@@ -93,7 +85,7 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
             departure.StopWaitingForOthers();
         }
 
-        // Without a view, with an undecided node about, or out of time, nobody orders the stops: it stops by itself.
+        // In these cases no coordinator issues the stops, so this node stops its resources by itself.
         var alone = nodes.View is null || sharing.Peer is not null
             || (nodes.IsCoordinator && controller.Cluster.FindUndecided() is not null) || configuration.HasConflict
             || departure.Phase == DeparturePhase.OutOfTime || IsCoordinatorIdle();
@@ -106,8 +98,7 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
         Leave();
     }
 
-    // A Heartbeat that is told of a start while it takes over leaves the groups where they are, for good. So this node
-    // ends only after that: whatever is started here next comes later.
+    // A Heartbeat peer never fails back if this node restarts during its takeover, so the agent exits only afterwards.
     private void Linger()
     {
         var isTakingOver = sharing.Agreement?.IsPeerTakingOver == true && sharing.Peer is not null;
@@ -120,8 +111,7 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
         }
     }
 
-    // The coordinator knows that this node leaves and has nothing in hand: what is left here stays for a reason of the
-    // policy's, as an address below something that nobody may touch.
+    // The policy keeps the remaining resources here, for example an address that an unmanaged resource needs.
     private bool IsCoordinatorIdle()
     {
         var orders = controller.IsInTransition || nodes.CoordinatorReport?.Transition is not null;
@@ -159,8 +149,8 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
         leaveSequence = sender.LastSequence;
     }
 
-    // The first may have been lost, and nobody is left to send it again. It is the same packet: a Heartbeat would run
-    // its scripts a second time for another one, and serve later.
+    // No retransmission is possible after the exit. The packet is identical, because a new one would make a Heartbeat
+    // peer run its scripts twice.
     private void RepeatLeave()
     {
         if (leaveSequence == 0) SendLeave();

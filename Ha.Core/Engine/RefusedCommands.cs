@@ -16,7 +16,6 @@ internal sealed class RefusedCommands(EngineOptions options, EngineStep step, Ev
     private int reported;
     private int suppressed;
 
-    /// <summary>Reports a rejected command.</summary>
     public void Report(OperatorCommand command, CommandRejection rejection)
     {
         if (reported == 0 || step.At - countedSince >= Period)

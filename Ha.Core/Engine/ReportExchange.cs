@@ -16,7 +16,7 @@ internal sealed class ReportExchange(EngineStep step, NodeTable nodes, ClusterTr
     ResourceExecutor executor, ClusterMembership membership, ClusterFencing fencing, ClusterController controller,
     ConfigurationStore configuration)
 {
-    /// <summary>How many steps in a row may begin something before others are told of it.</summary>
+    /// <summary>The number of consecutive steps for which a report may be deferred.</summary>
     private const int MaxDeferrals = 16;
 
     private readonly LocalResourceSet local = executor.Resources;
@@ -24,10 +24,8 @@ internal sealed class ReportExchange(EngineStep step, NodeTable nodes, ClusterTr
     private readonly ReportSeries series = new(step, nodes, transport.Sender, membership.Workload);
     private int putOff;
 
-    /// <summary>When what waits is to be told.</summary>
     public MonotonicTime NextDeadline => series.Turn ?? (putOff > 0 ? step.At : MonotonicTime.Never);
 
-    /// <summary>Tells the others what has changed, in the order in which they wait for it.</summary>
     public void SendWhatChanged()
     {
         var isDue = local.Changed || step.Reports.IsDue;
@@ -51,13 +49,12 @@ internal sealed class ReportExchange(EngineStep step, NodeTable nodes, ClusterTr
         }
     }
 
-    /// <summary>A peer has reported.</summary>
     public void Receive(Peer peer, in HeartbeatMessage message)
     {
         if (transport.TryRead(message, EngineJson.Default.NodeReport, peer, out var report)) Take(peer, report);
     }
 
-    /// <summary>A peer has told what has changed since its last report. Who lacks that one asks for all.</summary>
+    /// <summary>Applies an incremental report, or requests the full one if its predecessor is missing.</summary>
     public void ReceiveChanges(Peer peer, in HeartbeatMessage message)
     {
         if (!transport.TryRead(message, EngineJson.Default.ReportChanges, peer, out var changes)
@@ -84,8 +81,7 @@ internal sealed class ReportExchange(EngineStep step, NodeTable nodes, ClusterTr
         if (nodes.View?.Coordinator == peer.Index) controller.FollowCoordinator();
     }
 
-    // What this step orders or begins shall be under way while reports are written and read: they come with the next
-    // step, at once. In a planned move the address is away for so much less.
+    // The report waits for the next step, so that operations begin first. This shortens a switchover's outage.
     private bool HasBegunWork()
     {
         foreach (var effect in step.NewEffects)

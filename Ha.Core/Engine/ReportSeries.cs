@@ -4,10 +4,8 @@ using Ha.Core.Engine.Transport;
 namespace Ha.Core.Engine;
 
 /// <summary>
-/// When this node's reports leave, and in which form. In a small cluster at once and whole. In a large one they keep a
-/// distance, so that what ends together is told together, and hold only what has changed.
+/// Sends reports: at once and in full in a small cluster, rate-limited and incremental in a large one.
 /// </summary>
-/// <remarks>The report writer asks <see cref="MustWait"/> in each step, then calls <see cref="Send"/>.</remarks>
 internal sealed class ReportSeries(EngineStep step, NodeTable nodes, MessageSender sender, Workload work)
 {
     // For each resource; about ten times what writing and reading it cost.
@@ -23,8 +21,6 @@ internal sealed class ReportSeries(EngineStep step, NodeTable nodes, MessageSend
     /// <summary>When the report that waits may leave; null: none waits.</summary>
     public MonotonicTime? Turn { get; private set; }
 
-    /// <summary>Whether a report has to wait for its <see cref="Turn"/>.</summary>
-    /// <param name="isDue">Whether there is one.</param>
     public bool MustWait(bool isDue) => (Turn = isDue ? FindTurn() : null) is not null;
 
     private MonotonicTime? FindTurn()
@@ -36,10 +32,9 @@ internal sealed class ReportSeries(EngineStep step, NodeTable nodes, MessageSend
         return turn > step.At ? turn : null;
     }
 
-    /// <summary>Sends a report to all.</summary>
     public void Send(NodeReport report)
     {
-        // Whoever joins a view may have forgotten what this node said before.
+        // A node that joins may lack the previous report.
         if (last?.View == report.View && last.Version + 1 == report.Version && AllFollow())
         {
             // Of whole milliseconds, so that the sum of many is the time that has passed.
@@ -61,7 +56,7 @@ internal sealed class ReportSeries(EngineStep step, NodeTable nodes, MessageSend
 
     private bool AllFollow() => !step.Reports.IsFullDue && nodes.Peers.All(Follows);
 
-    // A node that is held for dead may still hear this one, but cannot ask for what it has missed.
+    // A node that counts as dead may still receive reports, but cannot request a missed one.
     private bool Follows(Peer peer) => peer.Product != NodeProduct.HaAppliance || peer.State == NodeState.Left
         || (peer.Heartbeats.ReadsChanges && (peer.IsAlive || step.At < wholeAt + SilentNodesPause));
 }

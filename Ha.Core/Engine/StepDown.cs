@@ -7,8 +7,8 @@ using Ha.Core.Engine.Transport;
 namespace Ha.Core.Engine;
 
 /// <summary>
-/// When this node gives way: others went on without it, or it hears a peer that does not hear it and serves as well.
-/// Who hears nothing is the sick one: beside it addresses are kept, and told to the network again when it claims them.
+/// Releases this node's resources when a peer has taken over without it. A peer that receives nothing at all is the
+/// faulty one: this node then keeps its addresses and announces them again.
 /// </summary>
 internal sealed class StepDown(EngineOptions options, EngineStep step, RunningConfiguration running,
     ClusterTransport transport, ResourceExecutor executor, ClusterMembership membership, ClusterFencing fencing,
@@ -19,8 +19,7 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
     private readonly RivalClaims rivals = new();
 
     /// <summary>
-    /// Another host claims an address of this node. Whoever hears that is not deaf; and clients that a deaf peer has
-    /// led away are called back at once.
+    /// Another host claims an address. If a peer that receives nothing has drawn clients, they are recalled.
     /// </summary>
     public void NoteConflict(ShellReported report)
     {
@@ -49,10 +48,7 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
             controller.Release(why);
     }
 
-    /// <summary>
-    /// It cannot hear us, so it has taken over or will; we can hear it, so we know: the one who knows gives way. But
-    /// not to one that hears nobody: no client reaches it.
-    /// </summary>
+    /// <summary>In an asymmetric partition only the receiving side knows of both owners, so it steps down.</summary>
     public void YieldToOneWayPeer()
     {
         foreach (var peer in nodes.Peers)
@@ -66,10 +62,9 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
             }
 
             if (!hasTakenOver) continue;
-            // Where a cut has just healed, the report comes because the peer hears us at last, and ahead of the status
-            // that says so: only one that follows by a heartbeat and still says no is proof.
+            // After a partition heals, the report can precede the echo. Only a later heartbeat without one is proof.
             if (peer.Heartbeats.Last - peer.ReportedAt < options.Keepalive) continue;
-            // No member while it gives up: nobody must count on what it still runs.
+            // The view is left first, so that no plan relies on the resources that are stopping.
             LeaveView();
             controller.Release(MembershipMessages.MembershipOneWayTakeover(nodes.LocalName, peer.Name));
             return;
@@ -90,7 +85,7 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
         }
     }
 
-    // A real Heartbeat gives nothing up for a second holder. One that shares tells what it holds; others do not.
+    // Heartbeat never releases an address because of a conflict.
     private void YieldToHeartbeat()
     {
         if (!rivals.Any || local.Releasing) return;

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Ha.Core.Tests;
 
-/// <summary>The manual and the product's messages avoid words that an operator would not search for.</summary>
+/// <summary>The manual, messages and comments avoid words that an operator would not search for.</summary>
 public sealed partial class VocabularyTests
 {
     private static readonly string[] Products = ["Ha.Core", "Ha.Agent", "Ha.Api", "Ha.Web"];
@@ -16,6 +16,10 @@ public sealed partial class VocabularyTests
     public void StringLiterals_HaveNoDialectWords() => Assert.Empty(Find(Sources(".cs"), static line =>
         line.TrimStart().StartsWith("//", StringComparison.Ordinal) ? []
             : Literal().Matches(line).Select(static literal => literal.Value)));
+
+    [Fact]
+    public void Comments_HaveNoDialectWords() => Assert.Empty(Find(Sources(".cs"), static line =>
+        Comment().IsMatch(line) ? [line] : []));
 
     [Fact]
     public void DashboardMarkup_HasNoDialectWords() => Assert.Empty(Find(Sources(".razor"), static line =>
@@ -32,7 +36,7 @@ public sealed partial class VocabularyTests
 
     // A word in quotation marks or in the braces of an interpolated string is a name.
     [GeneratedRegex(@"(?<![\w'`{.\-/])(anew|mend(s|ed|ing)?|unwell|whoever|in vain|(no|some|every|any)body|under way"
-        + @"|shall|this product|good-bye|any more|is well|tells|told(?= )|hears|heard(?= ))(?![\w'`}])",
+        + @"|shall|this product|good-bye|any more|is well(?!-)|tells|told(?= )|hears|heard(?= ))(?![\w'`}])",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Dialect();
 

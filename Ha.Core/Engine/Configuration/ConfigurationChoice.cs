@@ -5,8 +5,6 @@ using Ha.Core.Configuration.Versions;
 namespace Ha.Core.Engine.Configuration;
 
 /// <summary>The configuration that a member uses, as an input of the choice.</summary>
-/// <param name="Node">The member.</param>
-/// <param name="Runs">The configuration that it runs.</param>
 /// <param name="Serves">Whether a service runs there.</param>
 /// <param name="CanFollow">Whether it can run another member's content for a while.</param>
 internal sealed record RunningContent(string Node, ConfigurationOffer Runs, bool Serves, bool CanFollow);
@@ -18,30 +16,23 @@ internal sealed record RunningContent(string Node, ConfigurationOffer Runs, bool
 /// </summary>
 internal static class ConfigurationChoice
 {
-    /// <summary>Chooses.</summary>
     /// <param name="members">All members, the coordinator first.</param>
     public static RunningContent Choose(IReadOnlyCollection<RunningContent> members) => members
         .OrderBy(one => one.CanFollow).ThenByDescending(one => one.Serves).ThenByDescending(one => one.Runs.Version)
         .First();
 
-    /// <summary>Whether two offers mean the same document.</summary>
     public static bool IsSame(ConfigurationOffer one, ConfigurationOffer other) =>
         one.Version == other.Version && one.Hash == other.Hash;
 }
 
 /// <summary>Another member's configuration that a node uses temporarily. Its own stays unchanged on disk.</summary>
-/// <param name="From">Whose content it is.</param>
-/// <param name="Offer">Which.</param>
 /// <param name="Text">Its text, for others that fetch it.</param>
-/// <param name="Own">What the node runs by its own document.</param>
-/// <param name="Difference">What differs, for operators.</param>
 internal sealed record BorrowedConfiguration(string From, ConfigurationOffer Offer, ReadOnlyMemory<byte> Text,
     ActiveConfiguration Own, string Difference)
 {
     private const int MaxShown = 5;
     private const string Failback = "/options/failback";
 
-    /// <summary>Lists the differences between a node's own configuration and the one that it uses.</summary>
     public static Message Describe(
         string node, ConfigurationDocument own, string from, ConfigurationDocument other, bool areFiles)
     {

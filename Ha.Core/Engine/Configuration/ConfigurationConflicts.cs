@@ -8,7 +8,6 @@ namespace Ha.Core.Engine.Configuration;
 /// Detects configurations of which neither descends from the other: two operators made concurrent changes, or the
 /// nodes' files differ.
 /// </summary>
-/// <remarks>The replication calls <see cref="Evaluate"/> after each report.</remarks>
 internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep step, NodeTable nodes,
     MessageSender sender, EventLog events)
 {
@@ -17,15 +16,11 @@ internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep s
 
     private MembershipView? informedView;
 
-    /// <summary>The conflict; null when there is none.</summary>
     public ConfigurationConflict? Current { get; private set; }
 
     /// <summary>Whether both sides of the conflict are imported, so that ha.cf or haresources differ.</summary>
     public bool IsOfFiles { get; private set; }
 
-    /// <summary>Compares what the members have.</summary>
-    /// <param name="known">What each has.</param>
-    /// <param name="newest">The newest of it.</param>
     public void Evaluate(
         List<(string Node, ConfigurationOffer Offer)> known, (string Node, ConfigurationOffer Offer) newest)
     {

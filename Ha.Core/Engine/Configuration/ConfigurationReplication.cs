@@ -17,26 +17,19 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
     private ConfigurationFetch? fetch;
     private ReadOnlyMemory<byte> documentText;
 
-    /// <summary>The versions that were active on this node.</summary>
     public ConfigurationHistory History { get; private set; } = options.History;
 
     /// <summary>The newer configuration that this node cannot run; null when there is none.</summary>
     public ConfigurationRefusal? Refusal { get; private set; }
 
-    /// <summary>
-    /// The content of another node that is run here while the configurations differ; null when this node runs its own.
-    /// </summary>
+    /// <summary>Another node's configuration that this node runs during a conflict.</summary>
     public BorrowedConfiguration? Borrowed { get; private set; }
 
-    /// <summary>
-    /// A document that an operator gave to this node, which the coordinator fetches; null when there is none.
-    /// </summary>
+    /// <summary>A document that was submitted to this node, for the coordinator to fetch.</summary>
     public SubmittedDocument? Given { get; set; }
 
-    /// <summary>What this node has itself, and can send.</summary>
     public ConfigurationOffer OwnOffer => History.Offer() ?? OfferOf(Borrowed?.Own ?? running.Active);
 
-    /// <summary>Who made it.</summary>
     public ConfigurationOrigin? Origin => History.Current is { } current
         ? new(current.Actor, current.At, current.Reason) : null;
 
@@ -52,7 +45,7 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         }
     }
 
-    /// <summary>What each member has itself. Of equal versions the coordinator's comes first.</summary>
+    /// <summary>Each member's own version. Among equal versions, the coordinator's comes first.</summary>
     public List<(string Node, ConfigurationOffer Offer)> MemberOffers()
     {
         var known = new List<(string Node, ConfigurationOffer Offer)>();
@@ -71,10 +64,6 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         return known;
     }
 
-    /// <summary>Makes a configuration the active one.</summary>
-    /// <param name="document">The document.</param>
-    /// <param name="proposed">What its reader made of it, whatever version it had then.</param>
-    /// <param name="origin">Who made it.</param>
     /// <param name="ancestors">Versions before it, as far as they are not kept here.</param>
     public void Adopt(ConfigurationDocument document, ProposedConfiguration proposed, ConfigurationOrigin origin,
         ImmutableArray<ConfigurationAncestor> ancestors)
@@ -94,7 +83,6 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
                 nodes.LocalName, active.Version.ToString(), before.ToString(), origin.Actor, origin.Reason));
     }
 
-    /// <summary>Requests missing chunks again.</summary>
     public void RepeatFetches()
     {
         if (fetch is { } wanted && step.At >= wanted.AskAgain)
@@ -110,7 +98,6 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         }
     }
 
-    /// <summary>A member asks for pieces of a document.</summary>
     public void AnswerFetch(Peer from, ConfigurationRequest request)
     {
         if (request.Missing.IsDefault) return;
@@ -122,9 +109,7 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         if (!asked.IsEmpty) documents.Answer(from, request, version, hash, asked);
     }
 
-    /// <summary>A document has been read.</summary>
-    /// <returns>False when it is not the one that is fetched: another was wanted meanwhile, or an operator gave
-    /// it.</returns>
+    /// <returns>False if it is not the document that is being fetched.</returns>
     public bool Take(DocumentRead read)
     {
         if (fetch is not { } wanted || wanted.Reading != read.Number) return false;

@@ -28,7 +28,6 @@ internal sealed class ConfigurationWarnings(NodeTable nodes, ClusterTransport tr
         }
     }
 
-    /// <summary>One message for each warning.</summary>
     public IEnumerable<string> Read()
     {
         if (executor.Intents.Maintenance)

@@ -10,17 +10,11 @@ namespace Ha.Core.Engine.Configuration;
 internal sealed class ContentChoice(EngineStep step, NodeTable nodes, MessageSender sender,
     RunningConfiguration running, LocalResourceSet local)
 {
-    /// <summary>What this node has chosen as the coordinator; null when nothing.</summary>
     public HeldContent? Current { get; private set; }
 
-    /// <summary>Discards the choice when the membership changes.</summary>
     public void Forget() => Current = null;
 
-    /// <summary>
-    /// The coordinator chooses when it knows what all run, and changes its mind only when one of them runs something
-    /// else again; the others do as it says.
-    /// </summary>
-    /// <param name="own">What this node runs.</param>
+    /// <summary>The coordinator chooses once it has all reports, and again only if no member runs its choice.</summary>
     public HeldContent? Find(ConfigurationOffer own)
     {
         if (!nodes.IsCoordinator)

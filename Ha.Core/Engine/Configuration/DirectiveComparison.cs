@@ -6,7 +6,6 @@ namespace Ha.Core.Engine.Configuration;
 /// <summary>
 /// Reports when directives of ha.cf differ between nodes, and when they match again. Each node uses its own file.
 /// </summary>
-/// <remarks>The replication calls <see cref="Compare"/> after each report.</remarks>
 internal sealed class DirectiveComparison(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
     ConfigurationConflicts conflicts)
 {
@@ -14,10 +13,8 @@ internal sealed class DirectiveComparison(EngineOptions options, EngineStep step
 
     private MembershipView? informedView;
 
-    /// <summary>The differences; <see cref="Message.None"/> if there are none.</summary>
     public Message Difference { get; private set; } = Message.None;
 
-    /// <summary>Compares the directives that the nodes have reported.</summary>
     public void Compare()
     {
         var found = Describe();

@@ -14,10 +14,8 @@ internal sealed class DocumentExchange(EngineOptions options, EngineStep step, N
 {
     private long lastReading;
 
-    /// <summary>The cluster that a document is for.</summary>
     public ClusterFacts Facts => new(nodes.Names, options.Deadtime, options.Keepalive, options.HasWatchdog);
 
-    /// <summary>Asks a member for the next pieces of a document.</summary>
     public void Ask(ConfigurationFetch wanted)
     {
         var request = wanted.NextRequest(step.At, options.RepeatPause);
@@ -28,7 +26,6 @@ internal sealed class DocumentExchange(EngineOptions options, EngineStep step, N
         sender.Send(holder);
     }
 
-    /// <summary>Sends pieces of a document that a member asks for.</summary>
     public void Answer(
         Peer to, ConfigurationRequest request, ConfigurationVersion version, string hash, ReadOnlyMemory<byte> document)
     {
@@ -43,7 +40,6 @@ internal sealed class DocumentExchange(EngineOptions options, EngineStep step, N
         }
     }
 
-    /// <summary>Takes a piece of a document that is awaited.</summary>
     /// <returns>All of the document, when it is here.</returns>
     public ReadOnlyMemory<byte>? Take(ConfigurationFetch wanted, ConfigurationChunk chunk)
     {
@@ -56,18 +52,15 @@ internal sealed class DocumentExchange(EngineOptions options, EngineStep step, N
             case ChunkOutcome.Complete:
                 return result.Text;
             case ChunkOutcome.Kept or ChunkOutcome.Repeated or ChunkOutcome.Corrupt or ChunkOutcome.Refused:
-                // What is missing is asked for again when its time has come.
+                // The retry timer requests the missing chunks.
                 break;
         }
 
         return null;
     }
 
-    /// <summary>Has a document read; a <see cref="DocumentRead"/> of its number answers.</summary>
-    /// <param name="document">Which.</param>
-    /// <param name="text">All of it.</param>
-    /// <param name="heldBefore">Whether it may name a node that is gone, because it held already.</param>
-    /// <param name="present">The document that holds; null when there is none.</param>
+    /// <summary>Has the driver parse a document. A <see cref="DocumentRead"/> returns the result.</summary>
+    /// <param name="heldBefore">A document that has been active may name a node that has been removed.</param>
     public void Read(
         ConfigurationFetch document, ReadOnlyMemory<byte> text, bool heldBefore, ConfigurationDocument? present)
     {

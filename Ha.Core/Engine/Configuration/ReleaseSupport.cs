@@ -5,10 +5,6 @@ namespace Ha.Core.Engine.Configuration;
 /// <summary>Rejects a configuration that a member's release cannot read: that member could not take over.</summary>
 internal static class ReleaseSupport
 {
-    /// <summary>Why a change is rejected; null if it is accepted.</summary>
-    /// <param name="peers">The other nodes.</param>
-    /// <param name="present">The active configuration.</param>
-    /// <param name="wanted">Compiles the new configuration.</param>
     public static CommandRejection? Reject(
         IEnumerable<Peer> peers, ActiveConfiguration present, Func<ActiveConfiguration> wanted)
     {

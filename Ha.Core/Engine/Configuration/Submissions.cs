@@ -20,7 +20,6 @@ internal sealed class Submissions(
 
     public MonotonicTime NextDeadline => commands.Awaited?.Fetch.AskAgain ?? MonotonicTime.Never;
 
-    /// <summary>Why a submission or rollback is rejected; null if it is accepted.</summary>
     public CommandRejection? Refuse(OperatorCommand command, ProposedConfiguration? proposed)
     {
         if (command.Kind == CommandKind.RollBack) return RefuseRollBack(command);
@@ -43,7 +42,7 @@ internal sealed class Submissions(
         return null;
     }
 
-    /// <summary>Carries out such a command. On the coordinator.</summary>
+    /// <summary>Runs on the coordinator.</summary>
     public void Begin(string id, OperatorCommand command)
     {
         if (command.Kind == CommandKind.RollBack) RollBack(id, command);
@@ -51,7 +50,6 @@ internal sealed class Submissions(
         else commands.End(id, CommandState.Failed, "the configuration was lost in transit; submit it again");
     }
 
-    /// <summary>Another member was given a document.</summary>
     public void Fetch(Peer from, CommandMessage message)
     {
         if (commands.Awaited is not null)
@@ -82,7 +80,6 @@ internal sealed class Submissions(
                 + $"{Seconds(ConfigurationReplication.FetchTimeout)}; submit it again");
     }
 
-    /// <summary>A document has been read.</summary>
     /// <returns>The command that can start now; null if none is waiting for this configuration.</returns>
     public CommandMessage? Take(DocumentRead read)
     {

@@ -11,7 +11,6 @@ internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, N
 {
     private readonly HashSet<string> everActive = new(StringComparer.Ordinal);
 
-    /// <summary>Orders what is ready. On the coordinator.</summary>
     public void Issue()
     {
         var ready = transition.Running.TakeReady();
@@ -22,8 +21,7 @@ internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, N
     }
 
     /// <summary>
-    /// Orders are repeated until the report of the node shows the outcome; obeying twice does nothing. So are this
-    /// node's own that it did not take: while it gives something up it obeys nobody, not even itself.
+    /// Actions are idempotent. Local ones are repeated too, because a node rejects them during a release.
     /// </summary>
     public void Repeat()
     {
@@ -51,7 +49,7 @@ internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, N
     public bool? FindResult(TransitionAction action, ResourceReport? report) =>
         report is null ? ResultOfUnknown(action, nodes.IndexOf(action.Node)) : ResultOf(action, report);
 
-    /// <summary>Who carries out an action: nobody fences himself.</summary>
+    /// <summary>A node never fences itself.</summary>
     private int ExecutorOf(TransitionAction action)
     {
         var node = nodes.IndexOf(action.Node);
@@ -86,19 +84,17 @@ internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, N
             order with { Releases = peer.Report?.Releases ?? 0, Setbacks = peer.Report?.Setbacks ?? 0 });
     }
 
-    // Nobody was known to run it: there is time to ask whether a stranger holds its address.
+    // If no node has run the resource, there is time to probe for an address conflict.
     private bool IsUrgent(TransitionAction action) =>
         action.Kind != OperationKind.Start || everActive.Contains(action.Resource);
 
-    /// <summary>Whether a node has the orders of a transition.</summary>
     private bool HasOrdersOf(int node, long number) => node == nodes.LocalIndex
         ? receiver.Newest == (nodes.AgreedView.Id, number)
         : nodes.Find(node)?.Report is { } report && report.View == nodes.AgreedView.Id.ToString()
             && report.NewestTransition >= number;
 
-    // A node no longer knows what a new configuration has taken away once that has ended there: what was under way has,
-    // and so has what the node gave up by itself although it was ordered to end it. Of a member that has started again
-    // nothing is known before its first report.
+    // A node stops reporting a removed resource once it has stopped, so its absence means that the action has ended. A
+    // restarted member's resources are unknown until its first report.
     private bool? ResultOfUnknown(TransitionAction action, int node)
     {
         if (node != nodes.LocalIndex && nodes.Find(node)?.Report is null) return null;
@@ -131,7 +127,7 @@ internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, N
         };
     }
 
-    // What cannot be announced is there all the same; an answer of a probe is an answer, whatever it says.
+    // An address works without its announcement, and every result of a probe is valid.
     private static bool IsGood(OperationKind kind, OperationOutcome outcome) =>
         kind is OperationKind.Announce or OperationKind.Probe || !OperationText.IsFailure(kind, outcome);
 }

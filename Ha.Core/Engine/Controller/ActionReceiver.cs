@@ -13,33 +13,28 @@ internal sealed class ActionReceiver(EngineStep step, NodeTable nodes, RunningCo
 {
     private readonly SortedSet<string> fencings = new(StringComparer.Ordinal);
 
-    /// <summary>The newest transition whose orders were obeyed here.</summary>
+    /// <summary>The newest transition whose actions this node has accepted.</summary>
     public (ViewId View, long Transition) Newest { get; private set; }
 
-    /// <summary>The coordinator has ordered something.</summary>
     public void Receive(Peer from, OrderMessage order)
     {
-        // It waited in the socket while this node stood still, and what it is based on may be long over. A coordinator
-        // that still means it says it again.
+        // An action that queued up during a stall may be outdated. The coordinator repeats a valid one.
         if (step.IsStalled) return;
         if (nodes.View is null || from.Index != nodes.View.Coordinator || !nodes.IsMember(from)) return;
         Execute(order);
     }
 
-    /// <summary>Whether the coordinator has ordered this node to fence another.</summary>
     public bool IsToFence(string node) => fencings.Contains(node);
 
-    /// <summary>A node has begun a new life, which has nothing to be fenced for.</summary>
     public void ForgetFencing(string node) => fencings.Remove(node);
 
-    /// <summary>Another view: its coordinator orders anew.</summary>
     public void ForgetFencing() => fencings.Clear();
 
-    /// <returns>False when it is to be ordered again, if it is still meant.</returns>
+    /// <returns>False if the coordinator must repeat the actions.</returns>
     public bool Execute(OrderMessage order)
     {
         if (nodes.View is null || order.View != nodes.View.Id.ToString() || local.Releasing) return false;
-        // Ordered by what ran here before this node gave it up: a service would start without its address.
+        // Planned before this node's release: a service would start without its address.
         if (order.Releases != local.Releases) return false;
         if (Newest.View == nodes.View.Id && order.Transition < Newest.Transition) return false;
         if (Newest != (nodes.View.Id, order.Transition))
@@ -79,16 +74,14 @@ internal sealed class ActionReceiver(EngineStep step, NodeTable nodes, RunningCo
         return taken;
     }
 
-    // Whatever the coordinator says. The order may have been on its way when this node said that it leaves, or that
-    // what the resource needs has failed; without authority nothing is started; nor by what was ordered before others
-    // may have gone on without this node.
+    // The action may predate this node's shutdown, a failure of a dependency, a loss of authority or a stall.
     private bool MayBeginStart(string resource, long knownSetbacks) =>
         !nodes.IsLeaving && knownSetbacks == local.Setbacks
         && !fencing.HasAuthorityExpired
         && !RunsAtOneWayPeer(resource)
         && membership.Stalls.FindUnconfirmed() is null;
 
-    // It would be given up at once, and ordered again by whoever does not hear that peer, without end.
+    // This node would release it at once, and a coordinator that cannot reach that peer would start it again.
     private bool RunsAtOneWayPeer(string resource)
     {
         if (!running.BelongsToOne(resource)) return false;

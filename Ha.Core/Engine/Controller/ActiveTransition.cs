@@ -5,14 +5,12 @@ using Ha.Core.Scheduling;
 namespace Ha.Core.Engine.Controller;
 
 /// <summary>
-/// The transition that the coordinator walks, and the recall of one that was given up: what was ordered and has not
-/// been heard of may begin at any moment, so nothing is planned before every node that was ordered something has said
-/// that it will not.
+/// The coordinator's current transition, and the recall of an aborted one. An unconfirmed action may begin at any time,
+/// so no transition begins before each affected node has confirmed the recall.
 /// </summary>
 internal sealed class ActiveTransition(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender,
     EventLog events, LocalResourceSet local)
 {
-    /// <summary>How many plans may replace each other before one is walked to its end.</summary>
     private const int MaxReplaced = 4;
 
     // Starts that were ordered and recalled, of nodes that have not answered yet.
@@ -21,18 +19,16 @@ internal sealed class ActiveTransition(EngineOptions options, EngineStep step, N
     private long orderedIn;
 
     /// <summary>
-    /// Where groups belong depends on what runs, and so on how far a plan has come: two plans may replace each other
-    /// without end. What was decided first holds then until it is reached; otherwise this is empty.
+    /// Placement depends on what runs, so two plans can replace each other endlessly. The first placement then stays
+    /// fixed until it is reached. Otherwise this is empty.
     /// </summary>
     public ImmutableArray<GroupPlacement> Settled => Replaced > MaxReplaced ? firstDecision : [];
 
-    /// <summary>How many plans have replaced each other before one was walked to its end.</summary>
+    /// <summary>The number of consecutive aborted transitions.</summary>
     public int Replaced { get; private set; }
 
-    /// <summary>Where groups belong by the present plan.</summary>
     public ImmutableArray<GroupPlacement> Placements { get; private set; } = [];
 
-    /// <summary>The transition that is walked; null when none is.</summary>
     public TransitionEngine? Current { get; private set; }
 
     /// <summary>The transition, for code that runs only during one.</summary>
@@ -47,28 +43,18 @@ internal sealed class ActiveTransition(EngineOptions options, EngineStep step, N
     /// <summary>Number of the last transition or recall.</summary>
     public long Last { get; private set; }
 
-    /// <summary>Number of the last recall.</summary>
     public long RecallNumber { get; private set; }
 
-    /// <summary>Nodes that have not answered it.</summary>
+    /// <summary>The nodes that have not confirmed the recall, as bits.</summary>
     public ulong Recalled { get; private set; }
 
-    /// <summary>
-    /// Nodes that need not answer before what runs is kept running; before anything else is decided they must.
-    /// </summary>
+    /// <summary>The nodes whose confirmation the service guard does not wait for.</summary>
     public ulong NotAwaited { get; set; }
 
-    /// <summary>When orders are sent again.</summary>
     public MonotonicTime NextOrder { get; set; } = MonotonicTime.Never;
 
-    /// <summary>Whether this step has ordered something elsewhere.</summary>
     public bool HasSentOrder => orderedIn == step.Number;
 
-    /// <summary>Begins to walk a plan.</summary>
-    /// <param name="graph">The plan.</param>
-    /// <param name="placements">Where groups belong by it.</param>
-    /// <param name="why">Its summary and cause.</param>
-    /// <param name="batchLimit">How many actions may be under way.</param>
     public TransitionEngine Begin(
         TransitionGraph graph, ImmutableArray<GroupPlacement> placements, Message why, int batchLimit)
     {
@@ -81,7 +67,6 @@ internal sealed class ActiveTransition(EngineOptions options, EngineStep step, N
             new TransitionEngine(Last, $"{nodes.AgreedView.Id}/{Last}", why.Text, graph, step.At, batchLimit);
     }
 
-    /// <summary>The present plan has been walked to its end.</summary>
     public void Complete()
     {
         Invariant.Holds(Running.Finished && !Running.Failed);
@@ -89,10 +74,9 @@ internal sealed class ActiveTransition(EngineOptions options, EngineStep step, N
         End();
     }
 
-    /// <summary>A plan had nothing to do: that is an end, too.</summary>
     public void Rest() => Replaced = 0;
 
-    /// <summary>Another view: who was ordered something in the old one obeys it no more.</summary>
+    /// <summary>After a view change, nodes reject the old view's actions without a recall.</summary>
     public void Forget()
     {
         Replaced = 0;
@@ -117,7 +101,6 @@ internal sealed class ActiveTransition(EngineOptions options, EngineStep step, N
         End();
     }
 
-    /// <summary>Tells nodes that what they were ordered is void.</summary>
     public void SendRecall()
     {
         NextOrder = step.At + options.RepeatPause;
@@ -129,7 +112,6 @@ internal sealed class ActiveTransition(EngineOptions options, EngineStep step, N
         }
     }
 
-    /// <summary>Whether all have said that they will begin nothing more.</summary>
     public bool RecallIsAnswered()
     {
         foreach (var peer in nodes.Peers)
@@ -141,7 +123,7 @@ internal sealed class ActiveTransition(EngineOptions options, EngineStep step, N
         return true;
     }
 
-    /// <summary>Whether a node has not yet said that it will begin nothing more of what was ordered before.</summary>
+    /// <summary>Whether a member has yet to confirm the recall.</summary>
     public bool IsRecalled(Peer peer) => (Recalled & NodeTable.Bit(peer.Index)) != 0 && nodes.IsMember(peer)
         && (peer.Report is not { } report || report.NewestTransition < RecallNumber);
 
@@ -153,15 +135,12 @@ internal sealed class ActiveTransition(EngineOptions options, EngineStep step, N
             && Running.StateOf(action.Number) == StepState.Running).Select(static action => action.Resource),
     ];
 
-    /// <summary>Sends orders to a node.</summary>
     public void SendOrder(Peer to, OrderMessage order)
     {
         sender.Send(ClusterMessageTypes.Order, order, EngineJson.Default.OrderMessage, to);
         orderedIn = step.Number;
     }
 
-    // What was ordered and has not been heard of may begin at any moment: nothing is planned before every node that was
-    // ordered something has said that it will not.
     private void Recall(TransitionEngine ended)
     {
         if (nodes.View is null) return;

@@ -3,22 +3,15 @@ using Ha.Core.Scheduling;
 namespace Ha.Core.Engine.Controller;
 
 /// <summary>
-/// Clients that are connected keep their connections when an address moves: the node that it leaves serves them on, and
-/// the node that takes it passes their packets there. Both learn from their orders who the other one is
-/// (<see cref="CounterpartOf"/>), and a node that is to be empty stops its services after the last client
-/// (<see cref="WithoutWhatServes"/>).
+/// Plans connection draining. The stop and the start of a moving address each name the other node, and a node that is
+/// being emptied stops its services only after its last client.
 /// </summary>
 internal sealed class AddressHandover(EngineOptions options, RunningConfiguration running, KnownCluster cluster,
     ActiveTransition transition)
 {
     private (TransitionGraph? Graph, ILookup<(OperationKind, string), string>? Nodes) index;
 
-    /// <summary>
-    /// Of a stop the node that takes the address, of a start the node that serves its clients on; null when there is
-    /// none.
-    /// </summary>
-    /// <param name="action">An action of the present transition.</param>
-    /// <param name="now">The time of this step.</param>
+    /// <summary>For a stop, the new owner; for a start, the node that drains. Null without a drain.</summary>
     public string? CounterpartOf(TransitionAction action, ClusterTime now)
     {
         if (action.Kind is not (OperationKind.Stop or OperationKind.Start)
@@ -35,16 +28,13 @@ internal sealed class AddressHandover(EngineOptions options, RunningConfiguratio
         return options.Nodes.FirstOrDefault(node => node != action.Node && Drains(node, action.Resource));
     }
 
-    /// <summary>
-    /// A plan without the stops that cut clients off: of services on a node that is being emptied, while addresses move
-    /// or clients are connected there still. They come with the next plan.
-    /// </summary>
+    /// <summary>Defers the stops of services on a node that is being emptied, while addresses move or drain.</summary>
     public TransitionGraph WithoutWhatServes(TransitionGraph planned)
     {
         var isMoving = planned.Actions.Any(action =>
             action.Kind is OperationKind.Stop or OperationKind.Start && IsAddress(action.Resource));
         var (later, needed) = (new HashSet<int>(), new HashSet<int>());
-        // What waits for a stop comes after it: a restart is no farewell.
+        // A stop on which another action depends is part of a restart, and is not deferred.
         foreach (var action in planned.Actions.Reverse())
         {
             if (action is { Kind: OperationKind.Stop, UnderWay: false } && !needed.Contains(action.Number)
@@ -71,7 +61,7 @@ internal sealed class AddressHandover(EngineOptions options, RunningConfiguratio
 
     private bool IsAddress(string resource) => running.Active.Find(resource) is { IsVip: true };
 
-    // After a split: what may run on one node only does not wait for clients.
+    // After a split-brain, a surplus instance stops without waiting for clients.
     private bool IsSecondCopy(TransitionAction stop) =>
         running.Active.GroupOf(stop.Resource) is not { IsClone: true }
         && options.Nodes.Any(node => node != stop.Node && cluster.MayBeActiveOn(node, stop.Resource));

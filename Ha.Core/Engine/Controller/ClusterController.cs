@@ -122,7 +122,6 @@ internal sealed class ClusterController
         FollowCoordinator();
     }
 
-    /// <summary>This node decides no more, or not for the same nodes.</summary>
     public void EndView()
     {
         transition.Abort(TransitionMessages.TransitionMembershipChanged());
@@ -130,7 +129,6 @@ internal sealed class ClusterController
         scheduler.Clear();
         transition.Forget();
         step.Plans.NextDeadline = MonotonicTime.Never;
-        // Who is lost is not waited for.
         pace.Forget();
     }
 
@@ -220,7 +218,6 @@ internal sealed class ClusterController
 
     public void CheckInvariants() => Invariant.Holds(transition.Current is null || nodes.IsCoordinator);
 
-    /// <summary>Decides and walks, as long as something has changed.</summary>
     private void Coordinate()
     {
         // A finished step can make the next one possible at once; each round issues orders or ends something.
@@ -266,7 +263,7 @@ internal sealed class ClusterController
         Cluster.FindUndecided() is { } undecided ? Cluster.WhyUndecided(undecided).Text
         : stalls.FindUnconfirmed() is { } unheard ? stalls.WhyUnconfirmed(unheard) : fencing.WhyNothingMayStart();
 
-    // Not everything can be decided now, and nobody knows for how long: what runs is kept running.
+    // While the state of some nodes is unknown, only the services on the others are kept running.
     private void KeepRunning(ImmutableArray<OpenNode> open)
     {
         step.Plans.HasNews = true;

@@ -13,7 +13,6 @@ internal static class CommandRules
             GroupSet.Foreign or GroupSet.Failback => !group.IsClone && group.PreferredNode != node,
         });
 
-    /// <summary>The groups a command is about.</summary>
     public static ImmutableArray<ResourceGroup> GroupsConcerned(
         Command command, ImmutableArray<ResourceGroup> groups) => command switch
     {
@@ -25,10 +24,6 @@ internal static class CommandRules
         _ => groups,
     };
 
-    /// <summary>The intents after a command.</summary>
-    /// <param name="command">A command that was accepted.</param>
-    /// <param name="intents">The intents before the command.</param>
-    /// <param name="groups">All groups.</param>
     /// <param name="otherNode">Where a group goes that must leave a node; null when nowhere.</param>
     public static ClusterIntents Apply(
         Command command, ClusterIntents intents, ImmutableArray<ResourceGroup> groups,
@@ -73,7 +68,6 @@ internal static class CommandRules
         }
     }
 
-    /// <summary>The intents after a node has come online.</summary>
     public static ClusterIntents EndStandby(
         ClusterIntents intents, string node, ImmutableArray<ResourceGroup> groups) => ForgetFailures(intents with
         {

@@ -5,10 +5,7 @@ using Ha.Core.Scheduling;
 
 namespace Ha.Core.Engine.Controller;
 
-/// <summary>
-/// What became of operators' commands: the coordinator follows each, step by step, until what was asked for is true, or
-/// cannot become true.
-/// </summary>
+/// <summary>Follows each command until its goal is reached or has become unreachable.</summary>
 internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
     IntentStore intents, HeartbeatSharing sharing, KnownCluster cluster, ManualFencing manual)
 {
@@ -61,7 +58,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         }
     }
 
-    /// <summary>While a node is open nothing is moved: whoever waits for that learns why.</summary>
+    /// <summary>Fails the commands that cannot proceed while a node's state is unknown.</summary>
     public void EndWhatCannotBeDone(ImmutableArray<GroupPlacement> placements)
     {
         foreach (var operation in Running())
@@ -71,7 +68,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         }
     }
 
-    /// <summary>A new coordinator goes on with the operations of the old one, which it finds in its report.</summary>
+    /// <summary>On a new coordinator, fails the commands that were still queued on the old one.</summary>
     public void TakeOver()
     {
         foreach (var operation in All.Where(one => one.State == CommandState.Queued
@@ -82,12 +79,10 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         }
     }
 
-    /// <summary>Steps of the transition have begun.</summary>
     public void NoteSteps(ImmutableArray<TransitionAction> actions) => UpdateSteps(actions, (steps, action) =>
         steps.Any(step => step.Title == action.Title && step.State == StepState.Running)
             ? steps : steps.Add(new CommandStep(action.Title, StepState.Running, step.Now.Wall, null, "")));
 
-    /// <summary>A step has ended.</summary>
     public void NoteStepEnd(TransitionAction action, bool succeeded, string detail) =>
         UpdateSteps([action], (steps, one) =>
         {
@@ -101,11 +96,9 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
             });
         });
 
-    /// <summary>Whether an operation has ended.</summary>
     public static bool IsFinal(CommandSnapshot operation) =>
         operation.State is CommandState.Succeeded or CommandState.Failed;
 
-    /// <summary>A command as an operation.</summary>
     public static CommandSnapshot Describe(CommandMessage message, CommandState state) => new()
     {
         Id = message.OperationId,
@@ -120,7 +113,6 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         Steps = [],
     };
 
-    /// <summary>An operation begins, or has come further.</summary>
     public void Remember(CommandSnapshot operation)
     {
         All.RemoveAll(one => one.Id == operation.Id);
@@ -163,7 +155,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         Forwarded.RemoveAll(one => known.Any(operation => operation.Id == one.OperationId));
     }
 
-    // What is under way, and the last that ended. What only the node that was asked does, it tells itself.
+    // Fence and start-alone commands are listed only by the node that runs them.
     public bool IsReported(CommandSnapshot operation) =>
         operation.Kind is not (CommandKind.Fence or CommandKind.StartAlone)
         && (!IsFinal(operation) || All.IndexOf(operation) < MaxReportedOperations);
@@ -180,8 +172,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
             : CommandResultMessages.CommandResultPartlyApplied($"{running.Active.Version}", rejections);
     }
 
-    // A fencing ends when the devices have answered, a move to or from a Heartbeat when both have said so, a standby
-    // when the node may be switched off and no client notices.
+    // Omits commands that await something else: fence devices, a Heartbeat peer, or the end of a drain.
     private List<CommandSnapshot> Running() => [.. All.Where(one =>
         one.State == CommandState.Running && !manual.IsInProgress(one.Id)
         && sharing.Agreement?.IsInProgress(one.Id) != true
@@ -191,7 +182,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     private void ForgetEnded() => switchovers.Forget(
         id => !All.Exists(operation => operation.Id == id && operation.State == CommandState.Running));
 
-    // What is missing from what was asked for; null when nothing is.
+    // The part of the goal that is not reached; null if there is none.
     private Message? Shortfall(Command command, ImmutableArray<GroupPlacement> placements)
     {
         if (command is Command.Reconfigure) return FindRejections();
@@ -233,7 +224,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
                 : concerned.Any(group => group.Id == action.Group)))
             {
                 steps = change(steps, action);
-                // What happened long ago in an operation that goes on and on is in the events.
+                // The events keep the older steps.
                 if (steps.Length > MaxSteps) steps = steps.RemoveAt(0);
             }
 
@@ -250,8 +241,6 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     }
 }
 
-/// <summary>A command whose document the coordinator fetches from the member that took it, and has read.</summary>
 internal sealed record AwaitedDocument(CommandMessage Message, ConfigurationFetch Fetch);
 
-/// <summary>A command that waits for the coordinator.</summary>
 internal sealed record ForwardedCommand(string OperationId, CommandMessage Message, MonotonicTime GiveUpAt);

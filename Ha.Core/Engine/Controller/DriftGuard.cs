@@ -9,7 +9,6 @@ namespace Ha.Core.Engine.Controller;
 internal sealed class DriftGuard(EngineOptions options, EngineStep step, RunningConfiguration running,
     IntentStore intents, ServiceFiles files, KnownCluster cluster)
 {
-    /// <summary>Why an operator's command is refused; null when nothing speaks against it.</summary>
     public CommandRejection? Refuse(OperatorCommand command) =>
         !command.Force && FindDriftingMove(command) is { } why
             ? new(RejectionCode.ConfigurationDrift, $"{why}. Make the configuration valid and identical on all nodes "
@@ -17,8 +16,7 @@ internal sealed class DriftGuard(EngineOptions options, EngineStep step, Running
             : null;
 
     /// <summary>
-    /// What the command would move to where the service behind it reads something else, or cannot read it; null:
-    /// nothing.
+    /// Describes a move to a node with a differing or invalid service configuration, if there is one.
     /// </summary>
     public string? FindDriftingMove(OperatorCommand command)
     {

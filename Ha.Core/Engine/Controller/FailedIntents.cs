@@ -7,11 +7,8 @@ namespace Ha.Core.Engine.Controller;
 internal static class FailedIntents
 {
     /// <summary>The intents after a command has failed: those before it, except for what has taken effect.</summary>
-    /// <param name="failed">The command.</param>
     /// <param name="handsOff">Whether the cluster is in maintenance.</param>
-    /// <param name="present">The current intents.</param>
     /// <param name="before">The intents before the command; <see cref="ClusterIntents.None"/> if unknown.</param>
-    /// <param name="groups">All groups.</param>
     /// <param name="runsOn">Whether a group runs on a node as a whole.</param>
     public static ClusterIntents Withdraw(Command failed, bool handsOff, ClusterIntents present,
         ClusterIntents before, ImmutableArray<ResourceGroup> groups, Func<string, string, bool> runsOn)
@@ -36,10 +33,6 @@ internal static class FailedIntents
     }
 
     /// <summary>The intents without a standby, takeover or move, even where it has taken effect.</summary>
-    /// <param name="failed">The command.</param>
-    /// <param name="present">The intents now.</param>
-    /// <param name="before">The intents before the command.</param>
-    /// <param name="groups">All groups.</param>
     public static ClusterIntents RollBack(
         Command failed, ClusterIntents present, ClusterIntents before, ImmutableArray<ResourceGroup> groups) =>
         Withdraw(failed, handsOff: true, present, before, groups, runsOn: static (_, _) => false);

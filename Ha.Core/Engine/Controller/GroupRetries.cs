@@ -1,16 +1,12 @@
 namespace Ha.Core.Engine.Controller;
 
 /// <summary>
-/// What the coordinator has told of groups that are tried again where they have failed, because no other node is left.
-/// It may take days: the begin and the end are told, and the first tries.
+/// Tracks the groups that are retried on a node where they have failed, because no other is left. That can last for
+/// days, so only the beginning, the first attempts and the end raise events.
 /// </summary>
-/// <remarks>
-/// Callers: after each plan <see cref="Begin"/> for a group that is tried again, <see cref="End"/> for one that has its
-/// place; <see cref="Forget"/> for one that is neither. <see cref="IsRoutine"/> once for each plan that is walked.
-/// </remarks>
 internal sealed class GroupRetries
 {
-    /// <summary>What has run for so long is back.</summary>
+    /// <summary>A group has recovered when it has run for this long.</summary>
     private static readonly TimeSpan Lasting = TimeSpan.FromSeconds(3);
 
     /// <summary>The number of plans that emit events. Each retry has two: the start and the cleanup.</summary>
@@ -18,7 +14,6 @@ internal sealed class GroupRetries
 
     private readonly Dictionary<string, Course> courses = new(StringComparer.Ordinal);
 
-    /// <summary>When a group that runs again will have done so for long enough.</summary>
     public MonotonicTime NextAfter(MonotonicTime now)
     {
         var next = MonotonicTime.Never;
@@ -33,8 +28,7 @@ internal sealed class GroupRetries
     /// <summary>Whether a group is tried again, or has run for a moment only.</summary>
     public bool Contains(string group) => courses.Count > 0 && courses.ContainsKey(group);
 
-    /// <summary>A group is tried again.</summary>
-    /// <returns>True when that is new.</returns>
+    /// <returns>True for the first retry.</returns>
     public bool Begin(string group)
     {
         if (courses.TryGetValue(group, out var course))
@@ -47,11 +41,7 @@ internal sealed class GroupRetries
         return true;
     }
 
-    /// <summary>A group that was tried again has its place.</summary>
-    /// <param name="group">The group.</param>
-    /// <param name="runs">Whether it runs there.</param>
-    /// <param name="now">When.</param>
-    /// <returns>True when it is to be told now that it is back.</returns>
+    /// <returns>True once, when the group has recovered.</returns>
     public bool End(string group, bool runs, MonotonicTime now)
     {
         if (!courses.TryGetValue(group, out var course)) return false;
@@ -59,13 +49,11 @@ internal sealed class GroupRetries
         return runs && now - course.RunsSince!.Value >= Lasting && courses.Remove(group);
     }
 
-    /// <summary>Something else holds for it now.</summary>
     public void Forget(string group) => courses.Remove(group);
 
-    /// <summary>Nobody here decides any more.</summary>
     public void Clear() => courses.Clear();
 
-    /// <summary>Whether a plan that changes these groups only repeats what was told before.</summary>
+    /// <summary>Whether a plan only repeats retries that have been reported.</summary>
     public bool IsRoutine(IReadOnlyCollection<string> groups)
     {
         var routine = groups.Count > 0;

@@ -13,13 +13,9 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
     private readonly Dictionary<string, (bool Blocked, Message Reason)> reportedProblems = [];
     private MonotonicTime nextTry = MonotonicTime.Never;
 
-    /// <summary>Groups that are tried again where they have failed.</summary>
     public GroupRetries Retries { get; } = new();
 
-    /// <summary>
-    /// A group goes on where its check fails, because it would run nowhere otherwise: that is told, and part of the
-    /// decision.
-    /// </summary>
+    /// <summary>Reports the groups that run despite a failed check, because no other node can run them.</summary>
     public ImmutableArray<GroupPlacement> ReportOverruled(ImmutableArray<GroupPlacement> placements,
         ImmutableArray<HealthBan> bans, ImmutableArray<HealthBan> waiting)
     {
@@ -27,7 +23,7 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
         foreach (var group in bans.Select(ban => ban.Group).Distinct())
         {
             if (placements.FirstOrDefault(one => one.Group == group) is not { Node: { } node } placement) continue;
-            // While it is not known yet whether another node is better, there is nothing to tell.
+            // No event while it is unknown whether another node is healthier.
             if (bans.FirstOrDefault(ban => ban.Group == group && ban.Node == node)
                 is not { Cause: HealthBanCause.Unhealthy } ban
                 || waiting.Any(one => one.Group == group && one.Cause == HealthBanCause.Failing)) continue;
@@ -43,7 +39,6 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
         return placements;
     }
 
-    /// <summary>A decision with the next try of its group.</summary>
     public GroupPlacement WithNextTry(GroupPlacement placement, ImmutableArray<ScheduledRetry> all)
     {
         if (all.IsEmpty || all.Where(one => one.Group == placement.Group).MinBy(one => one.WaitMs) is not { } next)
@@ -107,7 +102,7 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
             // A group that is being retried is reported once it stays up.
             if (Retries.Contains(placement.Group) || !ended.Graph.Actions.Any(action =>
                 action.Group == placement.Group && PlanSummary.Changes(action))) continue;
-            // A configuration that came meanwhile may have it no more.
+            // A newer configuration may have removed the group.
             if (running.Active.Groups.FirstOrDefault(one => one.Id == placement.Group) is not { } group) continue;
             var missing = Missing(group, placement);
             if (placement.Node is not null && missing.Length > 0)

@@ -3,17 +3,14 @@ using Ha.Core.Compatibility.HeartbeatPeer;
 namespace Ha.Core.Engine.Controller;
 
 /// <summary>
-/// What operators' commands mean beside a real Heartbeat: it moves all groups of a node together, once, and remembers
-/// nobody's wish.
+/// Runs commands beside Linux-HA Heartbeat, which moves a node's groups together and keeps no intents.
 /// </summary>
 internal sealed class HeartbeatMoves(NodeTable nodes, RunningConfiguration running, IntentStore intents,
     HeartbeatSharing sharing, CommandTracker commands)
 {
-    /// <summary>Whether a command moves groups.</summary>
     public static bool MovesGroups(CommandKind kind) =>
         kind is CommandKind.Standby or CommandKind.Takeover or CommandKind.Move or CommandKind.Online;
 
-    /// <summary>Why a command cannot be carried out beside a real Heartbeat; null when it can.</summary>
     public CommandRejection? Refuse(OperatorCommand command, Peer peer)
     {
         if (!MovesGroups(command.Kind) || EndsStandby(command)) return null;
@@ -60,9 +57,6 @@ internal sealed class HeartbeatMoves(NodeTable nodes, RunningConfiguration runni
         return true;
     }
 
-    /// <summary>
-    /// Shares the groups with a real Heartbeat, and ends what has moved as operators asked, or cannot.
-    /// </summary>
     public void Advance()
     {
         sharing.Advance();
@@ -80,7 +74,7 @@ internal sealed class HeartbeatMoves(NodeTable nodes, RunningConfiguration runni
     /// <summary>The Heartbeat peer that must take part in a command; null if there is none.</summary>
     public Peer? PeerFor(OperatorCommand command) => MovesGroups(command.Kind) ? sharing.Peer : null;
 
-    // A wish of before the Heartbeat came: this node may take groups again.
+    // The standby dates from before the Heartbeat peer appeared.
     private bool EndsStandby(OperatorCommand command) =>
         command.Kind == CommandKind.Online && command.Node == nodes.LocalName
         && intents.Current.Standby.Contains(nodes.LocalName);

@@ -7,10 +7,7 @@ using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Controller;
 
-/// <summary>
-/// A real Heartbeat as the other one of two nodes: it is in no view, and <see cref="ResourceSharing"/> says which
-/// groups this node runs beside it. To clusters of this product alone nothing of it applies.
-/// </summary>
+/// <summary>Shares the groups of a pair with a Linux-HA Heartbeat peer, which is never a member of a view.</summary>
 internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender,
     EventLog events, RunningConfiguration running, ResourceExecutor executor, IntentStore intents)
 {
@@ -36,7 +33,6 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
     public Peer? Peer => Agreement is not null && unfollowed is null
         && nodes.Peers[0] is { Product: NodeProduct.Heartbeat, IsAlive: true } peer ? peer : null;
 
-    /// <summary>Talks with the Heartbeat, if there is one.</summary>
     public void Advance()
     {
         if (!nodes.IsPair || nodes.View is null) return;
@@ -60,24 +56,19 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
         if (Agreement is not null) Flush(Agreement, peer);
     }
 
-    /// <summary>Whose groups a group belongs to, as Heartbeat counts them.</summary>
     public HeldSets SetOf(ResourceGroup group) =>
         group.PreferredNode == nodes.LocalName ? HeldSets.Local : HeldSets.Foreign;
 
-    /// <summary>The Heartbeat has said something of resources.</summary>
     public void Receive(Peer peer, in HeartbeatMessage message)
     {
         if (peer != Peer || !ResourceMessage.TryRead(message, out var said)) return;
         Agreement!.Receive(said);
     }
 
-    /// <summary>Groups that this node leaves to the Heartbeat.</summary>
     public ImmutableArray<string> HeldByPeer() => Peer is null ? []
         : [.. running.Active.Groups.Where(group => !Agreement!.Ours.HasFlag(SetOf(group))).Select(group => group.Id)];
 
-    /// <summary>
-    /// What the Heartbeat does with a resource. It reports nothing: what it holds, it runs, as far as anybody can know.
-    /// </summary>
+    /// <summary>Heartbeat reports no resource states, so the groups that it owns count as running.</summary>
     public ResourceReport? ReportOf(int node, string resource)
     {
         if (Peer is not { } peer || peer.Index != node || running.Active.GroupOf(resource) is not { } group)
@@ -101,8 +92,7 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
     }
 
     /// <summary>
-    /// Nobody else is left here to run it. Heartbeat does the same with what fails, and as often. What is only missing
-    /// may come back by itself.
+    /// Hands failed groups to the peer, as Heartbeat does. A wait condition gets a deadtime to end first.
     /// </summary>
     public void GiveWhatCannotRun(ImmutableArray<GroupPlacement> placements)
     {
@@ -126,8 +116,8 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
 
         nextGift = step.At + GiftPause;
         var sets = idle.Aggregate(HeldSets.None, (sum, group) => sum | SetOf(group));
-        // A Heartbeat that was killed and is back does not know of the addresses that its machine has kept. It gives
-        // them up when it is asked; those that shall not return here, it gets.
+        // A Heartbeat that was killed and restarted does not know the addresses that its host has kept. It releases
+        // them on request; groups without failback are handed to it instead.
         hasDemanded = !hasDemanded && waits && sets == HeldSets.Local && idle[0].Stickiness < Score.Infinity;
         if (hasDemanded)
         {
@@ -140,11 +130,10 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
         Agreement.Give(sets, operation: null);
     }
 
-    /// <summary>Whether it says what it holds, so that nothing has to be guessed.</summary>
+    /// <summary>Whether the peer reports which groups it owns.</summary>
     public bool ReportsOwnership(Peer peer) =>
         peer == Peer && !(Agreement!.IsByName && Agreement.MayDecide);
 
-    /// <summary>Why nothing is shared with it.</summary>
     public Message WhyNot(Peer peer) =>
         unfollowed is not null ? MixedClusterMessages.MixedClusterUnsupportedConfiguration(peer.Name, unfollowed)
         : !nodes.IsPair ? MixedClusterMessages.MixedClusterTooManyNodes(peer.Name)
@@ -164,7 +153,7 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
         return unfollowed is null;
     }
 
-    // Whoever comes to a node that is alone finds one that holds everything.
+    // A node that has served alone owns all groups.
     private ResourceSharing Begin(Peer peer)
     {
         var shared = new ResourceSharing(peer.Name, options.Deadtime)

@@ -5,18 +5,15 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Engine.Controller;
 
-/// <summary>
-/// The cluster as this node knows it: what its own resources do, and what the reports of the others say. Complete only
-/// on the coordinator. It holds nothing of its own.
-/// </summary>
+/// <summary>A read-only view of the local resources and the peers' reports. Complete only on the coordinator.</summary>
 internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConfiguration running,
     ClusterMembership membership, ClusterFencing fencing, ResourceExecutor executor, HeartbeatSharing sharing)
 {
-    /// <summary>It says that it cannot run what this node runs: it keeps nothing that it could not give up.</summary>
+    /// <summary>Whether a peer has rejected the configuration that this node runs.</summary>
     public bool Refuses(int node) => nodes.Find(node)?.Report?.Refused is { } refused
         && refused.Version == running.Active.Version && refused.Hash == running.Active.Hash;
 
-    /// <summary>Wishes as if nodes that cannot run the configuration were in standby.</summary>
+    /// <summary>Treats the nodes that have rejected the configuration as being in standby.</summary>
     public ClusterIntents WithoutRefusing(ClusterIntents wanted)
     {
         foreach (var peer in nodes.Peers)
@@ -27,7 +24,6 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
         return wanted;
     }
 
-    /// <summary>Resources of a group.</summary>
     public ImmutableArray<ResourceDefinition> Resources(string group) =>
         running.Active.Groups.First(one => one.Id == group).Resources;
 
@@ -40,8 +36,6 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
     public bool IsComplete(string group, string node) =>
         Resources(group).All(one => ReportOf(nodes.IndexOf(node), one.Id) is { State: ResourceState.Started });
 
-    /// <summary>What decisions are made from, as this node knows it: complete only on the coordinator.</summary>
-    /// <param name="at">The driver's clocks.</param>
     public ClusterState State(ClusterTime at) => new()
     {
         Nodes = [.. nodes.Names.Select((name, index) =>
@@ -53,9 +47,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
         At = at.Wall,
     };
 
-    /// <summary>
-    /// A node that is heard but not a member may run anything: nothing is decided before it joins or falls silent.
-    /// </summary>
+    /// <summary>A reachable non-member may run anything, so placement waits until it joins or times out.</summary>
     public Peer? FindUndecided()
     {
         foreach (var peer in nodes.Peers)
@@ -77,7 +69,6 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
             ? PlacementMessages.PlacementOneWayPeer(undecided.Name, nodes.LocalName)
         : PlacementMessages.PlacementAwaitsJoin(undecided.Name);
 
-    /// <summary>Whether a node may take groups.</summary>
     public bool MayRunOn(int node) =>
         node >= 0 && nodes.AgreedView.Contains(node) && !executor.Intents.Standby.Contains(nodes.NameOf(node))
         && !IsLeaving(node) && !Refuses(node);
@@ -85,11 +76,11 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
     /// <summary>Why a node may not, as a predicate that follows its name; empty when it may.</summary>
     public string WhyNot(int node) => FindObstacle(node)?.Describe().Text ?? "";
 
-    /// <summary>Whether clients are served on at a node that their addresses have left.</summary>
+    /// <summary>Whether a node is draining connections.</summary>
     public bool HasClientsLeft(string node) => node == nodes.LocalName ? executor.Resources.AnyDrain
         : nodes.Find(nodes.IndexOf(node))?.Report?.Resources.Any(static one => one.Drain is not null) == true;
 
-    /// <summary>Whether a member has told that a resource runs there, begins or ends, or has failed.</summary>
+    /// <summary>Whether a member reports the resource as running, starting, stopping or failed.</summary>
     public bool MayBeActiveOn(string node, string resource)
     {
         var index = nodes.IndexOf(node);
@@ -97,7 +88,6 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
             && ReportOf(index, resource) is { State: not (ResourceState.Stopped or ResourceState.Unknown) };
     }
 
-    /// <summary>What a node has told of a resource; null when nothing.</summary>
     public ResourceReport? ReportOf(int node, string resource)
     {
         if (node == nodes.LocalIndex) return executor.Resources.Find(resource)?.Report(step.At);
@@ -123,7 +113,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
         return true;
     }
 
-    // Nothing is under way anywhere, and everybody knows what operators want.
+    // No operation is in progress, and all members have the current intents.
     public bool IsSettled()
     {
         foreach (var peer in nodes.Peers)
@@ -151,7 +141,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
         return nodes.View?.Contains(node) == true ? null : new(NodeReasonKind.NotMember);
     }
 
-    // A member that refused does not know what is new, so it cannot look for it.
+    // A member that has rejected the configuration cannot probe the new resources.
     private ImmutableArray<ResourceReport> ResourcesOf(Peer peer)
     {
         var told = (peer.Report ?? peer.Past.Report)?.Resources ?? [];
@@ -169,7 +159,6 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
             })];
     }
 
-    // A node that is heard and is no member may run anything: it is waited for, unless it is lost all the same.
     private bool IsUndecided(Peer peer) =>
         membership.IsUnaccountedFor(peer) && !(peer == sharing.Peer && sharing.Agreement!.MayDecide);
 

@@ -8,7 +8,7 @@ internal sealed class Scheduler(EngineStep step, RunningConfiguration running, R
     HeartbeatSharing sharing, PlanningPace pace, ActiveTransition transition, CommandTracker commands,
     GroupStateReporter reporter)
 {
-    /// <summary>Where each group belongs, and why; empty on the others.</summary>
+    /// <summary>Empty except on the coordinator.</summary>
     public ImmutableArray<GroupPlacement> Placements { get; private set; } = [];
 
     public void Clear() => Placements = [];

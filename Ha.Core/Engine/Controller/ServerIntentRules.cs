@@ -16,7 +16,6 @@ internal static class ServerIntentRules
         change.Resource is null && Haproxies(groups).ToList() is [var only]
             ? change with { Resource = only.Id } : change;
 
-    /// <summary>Rejects an invalid change.</summary>
     public static CommandRejection? Check(
         ServerChange change, ImmutableArray<ResourceGroup> groups, ClusterIntents intents, DateTimeOffset at)
     {
@@ -45,7 +44,6 @@ internal static class ServerIntentRules
             : null;
     }
 
-    /// <summary>The intents after a command.</summary>
     public static ClusterIntents Apply(Command.SetServer command, ClusterIntents intents, DateTimeOffset at)
     {
         var change = command.Change;
@@ -55,7 +53,6 @@ internal static class ServerIntentRules
         return With(intents, resource, merged is null ? others : others.Append(merged));
     }
 
-    /// <summary>The intents without expired overrides.</summary>
     public static ClusterIntents WithoutEnded(ClusterIntents intents, DateTimeOffset at)
     {
         var left = intents;
@@ -71,14 +68,12 @@ internal static class ServerIntentRules
         return left;
     }
 
-    /// <summary>The intents without the overrides of resources that are no longer HAProxy resources.</summary>
     public static ClusterIntents WithoutUnknown(ClusterIntents intents, ImmutableArray<ResourceGroup> groups)
     {
         var unknown = intents.Servers.Keys.Where(id => Haproxies(groups).All(one => one.Id != id)).ToList();
         return unknown.Count == 0 ? intents : intents with { Servers = intents.Servers.RemoveRange(unknown) };
     }
 
-    /// <summary>When the next override expires; null if none has an end time.</summary>
     public static DateTimeOffset? NextEnd(ClusterIntents intents) =>
         intents.Servers.Keys.SelectMany(one => intents.ServersOf(one))
             .SelectMany(one => new[] { one.Until, one.WeightUntil }).Min();

@@ -4,25 +4,17 @@ using Ha.Core.Scheduling;
 
 namespace Ha.Core.Engine.Controller;
 
-/// <summary>A node of which it is open what it runs, or that does not run what the others run.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Resources">What it told last, of whatever view; none when it told nothing.</param>
+/// <summary>A node whose resources are unknown, or that runs another configuration.</summary>
+/// <param name="Resources">From its last report of any view.</param>
 /// <param name="IsKnown">Whether that is all that runs or may begin there.</param>
-/// <param name="MayServe">Whether it may have started services without having told.</param>
-/// <param name="Why">Why it is open.</param>
+/// <param name="MayServe">Whether it may have started services without reporting them.</param>
 internal sealed record OpenNode(
     string Name, ImmutableArray<ResourceReport> Resources, bool IsKnown, bool MayServe, NodeReasonKind Why);
 
 /// <summary>
-/// What the coordinator does while not everything can be decided, because a node is joining, its report is missing, or
-/// it does not run the same configuration: services that run on the other nodes are kept running there, and nothing is
-/// started that an open node may run.
+/// Restricts the coordinator while a node is joining, has not reported, or runs another configuration: services on the
+/// other nodes keep running, and nothing starts that such an open node may run.
 /// </summary>
-/// <remarks>
-/// Each round the engine asks <see cref="IsDue"/>; then it plans from <see cref="Narrow"/> and walks what <see
-/// cref="Filter"/> leaves of the plan. When no node is open any more, or another node coordinates, it calls <see
-/// cref="End"/>.
-/// </remarks>
 internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running, ActiveTransition transition,
     KnownCluster cluster)
 {
@@ -42,13 +34,10 @@ internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running
     /// <summary>The transition that this guard has begun; null when none.</summary>
     public TransitionEngine? Walking { get; set; }
 
-    /// <summary>Names of the nodes without which is decided meanwhile; empty when there are none.</summary>
+    /// <summary>The names of the open nodes.</summary>
     public string Without { get; private set; } = "";
 
-    /// <summary>Whether the wait has lasted so long that something must be done meanwhile.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="keepalive">Time between two heartbeats: what is on its way takes longer where that is long.</param>
-    /// <param name="dueAt">When it has.</param>
+    /// <summary>The grace period covers two heartbeats, so that a report in transit can arrive.</summary>
     public bool IsDue(MonotonicTime now, TimeSpan keepalive, out MonotonicTime dueAt)
     {
         since ??= now;
@@ -56,10 +45,8 @@ internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running
         return now >= dueAt;
     }
 
-    /// <summary>Whether commands have waited long enough.</summary>
     public bool IsLong(MonotonicTime now) => since is { } begun && now - begun >= CommandTimeout;
 
-    /// <summary>Everything can be decided again, or somebody else decides.</summary>
     public void End()
     {
         since = null;
@@ -69,7 +56,6 @@ internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running
     }
 
     /// <summary>During a pause of this node an open node may have taken over what this guard has stopped.</summary>
-    /// <param name="longPauses">The number of such pauses so far.</param>
     public void NotePauses(int longPauses)
     {
         if (longPauses != knownPauses) kept.Clear();
@@ -81,8 +67,7 @@ internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running
     {
         var others = state.Nodes.Where(node =>
             node.Presence == NodePresence.Member && !IsOpen(open, node.Name)).ToList();
-        // What nobody could look at may run, and what this configuration does not know may be the same service under
-        // another name.
+        // An unprobed resource may be running, and an unknown one may be the same service under another name.
         var allKnown = open.All(node => node.IsKnown && node.Resources.All(one =>
             one.State != ResourceState.Unknown && (!MayRun(one) || configuration.Find(one.Id) is not null)));
         foreach (var group in configuration.Groups)
@@ -108,17 +93,16 @@ internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running
         };
     }
 
-    /// <summary>What of a plan is carried out meanwhile: nothing that depends on the rest.</summary>
+    /// <summary>Only the actions of the groups that are kept running.</summary>
     public TransitionGraph Filter(TransitionGraph planned) => planned.Where(action => kept.Contains(action.Group));
 
-    /// <summary>Whether a group is kept running.</summary>
     public bool Keeps(string group) => kept.Contains(group);
 
     public ImmutableArray<OpenNode> FindOpen()
     {
         ImmutableArray<OpenNode>.Builder? open = null;
         var id = nodes.AgreedView.Id.ToString();
-        // Whoever is heard and still counts as lost holds nothing up.
+        // A reachable peer that still counts as lost blocks nothing.
         var anyUndecided = cluster.FindUndecided() is not null;
         foreach (var peer in nodes.Peers)
         {
@@ -147,7 +131,7 @@ internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running
     private static bool MayRun(ResourceReport report) =>
         report.State is not (ResourceState.Stopped or ResourceState.Unknown) || report.Busy == OperationKind.Start;
 
-    // All of it was started there and nothing was stopped on purpose: so nobody else was told to start it.
+    // No resource of the group was stopped on purpose, so no other node has an action to start it.
     private static bool Holds(NodeSituation node, ResourceGroup group) => group.Resources.All(one =>
         node.Resources.Any(told => told.Id == one.Id && told.StopFailure is null
             && told.State is ResourceState.Started or ResourceState.Failed));

@@ -34,7 +34,6 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
         foreach (var id in begun.Keys.Where(hasEnded).ToList()) begun.Remove(id);
     }
 
-    /// <summary>Whether a command was rolled back.</summary>
     public bool IsRolledBack(string id) => begun.GetValueOrDefault(id)?.Failure is not null;
 
     /// <summary>Rolls back the commands that would leave a group without a node in this plan.</summary>

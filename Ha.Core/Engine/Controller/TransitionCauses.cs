@@ -46,7 +46,7 @@ internal sealed class TransitionCauses(EngineStep step, NodeTable nodes, Running
         return dead.Length > 1 ? NodeMessages.NodeUnreachableCause(dead) : step.Plans.Cause;
     }
 
-    // Nothing but starts, stops and monitors that begin or end well: a plan expects those, and no probe's answer.
+    // A plan expects starts, stops and monitors to succeed, but cannot predict a probe's result.
     private static bool IsAsOrdered(NodeReport? before, NodeReport now) => before is not null
         && (before.View, before.Setbacks, before.Refused, before.Configuration?.Hash)
             == (now.View, now.Setbacks, now.Refused, now.Configuration?.Hash)

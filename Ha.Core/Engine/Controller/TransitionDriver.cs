@@ -4,8 +4,7 @@ using Ha.Core.Scheduling;
 namespace Ha.Core.Engine.Controller;
 
 /// <summary>
-/// How the coordinator gets there: it begins a transition, orders what is ready, takes results from the members'
-/// reports, and calls it off when something failed or the decision changed.
+/// Begins a transition, issues its ready actions, reads their results, and aborts it if it is outdated.
 /// </summary>
 internal sealed class TransitionDriver(EngineStep step, EventLog events, RunningConfiguration running,
     ActiveTransition transition, KnownCluster cluster, CommandTracker commands, ActionDispatcher orders,
@@ -16,7 +15,6 @@ internal sealed class TransitionDriver(EngineStep step, EventLog events, Running
 
     private bool HasNewCause => step.Plans.Cause != transition.BegunBy;
 
-    /// <summary>Goes on with the present transition, or begins one that leads where everything belongs.</summary>
     public void Run(
         TransitionPlan decided, ImmutableArray<GroupPlacement> placements, ClusterState state, string without)
     {
@@ -40,9 +38,8 @@ internal sealed class TransitionDriver(EngineStep step, EventLog events, Running
         if (transition.Current is not null) orders.Issue();
     }
 
-    /// <summary>Goes on with the present transition without a new plan: what has succeeded lets the next begin.
-    /// </summary>
-    /// <returns>False when there is nothing to go on with.</returns>
+    /// <summary>Issues the next actions without a new plan.</summary>
+    /// <returns>False if a new plan is needed.</returns>
     public bool Continue()
     {
         if (transition.Current is null) return false;
@@ -52,17 +49,14 @@ internal sealed class TransitionDriver(EngineStep step, EventLog events, Running
         return true;
     }
 
-    /// <summary>
-    /// Whether each group of the present transition is well, and on one node at most. How one that has failed or runs
-    /// twice is put right depends on what is left of it after each stop.
-    /// </summary>
+    /// <summary>The recovery of a failed or duplicated group needs a new plan after each stop.</summary>
     public bool IsPlain()
     {
         var groups = (transition.Current?.Graph.Actions ?? []).Select(static action => action.Group).ToHashSet();
         return running.Active.Groups.All(group => !groups.Contains(group.Id) || cluster.IsPlain(group));
     }
 
-    // A plan that was bound by an earlier decision has not heeded what came after that: the next one does.
+    // A plan with a fixed placement has ignored later changes, so another one follows.
     private void Rest(ImmutableArray<GroupPlacement> placements, bool wasBound)
     {
         transition.Rest();

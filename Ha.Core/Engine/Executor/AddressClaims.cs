@@ -2,13 +2,7 @@ using Ha.Core.Engine.Transport;
 
 namespace Ha.Core.Engine.Executor;
 
-/// <summary>
-/// Verified claims: every node tells in its report whom it sees behind each virtual IP; who holds one compares.
-/// </summary>
-/// <remarks>
-/// The engine hands over what this node sees (<see cref="Note"/>), and says when a report of a peer has come. When
-/// <see cref="IsDue"/> it takes the addresses that need not be waited for any more, then calls <see cref="Verify()"/>.
-/// </remarks>
+/// <summary>Each node reports the MAC address that it sees for each virtual IP, and the owner verifies it.</summary>
 internal sealed class AddressClaims(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
     LocalResourceSet local)
 {
@@ -17,16 +11,13 @@ internal sealed class AddressClaims(EngineOptions options, EngineStep step, Node
     private readonly ClaimWatch watch = new(MinConfirmationTime + options.Keepalive);
     private bool haveNews;
 
-    /// <summary>When a claim is to be judged again though nothing was heard.</summary>
     public MonotonicTime NextDeadline => watch.Next;
 
-    /// <summary>Whom this node sees behind each virtual IP.</summary>
+    /// <summary>The owners as this node sees them.</summary>
     public ImmutableArray<AddressMapping> Mappings { get; private set; } = [];
 
-    /// <summary>Whether claims are to be judged now.</summary>
     public bool IsDue => haveNews || watch.Next <= step.At;
 
-    /// <summary>This node has looked whom it sees.</summary>
     public void Note(AddressesMapped seen)
     {
         var kept = Mappings.ToDictionary(one => one.Resource, StringComparer.Ordinal);
@@ -53,10 +44,9 @@ internal sealed class AddressClaims(EngineOptions options, EngineStep step, Node
         return false;
     }
 
-    /// <summary>A peer has told whom it sees.</summary>
     public void NoteReport() => haveNews = true;
 
-    /// <summary>Compares what this node holds with what the others see, and announces again what they do not.</summary>
+    /// <summary>Announces an owned address again if no peer sees it here.</summary>
     public void Verify()
     {
         haveNews = false;
@@ -113,7 +103,7 @@ internal sealed class AddressClaims(EngineOptions options, EngineStep step, Node
         }
     }
 
-    // Whoever holds it as well sees nobody else: that is a conflict, which is settled elsewhere.
+    // A second owner sees only itself; the coordinator resolves that conflict.
     private ILookup<string, (string Node, string Hardware)> Sightings() => (
         from peer in nodes.Peers
         where peer.IsAlive

@@ -11,13 +11,11 @@ internal sealed class AppliedIntents(EngineOptions options, EngineStep step, Run
 {
     private (ActiveConfiguration? Configuration, bool Maintenance) guardedBy;
 
-    /// <summary>The current intents.</summary>
     public ClusterIntents Current { get; private set; } = options.Intents;
 
     private bool IsNodeInMaintenance => Current.Maintenance || running.Active.Model.Options.MaintenanceMode
         || running.Active.NodesInMaintenance.Contains(options.LocalNode);
 
-    /// <summary>Applies new intents on this node.</summary>
     public void Apply(ClusterIntents wanted)
     {
         foreach (var (group, version) in wanted.Cleanups)
@@ -41,7 +39,6 @@ internal sealed class AppliedIntents(EngineOptions options, EngineStep step, Run
         step.Effects.Add(new ApplyServerIntents(resource.Definition.Id, Current.ServersOf(resource.Definition.Id)));
     }
 
-    /// <summary>Updates which local resources are unmanaged.</summary>
     public void UpdateUnmanaged() => local.UpdateUnmanaged(IsNodeInMaintenance);
 
     /// <summary>

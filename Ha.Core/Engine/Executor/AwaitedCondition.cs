@@ -4,10 +4,6 @@ namespace Ha.Core.Engine.Executor;
 /// The condition that one resource waits for on this node. A condition that the driver has observed applies until the
 /// driver clears it. One that only a start has found expires after a growing backoff, so that the start is retried.
 /// </summary>
-/// <remarks>
-/// Call <see cref="Observe"/> for the driver's observations, <see cref="DeferStart"/> when a start could not run,
-/// <see cref="Forget"/> when one has run, and <see cref="Advance"/> at <see cref="NextDeadline"/>.
-/// </remarks>
 internal sealed class AwaitedCondition
 {
     private static readonly TimeSpan MinBackoff = TimeSpan.FromSeconds(1);
@@ -23,16 +19,13 @@ internal sealed class AwaitedCondition
     private MonotonicTime expiresAt = MonotonicTime.Never;
     private MonotonicTime forgetAt = MonotonicTime.Never;
 
-    /// <summary>The condition that prevents a start.</summary>
     public WaitCondition Current => observed.IsNone ? fromStart : observed;
 
     /// <summary>The condition that events report. It lasts through retries, so a wait is reported once.</summary>
     public WaitCondition ForEvents => Current.IsNone ? expired : Current;
 
-    /// <summary>When the condition expires or is forgotten.</summary>
     public MonotonicTime NextDeadline => MonotonicTime.Min(expiresAt, forgetAt);
 
-    /// <summary>Records the driver's observation.</summary>
     public void Observe(WaitCondition condition)
     {
         observed = condition;

@@ -1,25 +1,23 @@
 namespace Ha.Core.Engine.Executor;
 
-/// <summary>What is to be done about a virtual IP that this node holds.</summary>
 internal enum ClaimVerdict
 {
-    /// <summary>Nothing: a peer sees it here, nobody is there who could, or there is time yet.</summary>
+    /// <summary>The claim is confirmed, cannot be observed, or is still recent.</summary>
     Fine = 0,
 
-    /// <summary>No peer sees it here: it is to be announced again, and told for the first time.</summary>
+    /// <summary>No peer sees the address here: announce it again and raise an event.</summary>
     Unconfirmed = 1,
 
     /// <summary>Still no peer does: it is to be announced again.</summary>
     StillUnconfirmed = 2,
 
-    /// <summary>A peer sees it here again, after it was told.</summary>
+    /// <summary>A peer sees it here again, after an event.</summary>
     Confirmed = 3,
 }
 
 /// <summary>
-/// Whether the network knows that this node holds its virtual IPs. A claim that was sent may be lost, filtered by a
-/// switch, or overruled by a stranger; a peer on the same link sees whether it came through. Where no peer shares the
-/// link there is nobody to ask, and nothing is wrong with that.
+/// Checks that the network has learned this node's virtual IPs. An announcement may be lost, filtered or overridden,
+/// which a peer on the same link can see. Without such a peer, a claim counts as fine.
 /// </summary>
 /// <param name="bound">How long a claim may be without confirmation.</param>
 internal sealed class ClaimWatch(TimeSpan bound)
@@ -27,19 +25,13 @@ internal sealed class ClaimWatch(TimeSpan bound)
     /// <summary>How often a claim is announced again, at most; then its usual refresh is left.</summary>
     public const int MaxAnnouncements = 3;
 
-    /// <summary>Time between two announcements of an unconfirmed claim.</summary>
     public static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
 
     private readonly SortedDictionary<string, Claim> unconfirmed = new(StringComparer.Ordinal);
 
-    /// <summary>When a claim is to be judged again though nothing was heard; Never when none is.</summary>
     public MonotonicTime Next { get; private set; } = MonotonicTime.Never;
 
-    /// <summary>Judges a claim by what the peers see now.</summary>
-    /// <param name="resource">Resource id of the virtual IP.</param>
-    /// <param name="hardware">The hardware address it is claimed with.</param>
     /// <param name="seen">What the peers that share the link see: a hardware address each, or an empty text.</param>
-    /// <param name="now">The time.</param>
     public ClaimVerdict Evaluate(string resource, string hardware, ImmutableArray<string> seen, MonotonicTime now)
     {
         var known = unconfirmed.GetValueOrDefault(resource);
@@ -61,7 +53,6 @@ internal sealed class ClaimWatch(TimeSpan bound)
         return announced == 1 ? ClaimVerdict.Unconfirmed : ClaimVerdict.StillUnconfirmed;
     }
 
-    /// <summary>This node does not hold it any more.</summary>
     public void Forget(string resource)
     {
         if (unconfirmed.Remove(resource)) FindNext();

@@ -4,7 +4,6 @@ namespace Ha.Core.Engine.Executor;
 /// Tracks the conditions that this node waits for. Each is reported once when the wait begins and once when it ends,
 /// regardless of how many resources need it and how often their starts are retried.
 /// </summary>
-/// <remarks>Call <see cref="Compare"/> whenever the resources of this node have changed.</remarks>
 internal sealed class ConditionTracker
 {
     /// <summary>The driver can report any number of different conditions.</summary>
@@ -13,8 +12,6 @@ internal sealed class ConditionTracker
     // Each condition with the first resource that needs it.
     private readonly List<(WaitCondition Condition, string Resource)> reported = [];
 
-    /// <summary>Finds the waits that have begun or ended.</summary>
-    /// <returns>The events to emit.</returns>
     public IReadOnlyList<(EventKind Kind, string Resource, WaitCondition Condition)> Compare(
         IReadOnlyList<LocalResource> resources)
     {

@@ -1,8 +1,7 @@
 namespace Ha.Core.Engine.Executor;
 
 /// <summary>
-/// Recurring monitors: begun by an order of the coordinator, then run by this node alone until they are ended or the
-/// resource stops. Only what is news is told.
+/// Recurring monitors. The coordinator starts each once; this node repeats it and reports only changes.
 /// </summary>
 internal sealed partial class LocalResourceSet
 {
@@ -15,7 +14,7 @@ internal sealed partial class LocalResourceSet
         foreach (var watch in resource.Watches) watch.Due = now;
     }
 
-    /// <summary>How often in this life a monitor found that something was no longer well.</summary>
+    /// <summary>The number of failures that monitors have found in this generation.</summary>
     public long Setbacks { get; private set; }
 
     private static void EndWatch(LocalResource resource, long intervalMs)
@@ -30,7 +29,7 @@ internal sealed partial class LocalResourceSet
             .FirstOrDefault(one => (long)one.Interval.TotalMilliseconds == order.IntervalMs);
         if (definition is null || resource.State == ResourceState.Stopped)
         {
-            // Ordered by a configuration that is no longer ours, or before somebody looked and found nothing to watch.
+            // The action predates a new configuration, or a probe that found the resource stopped.
             resource.End(order.Token, OperationOutcome.Cancelled);
             Changed = true;
             return;

@@ -1,6 +1,5 @@
 namespace Ha.Core.Engine.Executor;
 
-/// <summary>What the end of an operation says about its resource.</summary>
 internal sealed partial class LocalResourceSet
 {
     private static void Record(LocalResource resource, LocalOperation operation, OperationOutcome outcome, bool failed,
@@ -23,7 +22,7 @@ internal sealed partial class LocalResourceSet
                     : outcome is OperationOutcome.NotRunning or OperationOutcome.NotInstalled ? ResourceState.Stopped
                     : ResourceState.Unknown, now);
                 if (resource.State == ResourceState.Stopped) resource.Watches.Clear();
-                // It is known again what it does: the plan counts on that, whatever could not be stopped before.
+                // A probe that determines the state supersedes an earlier failed stop.
                 if (resource.State != ResourceState.Unknown) resource.StopFailure = null;
                 return false;
             case OperationKind.Start:
@@ -41,7 +40,7 @@ internal sealed partial class LocalResourceSet
     private static bool SettleStop(
         LocalResource resource, LocalOperation operation, bool failed, OperationOutcome outcome, MonotonicTime now)
     {
-        // Nothing to stop with means nothing that was started by it.
+        // An agent that is not installed cannot have started anything.
         if (!failed)
         {
             SettleStopped(resource, now);

@@ -8,10 +8,9 @@ internal sealed partial class LocalResourceSet
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>How often it is looked whether what could not be stopped runs still.</summary>
+    /// <summary>The interval for checking a resource whose stop has failed.</summary>
     private static readonly TimeSpan LookPause = TimeSpan.FromSeconds(5);
 
-    /// <summary>Records the condition that the driver has observed for a resource.</summary>
     /// <returns>True when that is new.</returns>
     public bool NoteCondition(string id, WaitCondition waitsFor)
     {
@@ -23,10 +22,7 @@ internal sealed partial class LocalResourceSet
         return true;
     }
 
-    /// <summary>
-    /// Whether a start may begin now: nothing is missing, and after failures that follow each other quickly there is a
-    /// pause, so that what lasts for a moment does not use up all tries.
-    /// </summary>
+    /// <summary>Rapid failures cause a backoff, so that a brief fault does not use up all attempts.</summary>
     public static bool MayStart(LocalResource resource, MonotonicTime now) =>
         resource.Condition.Current.IsNone && resource.History.StartAgainAt <= now;
 
@@ -45,11 +41,11 @@ internal sealed partial class LocalResourceSet
                 End(resource, operation, OperationOutcome.Cancelled);
                 break;
             case OperationKind.Probe or OperationKind.Stop:
-                // A stop is meant until it is done, and none of its attempts is used up.
+                // A deferred stop stays pending, and uses up no attempt.
                 resource.Detail = ResourceMessages.ResourceOperationWaiting(
                     operation.Kind, resource.Definition.Id, OperationText.Shorten(done.WaitsFor.Description.Text)).Text;
                 resource.ScheduleRetry(operation, now + RetryInterval);
-                // Others wait for this node to join: it says what it does not know instead.
+                // Peers wait for this node to join, so it reports the state as unknown.
                 JudgeProbes();
                 Changed = true;
                 return new EndedOperation(
@@ -65,7 +61,7 @@ internal sealed partial class LocalResourceSet
         return new EndedOperation(resource, operation, done.Outcome, done.Duration, WillRetry: false, IsNews: false);
     }
 
-    // What was known goes on; whoever ordered to watch it learns that it is watched.
+    // The known state stays, and the monitor action counts as started.
     private void PutOffMonitor(LocalResource resource, LocalOperation operation, MonotonicTime now)
     {
         if (resource.Watches.Find(one => one.IntervalMs == operation.IntervalMs) is { } watch)
@@ -86,7 +82,7 @@ internal sealed partial class LocalResourceSet
         Changed = true;
     }
 
-    /// <summary>Who has joined may run what could not be stopped here: that need not wait for the next look.</summary>
+    /// <summary>A node that has joined may run a resource whose stop has failed here.</summary>
     public void ProbeBlockedNow(MonotonicTime now)
     {
         foreach (var resource in resources)
@@ -95,8 +91,7 @@ internal sealed partial class LocalResourceSet
         }
     }
 
-    // It is asked whether it runs still, and told to stop when it does. To everybody else it is blocked until that has
-    // come to something: nobody waits for the answer.
+    // Queries the resource, and stops it if it still runs. It stays blocked for peers meanwhile.
     private void LookAtBlocked(LocalResource resource, MonotonicTime now, EffectList effects)
     {
         var kind = resource.RecheckKind == OperationKind.Monitor && resource.Definition.TriesAgain
@@ -115,11 +110,11 @@ internal sealed partial class LocalResourceSet
         resource.RecheckKind == OperationKind.Stop
             ? !OperationText.IsFailure(OperationKind.Stop, outcome) : outcome == OperationOutcome.NotRunning;
 
-    // What runs still is told to stop at once: another node may have it, too.
+    // A resource that still runs is stopped at once, because another node may run it too.
     private static MonotonicTime NextLook(LocalResource resource, MonotonicTime now) =>
         resource.RecheckKind == OperationKind.Monitor && resource.Definition.TriesAgain ? now : now + LookPause;
 
-    // What could not be stopped has stopped: nothing is left that would be in anybody's way.
+    // The resource has stopped after all, so its group is no longer blocked.
     private EndedOperation Unblock(LocalResource resource, LocalOperation operation, OperationCompleted done,
         MonotonicTime now, EffectList effects)
     {

@@ -1,14 +1,13 @@
 namespace Ha.Core.Engine.Executor;
 
-/// <summary>Giving everything up on this node's own account.</summary>
+/// <summary>A release stops all resources without an action of the coordinator.</summary>
 internal sealed partial class LocalResourceSet
 {
     private readonly List<LocalResource> releasing = [];
 
-    /// <summary>True while this node gives everything up on its own account.</summary>
     public bool Releasing => releasing.Count > 0;
 
-    /// <summary>How often in this life everything was given up.</summary>
+    /// <summary>The number of releases in this generation.</summary>
     public long Releases { get; private set; }
 
     /// <summary>True when something may run here that may be stopped, and whose stop has not failed already.</summary>
@@ -41,8 +40,7 @@ internal sealed partial class LocalResourceSet
     }
 
     /// <summary>
-    /// Says what nobody may touch: everything (maintenance), or only what is not managed. What a node gives up on its
-    /// own account is the rest. In maintenance nothing is watched either, whether somebody coordinates or not.
+    /// A release skips unmanaged resources. Maintenance mode also ends monitors, even without a coordinator.
     /// </summary>
     public void UpdateUnmanaged(bool everything)
     {
@@ -51,7 +49,7 @@ internal sealed partial class LocalResourceSet
             resource.IsUnmanaged = everything || !resource.Definition.IsManaged;
             if (resource is { IsUnmanaged: true, InRetry: { Kind: OperationKind.Stop } stop })
             {
-                // It is not tried again. How far it has come, a look tells.
+                // The stop is not retried; a probe finds the resulting state.
                 if (stop.Token is { } token) resource.End(token, OperationOutcome.Cancelled);
                 resource.ScheduleRetry(new(0, OperationKind.Probe, 0, Token: null, Attempt: 1), resource.RetryAt);
                 Changed = true;
@@ -66,8 +64,8 @@ internal sealed partial class LocalResourceSet
     }
 
     /// <summary>
-    /// Gives up everything that may be touched on this node's own account, all groups side by side: of each the virtual
-    /// IPs first, so that nobody is led here any more, then the rest in reverse order.
+    /// Stops all managed groups in parallel: first a group's virtual IPs, so that no further client arrives, then the
+    /// rest in reverse order.
     /// </summary>
     public void ReleaseAll(EffectList effects)
     {

@@ -1,19 +1,16 @@
 namespace Ha.Core.Engine.Executor;
 
 /// <summary>
-/// What gets another id goes on: a new resource that is configured like one that is gone is looked for under its new id
-/// before the former is touched. Until the answer nobody hears of the former. Found running, it is the same; if not,
-/// the former is stopped like everything that is no longer configured, and the new one is started after that. The same
-/// order applies to a new resource that controls the same address or service with other parameters.
+/// A renamed resource keeps running. A new resource that is configured like a removed one is probed first, and the
+/// removed one is not reported meanwhile. If the probe finds it running, it is the same; otherwise the removed one is
+/// stopped before the new one starts. That order also applies to a new resource that controls the same address or
+/// service with other parameters.
 /// </summary>
 internal sealed partial class LocalResourceSet
 {
     private readonly List<(LocalResource Former, LocalResource Resource)> renamed = [];
 
-    /// <summary>
-    /// Takes another configuration: what is new is probed, what is gone is kept until it has stopped, what runs is
-    /// stopped as what it was started.
-    /// </summary>
+    /// <summary>Probes new resources, and keeps removed ones until they have stopped.</summary>
     public void Adopt(ImmutableArray<ResourceGroup> groups, bool stopsRemoved, MonotonicTime now, EffectList effects)
     {
         KeepFormer();
@@ -35,7 +32,7 @@ internal sealed partial class LocalResourceSet
                 resources.Add(resource);
                 var isStopped = resource is { State: ResourceState.Stopped, IsIdle: true };
                 if (isStopped) resource.RunsAs = definition;
-                // The driver tells what an address lacks: from now on at its new place.
+                // The driver reports the conditions of the address's new interface instead.
                 var isElsewhere = isOther && isStopped && definition.IsVip;
                 if (isElsewhere || resource is { State: ResourceState.Unknown, IsIdle: true }) unknown.Add(resource);
             }
@@ -98,7 +95,6 @@ internal sealed partial class LocalResourceSet
     private string FormerIdOf(LocalResource resource) =>
         renamed.Find(one => one.Resource == resource).Former?.Definition.Id ?? "";
 
-    // The first look at it has ended.
     private void GoOnAs(LocalResource resource)
     {
         var at = renamed.FindIndex(one => one.Resource == resource);
@@ -115,7 +111,7 @@ internal sealed partial class LocalResourceSet
         Keep(former, resource);
     }
 
-    // Whoever needs to know all that may run here cannot wait for the answer.
+    // A release must cover every resource that may run, so it cannot wait for the probe.
     private void KeepFormer()
     {
         foreach (var (former, resource) in renamed.Where(static one => one.Resource.State != ResourceState.Started))
@@ -131,7 +127,7 @@ internal sealed partial class LocalResourceSet
         Changed = true;
     }
 
-    // A monitor of what goes on under another id says nothing any more.
+    // The result of a monitor under the former id is ignored.
     private EndedOperation? CompleteFormer(OperationCompleted done)
     {
         var at = renamed.FindIndex(one => one.Former.Busy?.Number == done.Number);

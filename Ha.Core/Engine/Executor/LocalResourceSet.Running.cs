@@ -1,6 +1,5 @@
 namespace Ha.Core.Engine.Executor;
 
-// One operation after the other.
 internal sealed partial class LocalResourceSet
 {
     private void Retry(LocalResource resource, EffectList effects)
@@ -32,7 +31,7 @@ internal sealed partial class LocalResourceSet
 
         if (order.Kind == OperationKind.Announce && resource.State != ResourceState.Started)
         {
-            // It was ordered before its end was known: who does not hold an address tells nobody that he does.
+            // The action predates the stop, and only an owner may announce an address.
             resource.End(order.Token, OperationOutcome.Cancelled);
             Changed = true;
             return;

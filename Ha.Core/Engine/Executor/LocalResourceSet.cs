@@ -23,7 +23,7 @@ internal sealed partial class LocalResourceSet
     /// <summary>All of them, in configuration order.</summary>
     public List<LocalResource> All => resources;
 
-    /// <summary>Set when anything a report would show has changed; cleared by whoever sends the report.</summary>
+    /// <summary>Set when the report would change; cleared when it is sent.</summary>
     public bool Changed { get; set; }
 
     /// <summary>
@@ -32,7 +32,6 @@ internal sealed partial class LocalResourceSet
     /// </summary>
     public bool AllProbed { get; private set; }
 
-    /// <summary>True when something runs, may run, or is being worked on.</summary>
     public bool AnyActive
     {
         get
@@ -46,7 +45,6 @@ internal sealed partial class LocalResourceSet
         }
     }
 
-    /// <summary>True while clients that an address has left behind are served on here.</summary>
     public bool AnyDrain
     {
         get
@@ -60,7 +58,6 @@ internal sealed partial class LocalResourceSet
         }
     }
 
-    /// <summary>When a stop is to be tried again, a monitor is due or failures expire.</summary>
     public MonotonicTime NextDeadline
     {
         get
@@ -92,7 +89,6 @@ internal sealed partial class LocalResourceSet
         return null;
     }
 
-    /// <summary>Finds out what runs here before anything is decided.</summary>
     public void ProbeAll(MonotonicTime now, EffectList effects)
     {
         AllProbed = resources.Count == 0;
@@ -100,7 +96,7 @@ internal sealed partial class LocalResourceSet
         foreach (var resource in resources) Probe(resource, effects);
     }
 
-    /// <summary>Carries out an order; does nothing when it is under way, waiting or done.</summary>
+    /// <summary>Does nothing if the action is in progress, waiting or done.</summary>
     /// <returns>False when it was not taken, and has to be given again.</returns>
     public bool Execute(LocalResource resource, PendingOrder order, MonotonicTime now, EffectList effects)
     {
@@ -118,7 +114,7 @@ internal sealed partial class LocalResourceSet
             {
                 // Watching waits for what changes the state, never the other way round.
                 if (order.Kind == OperationKind.Monitor) return false;
-                // Whoever ordered both would wait for it without end.
+                // Otherwise the coordinator would wait for the replaced action for ever.
                 resource.End(waiting.Token, OperationOutcome.Cancelled);
                 Changed = true;
             }
@@ -133,7 +129,6 @@ internal sealed partial class LocalResourceSet
         return true;
     }
 
-    /// <summary>Clients that an address has left behind are served on here, or no more.</summary>
     public void NoteDrain(ClientsDraining seen)
     {
         if (Find(seen.Resource) is not { } resource || resource.Drain == seen.Drain) return;
@@ -141,8 +136,7 @@ internal sealed partial class LocalResourceSet
         Changed = true;
     }
 
-    /// <summary>Tells the network again, on this node's own account, who holds an address; not while it is worked on.
-    /// </summary>
+    /// <summary>Announces an idle address without an action of the coordinator.</summary>
     public void AnnounceAgain(LocalResource resource, EffectList effects)
     {
         if (!resource.IsIdle) return;
@@ -151,8 +145,8 @@ internal sealed partial class LocalResourceSet
     }
 
     /// <summary>
-    /// Orders that have not begun are void: whoever gave them has changed its mind, or has another plan. What is no
-    /// longer configured and has stopped is forgotten now: whoever ordered the stop has heard of its end.
+    /// Cancels the actions that have not begun, and forgets removed resources that have stopped: the coordinator has
+    /// received those results.
     /// </summary>
     public void DropPendingOrders()
     {
@@ -166,8 +160,7 @@ internal sealed partial class LocalResourceSet
         }
     }
 
-    /// <summary>Takes the end of an operation.</summary>
-    /// <returns>What ended; null when the number is not one under way.</returns>
+    /// <returns>Null if no such operation is in progress.</returns>
     public EndedOperation? Complete(OperationCompleted done, MonotonicTime now, EffectList effects)
     {
         if (FindBusy(done.Number) is not { Busy: { } operation } resource) return CompleteFormer(done);
@@ -192,8 +185,7 @@ internal sealed partial class LocalResourceSet
         return new EndedOperation(resource, operation, done.Outcome, done.Duration, retry, IsNews: true);
     }
 
-    /// <summary>Tries again what could not be done when its pause is over, watches what is due, forgets what has
-    /// expired.</summary>
+    /// <summary>Runs due retries and monitors, and expires failures.</summary>
     public void AdvanceTime(MonotonicTime now, EffectList effects)
     {
         if (!AllProbed && probesUntil <= now) AllProbed = Changed = true;
@@ -206,7 +198,7 @@ internal sealed partial class LocalResourceSet
             Changed |= resource.Condition.Advance(now);
             if (ExpiryOf(resource) > now) continue;
             resource.History.Expire();
-            // What is still not well has failed anew then: nobody would start it again for what is forgotten.
+            // A resource that still fails must count as a new failure, or it would never be restarted.
             if (resource.Definition.Restarts) resource.History.ForgetFailedMonitors();
             Changed = true;
         }
@@ -225,7 +217,7 @@ internal sealed partial class LocalResourceSet
         }
     }
 
-    // A stop that has failed stays one: what it was told to end may run still.
+    // A failed stop is kept, because the resource may still be running.
     private static void ForgetFailures(LocalResource resource)
     {
         if (resource.StopFailure is not null) return;

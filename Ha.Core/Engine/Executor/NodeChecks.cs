@@ -3,28 +3,20 @@ using static Ha.Core.Primitives.TimeText;
 
 namespace Ha.Core.Engine.Executor;
 
-/// <summary>
-/// Health checks of this node: when each looks, what its results mean, and what the others are told. What they count as
-/// rides in the node's report; the coordinator decides with it.
-/// </summary>
-/// <remarks>
-/// The engine calls <see cref="Configure"/> when a configuration holds, <see cref="AdvanceTime"/> by the clock, and
-/// <see cref="Complete"/> with each result.
-/// </remarks>
+/// <summary>Schedules this node's health checks. Their states go into its report, for the coordinator.</summary>
 internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
     LocalResourceSet local)
 {
-    /// <summary>Time between the first looks of two checks: they must not all come at once for ever.</summary>
+    /// <summary>Spreads the checks, so that they do not all probe at the same moment.</summary>
     private static readonly TimeSpan InitialSpacing = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>What changes no decision is told at most so often.</summary>
+    /// <summary>The rate limit for reporting details that affect no decision.</summary>
     private static readonly TimeSpan DetailPause = TimeSpan.FromSeconds(1);
 
     private readonly List<LocalCheck> all = [];
     private long lastProbe;
     private MonotonicTime nextDetails = MonotonicTime.Never;
 
-    /// <summary>When a check looks next, or details are told.</summary>
     public MonotonicTime NextDeadline
     {
         get
@@ -36,13 +28,12 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         }
     }
 
-    /// <summary>This node did not run for a while: nothing was looked at.</summary>
     public void DiscountStall()
     {
         foreach (var check in all) check.Machine.IgnoreProbeAfterStall();
     }
 
-    /// <summary>Another configuration holds. A check that is configured as before goes on where it is.</summary>
+    /// <summary>An unchanged check keeps its state.</summary>
     public void Configure()
     {
         var before = all.ToList();
@@ -57,7 +48,6 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         }
     }
 
-    /// <summary>Begins the looks that are due.</summary>
     public void AdvanceTime()
     {
         if (step.At >= nextDetails)
@@ -79,7 +69,6 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         }
     }
 
-    /// <summary>A check has looked.</summary>
     public void Complete(CheckCompleted looked)
     {
         if (all.Find(one => one.UnderWay == looked.Number) is not { } check) return;
@@ -93,7 +82,6 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
             step.RequestReport();
     }
 
-    /// <summary>What the others are told.</summary>
     public ImmutableArray<CheckReport> Report() => all.Count == 0 ? []
         : [.. all.Select(check => new CheckReport(
             check.Definition.Id, check.Machine.State, check.Machine.Detail, check.Since, check.LastChange.Text))];
@@ -207,17 +195,15 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
     private static TransitionCause CauseOf(string check, string node, CheckVerdict verdict, string change) =>
         HealthCheckMessages.HealthCheckChangeCause(check, node, verdict == CheckVerdict.Unhealthy, change);
 
-    /// <summary>A check that this node looks at.</summary>
     public sealed class LocalCheck(CheckDefinition definition, MonotonicTime firstLook)
     {
         public CheckDefinition Definition { get; } = definition;
 
         public HealthCheck Machine { get; } = new(definition, firstLook);
 
-        /// <summary>Number of the look under way; 0: none.</summary>
+        /// <summary>The number of the probe in progress; 0: none.</summary>
         public long UnderWay { get; set; }
 
-        /// <summary>Since when it has its state.</summary>
         public DateTimeOffset Since { get; set; }
 
         /// <summary>The last change between healthy, unhealthy and unknown.</summary>

@@ -13,7 +13,6 @@ internal sealed class OperationEvents(EngineOptions options, EngineStep step, Ev
 
     private readonly ConditionTracker conditions = new();
 
-    /// <summary>Reports the waits that have begun or ended.</summary>
     public void ReportConditions()
     {
         if (!local.Changed) return;

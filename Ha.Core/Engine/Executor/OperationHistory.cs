@@ -8,7 +8,7 @@ namespace Ha.Core.Engine.Executor;
 /// </summary>
 internal sealed class OperationHistory
 {
-    /// <summary>Failures of a running resource that are closer together are one: something passed by.</summary>
+    /// <summary>Failures of a running resource within this time count as one.</summary>
     private static readonly TimeSpan Blip = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Failures that are closer together follow each other quickly.</summary>
@@ -35,28 +35,20 @@ internal sealed class OperationHistory
         _ => latestFailure + Blip + Blip,
     };
 
-    /// <summary>How many failures have followed each other.</summary>
     public int InARow => inARow;
 
     /// <summary>Whether a recurring monitor has a result that is known to the peers.</summary>
     public bool Knows(long intervalMs, OperationOutcome outcome) =>
         monitors.TryGetValue(intervalMs, out var entry) && entry.Outcome == outcome;
 
-    /// <summary>Records the end of an operation.</summary>
     /// <param name="kind">What was done; announcements are not recorded.</param>
-    /// <param name="intervalMs">Interval of a recurring monitor, ms.</param>
-    /// <param name="outcome">How it ended.</param>
-    /// <param name="failed">Whether that counts as a failure.</param>
-    /// <param name="definition">What it ran with.</param>
-    /// <param name="detail">What went wrong, for people.</param>
-    /// <param name="now">When.</param>
     public void Record(OperationKind kind, long intervalMs, OperationOutcome outcome, bool failed,
         ResourceDefinition definition, string detail, MonotonicTime now)
     {
         var entry = new Entry(++calls, kind, intervalMs, outcome, now, definition.Digest);
         if (kind == OperationKind.Monitor) monitors[intervalMs] = entry;
         else once = entry;
-        // What was watched is gone, or is watched anew.
+        // A start or stop voids the results of earlier monitors.
         if (kind == OperationKind.Start || (kind == OperationKind.Stop && !failed)
             || (kind == OperationKind.Probe && outcome is OperationOutcome.NotRunning or OperationOutcome.NotInstalled))
             monitors.Clear();
@@ -65,10 +57,8 @@ internal sealed class OperationHistory
         Count(kind, intervalMs, definition, detail, now);
     }
 
-    /// <summary>A recurring monitor is no more.</summary>
     public void EndMonitor(long intervalMs) => monitors.Remove(intervalMs);
 
-    /// <summary>Forgets failures, as an operator asked.</summary>
     public void ForgetFailures()
     {
         Expire();
@@ -88,7 +78,6 @@ internal sealed class OperationHistory
         return latestFailure + failureTimeout;
     }
 
-    /// <summary>All counts end together.</summary>
     public void Expire()
     {
         failures.Clear();
@@ -104,7 +93,6 @@ internal sealed class OperationHistory
         }
     }
 
-    /// <summary>What the peers are told.</summary>
     public ImmutableArray<OperationReport> Report(MonotonicTime now)
     {
         var entries = new List<Entry>(monitors.Count + 2);
@@ -123,7 +111,6 @@ internal sealed class OperationHistory
         return told.MoveToImmutable();
     }
 
-    /// <summary>Failures for the peers.</summary>
     public ImmutableArray<FailureReport> ReportFailures(MonotonicTime now) => failures.Count == 0 ? [] :
     [
         .. failures.Select(pair =>

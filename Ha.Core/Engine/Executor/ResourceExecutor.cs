@@ -105,7 +105,6 @@ internal sealed class ResourceExecutor
         }
     }
 
-    /// <summary>A resource has begun or ceased to wait for a condition.</summary>
     /// <returns>True if this changes whether a virtual IP can run here.</returns>
     public bool NoteCondition(ConditionSeen seen)
     {
@@ -177,7 +176,6 @@ internal sealed class ResourceExecutor
             throw new InvariantBrokenException($"{resource.Definition.Id} is starting after a failed stop");
     }
 
-    /// <summary>An operation has ended.</summary>
     private void Complete(OperationCompleted done)
     {
         if (Resources.Complete(done, step.At, step.Effects) is not { } ended)

@@ -7,10 +7,6 @@ namespace Ha.Core.Engine.Executor;
 /// Tracks whether the configuration files of services (HAProxy) are valid on each node and identical on all. Drift
 /// raises a warning and blocks an unforced switchover; it never delays a failover.
 /// </summary>
-/// <remarks>
-/// The engine hands over what this node has found, and calls <see cref="DetectDrift()"/> when it
-/// decides. Before an operator's move <see cref="WhatDiffers"/> says what speaks against it.
-/// </remarks>
 internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
     LocalResourceSet local)
 {
@@ -24,7 +20,6 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
     /// <summary>Services whose files differ between nodes, each with its warning.</summary>
     public SortedDictionary<string, string> KnownDrift { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>What this node has found, by service.</summary>
     public ImmutableArray<ServiceConfiguration> Own { get; private set; } = [];
 
     /// <summary>The versions of managed files on this node.</summary>
@@ -58,13 +53,11 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
             .Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>This node has looked at the files of a service.</summary>
     public void Note(ServiceConfigurationSeen seen)
     {
         var problem = seen.Problem.Length > MaxProblemLength ? seen.Problem[..MaxProblemLength] : seen.Problem;
         var found = new ServiceConfiguration(seen.Resource, seen.Hash, problem);
         var before = Own.FirstOrDefault(one => one.Resource == seen.Resource);
-        // What is no longer configured is nobody's business.
         if (local.Find(seen.Resource) is null || before == found) return;
         Own = [.. Own.Where(one => one.Resource != seen.Resource).Append(found)
             .OrderBy(one => one.Resource, StringComparer.Ordinal)];
@@ -83,7 +76,6 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
         }
     }
 
-    /// <summary>What a node has found; null when nothing is known.</summary>
     public ServiceConfiguration? Of(int node, string resource)
     {
         var told = node == nodes.LocalIndex ? Own
@@ -119,12 +111,10 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
             ? (ServiceMessages.ServiceDriftProblem(resource, Versions(known)).Text, Hashes(known)) : null;
     }
 
-    /// <summary>Whether anything speaks against any move.</summary>
     public bool HasProblem() => KnownDrift.Count > 0 || nodes.Names.Where((_, node) =>
         nodes.AgreedView.Contains(node) && (node == nodes.LocalIndex ? Own
             : nodes.Find(node)?.Report?.ServiceConfigurations ?? []).Any(one => one.Problem.Length > 0)).Any();
 
-    /// <summary>What speaks against moving a group; null when nothing does.</summary>
     public string? WhatDiffers(ResourceGroup group, string from, string to)
     {
         foreach (var service in ServicesBehind(group))

@@ -7,10 +7,6 @@ namespace Ha.Core.Engine.Fencing;
 /// The arbiter of two nodes. A node that runs resources, or whose peer is unreachable, requests the grant and renews
 /// it. A response is valid from the time of its request; one from an older epoch is ignored.
 /// </summary>
-/// <remarks>
-/// After each change the engine calls <see cref="AskWhenDue"/>, and <see cref="Receive"/> with each answer.
-/// <see cref="AskSoon"/> says that the grant matters more than a moment ago.
-/// </remarks>
 internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running)
 {
     /// <summary>How often a holder can try to renew its grant before it may act on it no longer.</summary>
@@ -28,7 +24,6 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     private MonotonicTime silentSince = MonotonicTime.Never;
     private bool isMissed;
 
-    /// <summary>When the arbiter is to be asked, or the grant ends.</summary>
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
 
     /// <summary>How long this node may act on its grant.</summary>
@@ -52,7 +47,6 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     private TimeSpan QuestionPause => nodes.Peers is [{ State: NodeState.Left }] && GrantUntil <= step.At
         ? TimeSpan.FromTicks(running.Safety.ArbiterLease.Ticks / 40) : QuestionTimeout;
 
-    /// <summary>What the arbiter says now, for the authority table.</summary>
     public ArbiterEvidence Evidence()
     {
         if (!running.Safety.HasArbiter) return ArbiterEvidence.NotConfigured;
@@ -61,7 +55,6 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
             ? ArbiterEvidence.Others : ArbiterEvidence.Unknown;
     }
 
-    /// <summary>Asks when it is time.</summary>
     public void AskWhenDue(bool isWanted)
     {
         NextDeadline = MonotonicTime.Never;
@@ -76,7 +69,6 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
         step.Effects.Add(new QueryArbiter { Number = ++question, Want = isWanted, Timeout = QuestionTimeout });
     }
 
-    /// <summary>The grant matters more than a moment ago: the next question is due now.</summary>
     public void AskSoon()
     {
         if (!running.Safety.HasArbiter) return;
@@ -84,7 +76,6 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
         NextDeadline = step.At;
     }
 
-    /// <summary>The arbiter has answered, or could not be asked.</summary>
     public void Receive(ArbiterResponded answer)
     {
         if (answer.Number != question || askedAt == MonotonicTime.Never) return;
@@ -110,7 +101,6 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
         step.RequestPlan();
     }
 
-    /// <summary>Whom the arbiter does not answer, for the operator.</summary>
     public IEnumerable<string> Warnings()
     {
         if (!running.Safety.HasArbiter) yield break;
@@ -122,7 +112,6 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
         }
     }
 
-    /// <summary>For the snapshot; null without an arbiter.</summary>
     public ArbiterSnapshot? Read() => !running.Safety.HasArbiter ? null
         : new(lastProblem is null ? holder : null, answeredAt, lastProblem);
 

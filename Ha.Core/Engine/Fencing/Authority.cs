@@ -5,8 +5,8 @@ using Ha.Core.Policy.Model;
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>
-/// Who may act: quorum for many nodes, the authority table for two. One notion with three enforcers: what is started
-/// and given up here, the leases of virtual IPs, and the watchdog (<see cref="RenewAuthority"/>).
+/// This node's right to run resources. It governs starts and releases, the leases of virtual IPs, and the watchdog
+/// (<see cref="RenewAuthority"/>).
 /// </summary>
 internal sealed class Authority(EngineOptions options, EngineStep step, NodeTable nodes, RunningConfiguration running,
     LocalResourceSet local, QuorumTracker quorum, ArbiterGrants arbiter, PairDecision pair)
@@ -34,7 +34,6 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
         : local.AnyActive
             || (!nodes.IsLeaving && (HoldsGrant || PairDecision.EvidenceOf(nodes.Peers[0]) != PeerEvidence.Ok)));
 
-    /// <summary>Whether this node holds a valid grant of the arbiter.</summary>
     public bool HoldsGrant => arbiter.Evidence() == ArbiterEvidence.Mine;
 
     private bool YieldsGrant => running.Safety.HasArbiter && nodes.IsPair && (local.AnyActive

@@ -4,11 +4,9 @@ namespace Ha.Core.Engine.Fencing;
 
 // Each value is one bit: a node's inputs have exactly one bit per enum set, a row of the table has all that it matches.
 
-/// <summary>What is known of the peer.</summary>
 [Flags]
 public enum PeerEvidence
 {
-    /// <summary>Nothing; matches no row.</summary>
     None = 0,
 
     /// <summary>Its heartbeats arrive, and a recent echo shows that it receives this node's.</summary>
@@ -30,7 +28,6 @@ public enum PeerEvidence
 [Flags]
 public enum FencingEvidence
 {
-    /// <summary>Nothing; matches no row.</summary>
     None = 0,
 
     /// <summary>Its current generation is fenced or confirmed off.</summary>
@@ -50,7 +47,6 @@ public enum FencingEvidence
 [Flags]
 public enum ArbiterEvidence
 {
-    /// <summary>Nothing; matches no row.</summary>
     None = 0,
 
     /// <summary>This node holds the grant.</summary>
@@ -62,15 +58,12 @@ public enum ArbiterEvidence
     /// <summary>The arbiter does not answer.</summary>
     Unknown = 4,
 
-    /// <summary>There is no arbiter.</summary>
     NotConfigured = 8,
 }
 
-/// <summary>What this node sees of the ping nodes.</summary>
 [Flags]
 public enum PingEvidence
 {
-    /// <summary>Nothing; matches no row.</summary>
     None = 0,
 
     /// <summary>At least one answers.</summary>
@@ -79,21 +72,16 @@ public enum PingEvidence
     /// <summary>None answers: this node's own uplink is likely dead.</summary>
     Lost = 2,
 
-    /// <summary>There are no ping nodes.</summary>
     NotConfigured = 4,
 }
 
-/// <summary>An answer of yes or no, as a column of the table.</summary>
 [Flags]
 public enum YesNo
 {
-    /// <summary>Nothing; matches no row.</summary>
     None = 0,
 
-    /// <summary>No.</summary>
     No = 1,
 
-    /// <summary>Yes.</summary>
     Yes = 2,
 }
 
@@ -101,23 +89,18 @@ public enum YesNo
 [Flags]
 public enum UnprotectedMode
 {
-    /// <summary>Nothing; matches no row.</summary>
     None = 0,
 
-    /// <summary><see cref="UnprotectedTakeover.Classic"/>.</summary>
     Classic = 1,
 
-    /// <summary><see cref="UnprotectedTakeover.Veto"/>.</summary>
     Veto = 2,
 }
 
 /// <summary>The inputs of the decision table, as of the node's running time. Exactly one bit per field.</summary>
 public readonly record struct AuthorityInputs
 {
-    /// <summary>The peer.</summary>
     public required PeerEvidence Peer { get; init; }
 
-    /// <summary>Fencing of the peer.</summary>
     public required FencingEvidence Fencing { get; init; }
 
     /// <summary>
@@ -126,10 +109,8 @@ public readonly record struct AuthorityInputs
     /// </summary>
     public required YesNo Watchdog { get; init; }
 
-    /// <summary>The arbiter.</summary>
     public required ArbiterEvidence Arbiter { get; init; }
 
-    /// <summary>The ping nodes.</summary>
     public required PingEvidence Ping { get; init; }
 
     /// <summary>Whether this node holds resources that must run only once.</summary>
@@ -139,6 +120,5 @@ public readonly record struct AuthorityInputs
     /// (<see cref="Model.Quorum.SeenFullView"/>).</summary>
     public required YesNo SeenFullView { get; init; }
 
-    /// <summary>The mode without fencing and arbiter.</summary>
     public required UnprotectedMode Mode { get; init; }
 }

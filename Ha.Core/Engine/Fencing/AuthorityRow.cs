@@ -6,41 +6,31 @@ namespace Ha.Core.Engine.Fencing;
 /// A row of <see cref="AuthorityTable"/>: what it matches, what is done then, and why, for the operator.
 /// </summary>
 /// <param name="Id">Number of the row in docs/authority.md.</param>
-/// <param name="Action">What is done.</param>
 /// <param name="Describe">Makes the event's message from the names of this node and its peer.</param>
 public sealed record AuthorityRow(string Id, AuthorityAction Action, Func<string, string, Message> Describe)
 {
     /// <summary>Why the node releases its resources or starts none; none for a row that does neither.</summary>
     public Message Reason { get; init; } = Message.None;
 
-    /// <summary>States of the peer that it matches.</summary>
     public PeerEvidence Peer { get; init; } =
         PeerEvidence.Ok | PeerEvidence.Half | PeerEvidence.Lost | PeerEvidence.Left;
 
-    /// <summary>States of fencing that it matches.</summary>
     public FencingEvidence Fencing { get; init; } = FencingEvidence.Confirmed | FencingEvidence.Try
         | FencingEvidence.Unreachable | FencingEvidence.NotConfigured;
 
-    /// <summary>States of the watchdogs that it matches.</summary>
     public YesNo Watchdog { get; init; } = YesNo.No | YesNo.Yes;
 
-    /// <summary>Answers of the arbiter that it matches.</summary>
     public ArbiterEvidence Arbiter { get; init; } = ArbiterEvidence.Mine | ArbiterEvidence.Others
         | ArbiterEvidence.Unknown | ArbiterEvidence.NotConfigured;
 
-    /// <summary>States of the ping nodes that it matches.</summary>
     public PingEvidence Ping { get; init; } = PingEvidence.Some | PingEvidence.Lost | PingEvidence.NotConfigured;
 
-    /// <summary>Whether it matches a holder, another, or both.</summary>
     public YesNo Holds { get; init; } = YesNo.No | YesNo.Yes;
 
-    /// <summary>Whether it matches a node that has met all others, another, or both.</summary>
     public YesNo SeenFullView { get; init; } = YesNo.No | YesNo.Yes;
 
-    /// <summary>Modes that it matches.</summary>
     public UnprotectedMode Mode { get; init; } = UnprotectedMode.Classic | UnprotectedMode.Veto;
 
-    /// <summary>Whether what runs here may go on running.</summary>
     public bool MayKeep => Action switch
     {
         AuthorityAction.NormalPolicy or AuthorityAction.TakeOverNow or AuthorityAction.KeepAndFence

@@ -80,8 +80,6 @@ public static class AuthorityTable
             Holds = YesNo.No },
     ];
 
-    /// <summary>The row that decides.</summary>
-    /// <param name="inputs">What the node knows; exactly one bit per field.</param>
     /// <exception cref="ArgumentException">No row matches: a field is not set to exactly one value.</exception>
     public static AuthorityRow Decide(in AuthorityInputs inputs)
     {

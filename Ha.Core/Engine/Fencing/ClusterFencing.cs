@@ -231,11 +231,10 @@ internal sealed class ClusterFencing
     private NodeLoss LossOf(int node) => nodes.Find(node) is { } peer ? Connectivity.LossOf(peer)
         : Connectivity.IsIsolated ? NodeLoss.Isolated : NodeLoss.None;
 
-    /// <summary>Another configuration holds.</summary>
     private void ConfigureFencer() => fencer.Configure(
         running.Safety, running.Active.Model.Options.FencingAction == "off" ? FenceAction.Off : FenceAction.Reboot);
 
-    // A silent node only with authority; a member whose stop failed by the word of its own view.
+    // Fencing a silent node requires authority; fencing a member whose stop has failed does not.
     private bool MayFence(Peer peer)
     {
         if (!Quorum.Current.SeenFullView || nodes.IsLeaving) return false;
@@ -257,12 +256,10 @@ internal sealed class ClusterFencing
             AuthorityMessages.AuthorityPeerRejected(peer.Name, refusal));
     }
 
-    /// <summary>What the others count on for this node.</summary>
     private SafetyTimes OwnTimes() =>
         new(SelfFencing.TakeoverDelayOf(running.Safety, options.Deadtime), running.Safety.AuthorityValidity,
             options.HasWatchdog ? running.Safety.Watchdog : null);
 
-    /// <summary>This node has asked its devices how they are.</summary>
     private void NoteDevices(FenceDevicesSeen seen)
     {
         fencer.SetIsolatingAgents(seen.IsolatingAgents);
@@ -276,11 +273,9 @@ internal sealed class ClusterFencing
         step.RequestSnapshot();
     }
 
-    /// <summary>Devices that do not answer, for the operator.</summary>
     private IEnumerable<string> Warnings() => running.FencingEnabled
         ? KnownDevices().Where(one => !one.Answers).Select(one => FenceDeviceStates.Describe(one).Text) : [];
 
-    /// <summary>For the snapshot; null where nodes are not fenced.</summary>
     private FencingSnapshot? Read() => !running.FencingEnabled ? null
         : new(fencer.States, [.. KnownDevices()], [.. fencer.History.Reverse().Take(FencingSnapshot.MaxHistory)]);
 

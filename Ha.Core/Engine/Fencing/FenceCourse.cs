@@ -22,7 +22,6 @@ internal sealed class FenceCourse(string target)
 {
     public string Target { get; } = target;
 
-    /// <summary>Levels as configured.</summary>
     public ImmutableArray<FenceStage> Levels { get; set; } = [];
 
     public FencePhase Phase { get; private set; }

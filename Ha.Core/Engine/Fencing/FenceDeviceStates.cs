@@ -6,12 +6,10 @@ namespace Ha.Core.Engine.Fencing;
 /// </summary>
 internal sealed class FenceDeviceStates
 {
-    /// <summary>The last round.</summary>
     public ImmutableArray<FenceDeviceState> All { get; private set; } = [];
 
-    /// <summary>Takes a round.</summary>
     /// <param name="found">All devices; those that are missing are used no more.</param>
-    /// <returns>What is worth telling: devices that answer no more, or again, or for the first time.</returns>
+    /// <returns>The devices that are new, or have begun or ceased to respond.</returns>
     public ImmutableArray<FenceDeviceState> Take(ImmutableArray<FenceDeviceState> found)
     {
         var before = All;
@@ -20,7 +18,6 @@ internal sealed class FenceDeviceStates
             && known.Target == one.Target)?.Answers != one.Answers)];
     }
 
-    /// <summary>The message of a state, for events and <c>status</c>.</summary>
     public static Message Describe(FenceDeviceState state) => state.Answers
         ? FenceMessages.FenceDeviceResponds(state.Device, state.By, state.Target, state.Detail)
         : FenceMessages.FenceDeviceCheckFailed(state.Device, state.By, state.Target, state.Detail);

@@ -2,10 +2,9 @@ using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Engine.Fencing;
 
-/// <summary>Attempt after attempt, in each level after level, in each device after device.</summary>
+/// <summary>Each attempt tries the levels in order, and each level calls its devices in order.</summary>
 public sealed partial class Fencer
 {
-    // What a device printed, as far as the history keeps it.
     private const int MaxDetailLength = 256;
 
     // A request is repeated in every step and must not allocate.

@@ -6,7 +6,6 @@ namespace Ha.Core.Engine.Fencing;
 public sealed partial class Fencer
 {
     /// <summary>The fencing column of the authority table.</summary>
-    /// <param name="target">The peer.</param>
     /// <param name="generation">Its last seen generation; 0 if never seen.</param>
     public FencingEvidence EvidenceFor(string target, uint generation)
     {
@@ -27,8 +26,6 @@ public sealed partial class Fencer
     public bool IsQuarantined(string target) => Find(target)?.IsQuarantined == true;
 
     /// <summary>Takes a confirmation in order to recover the node's resources: true once per confirmation.</summary>
-    /// <param name="target">The node.</param>
-    /// <param name="generation">Its generation.</param>
     public bool TryConsume(string target, uint generation)
     {
         if (Find(target)?.Confirmation is not { IsConsumed: false } confirmation
@@ -42,8 +39,6 @@ public sealed partial class Fencer
     /// revokes a manual confirmation, and proves a false success if it certainly ran after the confirmation; a packet
     /// alone is no proof, because it may have been delayed.
     /// </summary>
-    /// <param name="target">The node.</param>
-    /// <param name="generation">The generation that sent it.</param>
     /// <param name="ranAt">The latest time at which that generation is known to have run.</param>
     public void NoteHeartbeat(string target, uint generation, MonotonicTime ranAt)
     {
@@ -82,10 +77,7 @@ public sealed partial class Fencer
     /// An operator confirms that a node is off or cannot access the resources. The caller has shown the evidence and
     /// prompted.
     /// </summary>
-    /// <param name="target">The node, as named by the operator.</param>
     /// <param name="generation">The generation that the operator named; 0 for a node that was never seen.</param>
-    /// <param name="actor">Who says so.</param>
-    /// <param name="now">The time.</param>
     /// <returns>Why it is refused; null when it is taken.</returns>
     public string? Acknowledge(string target, uint generation, string actor, ClusterTime now)
     {
@@ -108,9 +100,6 @@ public sealed partial class Fencer
         return null;
     }
 
-    /// <summary>What speaks against the word of an operator that a node is off; null when nothing does.</summary>
-    /// <param name="target">The node, as named by the operator.</param>
-    /// <param name="generation">The generation that the operator named.</param>
     public string? WhyNotAcknowledged(string target, uint generation)
     {
         if (Find(target) is null) return $"{target} is the local node or is not in the cluster";
@@ -123,8 +112,6 @@ public sealed partial class Fencer
     /// <summary>
     /// Takes over what another node has recorded, so that a new coordinator does not fence again what is fenced.
     /// </summary>
-    /// <param name="record">From a peer's report.</param>
-    /// <param name="now">The time.</param>
     public void Learn(FenceRecord record, ClusterTime now)
     {
         var course = Find(record.Target);
@@ -148,8 +135,6 @@ public sealed partial class Fencer
     }
 
     /// <summary>Ends the quarantine of a node and trusts its devices again, at an operator's request.</summary>
-    /// <param name="target">The node.</param>
-    /// <param name="actor">Who says so.</param>
     /// <returns>False when there was nothing to clear.</returns>
     public bool Clear(string target, string actor)
     {

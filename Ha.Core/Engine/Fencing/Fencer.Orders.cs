@@ -1,18 +1,12 @@
 namespace Ha.Core.Engine.Fencing;
 
-/// <summary>What an operator asks for, whether the cluster would do it by itself or not.</summary>
 public sealed partial class Fencer
 {
     /// <summary>
     /// Fences a node at an operator's request, and clears a false success, a quarantine and the backoff. Call it once;
     /// <see cref="Request"/> with <see cref="FenceReason.Operator"/> keeps it going.
     /// </summary>
-    /// <param name="target">The node.</param>
     /// <param name="generation">The generation to fence; 0 if never seen.</param>
-    /// <param name="action">Reboot or off.</param>
-    /// <param name="actor">Who says so.</param>
-    /// <param name="now">The time.</param>
-    /// <param name="effects">Receives the call.</param>
     public FenceAnswer Order(string target, uint generation, FenceAction action, string actor, ClusterTime now,
         EffectList effects)
     {
@@ -30,7 +24,6 @@ public sealed partial class Fencer
     }
 
     /// <summary>Whether the last attempt has failed on every level, and none is in progress.</summary>
-    /// <param name="target">The node.</param>
     public bool HasFailed(string target) =>
         Find(target) is { Phase: FencePhase.Retrying, LastAttemptFailed: true, Call: null };
 }

@@ -26,10 +26,9 @@ public sealed partial class Fencer
     /// <summary>So many attempts follow each other closely; then the pause doubles.</summary>
     public const int AttemptsInARow = 10;
 
-    /// <summary>The so-manieth fencing within <see cref="QuarantineWindow"/> switches a node off for good.</summary>
+    /// <summary>This many fencings within <see cref="QuarantineWindow"/> leave a node powered off.</summary>
     public const int QuarantineAfter = 3;
 
-    /// <summary>Records that are kept.</summary>
     public const int MaxHistory = 64;
 
     /// <summary>
@@ -40,10 +39,8 @@ public sealed partial class Fencer
     /// <summary>Pause between close attempts, and the first of those that double.</summary>
     public static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(1);
 
-    /// <summary>Longest pause between attempts.</summary>
     public static readonly TimeSpan MaxRetryPause = TimeSpan.FromHours(1);
 
-    /// <summary>See <see cref="QuarantineAfter"/>.</summary>
     public static readonly TimeSpan QuarantineWindow = TimeSpan.FromHours(1);
 
     /// <summary>Packets that a node sent before it went off come in for so long after the confirmation.</summary>
@@ -61,9 +58,6 @@ public sealed partial class Fencer
     private long lastNumber;
 
     /// <summary>Creates the fencer of a node; it has no devices before <see cref="Configure"/>.</summary>
-    /// <param name="localNode">Name of this node.</param>
-    /// <param name="localGeneration">This node's generation, for record ids.</param>
-    /// <param name="nodes">Names of all nodes.</param>
     /// <param name="liveness">Reads what is known of a peer now; asked immediately before a device is called.</param>
     public Fencer(string localNode, uint localGeneration, ImmutableArray<string> nodes,
         Func<string, PeerLiveness> liveness)
@@ -74,7 +68,6 @@ public sealed partial class Fencer
         courses = [.. nodes.Where(node => node != localNode).Select(node => new FenceCourse(node))];
     }
 
-    /// <summary>When <see cref="AdvanceTime"/> is due at the latest.</summary>
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
 
     /// <summary>Grows when <see cref="States"/> or <see cref="History"/> would show something new.</summary>
@@ -93,7 +86,6 @@ public sealed partial class Fencer
     public ImmutableArray<string> UnreliableDevices => [.. untrustedDevices];
 
     /// <summary>Takes devices and levels from a configuration; calls in progress continue.</summary>
-    /// <param name="safety">Devices and levels of a checked configuration.</param>
     /// <param name="action">What fencing does: <see cref="FenceAction.Reboot"/> or
     /// <see cref="FenceAction.Off"/>.</param>
     public void Configure(SafetySettings safety, FenceAction action)
@@ -109,12 +101,8 @@ public sealed partial class Fencer
     }
 
     /// <summary>Requests fencing of a node. Repeated requests fence it only once.</summary>
-    /// <param name="target">The node.</param>
     /// <param name="generation">The generation to fence; 0 if never seen.</param>
-    /// <param name="reason">Why.</param>
     /// <param name="extraDelay">What comes on top of the devices' own delay: <see cref="FenceDelay.Extra"/>.</param>
-    /// <param name="now">The time.</param>
-    /// <param name="effects">Receives the call when there is no delay.</param>
     public FenceAnswer Request(string target, uint generation, FenceReason reason, TimeSpan extraDelay, ClusterTime now,
         EffectList effects)
     {
@@ -143,8 +131,6 @@ public sealed partial class Fencer
     /// <summary>
     /// Cancels fencing that is no longer required or permitted. A call in progress continues, and its result counts.
     /// </summary>
-    /// <param name="target">The node.</param>
-    /// <param name="why">The reason, for the event.</param>
     public void CallOff(string target, Message why)
     {
         var course = Find(target);
@@ -159,10 +145,7 @@ public sealed partial class Fencer
         Schedule();
     }
 
-    /// <summary>A call of a device ended.</summary>
     /// <param name="completed">How; numbers that are not of this fencer change nothing.</param>
-    /// <param name="now">The time.</param>
-    /// <param name="effects">Receives the next call.</param>
     public void Complete(FenceCompleted completed, ClusterTime now, EffectList effects)
     {
         foreach (var course in courses)
@@ -181,10 +164,7 @@ public sealed partial class Fencer
         Schedule();
     }
 
-    /// <summary>
-    /// This node did not run for a while: what waited for others' benefit waits on, and calls get their time.
-    /// </summary>
-    /// <param name="gap">How long.</param>
+    /// <summary>Extends the delays and call timeouts by a stall of this node.</summary>
     public void DiscountStall(TimeSpan gap)
     {
         foreach (var course in courses)
@@ -197,8 +177,6 @@ public sealed partial class Fencer
     }
 
     /// <summary>Starts the calls that are due and times out those that do not respond.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="effects">Receives the calls.</param>
     public void AdvanceTime(ClusterTime now, EffectList effects)
     {
         if (NextDeadline > now.Monotonic) return;
@@ -220,8 +198,6 @@ public sealed partial class Fencer
         Schedule();
     }
 
-    /// <summary>Takes the oldest note that waits.</summary>
-    /// <param name="note">The note.</param>
     public bool TryTakeNote([System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out FenceNote? note) =>
         notes.TryDequeue(out note);
 

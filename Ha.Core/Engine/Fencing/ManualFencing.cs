@@ -21,7 +21,6 @@ internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningCon
     /// <summary>Whether this node runs the command, or has run it recently.</summary>
     public bool IsOwn(string operation) => recent.Contains(operation);
 
-    /// <summary>Why this node cannot fence another for an operator; null when it can.</summary>
     public CommandRejection? Refuse(Command.Fence command)
     {
         var node = command.Node;
@@ -46,7 +45,6 @@ internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningCon
             : null;
     }
 
-    /// <summary>An operator has this node fence another.</summary>
     public void Begin(string operation, Command.Fence command)
     {
         var peer = nodes.Get(command.Node);
@@ -58,7 +56,6 @@ internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningCon
         step.RequestReport();
     }
 
-    /// <summary>Why a manual confirmation is rejected; null when it is accepted.</summary>
     public CommandRejection? Refuse(Command.ConfirmOff command)
     {
         if (!running.FencingEnabled)

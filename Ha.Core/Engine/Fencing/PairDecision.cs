@@ -8,7 +8,6 @@ namespace Ha.Core.Engine.Fencing;
 internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
     LocalResourceSet local, Fencer fencer, ArbiterGrants arbiter, Reachability reach)
 {
-    /// <summary>What the authority table says of the other one of two nodes; null before it was asked.</summary>
     public AuthorityRow? Row { get; private set; }
 
     public static PeerEvidence EvidenceOf(Peer peer) => peer.State switch

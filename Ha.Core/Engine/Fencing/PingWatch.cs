@@ -4,14 +4,12 @@ namespace Ha.Core.Engine.Fencing;
 /// The ping nodes as this node sees them: which answer, which are dead, and for how long that has been so.
 /// </summary>
 /// <remarks>
-/// The engine hands every <see cref="PingCompleted"/> to <see cref="Record"/>, and each pause of this node to
-/// <see cref="DiscountStall"/>. Nothing here runs by the clock: a ping node is dead when it was asked again and again
-/// for deadping, not when nobody found the time to ask. What comes and goes is relied on again only after a while,
-/// which doubles with each time. Only <see cref="Report"/> allocates.
+/// A ping node is dead only after unanswered requests for deadping, never because a stall prevented them. One that
+/// flaps is trusted again after a delay that doubles each time. Only <see cref="Report"/> allocates.
 /// </remarks>
 internal sealed class PingWatch
 {
-    /// <summary>So many questions in a row must be lost before silence is death.</summary>
+    /// <summary>A ping node is dead only after this many consecutive lost requests.</summary>
     private const int MinMisses = 3;
 
     /// <summary>How often the time until a ping node is relied on again is doubled.</summary>
@@ -21,16 +19,12 @@ internal sealed class PingWatch
     private readonly PingNodeState[] nodes;
     private MonotonicTime steadySince;
 
-    /// <summary>Creates the watch; nothing is known yet.</summary>
-    /// <param name="names">The ping nodes.</param>
-    /// <param name="deadping">Silence after which one is dead.</param>
     public PingWatch(ImmutableArray<string> names, TimeSpan deadping)
     {
         this.deadping = deadping;
         nodes = [.. names.Select(name => new PingNodeState(name))];
     }
 
-    /// <summary>Whether there are any.</summary>
     public bool Any => nodes.Length > 0;
 
     /// <summary>Whether the network behind this node is known to be gone: ping nodes have answered, and none does.
@@ -65,7 +59,6 @@ internal sealed class PingWatch
         }
     }
 
-    /// <summary>Takes what became of a question.</summary>
     /// <returns>The state before; null when it has not changed.</returns>
     public PingState? Record(PingCompleted heard, ClusterTime now)
     {
@@ -84,17 +77,14 @@ internal sealed class PingWatch
         return before;
     }
 
-    /// <summary>This node did not run for a while: silence during it does not count.</summary>
     public void DiscountStall(TimeSpan gap)
     {
         foreach (var node in nodes) node.HeardAt += gap;
     }
 
     /// <summary>For the authority table: whether this node may take itself for connected.</summary>
-    /// <param name="needsProof">
-    /// True: a ping node must answer reliably. False: all that have ever answered must be dead to say no, so that one
-    /// that never answers anybody decides nothing.
-    /// </param>
+    /// <param name="needsProof">True: a ping node must respond reliably. False: only the loss of all that have ever
+    /// responded counts.</param>
     public PingEvidence Evidence(bool needsProof)
     {
         if (Answering is not null) return PingEvidence.Some;
@@ -107,18 +97,13 @@ internal sealed class PingWatch
         return PingEvidence.NotConfigured;
     }
 
-    /// <summary>For the others.</summary>
-    /// <param name="moves">Whether groups shall move by it.</param>
-    /// <param name="now">The time.</param>
     public ConnectivityReport Report(bool moves, MonotonicTime now) => new(
         moves, (long)(now - steadySince).TotalMilliseconds,
         [.. nodes.Select(static node => new PingReport(node.Name, node.State,
             node.Since == 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(node.Since)))]);
 
-    /// <summary>Name of a ping node.</summary>
     public string NameOf(int node) => nodes[node].Name;
 
-    /// <summary>What is seen of a ping node.</summary>
     public PingState StateOf(int node) => nodes[node].State;
 
     private static bool IsSeen(PingState state) => state is PingState.Answers or PingState.Late;
@@ -183,7 +168,6 @@ internal sealed class PingWatch
         /// <summary>When it answered last, or was asked first.</summary>
         public MonotonicTime HeardAt { get; set; }
 
-        /// <summary>Questions in a row without an answer.</summary>
         public int Misses { get; set; }
 
         public bool HasAnswered { get; set; }
@@ -191,7 +175,6 @@ internal sealed class PingWatch
         /// <summary>When it came back last, or was relied on again since; default: it never was away.</summary>
         public MonotonicTime ReturnedAt { get; set; }
 
-        /// <summary>How often the time until it is relied on again has doubled.</summary>
         public int Doublings { get; set; }
     }
 }

@@ -6,17 +6,14 @@ namespace Ha.Core.Engine.Fencing;
 /// Tracks quorum, and whether this node has seen all nodes since boot. It need not wait for them if another member has
 /// seen them, or if an operator has started it alone.
 /// </summary>
-/// <remarks>The authority calls <see cref="Evaluate"/> after each change of the view.</remarks>
 internal sealed class QuorumTracker(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
     RunningConfiguration running, Fencer fencer)
 {
     private bool fullViewNoted;
 
-    /// <summary>Whether the nodes of the view may act for the cluster.</summary>
     public Quorum Current { get; private set; } =
         new(nodes.Names, running.Active.Votes, running.Safety.WaitForAll, options.SeenFullView);
 
-    /// <summary>Another configuration holds, perhaps with other votes.</summary>
     public void Configure()
     {
         var active = running.Active;
@@ -24,7 +21,6 @@ internal sealed class QuorumTracker(EngineOptions options, EngineStep step, Node
         Current.Update(nodes.View, step.At);
     }
 
-    /// <summary>Looks at the view: whether it may act, and whether this node has met all by now.</summary>
     public void Evaluate()
     {
         if (Current.Update(nodes.View, step.At)) ReportChange();
@@ -50,7 +46,6 @@ internal sealed class QuorumTracker(EngineOptions options, EngineStep step, Node
             QuorumMessages.QuorumStartsWithPeerOff(nodes.LocalName, nodes.Peers[0].Name));
     }
 
-    /// <summary>Why this node rejects <c>start-alone</c>; null when it accepts it.</summary>
     public CommandRejection? Refuse(Command.StartAlone command)
     {
         if (command.Node != nodes.LocalName)
@@ -70,7 +65,6 @@ internal sealed class QuorumTracker(EngineOptions options, EngineStep step, Node
             : null;
     }
 
-    /// <summary>An operator has this node start without the others.</summary>
     public void StartAlone(Command.StartAlone command)
     {
         string[] missing = [.. nodes.Peers.Where(peer => !nodes.IsMember(peer)).Select(static peer => peer.Name)];

@@ -6,13 +6,8 @@ using Ha.Core.Model.Safety;
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>
-/// The network behind the nodes: which ping nodes each sees, what follows from it for the groups, and what it tells
-/// about a node that is silent - dead, cut off from this one only, or this one cut off itself.
+/// Uses the ping nodes to place groups, and to distinguish a dead peer from a partition or isolation.
 /// </summary>
-/// <remarks>
-/// The engine hands over what the pings find (<see cref="Receive"/>), and calls <see cref="ClassifyLosses"/> after each
-/// change of the membership.
-/// </remarks>
 internal sealed class Reachability(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
     RunningConfiguration running, LocalResourceSet local, Fencer fencer, ClusterMembership membership)
 {
@@ -22,23 +17,20 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
     private MonotonicTime togetherSince;
     private ulong partitioned;
 
-    /// <summary>Whether this node hears nobody, and no ping node answers it.</summary>
+    /// <summary>Whether this node reaches no peer and no ping node.</summary>
     public bool IsIsolated { get; private set; }
 
     /// <summary>Whether this node serves clients during a partition.</summary>
     public SplitEvidence Split { get; } = new(step, nodes, local);
 
-    /// <summary>Whether ha.cf lists any.</summary>
     public bool HasPingNodes => pings.Any;
 
     // Both counts must have been as they are for so long before a group moves: one side notices a loss earlier.
     private TimeSpan SteadyTime => options.Keepalive * 2 > options.Ping.Deadping / 4
         ? options.Keepalive * 2 : options.Ping.Deadping / 4;
 
-    /// <summary>This node did not run for a while: nobody could answer.</summary>
     public void DiscountStall(TimeSpan gap) => pings.DiscountStall(gap);
 
-    /// <summary>A ping node has answered, or has not.</summary>
     public void Receive(PingCompleted heard)
     {
         if (pings.Record(heard, step.Now) is not { } before) return;
@@ -49,7 +41,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
         NoteCauseOf(name, nodes.LocalName, before, state);
         if (state == PingState.Dead)
         {
-            // Whatever came back and was not relied on yet has been told as dead.
+            // A ping node that was still returning has already been reported as down.
             if (before != PingState.Returning)
                 events.Emit(EventKind.PingNodeDead, EventSeverity.Warning, name,
                     ConnectivityMessages.PingNodeDown(name, nodes.LocalName, options.Ping.Deadping));
@@ -66,7 +58,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
         }
     }
 
-    /// <summary>Why the coordinator will think again, in the words of the node that saw it.</summary>
+    /// <summary>Records a peer's changed ping node as the cause of the next transition.</summary>
     public void NotePeer(Peer peer, NodeReport report)
     {
         if (report.Connectivity is not { } seen || peer.Report?.Connectivity is not { } before) return;
@@ -79,11 +71,9 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
         }
     }
 
-    /// <summary>What the others are told; null without ping nodes.</summary>
     public ConnectivityReport? Report(MonotonicTime at) =>
         pings.Any ? pings.Report(options.Ping.MovesGroups, at) : null;
 
-    /// <summary>A node with what it sees of the network, for decisions.</summary>
     public NodeSituation Describe(NodeSituation node, int index, MonotonicTime at)
     {
         var peer = nodes.Find(index);
@@ -106,7 +96,6 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
         }
     }
 
-    /// <summary>What the ping nodes say of this node, for the authority table.</summary>
     public PingEvidence Evidence() => !pings.Any ? PingEvidence.NotConfigured
         : pings.Evidence(needsProof: running.Safety.Unprotected == UnprotectedTakeover.Veto && !local.AnyActive);
 
@@ -129,7 +118,6 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
         return null;
     }
 
-    /// <summary>Once in each step, after membership: who is lost how.</summary>
     public void ClassifyLosses(ArbiterEvidence arbiter)
     {
         if (!ReferenceEquals(nodes.View, seenTogether))
@@ -162,7 +150,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
                 ConnectivityMessages.IsolationEnded(nodes.LocalName, hearsAny));
     }
 
-    /// <summary>An echo names whomever its sender hears. For a while after a death it names the dead as well.</summary>
+    /// <summary>An echo lists the nodes that its sender reaches, and a failed one until that has timed out.</summary>
     public void DetectPartitions(Peer from, ReadOnlySpan<byte> echo)
     {
         foreach (var peer in nodes.Peers)
@@ -174,7 +162,6 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
         }
     }
 
-    /// <summary>How a silent node is lost, as far as anybody can know.</summary>
     public NodeLoss LossOf(Peer peer) => peer.State switch
     {
         NodeState.HalfConnected => NodeLoss.Partitioned,
@@ -184,7 +171,6 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
         _ => NodeLoss.None,
     };
 
-    /// <summary>For the snapshot.</summary>
     public ImmutableArray<PingNodeSnapshot> ReadPingNodes(MonotonicTime at)
     {
         var seen = ImmutableArray.CreateBuilder<(string Node, PingReport Report)>();
@@ -208,7 +194,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
         else if (before == PingState.Returning) step.NoteCause(ConnectivityMessages.PingNodeUpCause(ping, node));
     }
 
-    // What was steady while the two could not hear each other says nothing about them together.
+    // Stability during a partition does not count.
     private MonotonicTime SteadyFrom(ConnectivityReport report, MonotonicTime reportedAt) =>
         MonotonicTime.Max(togetherSince, reportedAt - TimeSpan.FromMilliseconds(report.SteadyMs)) + SteadyTime;
 

@@ -4,7 +4,7 @@ namespace Ha.Core.Engine.Fencing;
 
 /// <summary>
 /// Records whether this node serves clients while it has no contact with a peer. When the partition heals, the
-/// coordinator compares the records of both owners of a group (<c>Transitions/SplitOwners.cs</c>).
+/// coordinator compares the records of both owners of a group (<c>SplitOwners</c>).
 /// </summary>
 /// <remarks>A record does not change after the partition, so that every plan chooses the same owner.</remarks>
 internal sealed class SplitEvidence(EngineStep step, NodeTable nodes, LocalResourceSet local)
@@ -23,7 +23,6 @@ internal sealed class SplitEvidence(EngineStep step, NodeTable nodes, LocalResou
     private bool wasCutOff;
     private MonotonicTime expiresAt = MonotonicTime.Never;
 
-    /// <summary>Once in each step, after membership.</summary>
     /// <param name="isCutOff">Whether this node has no carrier, or reaches no ping node.</param>
     public void Advance(bool isCutOff)
     {

@@ -212,9 +212,8 @@ internal sealed class ClusterMembership
         return change;
     }
 
-    // What waited on the way while a cut lasted comes in old: our echo of it proves nothing. Until a joining peer can
-    // read in our status that we hear it now, and tells us the same, statuses go out four times as often. Whoever
-    // learns that it is heard says so at once: only now it accepts a proposal, which then comes again.
+    // Packets that a partition has delayed prove nothing. Heartbeats are sent more often until both sides have a
+    // current echo. Only then does the peer accept a proposal, so that is repeated.
     private void HastenJoining(Peer peer, bool heardUs)
     {
         if (!peer.ReceivesOurs(Workload.MaxDeadtime))

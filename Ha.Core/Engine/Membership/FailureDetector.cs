@@ -3,14 +3,10 @@ using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Membership;
 
-/// <summary>
-/// Who is alive: statuses and echoes in, verdicts out. A node is dead when no status of it came in for the deadtime it
-/// announced itself; silence that overlaps this node's own pauses does not count (S12 of docs/simulation.md).
-/// </summary>
+/// <summary>Declares a peer dead when no heartbeat has arrived within the deadtime that it announced.</summary>
 internal sealed class FailureDetector(EngineOptions options, EngineStep step, NodeTable nodes,
     ClusterTransport transport, EventLog events, HeartbeatSender heartbeats, OneWayPeers oneWay, Workload work)
 {
-    /// <summary>A peer has started again, or is heard for the first time.</summary>
     public void BeginGeneration(Peer peer, in HeartbeatMessage message, uint generation)
     {
         var restarted = peer.Generation != 0;
@@ -52,9 +48,7 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
         }
     }
 
-    /// <summary>
-    /// Membership state follows from what is known; this is the one place that derives it for a node that is heard.
-    /// </summary>
+    /// <summary>The only place that derives the state of a reachable peer.</summary>
     public void UpdateState(Peer peer)
     {
         Invariant.Holds(peer.IsAlive);
@@ -82,7 +76,6 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
         step.RequestPlan();
     }
 
-    /// <summary>Whether a peer has been silent for too long.</summary>
     public void CheckTimeouts(Peer peer)
     {
         transport.Links.CheckTimeouts(peer);
@@ -110,7 +103,6 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
         peer, evidence, NodeMessages.NodeFencedCause(peer.Name),
         NodeMessages.NodeFencedWhileReachable(peer.Name, evidence));
 
-    /// <summary>When a peer is to be judged again though nothing was heard.</summary>
     public MonotonicTime NextDeadlineOf(Peer peer)
     {
         if (!peer.IsAlive) return MonotonicTime.Never;
@@ -119,13 +111,11 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
         return risk > step.At ? MonotonicTime.Min(risk, death) : death;
     }
 
-    /// <summary>A peer has released its resources and is leaving.</summary>
     /// <returns>False if the message is ignored.</returns>
     public bool ReceiveLeave(Peer peer)
     {
         if (peer.State == NodeState.Left) return false;
-        // Only a life that has heard ours says good-bye to us: an earlier one's, played again, would be believed by a
-        // node that has just started, and what runs there be started a second time without fencing (S6).
+        // Without an echo the message may be a replay, which would cause a second start without fencing (S6).
         if (peer.Product != NodeProduct.Heartbeat && !peer.Echo.Exists) return false;
         peer.State = NodeState.Left;
         peer.Status = HeartbeatStatus.Dead;
@@ -164,7 +154,7 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
         peer.State = NodeState.Joining;
         peer.Heartbeats.Since = step.At;
         peer.Reason = NodeMessages.NodeJoiningReason().Text;
-        // The sooner it reads in our echo that we hear it, the sooner it can join.
+        // The peer can join only after it has received this node's echo.
         heartbeats.Greet();
         step.RequestSnapshot();
         step.RequestPlan();
@@ -173,10 +163,10 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
                 NodeMessages.NodeReachable(peer.Name, peer.Generation));
     }
 
-    // Until communication is up, initdead stands in for the deadtime. Who leaves a view to join another knows it is up.
+    // initdead replaces the deadtime until this node has been a member.
     private MonotonicTime TimeoutOf(Peer peer)
     {
-        // What could not have been heard proves nothing.
+        // Silence does not count while no medium works.
         var death = MonotonicTime.Max(peer.Heartbeats.Last, transport.Reception.BackSince) + peer.Deadtime;
         return nodes.HasBeenMember ? death : MonotonicTime.Max(death, nodes.GraceEnd);
     }

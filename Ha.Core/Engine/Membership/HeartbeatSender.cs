@@ -3,10 +3,7 @@ using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Membership;
 
-/// <summary>
-/// What goes out by the clock: this node's status, with whom it hears. More often where a heartbeat was lost, or a cut
-/// may heal.
-/// </summary>
+/// <summary>Sends heartbeats: more often after a lost one, and while a partition may heal.</summary>
 internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender,
     ReceptionMonitor reception, ViewAgreement views, Workload work)
 {
@@ -18,13 +15,10 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
     private HeartbeatStatus announcedStatus;
     private bool greetingDue;
 
-    /// <summary>When the next status goes out.</summary>
     public MonotonicTime NextDeadline { get; private set; }
 
-    /// <summary>Number of the last report of this node: a peer that has not got it asks for it.</summary>
     public long ReportVersion { get; set; }
 
-    /// <summary>What this node says of itself.</summary>
     public HeartbeatStatus Status =>
         nodes.View is not null ? HeartbeatStatus.Active : views.IsReadyToJoin ? HeartbeatStatus.Up
             : HeartbeatStatus.Init;
@@ -39,13 +33,11 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
         }
     }
 
-    /// <summary>This life begins.</summary>
     public void Begin() => NextDeadline = step.At;
 
-    /// <summary>A peer shall hear from this node sooner than usual.</summary>
     public void Hasten() => NextDeadline = MonotonicTime.Min(NextDeadline, sentAt + QuickPause);
 
-    /// <summary>A peer must learn at once that it is heard.</summary>
+    /// <summary>Requests a heartbeat at the end of this step.</summary>
     public void Greet() => greetingDue = true;
 
     /// <summary>The others must know of a new view, status or longer deadtime at once.</summary>
@@ -54,15 +46,12 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
         if (greetingDue || announcedView != nodes.ViewId || announcedStatus != Status || work.MustAnnounce) Send();
     }
 
-    /// <summary>
-    /// A node at work may have a long row of inputs before the clock gets its turn: it is heard in between.
-    /// </summary>
+    /// <summary>A busy node may handle many inputs before its timer runs.</summary>
     public void SendWhenOverdue()
     {
         if (work.IsAtWork && step.At > NextDeadline + (work.MaxDeadtime / 4)) Send();
     }
 
-    /// <summary>By the clock.</summary>
     public void SendWhenDue()
     {
         foreach (var peer in nodes.Peers)
@@ -73,7 +62,6 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
         if (step.At >= NextDeadline) Send();
     }
 
-    /// <summary>Sends a status now.</summary>
     public void Send()
     {
         sentAt = step.At;
@@ -98,8 +86,7 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
     }
 
     /// <summary>
-    /// One status at least was lost, in either direction, and soon one of the two will hold the other for dead. On a
-    /// line that loses a third, four chances are not enough: the rest of the deadtime is used better.
+    /// Whether a heartbeat was lost in either direction. Four per deadtime are too few on a lossy link.
     /// </summary>
     public bool IsAtRisk(Peer peer)
     {
@@ -109,7 +96,7 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
             || (unheard > options.ToleranceOf(options.Deadtime) && unheard < HopeOfReturn);
     }
 
-    // No peer, and no stranger either since they fell silent.
+    // No packet has arrived from any host since the peers fell silent.
     private bool HearsNobody()
     {
         var silence = new MonotonicTime(0);
@@ -122,8 +109,8 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
         return reception.DeafSince(silence, options.Deadtime / 2);
     }
 
-    // A cut may heal at any moment, and until the first status passes both sides serve: for a minute after a peer was
-    // heard last, statuses go out four times as often. Not for a Heartbeat, which starts anew after a cut anyway.
+    // Both sides of a healed partition serve until a heartbeat passes, so the rate is higher for a minute after a peer
+    // is lost. A Heartbeat peer restarts after a partition anyway.
     private TimeSpan Pause()
     {
         foreach (var peer in nodes.Peers)
@@ -135,7 +122,7 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
         return options.Keepalive;
     }
 
-    // What was last heard from every peer: lets each side see that the other direction works, and when.
+    // The echo lets each peer verify that its heartbeats arrive, and date the last one.
     private void AddEcho(MessageEncoder encoder)
     {
         Span<byte> echo = stackalloc byte[MembershipView.MaxNodes * 64];

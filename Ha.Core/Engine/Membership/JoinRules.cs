@@ -8,20 +8,19 @@ namespace Ha.Core.Engine.Membership;
 internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTable nodes, Workload work,
     Func<Peer, bool> isFenced)
 {
-    /// <summary>Whether a peer can be a member now.</summary>
     public bool MayJoin(Peer peer) =>
         peer.Product == NodeProduct.HaAppliance && peer.IsAlive && peer.State != NodeState.HalfConnected
         && peer.Status is HeartbeatStatus.Up or HeartbeatStatus.Active
         && peer.ReceivesOurs(work.MaxDeadtime) && peer.Protection?.Refusal is null
-        // Confirmed to be off, and heard: until it is known whether the device lied it is no member.
+        // A fenced node that still sends heartbeats is excluded until a false success is ruled out.
         && !isFenced(peer)
         && !IsLeftOut(peer);
 
     /// <summary>Whether nothing is proposed before a peer has joined or fallen silent.</summary>
     public bool MustBeWaitedFor(Peer peer)
     {
-        // A running view has judged whom nobody hears; whoever is in it will be heard within a deadtime. Who is in ours
-        // was heard by others: it may hold anything until it is known here, or initdead is over.
+        // An existing view has already handled absent nodes, and its members appear within a deadtime. A member that
+        // this node has not seen may run anything until it appears or initdead ends.
         if (peer.State == NodeState.Unknown)
         {
             return nodes.View is null ? !(step.At - nodes.WaitingSince > options.Deadtime && HearsRunningView())
@@ -30,7 +29,7 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
 
         if (!peer.IsAlive || peer.Product == NodeProduct.Heartbeat || MayJoin(peer)) return false;
         if (nodes.View is null && KeepsNobodyWaiting(peer)) return false;
-        // Whoever is deaf cannot agree to anything; a node that starts beside it waits as for one that is silent.
+        // A peer that receives nothing cannot acknowledge a view, so it is awaited like a silent one.
         if (nodes.View is null) return !peer.IsDeaf || (!nodes.HasBeenMember && step.At < nodes.GraceEnd);
         return nodes.View.Contains(peer.Index) && peer.State == NodeState.Joining;
     }
@@ -58,8 +57,7 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
     }
 
     /// <summary>
-    /// The members of a peer's view with the numbers of this node. Whom it does not know is no member to it; empty when
-    /// the view is not the sender's.
+    /// Translates a peer's view to local indexes, without unknown nodes. Empty if it is not the proposer.
     /// </summary>
     public ImmutableArray<Member> ReadMembers(Peer from, ViewId id, ViewMessage message)
     {
@@ -80,8 +78,7 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
         return false;
     }
 
-    // Two nodes of which one does not know the other cannot both be members. Whoever is one stays, else the first of
-    // them: the cluster goes on, and the other one waits for the files.
+    // Two nodes cannot both be members if one's ha.cf lacks the other. The member stays, or else the first.
     private bool IsLeftOut(Peer peer)
     {
         // A new member announces the view a round trip later. Judging by that alone would evict and admit it in turn.
@@ -99,7 +96,7 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
         return isLater && !anyMember;
     }
 
-    // Whoever cannot join before the files are mended keeps nobody from joining others.
+    // A peer that cannot join until ha.cf is corrected does not delay the others.
     private bool KeepsNobodyWaiting(Peer peer) => IsLeftOut(peer)
         || (peer.NodeList.Lacks(nodes.LocalIndex) && HearsRunningView());
 }

@@ -4,8 +4,8 @@ using Ha.Core.Engine.Transport;
 namespace Ha.Core.Engine.Membership;
 
 /// <summary>
-/// This node did not run for a while: silence of others meanwhile is not their death, but they may have acted on its
-/// own. What was decided before is not gone on with until every member has been heard again.
+/// Handles stalls of this node. The peers' silence during one does not count, but they may have taken over, so nothing
+/// starts until each has echoed a later heartbeat.
 /// </summary>
 internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
     LocalResourceSet local, ReceptionMonitor reception, Workload work)
@@ -24,17 +24,14 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
     /// <summary>Counts the pauses during which a peer may have declared this node dead.</summary>
     public int LongPauses { get; private set; }
 
-    /// <summary>Whether the others have been told to expect one.</summary>
     public bool AreExcused => work.IsExcused;
 
-    /// <summary>This node is about to stand still.</summary>
     public void Expect(StallExpected pause)
     {
         if (pause == StallExpected.Restart) work.ExpectRestart();
         else work.ExpectPause();
     }
 
-    /// <summary>This node did not run, and now reads what waited meanwhile.</summary>
     public void Begin(TimeSpan gap)
     {
         length += gap;
@@ -47,17 +44,16 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
             nodes.LocalName, LifecycleMessages.AgentStalled(nodes.LocalName, gap));
     }
 
-    /// <summary>What waited meanwhile has been read.</summary>
     /// <returns>How long this node did not run.</returns>
     public TimeSpan End()
     {
         if (length >= options.Deadtime) endedAt = step.At;
         if (length >= (AreExcused ? work.MaxDeadtime : options.Deadtime) / 2) LongPauses++;
-        // Who stands still again before he has heard anybody knows no more than before.
+        // A second stall before the peers have responded extends the first.
         if (length >= options.Deadtime / 2 || unawareUntil is not null)
         {
             unawareUntil = step.At;
-            // Whoever still means it orders it again.
+            // The coordinator repeats the actions that are still valid.
             local.DropPendingOrders();
         }
 
@@ -67,9 +63,8 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
     }
 
     /// <summary>
-    /// What was sent after the pause has been answered: a status alone may have been on its way for long. A short pause
-    /// counts together with the silence around it. Bounded by the deadtime: whoever is not heard for that long is no
-    /// member any more.
+    /// A peer that has not echoed a heartbeat sent after the stall; its own heartbeats may be delayed ones. A short
+    /// stall counts together with the silence around it. The deadtime bounds the wait.
     /// </summary>
     public Peer? FindUnconfirmed()
     {
@@ -92,29 +87,25 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
         return FindUnheardSinceReturn();
     }
 
-    /// <summary>Why that node is waited for.</summary>
     public string WhyUnconfirmed(Peer unheard) => (unheard.State == NodeState.Dead
         ? LifecycleMessages.AgentAwaitsPeerAfterOutage(nodes.LocalName, unheard.Name, unheard.Deadtime)
         : unheard.IsAlive ? LifecycleMessages.AgentAwaitsPeerAfterStall(nodes.LocalName, unheard.Name)
         : LifecycleMessages.AgentAwaitsPeerThatLeft(nodes.LocalName, unheard.Name, options.Deadtime)).Text;
 
-    /// <summary>A peer is heard: perhaps nobody has to be waited for any more.</summary>
     public void NoteHeartbeat(Peer peer)
     {
         if (unawareUntil is null && peer.Echo.Forgiven <= TimeSpan.Zero) return;
-        // A large plan is a pause itself: made because of one, it would call for the next without end.
+        // A large plan is a stall itself, so planning after every stall would never end.
         if (hasHeldUp || !work.IsLarge) step.Proceed();
         else FindAwaitedPeer();
         hasHeldUp = false;
     }
 
-    // A node that was joining may have served alone meanwhile, as a member may. It is heard soon, or silent for a
-    // deadtime.
+    // A joining node may have served alone during the stall, as a member may.
     private bool MayHaveGoneOn(Peer peer) => nodes.IsMember(peer)
         || peer is { State: NodeState.Joining, Product: not NodeProduct.Heartbeat };
 
-    // Where no medium carried anything, the others may have lived as well as this node. They are heard soon, or their
-    // silence since then tells as much as ever.
+    // Peers may have been running while no medium worked, so each gets a deadtime to appear.
     private Peer? FindUnheardSinceReturn()
     {
         foreach (var peer in nodes.Peers)
@@ -129,8 +120,8 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
         return null;
     }
 
-    // A good-bye that waited while this node did not run may be as old as the pause: whoever said it can have started
-    // again since, and have taken over. If so it is heard soon; if not, a deadtime of silence tells as much as ever.
+    // A leave message that queued up during a stall may be old, and its sender may have restarted and taken over. It
+    // gets a deadtime to appear.
     private Peer? FindLeftUnseen()
     {
         if (unawareUntil + options.Deadtime is not { } end) return null;

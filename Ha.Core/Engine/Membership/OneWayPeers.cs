@@ -3,13 +3,10 @@ using Ha.Core.Engine.Transport;
 
 namespace Ha.Core.Engine.Membership;
 
-/// <summary>
-/// Peers that are heard and hear nothing. One that hears nobody at all is the sick one: this node goes on without it.
-/// </summary>
+/// <summary>Handles asymmetric partitions. A peer that receives nothing at all counts as the faulty node.</summary>
 internal sealed class OneWayPeers(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
     RunningConfiguration running, LocalResourceSet local, Workload work)
 {
-    /// <summary>Whether a peer hears anybody has changed.</summary>
     public void Note(Peer peer, bool wasDeaf)
     {
         if (peer.IsDeaf == wasDeaf) return;
@@ -33,15 +30,11 @@ internal sealed class OneWayPeers(EngineOptions options, EngineStep step, NodeTa
     public Message Why(Peer peer) => peer.NodeList.Lacks(nodes.LocalIndex)
         ? NodeMessages.NodeNotListedByPeer(nodes.LocalName) : NodeMessages.NodeNetworkOneWay();
 
-    /// <summary>
-    /// Whether a peer does not hear this node. It has a deadtime for that, from its first sign of life on or from the
-    /// last of our statuses that it heard.
-    /// </summary>
+    /// <summary>Whether a peer has echoed no heartbeat of this node for a deadtime.</summary>
     public bool IsDeaf(Peer peer) =>
         !peer.ReceivesOurs(work.MaxDeadtime) && peer.Heartbeats.Last - peer.Heartbeats.Since > work.MaxDeadtime;
 
-    // Its own time of service ended when it could not be reached any more: where nothing else decides, who was reached
-    // keeps what both hold.
+    // Clients could not reach that peer, so this node counts as the older owner of what both run.
     private void CountItsServiceAsOurs(NodeReport report, TimeSpan age)
     {
         foreach (var resource in local.All)

@@ -41,7 +41,7 @@ internal sealed class StatusReader(EngineOptions options, EngineStep step, NodeT
             && step.At > transport.Reception.SpeaksSince + options.Deadtime;
         if (message.TryGet(ClusterFields.View, out var text) && ViewId.TryParse(text, out var id))
         {
-            // Who confirms a view lets the coordinator go on.
+            // The coordinator may be waiting for this confirmation.
             if (peer.AnnouncedView != id) ReadView(peer, id);
         }
 
@@ -59,7 +59,7 @@ internal sealed class StatusReader(EngineOptions options, EngineStep step, NodeT
             peer.MayHaveStarted = true;
     }
 
-    // name:generation:sequence[,...]: ours says which of our statuses the peer heard last.
+    // name:generation:sequence[,...], with the last heartbeat that the peer has received from each node.
     private void ReadEcho(Peer peer, ReadOnlySpan<byte> echo)
     {
         if (!EchoField.TryFind(echo, nodes.LocalNameUtf8, out var generation, out var sequence)) return;

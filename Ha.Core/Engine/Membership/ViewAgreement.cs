@@ -6,15 +6,10 @@ using Ha.Core.Protocol.Packets;
 namespace Ha.Core.Engine.Membership;
 
 /// <summary>
-/// Who acts together. The first ready node in the order of ha.cf proposes a view of all ready nodes that it hears and
-/// that hear it; each member acknowledges at most one proposal at a time; when all have, the view holds. A node follows
-/// only the first node it hears itself, so that partial connectivity settles instead of electing for ever.
+/// The view protocol. The first ready node in the order of ha.cf proposes all ready nodes with two-way contact. A node
+/// acknowledges one proposal at a time, and only from the first node that it reaches, so partial connectivity converges
+/// instead of causing endless elections.
 /// </summary>
-/// <remarks>
-/// After each change the engine calls <see cref="Agree"/>, for messages <see cref="Receive"/> and <see
-/// cref="ReceiveAcknowledgement"/>. Each answers with a view that all its members agreed to: the engine enters it (<see
-/// cref="Install"/>), tells the others (<see cref="Commit"/>), and may <see cref="Leave"/> if they went on without it.
-/// </remarks>
 internal sealed class ViewAgreement(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender,
     LocalResourceSet local, JoinRules joining)
 {
@@ -27,20 +22,16 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
     private ImmutableArray<Member> promisedMembers = [];
     private int proposalsSent;
 
-    /// <summary>The newest epoch that anybody has told of.</summary>
     public ulong HighestEpoch { get; private set; }
 
-    /// <summary>Whether this node knows what runs on it, and gives nothing up just now.</summary>
     public bool IsReadyToJoin => local.AllProbed && !local.Releasing;
 
-    /// <summary>When <see cref="RepeatMessages"/> is due.</summary>
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
 
-    /// <summary>A peer has told of an epoch.</summary>
     public void Learn(ulong epoch) => HighestEpoch = Math.Max(HighestEpoch, epoch);
 
     /// <summary>Proposes a view when another one than the present is wanted, and it is this node's turn.</summary>
-    /// <returns>A view that holds at once, because nobody else is in it.</returns>
+    /// <returns>The view, if it has no other member and so takes effect at once.</returns>
     public MembershipView? Agree()
     {
         if (!IsReadyToJoin && nodes.View is null) return null;
@@ -60,8 +51,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
         return nodes.View is null || !IsAsWanted(nodes.View) ? Propose() : null;
     }
 
-    /// <summary>A peer proposes a view, or says that all have agreed to one.</summary>
-    /// <returns>The view, when it holds now.</returns>
+    /// <returns>The view, if this message commits it.</returns>
     public MembershipView? Receive(Peer from, ViewMessage body)
     {
         if (!ViewId.TryParse(Encoding.ASCII.GetBytes(body.View), out var id)) return null;
@@ -83,8 +73,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
         return null;
     }
 
-    /// <summary>A peer agrees to what this node has proposed.</summary>
-    /// <returns>The view, when all have.</returns>
+    /// <returns>The view, if all members have acknowledged it.</returns>
     public MembershipView? ReceiveAcknowledgement(Peer from, in HeartbeatMessage message)
     {
         if (proposal is null || !message.TryGet(ClusterFields.View, out var text)
@@ -98,7 +87,6 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
         return proposal;
     }
 
-    /// <summary>This node is in a view that all have agreed to.</summary>
     public void Install(MembershipView agreed)
     {
         if (promised < agreed.Id)
@@ -111,13 +99,11 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
         Learn(agreed.Id.Epoch);
     }
 
-    /// <summary>Tells the others that all have agreed.</summary>
     public void Commit() => SendView(ViewPhase.Commit, nodes.AgreedView);
 
-    /// <summary>Others went on without this node, or it gives up what it runs.</summary>
     public void Leave()
     {
-        // Its coordinator may repeat it, not knowing yet: whoever has left a view joins only another.
+        // The coordinator may repeat its commit, but a node never rejoins a view that it has left.
         if (promised == nodes.ViewId) promisedMembers = [];
         nodes.View = null;
         DropProposal();
@@ -127,7 +113,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
     public bool HasLeftUs(Peer peer) =>
         peer.AnnouncedView > nodes.ViewId && peer.AnnouncedView != promised && peer.AnnouncedView != proposal?.Id;
 
-    /// <summary>A peer learns that it is heard, and accepts a proposal only now: it comes again.</summary>
+    /// <summary>A peer accepts a proposal only once it has two-way contact.</summary>
     public void AskAgainSoon(Peer peer)
     {
         if (proposal?.Contains(peer.Member) == true && (acknowledgements & NodeTable.Bit(peer.Index)) == 0)
@@ -153,7 +139,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
     {
         foreach (var peer in nodes.Peers)
         {
-            // An earlier life of it, which has ended: the present one may have died before it could join.
+            // The view has an earlier generation of the peer, whose successor may have failed before joining.
             if (view.Contains(peer.Index) && !view.Contains(peer.Member)) return false;
             if (view.Contains(peer.Member) != joining.MayJoin(peer)) return false;
             // It had installed this view and is in another one now.
@@ -167,7 +153,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
     private MembershipView? Propose()
     {
         var members = WantedMembers();
-        // Refused in silence: somebody has promised an id that is not smaller. A greater one settles it.
+        // A node silently ignores a proposal if it has acknowledged a higher id, so the id is eventually raised.
         if (proposal is not null && proposal.Members.SequenceEqual(members) && proposal.Id.Epoch >= HighestEpoch
             && proposalsSent < MaxProposalsOfOneId) return null;
         proposal = new MembershipView(new ViewId(HighestEpoch + 1, nodes.LocalIndex), members);
@@ -183,7 +169,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
 
     private ImmutableArray<Member> WantedMembers()
     {
-        // Who proposes comes first, and coordinates.
+        // The proposer comes first, and is the coordinator.
         var members = ImmutableArray.CreateBuilder<Member>();
         members.Add(nodes.LocalMember);
         foreach (var peer in nodes.Peers)

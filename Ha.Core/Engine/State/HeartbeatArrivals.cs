@@ -6,8 +6,7 @@ internal sealed class HeartbeatArrivals
     /// <summary>Whether the last one asked for the changes of reports only.</summary>
     public bool ReadsChanges { get; set; }
 
-    /// <summary>Whether the peer runs a version of this product without encryption, and has proven to be live.
-    /// </summary>
+    /// <summary>Whether the peer runs a release without encryption, and has proven to be live.</summary>
     public bool CannotDecrypt { get; set; }
 
     /// <summary>Whether the peer runs Heartbeat, or a release without managed files.</summary>
@@ -19,13 +18,12 @@ internal sealed class HeartbeatArrivals
     /// <summary>Wall clock of that; 0 when never.</summary>
     public long LastUnixMs { get; set; }
 
-    /// <summary>Sequence number of the newest one; what our echo tells the peer. 0 when none.</summary>
+    /// <summary>The sequence number that this node echoes; 0 if none.</summary>
     public ulong LastSequence { get; set; }
 
     /// <summary>Since when they come without interruption; moved forward by own pauses.</summary>
     public MonotonicTime Since { get; set; }
 
-    /// <summary>This node did not run for a while: silence during it does not count.</summary>
     public void DiscountStall(TimeSpan gap, MonotonicTime now)
     {
         Last = MonotonicTime.Min(now, Last + gap);

@@ -1,9 +1,8 @@
 namespace Ha.Core.Engine.State;
 
-/// <summary>One medium over which one peer is heard. Any authentic packet of the peer keeps it up.</summary>
+/// <summary>One medium to one peer. Any authentic packet of the peer keeps it up.</summary>
 public sealed class Link
 {
-    /// <summary>State as last judged.</summary>
     public LinkState State { get; private set; }
 
     /// <summary>When a packet last came in, moved forward by this node's own pauses.</summary>
@@ -12,7 +11,6 @@ public sealed class Link
     /// <summary>Wall clock when a packet last came in; 0 when never.</summary>
     public long LastHeardUnixMs { get; private set; }
 
-    /// <summary>Packets accepted over it.</summary>
     public long Packets { get; private set; }
 
     /// <summary>Where its last packet came from, IPv4 mapped into IPv6; 0 when that is not known.</summary>
@@ -21,7 +19,6 @@ public sealed class Link
     /// <summary>Whether the link went down with all others of its peer, so that no warning has named it.</summary>
     public bool IsWarningDeferred { get; set; }
 
-    /// <summary>A packet of the peer came in.</summary>
     /// <returns>True when the link was not up before.</returns>
     public bool RecordPacket(ClusterTime now, UInt128 source)
     {
@@ -35,13 +32,11 @@ public sealed class Link
         return cameUp;
     }
 
-    /// <summary>This node did not run for a while: silence during it does not count.</summary>
     public void DiscountStall(TimeSpan gap, MonotonicTime now)
     {
         if (Packets > 0) LastHeard = MonotonicTime.Min(now, LastHeard + gap);
     }
 
-    /// <summary>Judges silence.</summary>
     /// <returns>True when the state changed.</returns>
     public bool UpdateState(MonotonicTime now, TimeSpan warntime, TimeSpan deadtime, MonotonicTime graceEnd)
     {
@@ -59,12 +54,11 @@ public sealed class Link
         return State != before;
     }
 
-    /// <summary>When silence will change the state next.</summary>
     public MonotonicTime NextDeadline(TimeSpan warntime, TimeSpan deadtime, MonotonicTime graceEnd)
     {
         if (State == LinkState.Dead) return MonotonicTime.Never;
         if (Packets == 0) return graceEnd;
-        // Judgement is "longer than": one microsecond later it is true.
+        // The comparison is strict, hence the extra microsecond.
         var limit = State == LinkState.Late || warntime > deadtime ? deadtime : warntime;
         return LastHeard + limit + TimeSpan.FromMicroseconds(1);
     }

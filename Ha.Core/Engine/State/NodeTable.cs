@@ -26,16 +26,12 @@ internal sealed class NodeTable
                 new SequenceTracker(options.Packets.MaxRetransmitDelay, seeds.Next()), options.Deadtime))];
     }
 
-    /// <summary>This node's place.</summary>
     public int LocalIndex { get; }
 
-    /// <summary>This node in its present life.</summary>
     public Member LocalMember => new(LocalIndex, options.Generation);
 
-    /// <summary>This node's name as it stands in packets.</summary>
     public byte[] LocalNameUtf8 { get; }
 
-    /// <summary>Whether the cluster has two nodes.</summary>
     public bool IsPair => Peers.Length == 1;
 
     public string LocalName => options.LocalNode;
@@ -70,7 +66,6 @@ internal sealed class NodeTable
     /// <summary>Whether this generation has been in a view, which proves that communication works.</summary>
     public bool HasBeenMember { get; private set; }
 
-    /// <summary>Whether this node is shutting down.</summary>
     public bool IsLeaving { get; set; }
 
     public MonotonicTime WaitingSince { get; set; }
@@ -78,10 +73,8 @@ internal sealed class NodeTable
     /// <summary>The end of initdead. Until then, a peer that has sent nothing does not count as unreachable.</summary>
     public MonotonicTime GraceEnd => WaitingSince + options.Initdead;
 
-    /// <summary>A set of nodes that holds this one.</summary>
     public static ulong Bit(int node) => 1UL << node;
 
-    /// <summary>Name of a node.</summary>
     public string NameOf(int node) => options.Nodes[node];
 
     /// <summary>The peer at a place of ha.cf; null when that is this node, or there is none.</summary>
@@ -95,7 +88,6 @@ internal sealed class NodeTable
         return null;
     }
 
-    /// <summary>The peer of a name as it stands in packets.</summary>
     public Peer? Find(ReadOnlySpan<byte> name)
     {
         foreach (var peer in Peers)
@@ -106,12 +98,12 @@ internal sealed class NodeTable
         return null;
     }
 
-    /// <summary>Whether anybody may hear and understand what this node tells of itself.</summary>
+    /// <summary>Whether any peer may receive and understand this node's reports.</summary>
     public bool AnyListens()
     {
         foreach (var peer in Peers)
         {
-            // Whoever is held for dead may still hear us, and must then learn that it was replaced.
+            // A peer that counts as dead may still receive, and must learn that it was replaced.
             if (peer.Product == NodeProduct.HaAppliance && peer.State != NodeState.Left) return true;
         }
 
@@ -127,7 +119,7 @@ internal sealed class NodeTable
     public bool IsMember(Peer peer) => View is not null && View.Contains(peer.Member);
 
     /// <summary>
-    /// Who tells the end of something: the first that knew of it and still lives. The coordinator may be younger.
+    /// The first surviving member that saw a problem reports its end; the coordinator may not know of it.
     /// </summary>
     public bool IsFirstOf(MembershipView? whoKnew)
     {

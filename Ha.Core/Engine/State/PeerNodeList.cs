@@ -5,19 +5,13 @@ internal sealed class PeerNodeList
 {
     private ulong missing;
 
-    /// <summary>They stand in another order.</summary>
     public bool IsInOtherOrder { get; private set; }
 
-    /// <summary>All nodes are listed there.</summary>
     public bool IsComplete => missing == 0;
 
-    /// <summary>A node is not listed there.</summary>
-    /// <param name="node">Its index here.</param>
     public bool Lacks(int node) => (missing & NodeTable.Bit(node)) != 0;
 
-    /// <summary>The peer has told its list; none from an older node.</summary>
-    /// <param name="list">The names in its ha.cf.</param>
-    /// <param name="ours">Those in this node's.</param>
+    /// <summary>An older node reports an empty list.</summary>
     public void Read(ImmutableArray<string> list, ImmutableArray<string> ours)
     {
         IsInOtherOrder = false;

@@ -1,22 +1,19 @@
 namespace Ha.Core.Engine.State;
 
-/// <summary>What is left of a peer's life that is over: how it ended, and what it ran.</summary>
+/// <summary>How a peer's previous generation ended, and what it ran.</summary>
 internal sealed class PreviousGeneration
 {
-    /// <summary>Its last report, until the peer is heard again; null when there was none.</summary>
+    /// <summary>Its last report, if any.</summary>
     public NodeReport? Report { get; set; }
 
-    /// <summary>
-    /// A moment at which a life that has said good-bye still ran: the next one began later. Sent by us and echoed then.
-    /// </summary>
+    /// <summary>The last echo of a generation that has left. Its successor started later.</summary>
     public MonotonicTime LeftSince { get; set; } = MonotonicTime.LongAgo;
 
-    /// <summary>Its good-bye was read after a pause of this node, so nothing tells how old it is.</summary>
+    /// <summary>Its leave message was read after a stall, so its age is unknown.</summary>
     public bool LeftUnseen { get; set; }
 
     /// <summary>
-    /// Since when its packets come in while the peer is gone; null when none have. It may be a machine that was set
-    /// back, and will prove that it lives.
+    /// Since when an older generation has been sending. It may be a machine restored from a snapshot.
     /// </summary>
     public MonotonicTime? UnprovenSince { get; set; }
 }

@@ -6,10 +6,6 @@ namespace Ha.Core.Engine.State;
 /// when it rests. Any cluster does so for one heartbeat before its agent collects garbage, and before a planned
 /// restart.
 /// </summary>
-/// <remarks>
-/// Whoever has such work asks <see cref="MayBegin"/>, and comes again in the next step when it may not. The status beat
-/// sends when <see cref="MustAnnounce"/>, and takes what it says from <see cref="Announce"/>.
-/// </remarks>
 internal sealed class Workload(EngineOptions options, EngineStep step, RunningConfiguration running)
 {
     private const int ManyResources = 50;
@@ -24,7 +20,6 @@ internal sealed class Workload(EngineOptions options, EngineStep step, RunningCo
     private TimeSpan announced = options.Deadtime;
     private long announcedIn;
 
-    /// <summary>How many resources count.</summary>
     public int Resources => Math.Max(running.Active.ResourceCount, options.MinResources);
 
     /// <summary>Whether they are so many that plans and reports have to be rationed.</summary>
@@ -58,7 +53,8 @@ internal sealed class Workload(EngineOptions options, EngineStep step, RunningCo
     /// <summary>This node stands still when this step is over.</summary>
     public void ExpectPause() => busyUntil = MonotonicTime.Max(busyUntil, step.At + TimeSpan.FromMicroseconds(1));
 
-    /// <summary>There is work. Effects leave when their step is over, so the others must know from an earlier one.
+    /// <summary>
+    /// Effects leave at the end of a step, so the longer deadtime must have been announced in an earlier one.
     /// </summary>
     public bool MayBegin()
     {
@@ -66,14 +62,13 @@ internal sealed class Workload(EngineOptions options, EngineStep step, RunningCo
         return !MustAnnounce && announcedIn != step.Number;
     }
 
-    /// <summary>The deadtime for the status that is being written.</summary>
     public TimeSpan Announce()
     {
         if (MustAnnounce) announcedIn = step.Number;
         return announced = NeededDeadtime;
     }
 
-    /// <summary>How much later than usual a peer may be heard, because it or this node is at work.</summary>
+    /// <summary>The extra delay that a peer's heartbeats may have while either node is busy.</summary>
     public TimeSpan GraceOf(Peer peer) => IsExcused || peer.Deadtime == MaxDeadtime
         ? MaxDeadtime - options.Deadtime : TimeSpan.Zero;
 }

@@ -101,10 +101,6 @@ internal sealed class ClusterTransport
     /// <summary>
     /// An authentic body that cannot be parsed comes from another version. It is dropped as a whole.
     /// </summary>
-    /// <param name="message">The message.</param>
-    /// <param name="type">What it should hold.</param>
-    /// <param name="from">Who sent it; null: any peer.</param>
-    /// <param name="body">What it holds.</param>
     public bool TryRead<T>(
         in HeartbeatMessage message, JsonTypeInfo<T> type, Peer? from, [NotNullWhen(true)] out T? body)
         where T : class
@@ -121,7 +117,6 @@ internal sealed class ClusterTransport
         return false;
     }
 
-    /// <summary>A program here tells its like on other nodes.</summary>
     public void Send(SendSideMessage side)
     {
         if (step.IsStalled || side.Text.Length > SendSideMessage.MaxTextLength) return;
@@ -134,7 +129,6 @@ internal sealed class ClusterTransport
             ClusterMessageTypes.Side, new SideMessage(side.Topic, side.Text), EngineJson.Default.SideMessage, to);
     }
 
-    /// <summary>A medium of this node can carry nothing any more, or can again.</summary>
     public void ChangeMedium(MediumChanged change)
     {
         var isCarrier = change.Detail.Length == 0;
@@ -206,7 +200,6 @@ internal sealed class ClusterTransport
             step.Effects.Add(new AppendEvent(raised));
     }
 
-    /// <summary>One of another node has something to say.</summary>
     private void ReceiveSideMessage(Peer from, in HeartbeatMessage message)
     {
         if (TryRead(message, EngineJson.Default.SideMessage, from, out var body)

@@ -2,16 +2,9 @@ using System.Net;
 
 namespace Ha.Core.Engine.Transport;
 
-/// <summary>
-/// Machines that call themselves like a node of the cluster and are not it: a copy of its disk, a machine that was
-/// replaced and is switched on again. Whoever is heard stays; the other is refused and named.
-/// </summary>
+/// <summary>Tracks machines that use a node's name, such as a cloned disk. The reachable member stays.</summary>
 /// <remarks>
-/// For each status of a newer life from another machine the engine calls <see cref="Rejects"/>: as long as it says
-/// refuse,
-/// nothing of that life counts. A restart looks the same at first, so that is told only when the known life goes on
-/// (<see cref="TryReport"/>). <see cref="TakeGone"/> says when a machine that was told of is gone. For the name of this
-/// node itself <see cref="RecordOwnName"/> collects signs that somebody else bears it.
+/// A restart looks the same at first, so a duplicate is reported only if the known node keeps sending.
 /// </remarks>
 internal sealed class DuplicateNames
 {
@@ -20,19 +13,13 @@ internal sealed class DuplicateNames
     private (Guid Uuid, uint Generation) lastDouble;
     private MonotonicTime ownHeardAt = MonotonicTime.LongAgo;
 
-    /// <summary>The machine that is refused as this node now, for the operator; null when there is none.</summary>
-    /// <param name="node">Index of the node whose name it bears.</param>
     public string? Describe(int node) =>
         others.TryGetValue(node, out var other) && other.IsReported ? other.Name : null;
 
-    /// <summary>A status of a newer life came from another machine than the life that is known.</summary>
-    /// <param name="peer">The node whose name it bears.</param>
-    /// <param name="generation">The newer life.</param>
-    /// <param name="uuid">Who it says it is.</param>
+    /// <summary>Handles a newer generation's heartbeat from another machine.</summary>
     /// <param name="source">Where it came from; 0: not known.</param>
-    /// <param name="timeout">Silence of the known life after which it was a restart.</param>
-    /// <param name="now">The time.</param>
-    /// <returns>True: refuse it. False: the known life is silent, so this is its successor.</returns>
+    /// <param name="timeout">The known generation's silence after which this counts as a restart.</param>
+    /// <returns>False if the known generation is silent, so that this is its successor.</returns>
     public bool Rejects(Peer peer, uint generation, Guid uuid, UInt128 source, TimeSpan timeout, MonotonicTime now)
     {
         if (!others.TryGetValue(peer.Index, out var other) || other.Generation != generation || other.Source != source)
@@ -46,9 +33,7 @@ internal sealed class DuplicateNames
         return false;
     }
 
-    /// <summary>The machine that is refused, once: when the known life has spoken since that one was heard.</summary>
-    /// <param name="peer">The node whose name it bears.</param>
-    /// <param name="name">Its address or uuid, for the operator.</param>
+    /// <summary>True once, when the known generation has sent a heartbeat after the duplicate appeared.</summary>
     public bool TryReport(Peer peer, out string name)
     {
         name = "";
@@ -59,7 +44,7 @@ internal sealed class DuplicateNames
         return true;
     }
 
-    /// <summary>The machine that was told of and has been silent for so long; null when there is none.</summary>
+    /// <summary>A reported duplicate that has fallen silent, if any.</summary>
     public string? TakeGone(int node, TimeSpan silence, MonotonicTime now)
     {
         if (others.Count == 0 || !others.TryGetValue(node, out var other) || now - other.LastHeard <= silence)
@@ -69,12 +54,9 @@ internal sealed class DuplicateNames
     }
 
     /// <summary>
-    /// Somebody else's status under this node's own name was heard, here or by a peer that tells what it hears. What a
-    /// peer heard last of an earlier life of this node stands still; only what goes on proves another machine.
+    /// Records a heartbeat under this node's name, received directly or as an echo. The echo of an earlier generation
+    /// stays constant, so only an advancing sequence number proves another machine.
     /// </summary>
-    /// <param name="generation">Its life.</param>
-    /// <param name="sequence">Number of its status.</param>
-    /// <param name="now">The time.</param>
     /// <returns>True when that is certain.</returns>
     public bool RecordOwnName(uint generation, ulong sequence, MonotonicTime now)
     {
@@ -86,7 +68,7 @@ internal sealed class DuplicateNames
         return true;
     }
 
-    /// <summary>Whether this life of another machine of this node's name is new: it is told of once.</summary>
+    /// <summary>True once for each generation of a machine with this node's name.</summary>
     public bool IsNewDouble(Guid uuid, uint generation)
     {
         if (lastDouble == (uuid, generation)) return false;
@@ -94,10 +76,8 @@ internal sealed class DuplicateNames
         return true;
     }
 
-    /// <summary>Whether another machine has borne this node's name within so long a time.</summary>
     public bool IsOwnNameTaken(TimeSpan within, MonotonicTime now) => now <= ownHeardAt + within;
 
-    /// <summary>Writes an address as people do.</summary>
     public static string Text(UInt128 source)
     {
         Span<byte> bytes = stackalloc byte[16];
@@ -106,7 +86,6 @@ internal sealed class DuplicateNames
         return (address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address).ToString();
     }
 
-    /// <summary>A machine by what is known of it.</summary>
     public static string Name(Guid uuid, UInt128 source) =>
         source == 0 ? $"uuid {uuid}" : $"{Text(source)}, uuid {uuid}";
 

@@ -12,9 +12,6 @@ internal static class EncryptionWarnings
 
     private const string Exposed = "fence passwords and webhook keys";
 
-    /// <summary>One sentence for each cause.</summary>
-    /// <param name="key">The active key.</param>
-    /// <param name="peers">The other nodes.</param>
     public static IEnumerable<string> Read(AuthenticationKey key, ImmutableArray<Peer> peers)
     {
         if (peers.Length == 0) yield break;

@@ -17,15 +17,10 @@ internal sealed class EventLog(EngineOptions options, EngineStep step, NodeTable
     private readonly Dictionary<(EventKind Kind, string Subject), (MonotonicTime Next, long Count)> complaints = [];
     private long last;
 
-    /// <summary>Whether an event has not been sent to the peers yet.</summary>
     public bool AnyToShare => unshared.Count > 0;
 
-    /// <summary>Raises an event.</summary>
-    /// <param name="kind">The kind of event.</param>
-    /// <param name="severity">Its severity.</param>
     /// <param name="subject">Node, group, resource or link that it is about.</param>
     /// <param name="message">The entry of the catalog; its facts become the data of the event.</param>
-    /// <param name="transition">The transition that it belongs to.</param>
     /// <param name="data">Data beside the facts of the message.</param>
     public void Emit(
         EventKind kind, EventSeverity severity, string subject, Message message, string? transition = null,
@@ -51,7 +46,6 @@ internal sealed class EventLog(EngineOptions options, EngineStep step, NodeTable
         if (!step.IsStalled) unshared.Add(happened);
     }
 
-    /// <summary>Raises a warning.</summary>
     public void Warn(EventKind kind, string subject, Message message) =>
         Emit(kind, EventSeverity.Warning, subject, message);
 
@@ -59,10 +53,7 @@ internal sealed class EventLog(EngineOptions options, EngineStep step, NodeTable
     /// A sender of invalid packets must not be able to fill the journal: one event per kind and subject in ten
     /// seconds, with a count of those in between.
     /// </summary>
-    /// <param name="kind">The kind of event.</param>
-    /// <param name="subject">Its subject.</param>
     /// <param name="more">The end of the message, with the number of suppressed events, if any.</param>
-    /// <returns>True if the event may be raised.</returns>
     public bool MayRepeat(EventKind kind, string subject, out Message more)
     {
         more = Message.None;

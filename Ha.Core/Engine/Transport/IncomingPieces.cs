@@ -3,21 +3,13 @@ using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Transport;
 
-/// <summary>
-/// Long messages of the peers until all their pieces have come, in any order. What a peer may keep here is bounded; the
-/// oldest message goes first, and is said again like any that was lost.
-/// </summary>
-/// <remarks>
-/// The engine calls <see cref="TryJoin"/> with each piece that it has accepted: authentic, of the present life of its
-/// sender, and never twice. The pieces of a message have numbers that follow each other, so that the first one's number
-/// names the message.
-/// </remarks>
+/// <summary>Reassembles long messages from pieces in any order. At a peer's limit, its oldest one is dropped.</summary>
+/// <remarks>Pieces have consecutive sequence numbers, so the first one's number identifies the message.</remarks>
 internal sealed class IncomingPieces
 {
-    /// <summary>Messages of one peer that are under way at once.</summary>
+    /// <summary>Both limits apply to the incomplete messages of one peer.</summary>
     public const int MaxMessages = 16;
 
-    /// <summary>Bytes of them.</summary>
     public const int MaxBytes = 256 * 1024;
 
     private const int MaxPieces = 512;
@@ -28,9 +20,6 @@ internal sealed class IncomingPieces
 
     private readonly FieldPosition[] fields = new FieldPosition[MessageDecoder.MaxFields];
 
-    /// <summary>Takes a piece.</summary>
-    /// <param name="peer">Index of the sender.</param>
-    /// <param name="piece">The piece.</param>
     /// <param name="whole">The message, when this was the last missing piece; valid until the next call.</param>
     public bool TryJoin(int peer, scoped in HeartbeatMessage piece, out HeartbeatMessage whole)
     {
@@ -61,7 +50,6 @@ internal sealed class IncomingPieces
             && !whole.TryGet(ClusterFields.PieceCount, out _);
     }
 
-    /// <summary>One message.</summary>
     private sealed class Partial(ulong generation, ulong first, int count, int plainLength)
     {
         private readonly byte[]?[] pieces = new byte[count][];

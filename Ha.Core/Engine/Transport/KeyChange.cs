@@ -3,17 +3,12 @@ using Ha.Core.Protocol.Packets;
 namespace Ha.Core.Engine.Transport;
 
 /// <summary>
-/// A change to a stronger key of authkeys, one node after the other: which nodes sign with it already. Until all do, a
-/// weaker key that is listed is accepted, so that there is no second in which the nodes do not hear each other.
+/// Accepts weaker keys of authkeys until all nodes sign with the stronger one, so that contact never ends.
 /// </summary>
-/// <remarks>The engine reads packets with <see cref="Decoder"/>, and calls <see cref="RecordKey"/> for each authentic
-/// one of
-/// a peer.</remarks>
 internal sealed class KeyChange(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events)
 {
     private ulong changed;
 
-    /// <summary>Reads packets, and knows how each was signed.</summary>
     public MessageDecoder Decoder { get; } = new(options.Keys);
 
     /// <summary>The message that was read last came from this peer.</summary>

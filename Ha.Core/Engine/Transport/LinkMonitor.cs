@@ -2,10 +2,7 @@ using Ha.Core.Monitoring.Jitter;
 
 namespace Ha.Core.Engine.Transport;
 
-/// <summary>
-/// Over which media each peer is heard. A unicast line of ha.cf leads to one node: once that one is heard over it,
-/// nobody else is expected there.
-/// </summary>
+/// <summary>Tracks the state of each medium to each peer.</summary>
 internal sealed class LinkMonitor(
     EngineOptions options, EngineStep step, NodeTable nodes, EventLog events, Workload work)
 {
@@ -14,11 +11,9 @@ internal sealed class LinkMonitor(
             || medium.StartsWith("ucast6 ", StringComparison.Ordinal)
             || medium.StartsWith("serial ", StringComparison.Ordinal))];
 
-    /// <summary>How punctual heartbeats come in.</summary>
     public HeartbeatGaps Gaps { get; } =
         new(nodes.Names.Length, options.Media.Length, JitterReader.OutageFrom(options.Deadtime), options.Keepalive);
 
-    /// <summary>A packet of a peer came in.</summary>
     public void RecordPacket(Peer peer, PacketReceived packet)
     {
         var medium = packet.Medium;
@@ -28,7 +23,6 @@ internal sealed class LinkMonitor(
             LinkMessages.LinkUp(peer.Name, options.Media[medium]));
     }
 
-    /// <summary>A status came in that is no older than those before it.</summary>
     public void RecordHeartbeat(Peer peer, PacketReceived packet, uint generation, bool isFirst)
     {
         if (IsStray(peer, packet)) return;
@@ -36,10 +30,8 @@ internal sealed class LinkMonitor(
         else Gaps.Record(peer.Index, packet.Medium, generation, step.Now, isFirst);
     }
 
-    /// <summary>After which silence a peer is late.</summary>
     public TimeSpan WarntimeOf(Peer peer) => options.Warntime + work.GraceOf(peer);
 
-    /// <summary>Whether a peer has fallen silent on some medium.</summary>
     public void CheckTimeouts(Peer peer)
     {
         for (var medium = 0; medium < peer.Links.Length; medium++)
@@ -52,7 +44,6 @@ internal sealed class LinkMonitor(
         }
     }
 
-    /// <summary>When that is to be asked again.</summary>
     public MonotonicTime NextDeadlineOf(Peer peer)
     {
         var next = MonotonicTime.Never;
@@ -75,7 +66,7 @@ internal sealed class LinkMonitor(
     ];
 
     /// <summary>
-    /// A unicast line of ha.cf leads to one node: once that one is heard over it, nobody else is expected there.
+    /// A unicast line of ha.cf leads to one node, so no other is expected on it once that one has appeared.
     /// </summary>
     public bool LeadsElsewhere(Peer peer, int medium)
     {

@@ -11,11 +11,9 @@ namespace Ha.Core.Engine.Transport;
 /// numbers, signs and remembers messages, and knows when each status was sent, so that an echo can be dated.
 /// </summary>
 /// <remarks>
-/// A message of our own that is too long for the path travels compressed and, if it is still too long, in pieces: each
-/// a message of the same type with a number and a signature of its own, so that a lost one is asked for like any other
-/// (<see cref="IncomingPieces"/> joins them). Who does not read pieces gets it whole: the engine tells what each peer
-/// reads (<see cref="ReadProtocol"/>).
-/// <para>A message that may carry a secret is encrypted, unless a receiver is known to need clear text.</para>
+/// A message that is too long for the path is compressed, and then split unless a receiver cannot join pieces. Each
+/// piece has its own number and signature, so it is retransmitted like any message. A message that may carry a secret
+/// is encrypted, unless a receiver needs clear text.
 /// </remarks>
 internal sealed class MessageSender
 {
@@ -59,16 +57,13 @@ internal sealed class MessageSender
     /// <summary>The encoder: own fields are added between <see cref="Begin"/> and a Send.</summary>
     public MessageEncoder Encoder { get; }
 
-    /// <summary>Messages that can be sent again.</summary>
     public SentHistory History { get; } = new();
 
-    /// <summary>Number of the last sequenced message.</summary>
     public ulong LastSequence { get; private set; }
 
-    /// <summary>Whether some peer knows only what the first version of this product knew.</summary>
+    /// <summary>Whether a peer supports only the first release's protocol.</summary>
     public bool AnyOlder => readsWholeOnly != 0;
 
-    /// <summary>Whether a peer knows only that.</summary>
     public bool IsOlder(Peer peer) => (readsWholeOnly & (1UL << peer.Index)) != 0;
 
     /// <summary>Notes what a peer understands. Call it after the echo of the status was read.</summary>
@@ -89,7 +84,6 @@ internal sealed class MessageSender
     /// <summary>Whether a message to a peer, or to all, would be encrypted.</summary>
     public bool Encrypts(Peer? to) => encryption.IsPossible && !NeedsClearText(to);
 
-    /// <summary>Notes whether a peer of this product reads pieces.</summary>
     public void SetProtocol(Peer peer, long protocol)
     {
         var bit = 1UL << peer.Index;
@@ -103,7 +97,6 @@ internal sealed class MessageSender
         text[..loadLength].CopyTo(load);
     }
 
-    /// <summary>Begins a message.</summary>
     public void Begin(ReadOnlySpan<byte> type)
     {
         Encoder.Begin();
@@ -126,7 +119,6 @@ internal sealed class MessageSender
             Transmit();
     }
 
-    /// <summary>Sends a message with a JSON body to all peers, or to one.</summary>
     public void Send<T>(ReadOnlySpan<byte> type, T body, JsonTypeInfo<T> format, Peer? to = null)
     {
         Begin(type);

@@ -3,8 +3,8 @@ using Ha.Core.Protocol.Packets;
 namespace Ha.Core.Engine.Transport;
 
 /// <summary>
-/// Who is who: which life of a node counts when several send under its name. A member that is heard stays; a machine
-/// that was set back to an earlier state is taken when it proves that it lives now.
+/// Decides which generation counts when several send under one name. A reachable member stays, and a machine restored
+/// from a snapshot is accepted once it proves that it is live.
 /// </summary>
 internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender,
     EventLog events)
@@ -13,16 +13,12 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
 
     private readonly DuplicateNames duplicates = new();
 
-    /// <summary>
-    /// Whether this machine is not let in, because another one of its name is the member. Not when somebody tells that
-    /// he hears this very life.
-    /// </summary>
+    /// <summary>Whether another machine with this name is the member, and no peer echoes this generation.</summary>
     public bool IsRefused => !nodes.HasBeenMember && duplicates.IsOwnNameTaken(options.Deadtime * 2, step.At)
         && !IsHeard();
 
     /// <summary>
-    /// A newer life from where the known one sends is a restart, and nobody shall notice. From elsewhere it may be a
-    /// copy.
+    /// A newer generation from the known address is a restart. From another address it may be a clone.
     /// </summary>
     public bool IsRejectedDuplicate(Peer peer, PacketReceived packet, in HeartbeatMessage message, uint generation)
     {
@@ -46,7 +42,7 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
         return true;
     }
 
-    /// <summary>Whether a packet comes from a second machine of a peer's name and life.</summary>
+    /// <summary>Whether a packet comes from a second machine with a peer's name and generation.</summary>
     public bool IsDoubleOf(Peer peer, in HeartbeatMessage message, uint generation, PacketReceived packet)
     {
         if (peer.Uuid == Guid.Empty || generation != peer.Generation
@@ -71,9 +67,8 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
     }
 
     /// <summary>
-    /// Its number is lower than that of a life which is over: a snapshot, a repaired disk. Whoever has heard what we
-    /// sent after the last word of that life lives now; no packet of before can say so. The same holds for a member
-    /// that a newer life has just pushed aside.
+    /// Accepts a lower generation, after a snapshot or a disk repair, if it echoes a heartbeat sent after the higher
+    /// one's last: a replay cannot do that. This also applies to a member that a higher generation has just displaced.
     /// </summary>
     public bool IsRestored(Peer peer, in HeartbeatMessage message, uint generation)
     {
@@ -87,10 +82,7 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
             || nodes.View?.Contains(new Member(peer.Index, generation)) == true;
     }
 
-    /// <summary>
-    /// Whether a machine that seems to be set back has time left to prove that it lives: it needs a moment to hear this
-    /// node.
-    /// </summary>
+    /// <summary>A restored machine gets a deadtime to echo a heartbeat before it is reported as a replay.</summary>
     public bool MayProveItself(Peer peer)
     {
         if (peer.IsAlive) return false;
@@ -102,9 +94,9 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
     public void NoticeDoubleOfThisNode(in HeartbeatMessage message, uint generation, UInt128 source)
     {
         if (!message.TryGetUuid(FieldNames.SourceUuid, out var uuid)) return;
-        // An earlier life of this machine, or itself.
+        // This generation, or an earlier one of this machine.
         if (uuid == options.Uuid && generation <= options.Generation) return;
-        // Whoever is refused as well is no member, and tells so.
+        // Only a member announces the status "active".
         if (message.Type.SequenceEqual(MessageTypes.Status) && message.TryGetHex(FieldNames.Sequence, out var sequence)
             && message.TryGet(FieldNames.Status, out var word) && StatusValues.Read(word) == HeartbeatStatus.Active)
             RecordOwnName(generation, sequence);
@@ -114,7 +106,7 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
     }
 
     /// <summary>
-    /// Whoever is a member goes on: the others decide, and they keep whom they know. A newcomer serves nothing.
+    /// A member continues, because its peers keep the machine that they know. A newcomer serves nothing.
     /// </summary>
     public void RecordOwnName(uint generation, ulong sequence)
     {
@@ -147,8 +139,7 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
         return false;
     }
 
-    // Over this medium, or where it was never heard over it, over any: a unicast line that leads to another node brings
-    // a copy's packets.
+    // Falls back to any medium, because a clone's packets can arrive on a unicast line to another node.
     private static UInt128 KnownSource(Peer peer, PacketReceived packet)
     {
         var known = peer.Links[packet.Medium].Source;

@@ -2,10 +2,7 @@ using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Transport;
 
-/// <summary>
-/// Heartbeat's lists of nodes: a real one stays out of the cluster until somebody answers its request
-/// (docs/wire-format.md).
-/// </summary>
+/// <summary>Linux-HA Heartbeat joins only after a response to its node list request (docs/wire-format.md).</summary>
 internal sealed class NodeLists(EngineStep step, NodeTable nodes, MessageSender sender)
 {
     private const int MaxRequests = 5;
@@ -15,7 +12,6 @@ internal sealed class NodeLists(EngineStep step, NodeTable nodes, MessageSender 
     private int requests;
     private MonotonicTime nextRequest;
 
-    /// <summary>A peer asks for the list.</summary>
     public void Answer(Peer peer)
     {
         sender.Begin(MessageTypes.NodeListAnswer);
@@ -40,6 +36,5 @@ internal sealed class NodeLists(EngineStep step, NodeTable nodes, MessageSender 
         }
     }
 
-    /// <summary>A peer has answered.</summary>
     public void ReceiveResponse() => isAnswered = true;
 }

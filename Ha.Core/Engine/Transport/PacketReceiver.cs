@@ -37,7 +37,7 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
         if (nodes.Find(source) is not { } peer)
         {
             unknownSenders.ReportUnknownNode(packet.Source, packet.Medium);
-            // It knows this node, and shall learn why it gets no answer.
+            // The report's node list shows the sender why it cannot join.
             if (message.Type.SequenceEqual(ClusterMessageTypes.ReportRequest)) step.RequestFullReport();
             return null;
         }
@@ -88,8 +88,7 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
 
     private void ReceiveUnsequenced(Peer peer, PacketReceived packet, in HeartbeatMessage message, uint generation)
     {
-        // These types have no sequence number, so a copy cannot be told from the original: they change nothing but
-        // what is sent again, and only for the life we know.
+        // Without a sequence number a replay cannot be detected, so these types affect only retransmission.
         if (generation != peer.Generation) return;
         links.RecordPacket(peer, packet);
         if (!message.TryGet(FieldNames.Destination, out var to) || !to.SequenceEqual(nodes.LocalNameUtf8)) return;

@@ -1,18 +1,14 @@
 namespace Ha.Core.Engine.Transport;
 
 /// <summary>
-/// How long a datagram may be to get through. It begins with what nearly every path carries; when long datagrams are
-/// asked for again and again while short ones arrive, the next ones are shorter.
+/// Lowers the datagram size when long datagrams need repeated retransmission while short ones arrive.
 /// </summary>
-/// <remarks><see cref="MessageSender"/> asks for <see cref="MaxLength"/> with each message and tells of each one that
-/// it
-/// sends again.</remarks>
 internal sealed class PathWidth
 {
     // The last is what IPv4 must carry everywhere: 576 bytes with its headers.
     private static readonly ImmutableArray<int> Steps = [1200, 800, 548];
 
-    /// <summary>After so many repetitions in vain a datagram counts as stuck.</summary>
+    /// <summary>A datagram counts as stuck after this many retransmissions.</summary>
     private const int MaxRepeats = 4;
 
     /// <summary>So many stuck ones in a row, all of them long, prove that length is the reason.</summary>
@@ -21,12 +17,8 @@ internal sealed class PathWidth
     private int step;
     private int stuck;
 
-    /// <summary>Longest datagram, bytes.</summary>
     public int MaxLength => Steps[step];
 
-    /// <summary>A datagram is sent again.</summary>
-    /// <param name="length">Its length.</param>
-    /// <param name="repeats">How often that has happened to it.</param>
     /// <returns>True when datagrams are shorter from now on.</returns>
     public bool IsNarrower(int length, int repeats)
     {

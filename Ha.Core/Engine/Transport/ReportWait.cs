@@ -1,13 +1,8 @@
 namespace Ha.Core.Engine.Transport;
 
 /// <summary>
-/// How long this node has waited for reports that peers have announced and that did not come. It asks ever more rarely,
-/// so that a path that carries small packets only is not filled, and says once that they do not come.
+/// Backs off the requests for a missing report, so that they do not flood a path that drops large packets.
 /// </summary>
-/// <remarks>
-/// The engine calls <see cref="Ask"/> each time it asks for a report, and <see cref="HasCome"/> with each one that
-/// comes.
-/// </remarks>
 internal sealed class ReportWait
 {
     private const int AskedEvenly = 4;
@@ -16,10 +11,6 @@ internal sealed class ReportWait
 
     private readonly State[] states = new State[MembershipView.MaxNodes];
 
-    /// <summary>A report is asked for now.</summary>
-    /// <param name="peer">Index of the peer.</param>
-    /// <param name="now">The time.</param>
-    /// <param name="pause">The usual pause between requests.</param>
     /// <param name="tooLong">True once, when it has been awaited for too long.</param>
     /// <returns>When to ask again.</returns>
     public MonotonicTime Ask(int peer, MonotonicTime now, TimeSpan pause, out bool tooLong)
@@ -32,8 +23,7 @@ internal sealed class ReportWait
         return now + (longer < MaxBackoff ? longer : MaxBackoff);
     }
 
-    /// <summary>A report has come.</summary>
-    /// <returns>True when it was said that none comes.</returns>
+    /// <returns>True if its absence had been reported.</returns>
     public bool HasCome(int peer)
     {
         var hadWarned = states[peer].HasWarned;

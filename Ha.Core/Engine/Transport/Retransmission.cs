@@ -2,16 +2,12 @@ using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Transport;
 
-/// <summary>
-/// What was lost on the way: this node asks for it, and sends again what others ask for. Reports have their chance the
-/// same way; then they are asked for by name.
-/// </summary>
+/// <summary>Requests missed messages and reports, and retransmits those that peers request.</summary>
 internal sealed class Retransmission(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender,
     EventLog events)
 {
     private readonly ReportWait reportWait = new();
 
-    /// <summary>Tells a peer what has come, so that it can forget it.</summary>
     public void SendAck(Peer peer, ulong sequence)
     {
         sender.Begin(MessageTypes.Acknowledgement);
@@ -19,7 +15,6 @@ internal sealed class Retransmission(EngineOptions options, EngineStep step, Nod
         sender.SendUnsequenced(peer);
     }
 
-    /// <summary>Asks a peer for messages, or its report, that have not come.</summary>
     public void RequestWhatIsMissing(Peer peer)
     {
         if (!peer.IsAlive) return;
@@ -76,7 +71,6 @@ internal sealed class Retransmission(EngineOptions options, EngineStep step, Nod
         events.Emit(EventKind.PeerAnswers, EventSeverity.Info, peer.Name, SnapshotMessages.ReportsResumed(peer.Name));
     }
 
-    /// <summary>A peer asks for messages again.</summary>
     private void Answer(Peer peer, in HeartbeatMessage message)
     {
         if (!message.TryGetDecimal(FieldNames.FirstSequence, out var first)
@@ -110,7 +104,6 @@ internal sealed class Retransmission(EngineOptions options, EngineStep step, Nod
         sender.SendUnsequenced(peer);
     }
 
-    // A peer asks for what it has not got.
     private void Repeat(Peer peer, ulong sequence, ReadOnlyMemory<byte> datagram)
     {
         if (sender.Repeat(sequence, datagram) is not { } length) return;

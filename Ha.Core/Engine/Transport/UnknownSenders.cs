@@ -9,7 +9,7 @@ namespace Ha.Core.Engine.Transport;
 internal sealed class UnknownSenders(
     EngineOptions options, EngineStep step, EventLog events, ReceptionMonitor reception)
 {
-    /// <summary>Senders that are remembered; of further ones only their number is told.</summary>
+    /// <summary>Further senders are only counted.</summary>
     private const int MaxSenders = 64;
     private static readonly TimeSpan Retention = TimeSpan.FromHours(1);
 
@@ -23,7 +23,6 @@ internal sealed class UnknownSenders(
             PacketMessages.PacketFromUnknownNode(AddressOf(source), options.Media[medium], repeated));
     }
 
-    /// <summary>A packet could not be read.</summary>
     public void ReportPacket(DecodeResult result, int medium, UInt128 source)
     {
         var from = options.Media[medium];
