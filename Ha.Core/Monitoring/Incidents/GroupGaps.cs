@@ -17,6 +17,7 @@ internal sealed class GroupGaps(OutageCauses causes)
     private readonly List<ServiceOutage> gaps = [];
     private string? holder;
     private DateTimeOffset runningChangedAt;
+    private DateTimeOffset? switchedAt;
     private DateTimeOffset? abandonedAt;
     private bool isRunning;
     private OutageEvidence evidence = OutageEvidence.Absence;
@@ -39,7 +40,7 @@ internal sealed class GroupGaps(OutageCauses causes)
         var runs = condition.Node is not null;
         var hasJumped = runs && isRunning && condition.Node != holder && Current is null;
         FollowResources(cluster, group, runs, now);
-        var isConfirmed = !runs && condition.IsConfirmedAfter(runningChangedAt);
+        var isConfirmed = !runs && condition.IsConfirmedAfter(switchedAt ?? runningChangedAt);
         if (!runs && !isConfirmed && condition.Fault is null && IsUnknown(cluster, group)) return;
 
         var isServed = isConfirmed || (runs && condition.Fault is null);
@@ -89,7 +90,14 @@ internal sealed class GroupGaps(OutageCauses causes)
         if (runs != isRunning || runningChangedAt == default) (isRunning, runningChangedAt) = (runs, now);
         if (runs || Deliberate.IsStopped(cluster, group)) abandonedAt = null;
         else if (cluster.Transition is null) abandonedAt ??= now;
+
+        // Probes of the former owner prove nothing once a switchover has moved the address.
+        if (runs) switchedAt = null;
+        else if (causes.IsTransitionPlanned == true && HasAddressMoved(group)) switchedAt ??= now;
     }
+
+    private bool HasAddressMoved(GroupSnapshot group) => holder is not null && group.Resources.Any(resource =>
+        resource.Vip is not null && resource.Nodes.Any(on => on.Node != holder && on.State == ResourceState.Started));
 
     private void Resume(ClusterSnapshot cluster, GroupSnapshot group, Interruption away, DateTimeOffset now) =>
         Open(group, new(IncidentMessages.OutageClusterDown().Text, away.From, OutageEvidence.Absence)
@@ -156,7 +164,7 @@ internal sealed class GroupGaps(OutageCauses causes)
     private void Close(ServiceCondition condition, bool isConfirmed, Predicate<string> hasTimeline, DateTimeOffset now)
     {
         if (Current is not { } open) return;
-        var first = condition.FirstSuccess;
+        var first = condition.FirstSuccess < switchedAt ? now : condition.FirstSuccess;
         var end = isConfirmed ? first!.Value : first > open.From && first > now - ProbeDelay ? first.Value : now;
         end = Period.Earlier(end, now);
         // A node that has served in this one's absence would refute the gap if it had a timeline.

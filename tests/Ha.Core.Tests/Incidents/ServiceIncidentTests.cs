@@ -150,6 +150,26 @@ public sealed class ServiceIncidentTests
         Assert.Empty(tracked["s1"].State.Incidents);
     }
 
+    [Theory]
+    [InlineData(0.5)]
+    [InlineData(2.5)]
+    public void ProbeSucceedsDuringTheStopOrTheStartOfASwitchover_TheOutageInBetweenStillCounts(double probeAfter)
+    {
+        var since = tracked.Now;
+        tracked.Cluster["s1"].Takes = static run => run.Resource.Id == Proxy ? TimeSpan.FromSeconds(1) : null;
+        tracked.Cluster["s2"].Takes = static run => run.Resource.Id == Proxy ? TimeSpan.FromSeconds(2) : null;
+        Ask(CommandKind.Move);
+        tracked.Run(probeAfter);
+        var probedAt = tracked.Now;
+        tracked.Observations = cluster =>
+            cluster with { ServiceProbes = [Probe(null, since)[0] with { ProbedAt = probedAt }] };
+        tracked.Run(30);
+
+        var outage = Assert.Single(tracked["s1"].State.Incidents.SelectMany(static incident => incident.Outages));
+        Assert.True(outage.IsPlanned);
+        Assert.InRange((outage.To - outage.From)!.Value.TotalSeconds, 1.5, 3);
+    }
+
     [Fact]
     public void Switchover_IsAPlannedOutageWithoutAnAlert_AlsoAfterItsCoordinatorFails()
     {
