@@ -76,7 +76,7 @@ internal sealed partial class BundleMask
         return Json(tree);
     }
 
-    public static string HaCf(string text) => Lines(text, static line => Words(line) switch
+    public static string HaCf(string text) => Lines(text, static line => Tokens(line) switch
     {
         [] => "",
         [var directive, ..] words when SafeDirectives.Contains(directive) => string.Join(' ', words),
@@ -86,7 +86,7 @@ internal sealed partial class BundleMask
     });
 
     public static string HaResources(string text) =>
-        Lines(text, static line => ScriptIds.MaskUnknown(string.Join(' ', Words(line))));
+        Lines(text, static line => ScriptIds.MaskUnknown(string.Join(' ', Tokens(line))));
 
     public static string Haproxy(string text) => Lines(text, HaproxyLines.Mask);
 
@@ -97,7 +97,7 @@ internal sealed partial class BundleMask
         .SelectMany(static words => words[2..]);
 
     /// <summary>The arguments of the directives in ha.cf that <see cref="HaCf"/> masks.</summary>
-    public static IEnumerable<string> ArgumentsIn(string haCf) => haCf.Split('\n').Select(Words)
+    public static IEnumerable<string> ArgumentsIn(string haCf) => haCf.Split('\n').Select(Tokens)
         .Where(static words => words.Length > 0 && !SafeDirectives.Contains(words[0]))
         .SelectMany(static words => words.Skip(1).SelectMany(static word => word.Split('=', 2)))
         .Where(static word => !SafeValues.IsAddress(word) && !word.StartsWith('/'));
@@ -105,11 +105,11 @@ internal sealed partial class BundleMask
     private string Message(string text)
     {
         text = Quotations.MaskConfiguration(Quotations.MaskOutput(Token().Replace(text, SafeValues.Mask)));
-        text = Quotations.MaskShortenedWords(ScriptIds.MaskUnknown(values.Apply(text)));
+        text = Quotations.MaskShortenedTokens(ScriptIds.MaskUnknown(values.Apply(text)));
         return isComplete ? text : Quotations.MaskAll(text);
     }
 
-    private static string[] Words(string line) =>
+    private static string[] Tokens(string line) =>
         line.Split('#', 2)[0].Split([' ', '\t', '\r'], StringSplitOptions.RemoveEmptyEntries);
 
     private static string Lines(string text, Func<string, string> mask) =>

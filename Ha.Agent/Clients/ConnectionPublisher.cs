@@ -71,16 +71,16 @@ internal sealed class ConnectionPublisher
         var news = new List<ConnectionUpdate>();
         var ended = known.Keys.Where(one => !open.Contains(one)).ToList();
         foreach (var one in ended.Where(one => !known[one])) known.Remove(one);
-        if (!isQuick) Say(news, ClientChange.Closed, ended.Where(known.ContainsKey), one => known.Remove(one));
+        if (!isQuick) Publish(news, ClientChange.Closed, ended.Where(known.ContainsKey), one => known.Remove(one));
 
         var lasting = known.Where(static one => !one.Value).Select(static one => one.Key).ToList();
         // The kernel still lists the connections of a departed address that were published as dropped.
         var fresh = open.Where(one => !known.ContainsKey(one) && (held.Contains(one.Own) || justLeft.Contains(one.Own)))
             .Take(MaxConnections - known.Count).ToList();
         foreach (var one in fresh) known.Add(one, false);
-        Say(news, ClientChange.Cut, known.Keys.Where(IsCut).ToList(), one => known.Remove(one));
+        Publish(news, ClientChange.Cut, known.Keys.Where(IsCut).ToList(), one => known.Remove(one));
         if (!isQuick && fresh.Count <= FewConnections) lasting.AddRange(fresh);
-        Say(news, ClientChange.Opened, lasting.Where(one => !IsCut(one)), one => known[one] = true);
+        Publish(news, ClientChange.Opened, lasting.Where(one => !IsCut(one)), one => known[one] = true);
         justLeft.Clear();
         HasUntold = known.ContainsValue(false);
         if (!known.Keys.Any(IsCut)) leaving.Clear();
@@ -91,13 +91,13 @@ internal sealed class ConnectionPublisher
     public List<ConnectionUpdate> Cut(IEnumerable<ClientConnection> connections)
     {
         var news = new List<ConnectionUpdate>();
-        Say(news, ClientChange.Cut, connections, static _ => { });
+        Publish(news, ClientChange.Cut, connections, static _ => { });
         return news;
     }
 
     private bool IsCut(ClientConnection one) => leaving.Contains(one.Own);
 
-    private void Say(List<ConnectionUpdate> news, ClientChange change, IEnumerable<ClientConnection> all,
+    private void Publish(List<ConnectionUpdate> news, ClientChange change, IEnumerable<ClientConnection> all,
         Action<ClientConnection> told)
     {
         foreach (var family in all.GroupBy(static one => ClientConnection.IsIPv4(one.Own)))

@@ -22,7 +22,7 @@ internal sealed class TickleSender : IDisposable
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(550);
 
     private readonly PriorityQueue<(ClientConnection To, int Sent), MonotonicTime> due = new();
-    private readonly Dictionary<string, Told> told = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Tally> told = new(StringComparer.Ordinal);
     private readonly TickleSocket socket = new();
     private ResetWitness? witness;
     private MonotonicTime free;
@@ -38,7 +38,7 @@ internal sealed class TickleSender : IDisposable
     public void Add(string peer, IReadOnlyList<ClientConnection> connections, MonotonicTime now)
     {
         witness ??= new ResetWitness(connections);
-        if (!told.TryGetValue(peer, out var clients)) told.Add(peer, clients = new Told());
+        if (!told.TryGetValue(peer, out var clients)) told.Add(peer, clients = new Tally());
         clients.Count += connections.Count;
         foreach (var one in connections)
         {
@@ -101,7 +101,7 @@ internal sealed class TickleSender : IDisposable
         socket.Dispose();
     }
 
-    private sealed class Told
+    private sealed class Tally
     {
         public int Count { get; set; }
 

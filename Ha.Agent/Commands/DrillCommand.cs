@@ -6,7 +6,7 @@ namespace Ha.Agent.Commands;
 /// <summary>The command <c>drill</c>: starts a drill and waits for its report.</summary>
 internal static class DrillCommand
 {
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(300);
 
     // Covers the longest drill and the time until its last event reaches this node.
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(10);
@@ -34,7 +34,7 @@ internal static class DrillCommand
         var clock = Stopwatch.StartNew();
         while (clock.Elapsed < MaxWait)
         {
-            Thread.Sleep(Look);
+            Thread.Sleep(PollInterval);
             if (End(paths, begun.Id, ref newest) is not { } over) continue;
             var report = DrillReport.Of(over)!;
             if (json) Console.Out.WriteLine(JsonSerializer.Serialize(report, HaJson.Default.DrillReport));

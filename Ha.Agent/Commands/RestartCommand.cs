@@ -47,7 +47,7 @@ internal static class RestartCommand
             if (!IsPossible)
                 throw new NotRunningException($"{Unit} is not running; start it with: systemctl start ha-agent");
             var began = Stopwatch.GetTimestamp();
-            var before = Look(paths);
+            var before = ReadSnapshot(paths);
             if (before?.Nodes.Any(static one => !one.IsLocal && one.State == NodeState.Online) == true
                 && ActiveMediaFile.Refusal(paths.RuntimeDirectory, configuration) is { } alone)
             {
@@ -80,7 +80,7 @@ internal static class RestartCommand
 
             void Await(Func<ClusterSnapshot?, bool> condition, string otherwise)
             {
-                while (!condition(Look(paths)))
+                while (!condition(ReadSnapshot(paths)))
                 {
                     if (Stopwatch.GetElapsedTime(began) > WaitTimeout + configuration.HaCf.Initdead)
                         throw new SetupException(otherwise);
@@ -115,7 +115,7 @@ internal static class RestartCommand
         node.State == NodeState.Online
         || (!node.IsLocal && before?.Nodes.Any(one => one.Name == node.Name && one.State == NodeState.Online) != true));
 
-    private static ClusterSnapshot? Look(AgentPaths paths)
+    private static ClusterSnapshot? ReadSnapshot(AgentPaths paths)
     {
         try
         {

@@ -17,7 +17,7 @@ internal static class HaCfText
     {
         var lines = Lines(text);
         Insert(lines, static words => words[0] == "node", [$"node {node}"]);
-        if (lines.Exists(static line => IsUnicast(Words(line))))
+        if (lines.Exists(static line => IsUnicast(Tokens(line))))
         {
             Insert(lines, IsUnicast, ways.Where(way => !lines.Exists(line => AddressIn(line) == way.Address))
                 .Select(static way => way.ToString()));
@@ -33,7 +33,7 @@ internal static class HaCfText
         var left = Lines(text).Count(line => AddressIn(line) is { } address && !addresses.Contains(address));
         foreach (var line in Lines(text))
         {
-            var words = Words(line);
+            var words = Tokens(line);
             if (AddressIn(line) is { } address && addresses.Contains(address) && left > 0) continue;
             var names = words is ["node", ..] ? words[1..]
                 .Where(one => !one.Equals(node, StringComparison.OrdinalIgnoreCase)).ToArray() : words;
@@ -57,20 +57,20 @@ internal static class HaCfText
 
     private static void Insert(List<string> lines, Func<string[], bool> isAlike, IEnumerable<string> added)
     {
-        var last = lines.FindLastIndex(line => Words(line) is { Length: > 0 } words && isAlike(words));
+        var last = lines.FindLastIndex(line => Tokens(line) is { Length: > 0 } words && isAlike(words));
         // The last line may lack a newline.
         lines.InsertRange(last >= 0 ? last + 1 : lines[^1].Length == 0 ? lines.Count - 1 : lines.Count, added);
     }
 
     private static List<string> Lines(string text) => [.. text.Split('\n')];
 
-    private static string[] Words(string line) =>
+    private static string[] Tokens(string line) =>
         line.Split('#', 2)[0].Split(Blanks, StringSplitOptions.RemoveEmptyEntries);
 
     private static bool IsUnicast(string[] words) => words is ["ucast" or "ucast6", _, _, ..];
 
     // An IPv6 address has many spellings.
     private static string? AddressIn(string line) =>
-        Words(line) is not [_, _, var written, ..] words || !IsUnicast(words) ? null
+        Tokens(line) is not [_, _, var written, ..] words || !IsUnicast(words) ? null
         : IPAddress.TryParse(written, out var address) ? address.ToString() : written;
 }

@@ -96,7 +96,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
             case ControlMethod.Tell:
                 return request.Message is not { Topic: not null, Text: not null } message
                     ? Failed(request.Id, "method 'tell' requires the field 'message' with 'topic' and 'text'")
-                    : new ControlReply { Id = request.Id, Error = sources.Node.Tell(message) };
+                    : new ControlReply { Id = request.Id, Error = sources.Node.SendToPeers(message) };
             case ControlMethod.Jitter:
                 return new ControlReply { Id = request.Id, Jitter = sources.Node.ReadJitter() };
             case ControlMethod.Counters:

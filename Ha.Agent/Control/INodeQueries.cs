@@ -45,7 +45,7 @@ internal interface INodeQueries
         OperatorCommand command, ConfigurationDocument? document, CancellationToken cancellation);
 
     /// <summary>Sends a message to other nodes. Returns the error, or null.</summary>
-    string? Tell(PeerMessage message);
+    string? SendToPeers(PeerMessage message);
 
     void WarnOfDocument(Message message);
 

@@ -40,7 +40,7 @@ internal sealed partial class ClusterLoop
                 media.Send(datagram, now);
                 break;
             case RunCheck check:
-                outlets.Look(check);
+                outlets.Probe(check);
                 break;
             case AppendEvent append:
                 outlets.Append(append.Event);
@@ -75,8 +75,8 @@ internal sealed partial class ClusterLoop
             case ApplyServerIntents apply:
                 outlets.Apply(apply);
                 break;
-            case SideMessageReceived told:
-                outlets.Hear(told);
+            case SideMessageReceived received:
+                outlets.Receive(received);
                 break;
             case Halt last:
                 halt = last;

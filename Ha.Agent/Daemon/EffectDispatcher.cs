@@ -56,37 +56,37 @@ internal sealed class EffectDispatcher(
 
     public void Read(ReadDocument asked) => DocumentReader.Read(asked, inputs.TryPost);
 
-    public void Hear(SideMessageReceived told)
+    public void Receive(SideMessageReceived received)
     {
-        switch (told.Topic)
+        switch (received.Topic)
         {
             case MissedEvents.Topic:
-                missed.Receive(told);
+                missed.Receive(received);
                 break;
             case PeerValidationResponder.Topic:
-                questions.Receive(told);
+                questions.Receive(received);
                 break;
             case ConnectionUpdate.Topic:
-                services.Clients.Receive(told);
+                services.Clients.Receive(received);
                 break;
             case NodeDrills.Topic:
-                drills.Receive(told);
+                drills.Receive(received);
                 break;
             case PeerArchiveServer.Topic:
-                archives.Receive(told);
+                archives.Receive(received);
                 break;
             case IncidentWatch.Topic:
-                incidents.Receive(told);
+                incidents.Receive(received);
                 break;
             case FileSets.Topic:
-                managed.Files.Receive(told);
+                managed.Files.Receive(received);
                 break;
             case PeerDirectory.Topic:
-                managed.Peers.Receive(told);
+                managed.Peers.Receive(received);
                 break;
             default:
-                if (services.Watch.Takes(told) || services.Observations.Takes(told)) break;
-                messages.Add(new PeerMessage(told.Topic, told.Text) { Node = told.Peer });
+                if (services.Watch.Takes(received) || services.Observations.Takes(received)) break;
+                messages.Add(new PeerMessage(received.Topic, received.Text) { Node = received.Peer });
                 publication.Announce();
                 break;
         }
@@ -96,7 +96,7 @@ internal sealed class EffectDispatcher(
 
     public void RememberFullView() => store.RememberFullView();
 
-    public void Look(RunCheck check) => services.Checks.Run(check);
+    public void Probe(RunCheck check) => services.Checks.Run(check);
 
     public void Fence(FenceNode fence) => safety.Fences.Run(fence);
 

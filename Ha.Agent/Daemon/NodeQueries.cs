@@ -67,7 +67,7 @@ internal sealed class NodeQueries(EngineOptions options, NodeServices services, 
         OperatorCommand command, ConfigurationDocument? document, CancellationToken cancellation) =>
         stopping.RefuseAsync(command, document, cancellation);
 
-    public string? Tell(PeerMessage message) =>
+    public string? SendToPeers(PeerMessage message) =>
         message.Topic == FileSets.Topic ? $"the topic {message.Topic} is reserved for agents"
             : inputs.SendToPeers(message);
 

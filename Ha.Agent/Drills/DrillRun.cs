@@ -15,7 +15,7 @@ internal sealed record DrillCallbacks(
 /// </summary>
 internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillReport begun, DrillCallbacks outlets)
 {
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(3);
@@ -129,7 +129,7 @@ internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillRepo
         while (!condition(outlets.Cluster()))
         {
             if (Stopwatch.GetElapsedTime(begin) > MaxDuration) return false;
-            await Task.Delay(Look, end);
+            await Task.Delay(PollInterval, end);
         }
 
         return true;

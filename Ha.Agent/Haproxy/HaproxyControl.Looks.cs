@@ -70,16 +70,16 @@ internal sealed partial class HaproxyControl
         while (true)
         {
             var stopped = all.FirstOrDefault(static one => one.IsStopped);
-            var look = QuestionOnce(master.Id, stopped is null ? limit : Min(limit, StoppedLimit), through);
-            if (look.IsHealthy) return look;
+            var probe = QuestionOnce(master.Id, stopped is null ? limit : Min(limit, StoppedLimit), through);
+            if (probe.IsHealthy) return probe;
             if (stopped is { IsStopped: true, Id: var id })
                 return Bad(HaproxyMessages.HaproxyProcessStopped(id).Text, master.Id) with { Stopped = id };
             // During a manual reload, no process responds for a moment.
             reloads |= master.IsReloading;
             if (Stopwatch.GetElapsedTime(begin) >= limit || master.EndsWithin(pause))
             {
-                if (reloads && !master.HasEnded) return look with { IsLate = true, IsReloading = true };
-                return look with { IsLate = look.IsLate && all.Where((one, i) => one.IsBusySince(work[i])).Any() };
+                if (reloads && !master.HasEnded) return probe with { IsLate = true, IsReloading = true };
+                return probe with { IsLate = probe.IsLate && all.Where((one, i) => one.IsBusySince(work[i])).Any() };
             }
 
             pause = Min(pause * 2, MaxPause);

@@ -3,7 +3,7 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Haproxy;
 
 /// <summary>The resource class of all configured HAProxies of this node, running or not.</summary>
-internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClass, IDisposable
+internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, IDisposable
 {
     private readonly Lock gate = new();
     private readonly SortedDictionary<string, HaproxyInstance> byId = new(StringComparer.Ordinal);
@@ -20,7 +20,7 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
             return new(OperationOutcome.NotInstalled, UnknownResourceType.Diagnose(call.Resource).Text);
         if (Read(call.Resource, out var problem) is not { } settings)
             return new(OperationOutcome.NotConfigured, $"{problem}.");
-        return Instance(call.Resource.Id, settings) is { } instance ? instance.Run(call, settings)
+        return Instance(call.Resource.Id, settings) is { } instance ? instance.Operations.Run(call, settings)
             : new(OperationOutcome.Cancelled, "The agent is shutting down.");
     }
 
@@ -32,7 +32,7 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
         {
             configured.Add(definition.Id);
             if (Read(definition, out _) is { } settings)
-                Instance(definition.Id, settings)?.Configure(settings);
+                Instance(definition.Id, settings)?.State.Configure(settings);
         }
 
         List<HaproxyInstance> gone = [];
@@ -58,7 +58,7 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
             instance = byId.GetValueOrDefault(effect.Resource);
         }
 
-        instance?.Want(effect.Intents);
+        instance?.Overrides.Want(effect.Intents);
     }
 
     public ImmutableArray<HaproxyStatus> Status()
@@ -124,7 +124,7 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
     {
         HaproxyInstance? instance;
         lock (gate) instance = byId.GetValueOrDefault(resource);
-        return instance is null ? $"this node has no HAProxy resource {resource}" : instance.Reload();
+        return instance is null ? $"this node has no HAProxy resource {resource}" : instance.Operations.Reload();
     }
 
     public void Dispose()
@@ -142,8 +142,8 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
     // On a host without systemd the agent starts the program itself.
     private HaproxySettings? Read(ResourceDefinition definition, out string problem)
     {
-        var settings = HaproxySettings.Read(definition, surroundings.SocketDirectory, out problem);
-        return settings is not null && surroundings.Systemd is null ? settings with { Unit = null } : settings;
+        var settings = HaproxySettings.Read(definition, context.SocketDirectory, out problem);
+        return settings is not null && context.Systemd is null ? settings with { Unit = null } : settings;
     }
 
     private HaproxyInstance? Instance(string id, HaproxySettings settings)
@@ -152,9 +152,9 @@ internal sealed class HaproxyInstances(HaproxyContext surroundings) : IAgentClas
         {
             if (closed) return null;
             if (byId.TryGetValue(id, out var known)) return known;
-            var instance = new HaproxyInstance(id, settings, surroundings);
+            var instance = new HaproxyInstance(id, settings, context);
             byId.Add(id, instance);
-            if (intents.TryGetValue(id, out var wanted)) instance.Want(wanted);
+            if (intents.TryGetValue(id, out var wanted)) instance.Overrides.Want(wanted);
             return instance;
         }
     }

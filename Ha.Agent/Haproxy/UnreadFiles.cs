@@ -32,7 +32,7 @@ internal sealed class UnreadFiles
 
     /// <param name="isUnread">Whether the files differ from the loaded ones.</param>
     /// <param name="isAtRest">Whether they were checked as they are now, and are good.</param>
-    public UnreadFilesAdvice Look(bool isUnread, bool isAtRest, HaproxyTurn turn, MonotonicTime now)
+    public UnreadFilesAdvice Advise(bool isUnread, bool isAtRest, HaproxyTurn turn, MonotonicTime now)
     {
         if (turn == HaproxyTurn.Waits) lastWaiting = now;
         if (!isUnread)

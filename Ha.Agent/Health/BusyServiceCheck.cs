@@ -9,27 +9,27 @@ namespace Ha.Agent.Health;
 /// <param name="findBusy">Why an HAProxy of this node may not answer in time; null when it should.</param>
 internal sealed class BusyServiceCheck(ICheckKind inner, Func<string?> findBusy) : ICheckKind
 {
-    public CheckFinding Look(CheckAttempt look)
+    public CheckFinding Probe(CheckAttempt attempt)
     {
         CheckFinding found;
         try
         {
-            found = inner.Look(look);
+            found = inner.Probe(attempt);
         }
         catch (TimeoutException)
         {
-            found = look.TimedOut;
+            found = attempt.TimedOut;
         }
 
-        if (!found.IsTimeout || !IsOfThisNode(look)) return found;
+        if (!found.IsTimeout || !IsOfThisNode(attempt)) return found;
         return findBusy() is { } busy ? throw new ProbeNotRunException(busy) : found;
     }
 
     // The kernel uses a local address as its own source address. No packet is sent.
-    private static bool IsOfThisNode(CheckAttempt look)
+    private static bool IsOfThisNode(CheckAttempt attempt)
     {
-        var text = look.Parameter(CheckParameters.Address);
-        if (text.Length == 0 && Uri.TryCreate(look.Parameter(CheckParameters.Url), UriKind.Absolute, out var url))
+        var text = attempt.Parameter(CheckParameters.Address);
+        if (text.Length == 0 && Uri.TryCreate(attempt.Parameter(CheckParameters.Url), UriKind.Absolute, out var url))
             text = url.IdnHost;
         if (!IPAddress.TryParse(text, out var address)) return false;
         try

@@ -44,5 +44,5 @@ internal interface ICheckKind
     /// Probes once, and may block. A <see cref="System.Net.Sockets.SocketException"/>, <see cref="IOException"/>, <see
     /// cref="UnauthorizedAccessException"/> or <see cref="TimeoutException"/> counts as a failed probe.
     /// </summary>
-    CheckFinding Look(CheckAttempt look);
+    CheckFinding Probe(CheckAttempt attempt);
 }

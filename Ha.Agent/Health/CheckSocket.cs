@@ -11,26 +11,26 @@ internal sealed class CheckSocket : IDisposable
     private const int SocketLevel = 1;
     private const int BindToDevice = 25;
 
-    private readonly CheckAttempt look;
+    private readonly CheckAttempt attempt;
     private readonly Socket socket;
 
-    private CheckSocket(CheckAttempt look, Socket socket)
+    private CheckSocket(CheckAttempt attempt, Socket socket)
     {
-        this.look = look;
+        this.attempt = attempt;
         this.socket = socket;
     }
 
     /// <exception cref="SocketException">The source address is not there.</exception>
     /// <exception cref="IOException">The interface is not there.</exception>
-    public static CheckSocket Open(CheckAttempt look, IPAddress address, SocketType type, ProtocolType protocol)
+    public static CheckSocket Open(CheckAttempt attempt, IPAddress address, SocketType type, ProtocolType protocol)
     {
         var opened = new Socket(address.AddressFamily, type, protocol) { Blocking = false };
         try
         {
-            if (look.Parameter(CheckParameters.Interface) is { Length: > 0 } name) Bind(opened, name);
-            if (look.Parameter(CheckParameters.Source) is { Length: > 0 } source)
+            if (attempt.Parameter(CheckParameters.Interface) is { Length: > 0 } name) Bind(opened, name);
+            if (attempt.Parameter(CheckParameters.Source) is { Length: > 0 } source)
                 opened.Bind(new IPEndPoint(IPAddress.Parse(source), 0));
-            return new CheckSocket(look, opened);
+            return new CheckSocket(attempt, opened);
         }
         catch (Exception e) when (e is SocketException or IOException)
         {
@@ -79,7 +79,7 @@ internal sealed class CheckSocket : IDisposable
     /// <summary>Whether data arrives within the given time and before the probe's deadline.</summary>
     public bool Arrives(TimeSpan within)
     {
-        var left = within < look.Left ? within : look.Left;
+        var left = within < attempt.Left ? within : attempt.Left;
         return left > TimeSpan.Zero && socket.Poll(left, SelectMode.SelectRead);
     }
 
@@ -100,7 +100,7 @@ internal sealed class CheckSocket : IDisposable
 
     private void Wait(SelectMode mode)
     {
-        var left = look.Left;
+        var left = attempt.Left;
         if (left == TimeSpan.Zero || !socket.Poll(left, mode)) throw new TimeoutException();
     }
 }

@@ -13,39 +13,39 @@ internal sealed class DnsCheck : ICheckKind
     private const int Requests = 3;
     private const int MaxAnswerLength = 4096;
 
-    public CheckFinding Look(CheckAttempt look)
+    public CheckFinding Probe(CheckAttempt attempt)
     {
-        var server = IPAddress.Parse(look.Parameter(CheckParameters.Server));
-        var port = int.Parse(look.Parameter(CheckParameters.Port, "53"), CultureInfo.InvariantCulture);
-        var type = DnsMessage.TypeOf(look.Parameter(CheckParameters.Record, "a"));
+        var server = IPAddress.Parse(attempt.Parameter(CheckParameters.Server));
+        var port = int.Parse(attempt.Parameter(CheckParameters.Port, "53"), CultureInfo.InvariantCulture);
+        var type = DnsMessage.TypeOf(attempt.Parameter(CheckParameters.Record, "a"));
         var question = DnsMessage.Question(
-            (ushort)RandomNumberGenerator.GetInt32(ushort.MaxValue + 1), look.Parameter(CheckParameters.Name), type);
-        using var socket = CheckSocket.Open(look, server, SocketType.Dgram, ProtocolType.Udp);
+            (ushort)RandomNumberGenerator.GetInt32(ushort.MaxValue + 1), attempt.Parameter(CheckParameters.Name), type);
+        using var socket = CheckSocket.Open(attempt, server, SocketType.Dgram, ProtocolType.Udp);
         // A connected socket receives only this server's responses, and reports a closed port.
         socket.Connect(new IPEndPoint(server, port));
         var buffer = new byte[MaxAnswerLength];
         for (var sent = 0; sent < Requests; sent++)
         {
             socket.Send(question);
-            var until = look.Left - (look.Check.Timeout / Requests);
-            while (socket.Arrives(look.Left - (until > TimeSpan.Zero ? until : TimeSpan.Zero)))
+            var until = attempt.Left - (attempt.Check.Timeout / Requests);
+            while (socket.Arrives(attempt.Left - (until > TimeSpan.Zero ? until : TimeSpan.Zero)))
             {
                 var length = socket.Receive(buffer);
                 if (DnsMessage.Read(buffer.AsSpan(0, length), question) is not { } answer) continue;
-                var whole = answer.IsTruncated ? QueryOverTcp(look, new IPEndPoint(server, port), question) : null;
-                return Evaluate(look, whole ?? answer, type);
+                var whole = answer.IsTruncated ? QueryOverTcp(attempt, new IPEndPoint(server, port), question) : null;
+                return Evaluate(attempt, whole ?? answer, type);
             }
         }
 
-        return look.TimedOut;
+        return attempt.TimedOut;
     }
 
     // Null if TCP fails; the truncated response is then evaluated.
-    private static DnsAnswer? QueryOverTcp(CheckAttempt look, IPEndPoint server, byte[] question)
+    private static DnsAnswer? QueryOverTcp(CheckAttempt attempt, IPEndPoint server, byte[] question)
     {
         try
         {
-            using var socket = CheckSocket.Open(look, server.Address, SocketType.Stream, ProtocolType.Tcp);
+            using var socket = CheckSocket.Open(attempt, server.Address, SocketType.Stream, ProtocolType.Tcp);
             socket.Connect(server);
             socket.Send([(byte)(question.Length >> 8), (byte)question.Length, .. question]);
             var length = Receive(socket, sizeof(ushort));
@@ -69,16 +69,16 @@ internal sealed class DnsCheck : ICheckKind
         return bytes;
     }
 
-    private static CheckFinding Evaluate(CheckAttempt look, DnsAnswer answer, ushort type)
+    private static CheckFinding Evaluate(CheckAttempt attempt, DnsAnswer answer, ushort type)
     {
-        var name = look.Parameter(CheckParameters.Name);
+        var name = attempt.Parameter(CheckParameters.Name);
         if (answer.Code != 0)
             return CheckFinding.Bad(CheckResultMessages.DnsCheckError(name, answer.Code));
         var found = answer.Records.Where(one => one.Type == type).ToList();
-        var record = look.Parameter(CheckParameters.Record, "a").ToUpperInvariant();
+        var record = attempt.Parameter(CheckParameters.Record, "a").ToUpperInvariant();
         if (found.Count == 0)
             return CheckFinding.Bad(CheckResultMessages.DnsCheckNoRecord(name, record, answer.IsTruncated));
-        if (look.Parameter(CheckParameters.Answer) is not { Length: > 0 } wanted)
+        if (attempt.Parameter(CheckParameters.Answer) is not { Length: > 0 } wanted)
             return CheckFinding.Good(CheckResultMessages.DnsCheckHasRecords(name, record));
         return found.Exists(one => one.Data.AsSpan().SequenceEqual(IPAddress.Parse(wanted).GetAddressBytes()))
             ? CheckFinding.Good(CheckResultMessages.DnsCheckResolved(name, wanted))

@@ -5,11 +5,11 @@ namespace Ha.Agent.Health;
 /// <summary>Whether a program exits with 0; what it prints is the evidence.</summary>
 internal sealed class ExecCheck(ScriptEnvironment environment, ProgramRun programs) : ICheckKind
 {
-    public CheckFinding Look(CheckAttempt look)
+    public CheckFinding Probe(CheckAttempt attempt)
     {
-        var path = look.Parameter(CheckParameters.Path);
-        var end = programs.Run(Call(look), path, look.Check.Arguments,
-            [.. environment.Variables, $"HA_CHECK={look.Check.Id}"], "check");
+        var path = attempt.Parameter(CheckParameters.Path);
+        var end = programs.Run(Call(attempt), path, attempt.Check.Arguments,
+            [.. environment.Variables, $"HA_CHECK={attempt.Check.Id}"], "check");
         if (end.Failure is { } failure)
         {
             ProbeNotRunException.ThrowIfWaiting(failure.WaitsFor);
@@ -23,5 +23,6 @@ internal sealed class ExecCheck(ScriptEnvironment environment, ProgramRun progra
     /// <summary>
     /// Calls it as a probe, so that it is checked each time and a program that cannot run fails the check.
     /// </summary>
-    internal static ProgramCall Call(CheckAttempt look) => new(OperationKind.Probe, look.Check.Timeout, look.Started);
+    internal static ProgramCall Call(CheckAttempt attempt) =>
+        new(OperationKind.Probe, attempt.Check.Timeout, attempt.Started);
 }

@@ -12,13 +12,13 @@ internal sealed class FileCheck(TimeProvider time) : ICheckKind
 
     private readonly ConcurrentDictionary<string, Thread> hanging = new(StringComparer.Ordinal);
 
-    public CheckFinding Look(CheckAttempt look)
+    public CheckFinding Probe(CheckAttempt attempt)
     {
-        var path = look.Parameter(CheckParameters.Path);
-        if (hanging.TryGetValue(look.Check.Id, out var last))
+        var path = attempt.Parameter(CheckParameters.Path);
+        if (hanging.TryGetValue(attempt.Check.Id, out var last))
         {
             if (last.IsAlive) return Hangs(path);
-            hanging.TryRemove(look.Check.Id, out _);
+            hanging.TryRemove(attempt.Check.Id, out _);
         }
 
         CheckFinding? found = null;
@@ -27,17 +27,17 @@ internal sealed class FileCheck(TimeProvider time) : ICheckKind
         {
             try
             {
-                found = Evaluate(look, path);
+                found = Evaluate(attempt, path);
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
                 thrown = e;
             }
-        }) { IsBackground = true, Name = $"check {look.Check.Id}" };
+        }) { IsBackground = true, Name = $"check {attempt.Check.Id}" };
         thread.Start();
-        if (!thread.Join(look.Left))
+        if (!thread.Join(attempt.Left))
         {
-            hanging[look.Check.Id] = thread;
+            hanging[attempt.Check.Id] = thread;
             return Hangs(path);
         }
 
@@ -51,25 +51,25 @@ internal sealed class FileCheck(TimeProvider time) : ICheckKind
     private static CheckFinding Existence(string path, bool exists, bool mustExist) =>
         new(exists == mustExist, CheckResultMessages.FileCheckExistence(path, exists).Text);
 
-    private CheckFinding Evaluate(CheckAttempt look, string path)
+    private CheckFinding Evaluate(CheckAttempt attempt, string path)
     {
         var file = new FileInfo(path);
-        if (look.Parameter(CheckParameters.State) == CheckParameters.Absent)
+        if (attempt.Parameter(CheckParameters.State) == CheckParameters.Absent)
             return Existence(path, file.Exists || Directory.Exists(path), mustExist: false);
         if (!file.Exists)
         {
-            var isDirectory = Directory.Exists(path) && !look.Check.Parameters.ContainsKey(CheckParameters.Contains);
+            var isDirectory = Directory.Exists(path) && !attempt.Check.Parameters.ContainsKey(CheckParameters.Contains);
             return Existence(path, isDirectory, mustExist: true);
         }
 
-        if (look.Parameter(CheckParameters.MaxAge) is { Length: > 0 } age)
+        if (attempt.Parameter(CheckParameters.MaxAge) is { Length: > 0 } age)
         {
             var modified = new DateTimeOffset(file.LastWriteTimeUtc);
             if (time.GetUtcNow() - modified > DurationText.TryParse(age)!.Value)
                 return CheckFinding.Bad(CheckResultMessages.FileCheckTooOld(path, modified, age));
         }
 
-        return look.Parameter(CheckParameters.Contains) is { Length: > 0 } wanted ? Search(path, wanted)
+        return attempt.Parameter(CheckParameters.Contains) is { Length: > 0 } wanted ? Search(path, wanted)
             : Existence(path, exists: true, mustExist: true);
     }
 

@@ -6,12 +6,13 @@ using Ha.Agent.Programs;
 namespace Ha.Agent.Health;
 
 /// <summary>
-/// Runs health probes on normal-priority threads, at most <see cref="MaxLooks"/> at once, and completes each exactly
+/// Runs health probes on normal-priority threads, at most <see cref="MaxConcurrentProbes"/> at once, and completes each
+/// exactly
 /// once. The queue is bounded, because the engine has one pending probe per check.
 /// </summary>
 internal sealed class HealthChecks : IDisposable
 {
-    public const int MaxLooks = 4;
+    public const int MaxConcurrentProbes = 4;
 
     private static readonly TimeSpan ShortagePause = TimeSpan.FromMilliseconds(500);
 
@@ -32,7 +33,7 @@ internal sealed class HealthChecks : IDisposable
         this.shortages = shortages;
         this.kinds = kinds;
         this.completed = completed;
-        threads = new WorkerThreads("check", MaxLooks, ProbeNext);
+        threads = new WorkerThreads("check", MaxConcurrentProbes, ProbeNext);
     }
 
     /// <summary>Queues one probe without blocking.</summary>
@@ -64,7 +65,7 @@ internal sealed class HealthChecks : IDisposable
     {
         var begin = Stopwatch.GetTimestamp();
         ChildProcess? child = null;
-        var look = new CheckAttempt(asked.Check, started =>
+        var attempt = new CheckAttempt(asked.Check, started =>
         {
             Forget(child);
             child = started;
@@ -73,7 +74,7 @@ internal sealed class HealthChecks : IDisposable
         CheckFinding finding;
         try
         {
-            finding = Probe(look);
+            finding = Probe(attempt);
         }
         catch (Exception thrown) when (!closed && (thrown is ProbeNotRunException || Shortage.Of(thrown) is not null))
         {
@@ -95,15 +96,15 @@ internal sealed class HealthChecks : IDisposable
         });
     }
 
-    private CheckFinding Probe(CheckAttempt look)
+    private CheckFinding Probe(CheckAttempt attempt)
     {
         try
         {
-            return kinds(look.Check.Kind).Look(look);
+            return kinds(attempt.Check.Kind).Probe(attempt);
         }
         catch (TimeoutException)
         {
-            return look.TimedOut;
+            return attempt.TimedOut;
         }
         catch (Exception e) when (e is SocketException or IOException or UnauthorizedAccessException
             && Shortage.Of(e) is null)

@@ -9,26 +9,26 @@ namespace Ha.Agent.Health;
 /// </summary>
 internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun programs, string agent) : ICheckKind
 {
-    public CheckFinding Look(CheckAttempt look)
+    public CheckFinding Probe(CheckAttempt attempt)
     {
-        var url = new Uri(look.Parameter(CheckParameters.Url));
-        return url.Scheme == Uri.UriSchemeHttps ? ProbeInChildProcess(look)
-            : Look(look, url, static socket => new HttpPipe(socket.Send, socket.Receive));
+        var url = new Uri(attempt.Parameter(CheckParameters.Url));
+        return url.Scheme == Uri.UriSchemeHttps ? ProbeInChildProcess(attempt)
+            : Probe(attempt, url, static socket => new HttpPipe(socket.Send, socket.Receive));
     }
 
-    public static CheckFinding Look(CheckAttempt look, Uri url, Func<CheckSocket, HttpPipe> wrap)
+    public static CheckFinding Probe(CheckAttempt attempt, Uri url, Func<CheckSocket, HttpPipe> wrap)
     {
-        var address = IPAddress.Parse(look.Parameter(CheckParameters.Address, url.IdnHost));
-        using var socket = CheckSocket.Open(look, address, SocketType.Stream, ProtocolType.Tcp);
+        var address = IPAddress.Parse(attempt.Parameter(CheckParameters.Address, url.IdnHost));
+        using var socket = CheckSocket.Open(attempt, address, SocketType.Stream, ProtocolType.Tcp);
         socket.Connect(new IPEndPoint(address, url.Port));
         using var pipe = wrap(socket);
         pipe.Send(Encoding.ASCII.GetBytes($"GET {url.PathAndQuery} HTTP/1.1\r\nHost: {Host(url)}\r\n"
             + "User-Agent: ha-agent\r\nAccept: */*\r\nConnection: close\r\n\r\n"));
-        var wanted = look.Parameter(CheckParameters.Contains);
+        var wanted = attempt.Parameter(CheckParameters.Contains);
         var answer = HttpAnswer.Read(pipe.Receive, wanted.Length > 0);
         if (!answer.Problem.IsNone) return CheckFinding.Bad(answer.Problem);
         var status = CheckResultMessages.HttpCheckStatus(answer.Status, answer.Reason.TrimEnd());
-        var good = StatusRanges.TryParse(look.Parameter(CheckParameters.Status, CheckParameters.DefaultStatus))!;
+        var good = StatusRanges.TryParse(attempt.Parameter(CheckParameters.Status, CheckParameters.DefaultStatus))!;
         if (!good.Contains(answer.Status)) return CheckFinding.Bad(status);
         return wanted.Length == 0 || answer.Body.AsSpan().IndexOf(Encoding.UTF8.GetBytes(wanted)) >= 0
             ? CheckFinding.Good(status) : CheckFinding.Bad(CheckResultMessages.HttpCheckTextMissing(status, wanted));
@@ -40,21 +40,21 @@ internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun progra
         return url.IsDefaultPort ? host : $"{host}:{url.Port.ToString(CultureInfo.InvariantCulture)}";
     }
 
-    private CheckFinding ProbeInChildProcess(CheckAttempt look)
+    private CheckFinding ProbeInChildProcess(CheckAttempt attempt)
     {
         string[] parameters =
-            [.. look.Check.Parameters.SelectMany(static one => (string[])["--set", $"{one.Key}={one.Value}"])];
-        string[] timeout = ["--within", ((long)look.Left.TotalMilliseconds).ToString(CultureInfo.InvariantCulture)];
+            [.. attempt.Check.Parameters.SelectMany(static one => (string[])["--set", $"{one.Key}={one.Value}"])];
+        string[] timeout = ["--within", ((long)attempt.Left.TotalMilliseconds).ToString(CultureInfo.InvariantCulture)];
         // In a home directory other programs leave certificates that the server does not send.
         string[] variables =
         [
             .. environment.Variables.Where(static one => !one.StartsWith("HOME=", StringComparison.Ordinal)),
             "HOME=/nonexistent",
         ];
-        var end = programs.Run(ExecCheck.Call(look), agent, ["look", .. timeout, .. parameters], variables, "look");
+        var end = programs.Run(ExecCheck.Call(attempt), agent, ["look", .. timeout, .. parameters], variables, "look");
         if (end.Failure is not { } failure) return new CheckFinding(end.Code == 0, end.Output);
         ProbeNotRunException.ThrowIfWaiting(failure.WaitsFor);
-        return failure.Outcome == OperationOutcome.TimedOut ? look.TimedOut : CheckFinding.Bad(failure.Output);
+        return failure.Outcome == OperationOutcome.TimedOut ? attempt.TimedOut : CheckFinding.Bad(failure.Output);
     }
 }
 

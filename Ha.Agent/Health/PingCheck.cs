@@ -12,27 +12,27 @@ internal sealed class PingCheck : ICheckKind
     private const int MaxDatagramLength = 2048;
     private const byte UnreachableV4 = 3;
 
-    public CheckFinding Look(CheckAttempt look)
+    public CheckFinding Probe(CheckAttempt attempt)
     {
-        var address = IPAddress.Parse(look.Parameter(CheckParameters.Address));
+        var address = IPAddress.Parse(attempt.Parameter(CheckParameters.Address));
         var isV4 = address.AddressFamily == AddressFamily.InterNetwork;
-        using var socket = CheckSocket.Open(look, address, SocketType.Raw,
+        using var socket = CheckSocket.Open(attempt, address, SocketType.Raw,
             isV4 ? ProtocolType.Icmp : ProtocolType.IcmpV6);
         var request = Request(isV4);
         var buffer = new byte[MaxDatagramLength];
         for (var sent = 0; sent < Requests; sent++)
         {
             socket.SendTo(request, new IPEndPoint(address, 0));
-            var timeout = look.Check.Timeout / Requests;
-            var until = look.Left - timeout;
-            while (socket.Arrives(look.Left - (until > TimeSpan.Zero ? until : TimeSpan.Zero)))
+            var timeout = attempt.Check.Timeout / Requests;
+            var until = attempt.Left - timeout;
+            while (socket.Arrives(attempt.Left - (until > TimeSpan.Zero ? until : TimeSpan.Zero)))
             {
                 var length = socket.Receive(buffer);
                 if (Evaluate(buffer.AsSpan(0, length), request, isV4) is { } finding) return finding;
             }
         }
 
-        return look.TimedOut;
+        return attempt.TimedOut;
     }
 
     /// <summary>An echo request with a unique mark.</summary>

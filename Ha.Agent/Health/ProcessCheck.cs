@@ -8,8 +8,8 @@ internal sealed class ProcessCheck : ICheckKind
     /// <summary>The kernel truncates process names to this length.</summary>
     private const int MaxNameLength = 15;
 
-    public CheckFinding Look(CheckAttempt look) =>
-        look.Check.Parameters.TryGetValue(CheckParameters.PidFile, out var file) ? ByFile(file) : ByName(look);
+    public CheckFinding Probe(CheckAttempt attempt) =>
+        attempt.Check.Parameters.TryGetValue(CheckParameters.PidFile, out var file) ? ByFile(file) : ByName(attempt);
 
     private static CheckFinding ByFile(string path)
     {
@@ -28,15 +28,15 @@ internal sealed class ProcessCheck : ICheckKind
         };
     }
 
-    private static CheckFinding ByName(CheckAttempt look)
+    private static CheckFinding ByName(CheckAttempt attempt)
     {
-        var name = look.Parameter(CheckParameters.Name);
-        var least = int.Parse(look.Parameter(CheckParameters.MinProcesses, "1"), CultureInfo.InvariantCulture);
+        var name = attempt.Parameter(CheckParameters.Name);
+        var least = int.Parse(attempt.Parameter(CheckParameters.MinProcesses, "1"), CultureInfo.InvariantCulture);
         var found = 0;
         var zombies = 0;
         foreach (var directory in Directory.EnumerateDirectories("/proc"))
         {
-            if (look.Left == TimeSpan.Zero) throw new TimeoutException();
+            if (attempt.Left == TimeSpan.Zero) throw new TimeoutException();
             if (!int.TryParse(Path.GetFileName(directory), CultureInfo.InvariantCulture, out var process)) continue;
             if (StateOf(process) is not { } state || !IsNamed(process, state.Name, name)) continue;
             if (state.State is 'Z' or 'X') zombies++;

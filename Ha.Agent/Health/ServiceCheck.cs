@@ -17,8 +17,8 @@ internal sealed class ServiceCheck(
     private readonly Lock gate = new();
     private readonly Dictionary<string, GroupHistory> byGroup = new(StringComparer.Ordinal);
 
-    public CheckFinding Look(CheckAttempt look) =>
-        FindFault(look.Check.Group!) is var (fault, history) && !IsOverloaded(history)
+    public CheckFinding Probe(CheckAttempt attempt) =>
+        FindFault(attempt.Check.Group!) is var (fault, history) && !IsOverloaded(history)
             ? CheckFinding.Bad(fault) : CheckFinding.Good(ServiceCheckMessages.ServiceCheckPassed());
 
     // An overload would follow the virtual IP to the idle standby. Requests that wait for unreachable servers also

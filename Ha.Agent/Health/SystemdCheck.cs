@@ -6,10 +6,11 @@ namespace Ha.Agent.Health;
 /// <summary>Whether a systemd unit is active.</summary>
 internal sealed class SystemdCheck(SystemdUnit units) : ICheckKind
 {
-    public CheckFinding Look(CheckAttempt look)
+    public CheckFinding Probe(CheckAttempt attempt)
     {
         var result = units.QueryStatus(
-            new ProgramCall(OperationKind.Monitor, look.Left, look.Started), look.Parameter(CheckParameters.Unit));
+            new ProgramCall(OperationKind.Monitor, attempt.Left, attempt.Started),
+            attempt.Parameter(CheckParameters.Unit));
         ProbeNotRunException.ThrowIfWaiting(result.WaitsFor);
         return new CheckFinding(result.Outcome == OperationOutcome.Succeeded, result.Output);
     }

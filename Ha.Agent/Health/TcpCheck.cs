@@ -5,11 +5,11 @@ namespace Ha.Agent.Health;
 /// <summary>Whether a TCP port accepts a connection.</summary>
 internal sealed class TcpCheck : ICheckKind
 {
-    public CheckFinding Look(CheckAttempt look)
+    public CheckFinding Probe(CheckAttempt attempt)
     {
-        var address = IPAddress.Parse(look.Parameter(CheckParameters.Address));
-        var port = int.Parse(look.Parameter(CheckParameters.Port), CultureInfo.InvariantCulture);
-        using var socket = CheckSocket.Open(look, address, SocketType.Stream, ProtocolType.Tcp);
+        var address = IPAddress.Parse(attempt.Parameter(CheckParameters.Address));
+        var port = int.Parse(attempt.Parameter(CheckParameters.Port), CultureInfo.InvariantCulture);
+        using var socket = CheckSocket.Open(attempt, address, SocketType.Stream, ProtocolType.Tcp);
         socket.Connect(new IPEndPoint(address, port));
         return CheckFinding.Good(CheckResultMessages.TcpCheckConnected());
     }

@@ -9,16 +9,16 @@ namespace Ha.Agent.Health;
 /// Probes a URL that may be https, with SNI, and verifies or at least reads the certificate. For use only in a separate
 /// process (<see cref="HttpCheck"/>).
 /// </summary>
-internal sealed class TlsProbe(CheckAttempt look, DateTimeOffset now)
+internal sealed class TlsProbe(CheckAttempt attempt, DateTimeOffset now)
 {
     private Message problem = Message.None;
 
     public CheckFinding Probe()
     {
-        var url = new Uri(look.Parameter(CheckParameters.Url));
+        var url = new Uri(attempt.Parameter(CheckParameters.Url));
         try
         {
-            return HttpCheck.Look(look, url, socket => url.Scheme == Uri.UriSchemeHttps
+            return HttpCheck.Probe(attempt, url, socket => url.Scheme == Uri.UriSchemeHttps
                 ? Wrap(socket, url.IdnHost) : new HttpPipe(socket.Send, socket.Receive));
         }
         catch (AuthenticationException e)
@@ -29,7 +29,7 @@ internal sealed class TlsProbe(CheckAttempt look, DateTimeOffset now)
         catch (CryptographicException e)
         {
             return CheckFinding.Bad(
-                CheckResultMessages.TlsCheckAuthorityInvalid(look.Parameter(CheckParameters.Authority), e.Message));
+                CheckResultMessages.TlsCheckAuthorityInvalid(attempt.Parameter(CheckParameters.Authority), e.Message));
         }
     }
 
@@ -40,7 +40,7 @@ internal sealed class TlsProbe(CheckAttempt look, DateTimeOffset now)
             TargetHost = name,
             RemoteCertificateValidationCallback = (_, certificate, _, errors) => Evaluate(certificate, errors),
         };
-        if (look.Parameter(CheckParameters.Verify, "true") == "true") options.CertificateChainPolicy = Policy();
+        if (attempt.Parameter(CheckParameters.Verify, "true") == "true") options.CertificateChainPolicy = Policy();
         var tls = new SslStream(new SocketStream(socket));
         try
         {
@@ -63,7 +63,7 @@ internal sealed class TlsProbe(CheckAttempt look, DateTimeOffset now)
         {
             RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true,
         };
-        if (look.Parameter(CheckParameters.Authority) is not { Length: > 0 } authority) return policy;
+        if (attempt.Parameter(CheckParameters.Authority) is not { Length: > 0 } authority) return policy;
         policy.TrustMode = X509ChainTrustMode.CustomRootTrust;
         policy.CustomTrustStore.ImportFromPemFile(authority);
         return policy;
@@ -78,9 +78,9 @@ internal sealed class TlsProbe(CheckAttempt look, DateTimeOffset now)
 
     private Message Evaluate(X509Certificate2 certificate, SslPolicyErrors errors)
     {
-        var verifies = look.Parameter(CheckParameters.Verify, "true") == "true";
+        var verifies = attempt.Parameter(CheckParameters.Verify, "true") == "true";
         var end = new DateTimeOffset(certificate.NotAfter.ToUniversalTime());
-        int? days = look.Parameter(CheckParameters.Days) is { Length: > 0 } text
+        int? days = attempt.Parameter(CheckParameters.Days) is { Length: > 0 } text
             ? int.Parse(text, CultureInfo.InvariantCulture) : null;
         if (end <= now && (verifies || days is not null)) return CheckResultMessages.TlsCheckExpired(end);
         if (days is { } minDays && end - now < TimeSpan.FromDays(minDays))

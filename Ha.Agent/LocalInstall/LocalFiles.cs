@@ -44,7 +44,7 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
 
     public void Complete(FileSetContent installed)
     {
-        HaproxyOf(installed.Definition)?.EndRollout();
+        HaproxyOf(installed.Definition)?.State.EndRollout();
         UndoJournal.Of(journals, installed.Name).Discard();
     }
 
@@ -88,7 +88,7 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
         definition.Resource is { } resource ? host.Haproxies.Find(resource) : null;
 
     private IFileService ServiceOf(FileSetDefinition definition) =>
-        (IFileService?)HaproxyOf(definition) ?? new CommandService(definition, host);
+        (IFileService?)HaproxyOf(definition)?.Rollout ?? new CommandService(definition, host);
 
     private FileAdmission AdmissionOf(FileSetDefinition definition) => new(definition, HaproxyOf(definition));
 

@@ -24,7 +24,7 @@ internal interface IEffectSink
     void Read(ReadDocument asked);
 
     /// <summary>Delivers a message from a component on another node to its local counterpart.</summary>
-    void Hear(SideMessageReceived told);
+    void Receive(SideMessageReceived received);
 
     /// <summary>These virtual IPs must not be here unless they were started.</summary>
     void Guard(ImmutableArray<string> resources);
@@ -33,7 +33,7 @@ internal interface IEffectSink
     void RememberFullView();
 
     /// <summary>Runs a health probe, and posts a <see cref="CheckCompleted"/>.</summary>
-    void Look(RunCheck check);
+    void Probe(RunCheck check);
 
     /// <summary>Calls a fence device; a <see cref="FenceCompleted"/> is posted when it has answered.</summary>
     void Fence(FenceNode fence);

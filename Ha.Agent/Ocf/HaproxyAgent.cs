@@ -110,7 +110,7 @@ internal static class HaproxyAgent
         while (true)
         {
             var look = control.Probe(settings.CheckTimeout, through: true);
-            if (!look.IsLate || call.Limit - call.Left >= HaproxyInstance.MaxLateness
+            if (!look.IsLate || call.Limit - call.Left >= HaproxyState.MaxLateness
                 || call.Left <= settings.CheckTimeout * 2) return look.Result;
         }
     }

@@ -17,7 +17,8 @@ internal sealed class HeartbeatScript(ScriptEnvironment environment, ProgramRun 
             apart: call.Asks);
         if (end.Failure is { } failure) return failure;
         if (call.Asks)
-            return new(SaysRunning(end.Answer) ? OperationOutcome.Succeeded : OperationOutcome.NotRunning, end.Output);
+            return new(
+                ReportsRunning(end.Answer) ? OperationOutcome.Succeeded : OperationOutcome.NotRunning, end.Output);
         return end.Code == 0 ? OperationResult.Succeeded(end.Output) : OperationResult.Failed(end.Sentence);
     }
 
@@ -25,7 +26,7 @@ internal sealed class HeartbeatScript(ScriptEnvironment environment, ProgramRun 
     /// Heartbeat's rule for the output of <c>status</c> (its shell patterns <c>*[Nn][Oo][Tt]\ *[Rr]unning*</c>, then
     /// <c>*[Rr]unning*|*OK*</c>); neither the exit code nor standard error counts.
     /// </summary>
-    public static bool SaysRunning(string output)
+    public static bool ReportsRunning(string output)
     {
         const string no = "not ";
         var negation = output.IndexOf(no, StringComparison.OrdinalIgnoreCase);

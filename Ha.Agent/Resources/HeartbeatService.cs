@@ -59,7 +59,7 @@ internal sealed class HeartbeatService(
         private bool IsTrusted => Call.Resource.Monitors.Any(static one => one.IsWanted);
 
         private bool HasNoStatus =>
-            !IsTrusted && !Service.HasToldRunning && Service.Unanswered >= MaxStatusCalls;
+            !IsTrusted && !Service.HasReportedRunning && Service.Unanswered >= MaxStatusCalls;
 
         private bool KnowsStatus
         {
@@ -86,7 +86,7 @@ internal sealed class HeartbeatService(
             {
                 if (!IsHeld && Service.HolderBeside(Id) is { } other)
                     return new(OperationOutcome.NotRunning, $"The service is running on this node for {other}.");
-                Service.HasToldRunning = true;
+                Service.HasReportedRunning = true;
                 Hold();
                 return answer;
             }
@@ -115,7 +115,8 @@ internal sealed class HeartbeatService(
 
             var result = Owner.Scripts.Run(Call);
             if (result.Outcome != OperationOutcome.Succeeded) return result;
-            (Service.StartedAt, Service.Unanswered, Service.HasToldSinceStart) = (Stopwatch.GetTimestamp(), 0, false);
+            (Service.StartedAt, Service.Unanswered, Service.HasReportedSinceStart) =
+                (Stopwatch.GetTimestamp(), 0, false);
             Hold();
             if (!KnowsStatus) Unwatched();
             return result;
@@ -127,17 +128,17 @@ internal sealed class HeartbeatService(
             var answer = Owner.Scripts.Run(Call);
             if (answer.Outcome == OperationOutcome.Succeeded)
             {
-                if (!Service.HasToldRunning) Believe();
-                Service.HasToldSinceStart = true;
+                if (!Service.HasReportedRunning) Believe();
+                Service.HasReportedSinceStart = true;
                 return answer;
             }
 
             if (IsTrusted || !answer.WaitsFor.IsNone || answer.Outcome == OperationOutcome.NotInstalled)
                 return answer;
             // A service that was slow to become ready once will be slow after the next start too.
-            if (Service.HasToldRunning && (Service.HasToldSinceStart || Service.Age / 2 >= Service.ReadyAfter))
+            if (Service.HasReportedRunning && (Service.HasReportedSinceStart || Service.Age / 2 >= Service.ReadyAfter))
                 return answer;
-            if (!Service.HasToldRunning && ++Service.Unanswered == MaxStatusCalls) Owner.Started.Save();
+            if (!Service.HasReportedRunning && ++Service.Unanswered == MaxStatusCalls) Owner.Started.Save();
             return HasNoStatus ? Unwatched()
                 : OperationResult.Succeeded($"The script does not report `running` yet; output: {answer.Output}");
         }
@@ -175,7 +176,7 @@ internal sealed class HeartbeatService(
 
         private void Believe()
         {
-            Service.HasToldRunning = true;
+            Service.HasReportedRunning = true;
             if (Service.StartedAt != 0) Service.ReadyAfter = Service.Age;
             Owner.Started.SetUnmonitored(Id, null);
             Owner.Started.Save();

@@ -60,10 +60,10 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
         lock (gate)
         {
             var content = new StartedScriptsFile(boot,
-                services.Where(static one => one.Value.Holders.Count > 0 || one.Value.HasToldRunning)
+                services.Where(static one => one.Value.Holders.Count > 0 || one.Value.HasReportedRunning)
                     .OrderBy(static one => one.Key, StringComparer.Ordinal)
                     .Select(static one => new StartedScript(
-                        one.Key, [.. one.Value.Holders], one.Value.HasToldRunning, one.Value.Unanswered))
+                        one.Key, [.. one.Value.Holders], one.Value.HasReportedRunning, one.Value.Unanswered))
                     .ToImmutableArray());
             try
             {
@@ -90,7 +90,7 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
             {
                 found[one.Script] = new ScriptService(one.Holders)
                 {
-                    HasToldRunning = one.HasToldRunning, Unanswered = one.Unanswered,
+                    HasReportedRunning = one.HasToldRunning, Unanswered = one.Unanswered,
                 };
             }
         }
@@ -114,10 +114,10 @@ internal sealed class ScriptService(IEnumerable<string>? holders = null)
         (holders ?? []).ToImmutableSortedSet(StringComparer.Ordinal);
 
     /// <summary>Once <c>status</c> has reported "running", its "stopped" is trusted too.</summary>
-    public bool HasToldRunning { get; set; }
+    public bool HasReportedRunning { get; set; }
 
     /// <summary>Whether <c>status</c> has reported "running" since the last start.</summary>
-    public bool HasToldSinceStart { get; set; }
+    public bool HasReportedSinceStart { get; set; }
 
     /// <summary>Status calls since the start that did not report "running".</summary>
     public int Unanswered { get; set; }

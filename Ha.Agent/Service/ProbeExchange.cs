@@ -8,7 +8,7 @@ internal sealed class ProbeExchange
     public const string ProbesTopic = "service-probes";
 
     /// <summary>The topic of <see cref="ClientLook"/>s, which older nodes read and send.</summary>
-    public const string LooksTopic = "client-looks";
+    public const string ResultsTopic = "client-looks";
 
     /// <summary>A smaller clock difference is indistinguishable from message delay.</summary>
     private static readonly TimeSpan Tolerance = TimeSpan.FromMilliseconds(250);
@@ -25,7 +25,7 @@ internal sealed class ProbeExchange
         MonotonicTime Now() => new(clock().UtcTicks / TimeSpan.TicksPerMicrosecond);
         probes = new(ProbesTopic, ServiceJson.Default.ImmutableArrayServiceProbe, static probe => probe.From,
             message => post(WithTime((SendSideMessage)message, clock())), ProbeTarget.Max) { Clock = Now };
-        looks = new(LooksTopic, HaJson.Default.ImmutableArrayClientLook, static look => look.From, post)
+        looks = new(ResultsTopic, HaJson.Default.ImmutableArrayClientLook, static look => look.From, post)
         {
             Clock = Now,
         };
@@ -82,7 +82,7 @@ internal sealed class ProbeExchange
     }
 
     /// <summary>One result for each group and probing member, in the format of older nodes.</summary>
-    public ImmutableArray<ClientLook> Looks(ClusterSnapshot cluster) => looks.All(cluster);
+    public ImmutableArray<ClientLook> Results(ClusterSnapshot cluster) => looks.All(cluster);
 
     private static SendSideMessage WithTime(SendSideMessage message, DateTimeOffset now)
     {

@@ -47,7 +47,7 @@ internal sealed class ServiceProber : IDisposable
     /// <summary>Queues a peer's results on the loop thread; false for another topic.</summary>
     public bool Takes(SideMessageReceived message)
     {
-        if (message.Topic is not (ProbeExchange.ProbesTopic or ProbeExchange.LooksTopic)) return false;
+        if (message.Topic is not (ProbeExchange.ProbesTopic or ProbeExchange.ResultsTopic)) return false;
         if (inbox.Count < MaxInbox) inbox.Enqueue((message, Now()));
         return true;
     }
@@ -110,7 +110,7 @@ internal sealed class ServiceProber : IDisposable
     private void Publish(ClusterSnapshot cluster, ProbeRunner runner)
     {
         exchange.Publish(cluster, runner.Results);
-        var next = new Results(exchange.All(cluster, DateTimeOffset.UtcNow - Now()), exchange.Looks(cluster));
+        var next = new Results(exchange.All(cluster, DateTimeOffset.UtcNow - Now()), exchange.Results(cluster));
         if (next.Probes.SequenceEqual(results.Probes) && next.Looks.SequenceEqual(results.Looks)) return;
         results = next;
         publication.Renew();

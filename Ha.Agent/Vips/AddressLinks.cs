@@ -12,10 +12,10 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
     VirtualIpResource resource, EventRateLimit rateLimit)
 {
     /// <summary>A fallback for changes of which the kernel sends no notification.</summary>
-    private static readonly TimeSpan LookPause = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan OrderPause = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan WaitingLookPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan WaitingPollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>How long an interface that works may be without an address of this host: a slow DHCP server.</summary>
     private static readonly TimeSpan NetworkTimeout = TimeSpan.FromSeconds(10);
@@ -63,7 +63,7 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
     {
         if (now < vip.CheckAt || vip.Phase is AddressPhase.Unknown or AddressPhase.Probing) return;
         // Also when the kernel does not answer.
-        vip.CheckAt = now + WaitingLookPause;
+        vip.CheckAt = now + WaitingPollInterval;
         var course = vip.Course;
         var place = resource.Place(vip);
         WaitCondition lack;
@@ -123,7 +123,7 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
     /// <summary>Restores or announces the address once its link works. Returns any remaining condition.</summary>
     private WaitCondition HasAll(ManagedAddress vip, MonotonicTime now)
     {
-        vip.CheckAt = now + LookPause;
+        vip.CheckAt = now + PollInterval;
         var lacked = vip.LackedSince != MonotonicTime.Never;
         vip.LackedSince = MonotonicTime.Never;
         if (vip.Phase != AddressPhase.Held) return WaitCondition.None;
@@ -164,7 +164,7 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
         }
         else if (!result.WaitsFor.IsNone)
         {
-            vip.CheckAt = now + WaitingLookPause;
+            vip.CheckAt = now + WaitingPollInterval;
         }
         else
         {

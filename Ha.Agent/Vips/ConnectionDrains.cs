@@ -58,7 +58,7 @@ internal sealed class ConnectionDrains(
             vip.IsDrainAbandoned = false;
             vip.Left = new DrainingClients(to, now, now + vip.Settings.Drain)
             {
-                Count = count, HadAny = count > 0, NextCount = now + CountPause, NextLook = now + ObstacleCheckInterval,
+                Count = count, HadAny = count > 0, NextCount = now + CountPause, NextPoll = now + ObstacleCheckInterval,
             };
         }
 
@@ -78,10 +78,10 @@ internal sealed class ConnectionDrains(
         if (vip.Left is { } left)
         {
             if (vip.Phase != AddressPhase.Draining) EndLeaving(vip, left, now);
-            else if (now >= left.NextLook) Drain(vip, left, now);
+            else if (now >= left.NextPoll) Drain(vip, left, now);
         }
 
-        if (vip.PassedOn is { } passed && now >= passed.NextLook) forwarding.AdvanceForwarding(vip, passed, now);
+        if (vip.PassedOn is { } passed && now >= passed.NextPoll) forwarding.AdvanceForwarding(vip, passed, now);
     }
 
     // At shutdown, because no later agent would continue the drain.
@@ -107,12 +107,12 @@ internal sealed class ConnectionDrains(
 
     private void Drain(ManagedAddress vip, DrainingClients left, MonotonicTime now)
     {
-        left.NextLook = now + ObstacleCheckInterval;
+        left.NextPoll = now + ObstacleCheckInterval;
         left.EndedBecause ??= FindObstacle(vip, left);
         if (left.EndedBecause is null && !left.IsSilent && (left.IsTaken || now - left.Since >= SilenceTimeout))
         {
             filter.Silence(vip, left);
-            left.NextCount = left.NextLook = now + LastArrival;
+            left.NextCount = left.NextPoll = now + LastArrival;
         }
 
         if (left.EndedBecause is null && now < left.NextCount) return;
@@ -126,7 +126,8 @@ internal sealed class ConnectionDrains(
         if (isNeeded && now < left.Until && !isOrphaned && resource.Find(vip) is not null)
         {
             filter.RedirectLocalClients(vip, left);
-            if (left.Count != left.Told.Count && (left.Told.Count == 0 || now - left.Told.At >= ProgressInterval))
+            if (left.Count != left.Reported.Count
+                && (left.Reported.Count == 0 || now - left.Reported.At >= ProgressInterval))
                 events.PostDrainProgress(vip, left, now);
             return;
         }

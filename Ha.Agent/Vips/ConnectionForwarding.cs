@@ -12,7 +12,7 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
 {
     private const int MaxEgressInterfaces = 16;
 
-    private static readonly TimeSpan PassedLookPause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The other node has reported its clients by then.</summary>
     private static readonly TimeSpan ReportTimeout = TimeSpan.FromSeconds(2);
@@ -42,7 +42,7 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
 
     public void AdvanceForwarding(ManagedAddress vip, PassedOn passed, MonotonicTime now)
     {
-        passed.NextLook = now + PassedLookPause;
+        passed.NextPoll = now + PollInterval;
         var isOver = now >= passed.Until || vip is { Phase: not (AddressPhase.Held or AddressPhase.Draining) }
             || (now - passed.Since >= ReportTimeout && !callbacks.HasClients(passed.Node, vip.Resource))
             || callbacks.IsGone(passed.Node);

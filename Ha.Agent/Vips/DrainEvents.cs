@@ -11,7 +11,7 @@ internal sealed class DrainEvents(KeeperCallbacks callbacks, EventRateLimit rate
 
     public void PostDrainProgress(ManagedAddress vip, DrainingClients left, MonotonicTime now)
     {
-        left.Told = (left.Count, now);
+        left.Reported = (left.Count, now);
         callbacks.Post(new ClientsDraining(
             vip.Resource, new ClientDrain(left.Count, DateTimeOffset.UtcNow + (left.Until - now))));
     }

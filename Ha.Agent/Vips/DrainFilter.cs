@@ -84,7 +84,7 @@ internal sealed class DrainFilter(ManagedAddresses addresses, KeeperCallbacks ca
             if (DrainEvents.AsCause(
                 callbacks.Paths.Run(string.Concat(lost.Select(static table => table.Definition)))) is not { } problem)
                 events.ReportRestoredRules(vip, wereReset: false);
-            else (left.EndedBecause, left.NextLook) = (DrainMessages.DrainRulesLost(problem), now);
+            else (left.EndedBecause, left.NextPoll) = (DrainMessages.DrainRulesLost(problem), now);
         }
     }
 

@@ -33,12 +33,12 @@ internal sealed class DrainingClients(string to, MonotonicTime since, MonotonicT
     public bool HadAny { get; set; }
 
     /// <summary>The last report to the engine.</summary>
-    public (int Count, MonotonicTime At) Told { get; set; }
+    public (int Count, MonotonicTime At) Reported { get; set; }
 
     public MonotonicTime NextCount { get; set; }
 
     /// <summary>When it is checked again whether this node can still serve them.</summary>
-    public MonotonicTime NextLook { get; set; }
+    public MonotonicTime NextPoll { get; set; }
 }
 
 /// <summary>The forwarding of older connections to the node that still serves them.</summary>
@@ -46,5 +46,5 @@ internal sealed record PassedOn(
     string Node, NetworkInterface Link, string Hardware, MonotonicTime Since, MonotonicTime Until)
 {
     /// <summary>When to check whether that node still has clients.</summary>
-    public MonotonicTime NextLook { get; set; } = Since;
+    public MonotonicTime NextPoll { get; set; } = Since;
 }

@@ -48,15 +48,15 @@ internal sealed class InterfaceWatch
         }
     }
 
-    public void Heard(in NetworkChange change, ManagedAddress[] managed)
+    public void Receive(in NetworkChange change, ManagedAddress[] managed)
     {
         switch (change.Kind)
         {
             case NetworkChangeKind.Link or NetworkChangeKind.LinkGone:
-                HeardLink(change.Link!, change.Kind == NetworkChangeKind.LinkGone, managed);
+                ReceiveLink(change.Link!, change.Kind == NetworkChangeKind.LinkGone, managed);
                 break;
             case NetworkChangeKind.Address or NetworkChangeKind.AddressGone:
-                HeardAddress(change, managed);
+                ReceiveAddress(change, managed);
                 break;
             case NetworkChangeKind.DefaultRoute or NetworkChangeKind.DefaultRouteGone:
                 if (!known.TryGetValue(change.InterfaceIndex, out var on)
@@ -104,7 +104,7 @@ internal sealed class InterfaceWatch
         }
     }
 
-    private void HeardLink(NetworkInterface link, bool gone, ManagedAddress[] managed)
+    private void ReceiveLink(NetworkInterface link, bool gone, ManagedAddress[] managed)
     {
         if (!media.Contains(link.Name) && !Array.Exists(managed, vip => vip.Link?.Index == link.Index)) return;
         var works = !gone && link is { IsUp: true, HasCarrier: true };
@@ -158,7 +158,7 @@ internal sealed class InterfaceWatch
             : InterfaceMessages.InterfaceDown(one.Name, impact));
     }
 
-    private void HeardAddress(in NetworkChange change, ManagedAddress[] managed)
+    private void ReceiveAddress(in NetworkChange change, ManagedAddress[] managed)
     {
         var address = change.Address!;
         var there = change.Kind == NetworkChangeKind.Address;

@@ -53,7 +53,7 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks
             if (vip.Left is { IsTaken: true } earlier && callbacks.NodeOf(claim.HardwareText) is { } holder)
                 earlier.To = holder;
             if (vip.Left is { IsTaken: false } left)
-                (left.IsTaken, left.NextLook, left.NextCount) = (true, default, default);
+                (left.IsTaken, left.NextPoll, left.NextCount) = (true, default, default);
             vip.Asked = 0;
             if (vip.Foreign == claim.HardwareText) vip.ForeignSilence = 0;
             vip.AskAt = LoopClocks.Monotonic + (vip.Foreign is null ? AskPause : ForeignPause);

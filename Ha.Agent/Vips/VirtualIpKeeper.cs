@@ -289,8 +289,8 @@ internal sealed class VirtualIpKeeper : IDisposable
             if (vip.Phase == AddressPhase.Absent) next = MonotonicTime.Min(next, vip.AskAt);
             if (vip.Phase is AddressPhase.Held or AddressPhase.Absent) next = MonotonicTime.Min(next, vip.CheckAt);
             if (vip.Left is { } left)
-                next = vip.Phase == AddressPhase.Draining ? MonotonicTime.Min(next, left.NextLook) : default;
-            if (vip.PassedOn is { } passed) next = MonotonicTime.Min(next, passed.NextLook);
+                next = vip.Phase == AddressPhase.Draining ? MonotonicTime.Min(next, left.NextPoll) : default;
+            if (vip.PassedOn is { } passed) next = MonotonicTime.Min(next, passed.NextPoll);
         }
 
         return next;
@@ -316,7 +316,7 @@ internal sealed class VirtualIpKeeper : IDisposable
 
     private void Dispatch(NetworkChange change)
     {
-        interfaces.Heard(change, addresses.All);
+        interfaces.Receive(change, addresses.All);
         awaited.OnLinkChanged(change, LoopClocks.Monotonic);
         links.NoteOwnAddress(change);
         foreach (var vip in addresses.All) Apply(change, vip);

@@ -23,7 +23,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
         open[id] = question;
         try
         {
-            await SayAsync(null, new FilesMessage(id, null), cancel);
+            await SendAsync(null, new FilesMessage(id, null), cancel);
             await question.Done.Task.WaitAsync(WaitTimeout, clock, cancel);
         }
         catch (Exception error) when (error is TimeoutException or AgentUnavailableException)
@@ -35,7 +35,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
             open.TryRemove(id, out _);
         }
 
-        return [.. question.Told.Values.SelectMany(static one => one)];
+        return [.. question.Reported.Values.SelectMany(static one => one)];
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -66,11 +66,11 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     {
         if (message.Node is not { } from
             || JsonSerializer.Deserialize(message.Text, ApiJson.Shared.FilesMessage) is not { } said) return;
-        if (said.Files is null) await SayAsync(from, said with { Files = Pack(await own.ReadAsync(cancel)) }, cancel);
-        else if (open.TryGetValue(said.Question, out var question)) question.Hear(from, Unpack(said.Files));
+        if (said.Files is null) await SendAsync(from, said with { Files = Pack(await own.ReadAsync(cancel)) }, cancel);
+        else if (open.TryGetValue(said.Question, out var question)) question.Receive(from, Unpack(said.Files));
     }
 
-    private async Task SayAsync(string? node, FilesMessage message, CancellationToken cancel)
+    private async Task SendAsync(string? node, FilesMessage message, CancellationToken cancel)
     {
         var text = JsonSerializer.Serialize(message, ApiJson.Shared.FilesMessage);
         await agent.RequestAsync(new ControlRequest
@@ -109,15 +109,16 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     // Written only by the receive loop.
     private sealed record PendingRequest(ImmutableHashSet<string> Awaited)
     {
-        public ConcurrentDictionary<string, ImmutableArray<FilesOfNode>> Told { get; } = new(StringComparer.Ordinal);
+        public ConcurrentDictionary<string,
+            ImmutableArray<FilesOfNode>> Reported { get; } = new(StringComparer.Ordinal);
 
         public TaskCompletionSource Done { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public void Hear(string node, ImmutableArray<FilesOfNode> files)
+        public void Receive(string node, ImmutableArray<FilesOfNode> files)
         {
             if (!Awaited.Contains(node)) return;
-            Told[node] = [.. files.Select(one => one with { Node = node })];
-            if (Told.Count == Awaited.Count) Done.TrySetResult();
+            Reported[node] = [.. files.Select(one => one with { Node = node })];
+            if (Reported.Count == Awaited.Count) Done.TrySetResult();
         }
     }
 }

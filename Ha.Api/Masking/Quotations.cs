@@ -27,7 +27,7 @@ internal static partial class Quotations
     /// The agent shortens long output, also in the middle of a secret. The last word is masked whatever it is: masking
     /// only the start of a known secret would let a caller guess that secret letter by letter.
     /// </summary>
-    public static string MaskShortenedWords(string text) => ShortenedWord().Replace(text, SafeValues.Mask);
+    public static string MaskShortenedTokens(string text) => ShortenedWord().Replace(text, SafeValues.Mask);
 
     /// <summary>For use while the secrets are unknown: every quotation follows a colon or a quotation mark.</summary>
     public static string MaskAll(string text) => Any().Replace(text, Replacement);

@@ -100,7 +100,7 @@ internal sealed class SecretMask
     {
         // Quotations first: a masked value may be one of the words that introduce them.
         text = ScriptIds.MaskUnknown(values.Apply(Quotations.MaskConfiguration(Aliased(text))));
-        text = Quotations.MaskShortenedWords(text);
+        text = Quotations.MaskShortenedTokens(text);
         return isComplete ? text : Quotations.MaskAll(text);
     }
 

@@ -39,8 +39,8 @@ internal sealed class ReportExchange(EngineStep step, NodeTable nodes, ClusterTr
             putOff = 0;
             if (isDue)
             {
-                local.Changed = false;
-                step.Reports.IsDue = false;
+                local.NoteReported();
+                step.Reports.Take();
                 step.RequestSnapshot();
                 Send();
             }
@@ -60,7 +60,7 @@ internal sealed class ReportExchange(EngineStep step, NodeTable nodes, ClusterTr
         if (!transport.TryRead(message, EngineJson.Default.ReportChanges, peer, out var changes)
             || changes.Rest?.Version <= peer.Report?.Version) return;
         if (changes.ApplyTo(peer.Report) is { } report) Take(peer, report);
-        else if (peer.NextReportRequest == default) peer.NextReportRequest = step.At;
+        else transport.Retransmission.RequestReport(peer);
     }
 
     private void Take(Peer peer, NodeReport report)

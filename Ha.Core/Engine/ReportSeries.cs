@@ -47,7 +47,8 @@ internal sealed class ReportSeries(EngineStep step, NodeTable nodes, MessageSend
         {
             sender.Begin(ClusterMessageTypes.Report);
             MessageBody.Add(sender.Encoder, JsonSerializer.SerializeToUtf8Bytes(report, EngineJson.Default.NodeReport));
-            (wholeAt, step.Reports.IsFullDue) = (step.At, false);
+            wholeAt = step.At;
+            step.Reports.NoteFullReport();
         }
 
         sender.Send();

@@ -47,7 +47,7 @@ internal static class ParallelAddresses
             var run = group!.Resources.SkipWhile(resource => !IsChanged(resource))
                 .TakeWhile(static resource => resource.IsVip).Skip(1)
                 .Where(resource => starts.Contains((node, resource.Id)) && stops.Contains((node, resource.Id))
-                    && IsWell(node, resource.Id)).ToList();
+                    && IsHealthy(node, resource.Id)).ToList();
             if (run.Count > 0 && !relations.FollowedBy(group.Id).Where(other => other != group.Id)
                 .SelectMany(other => configuration.GroupNamed(other)!.Resources).Any(IsChanged))
             {
@@ -60,7 +60,7 @@ internal static class ParallelAddresses
 
         return undisturbed;
 
-        bool IsWell(string node, string resource) =>
+        bool IsHealthy(string node, string resource) =>
             configuration.Find(resource) is { IsVip: true } definition
             && configuration.ReportOf(resource, state, node) is { State: ResourceState.Started, Busy: null } report
             && report.History.All(one => one.IsLastFailure

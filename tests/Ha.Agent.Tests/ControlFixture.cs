@@ -192,7 +192,7 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
         OperatorCommand command, ConfigurationDocument? document, CancellationToken cancellation) =>
         Task.FromResult<CommandRejection?>(null);
 
-    string? INodeQueries.Tell(PeerMessage message) => "this agent has no other nodes";
+    string? INodeQueries.SendToPeers(PeerMessage message) => "this agent has no other nodes";
 
     void INodeQueries.WarnOfDocument(Message message) => ((INodeQueries)this).Log(message.Text);
 

@@ -134,7 +134,7 @@ internal sealed class ScriptedLoop : IDisposable, IEffectSink
 
     void IEffectSink.Read(ReadDocument asked) => Inputs.Add("read document");
 
-    void IEffectSink.Hear(SideMessageReceived told) => Inputs.Add($"heard {told.Text}");
+    void IEffectSink.Receive(SideMessageReceived told) => Inputs.Add($"heard {told.Text}");
 
     void IEffectSink.Guard(ImmutableArray<string> resources)
     {
@@ -144,7 +144,7 @@ internal sealed class ScriptedLoop : IDisposable, IEffectSink
     {
     }
 
-    void IEffectSink.Look(RunCheck check) => Inputs.Add("look");
+    void IEffectSink.Probe(RunCheck check) => Inputs.Add("look");
 
     void IEffectSink.Fence(FenceNode fence) => Inputs.Add("fence");
 

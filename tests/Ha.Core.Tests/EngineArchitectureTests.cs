@@ -31,11 +31,23 @@ public sealed class EngineArchitectureTests() : ArchitectureRules(typeof(Cluster
     [InlineData("RunningConfiguration", "Configuration")]
     [InlineData("PlanRequests", "Controller")]
     [InlineData("ReportRequests", "")]
+    [InlineData("LocalResource", "Executor")]
     public void SharedState_IsWrittenOnlyByItsOwner(string state, string owner)
     {
         var writers = TypeReferences.WritesIn(typeof(ClusterEngine).Assembly)
             .Where(write => write.Setter.DeclaringType!.Name == state).Select(write => FolderOf(write.From));
 
         Assert.Equal([owner], writers.Except(["State"]));
+    }
+
+    [Fact]
+    public void EachPropertyOfAPeer_IsWrittenByOneComponent()
+    {
+        var properties = TypeReferences.WritesIn(typeof(ClusterEngine).Assembly)
+            .Where(write => write.Setter.DeclaringType!.Name == "Peer" && FolderOf(write.From) != "State")
+            .GroupBy(write => write.Setter.Name, write => FolderOf(write.From)).ToList();
+
+        Assert.NotEmpty(properties);
+        Assert.All(properties, writers => Assert.Single(writers.Distinct()));
     }
 }

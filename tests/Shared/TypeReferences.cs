@@ -18,12 +18,12 @@ internal static class TypeReferences
             .Select(used => (Outermost(type), Outermost(used))))
         .Distinct();
 
-    /// <summary>The property setters that each type calls.</summary>
+    /// <summary>The setters and other methods without a result that each type calls.</summary>
     public static IEnumerable<(Type From, MemberInfo Setter)> WritesIn(Assembly assembly) =>
         from type in assembly.GetTypes()
         from method in MethodsOf(type)
         from member in NamedIn(method)
-        where member.Name.StartsWith("set_", StringComparison.Ordinal)
+        where member is MethodInfo called && called.ReturnType == typeof(void)
         select (Outermost(type), member);
 
     private static MethodBase[] MethodsOf(Type type) =>

@@ -22,17 +22,17 @@ internal sealed record AuthKeysText(string Known, string Used, string Alone)
     public static AuthKeysText? Renew(string present)
     {
         var lines = present.TrimEnd('\n', '\r').Split('\n');
-        var keys = lines.Select(Words).Where(static words => IdOf(words) is not null).ToList();
+        var keys = lines.Select(Tokens).Where(static words => IdOf(words) is not null).ToList();
         var id = Enumerable.Range(1, HighestId).FirstOrDefault(one => keys.TrueForAll(words => IdOf(words) != one));
         if (id == 0) return null;
-        var auth = Array.FindIndex(lines, static line => Words(line) is ["auth", ..]);
-        var active = Words(lines[auth])[1];
+        var auth = Array.FindIndex(lines, static line => Tokens(line) is ["auth", ..]);
+        var active = Tokens(lines[auth])[1];
         var key = $"{id} sha256 {Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(SecretBytes))}";
         string[] known = [.. lines, key];
         string[] used = [.. known];
         used[auth] = $"auth {id}";
         return new AuthKeysText(Text(known), Text(used),
-            Text([.. used.Where(line => line == key || IdOf(Words(line)) is null)]))
+            Text([.. used.Where(line => line == key || IdOf(Tokens(line)) is null)]))
         {
             IsFromCrc = keys.Exists(words => words[0] == active && words is [_, "crc", ..]),
         };
@@ -40,7 +40,7 @@ internal sealed record AuthKeysText(string Known, string Used, string Alone)
 
     private static string Text(string[] lines) => string.Join('\n', lines) + "\n";
 
-    private static string[] Words(string line) =>
+    private static string[] Tokens(string line) =>
         line.Split([' ', '\t', '\r', '\f', '\v'], StringSplitOptions.RemoveEmptyEntries);
 
     private static int? IdOf(string[] words) => words is [var first, _, ..]

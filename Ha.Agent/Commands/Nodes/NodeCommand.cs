@@ -31,34 +31,34 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
     /// <param name="addresses">One address for each network between the nodes.</param>
     public int Add(string name, string addresses)
     {
-        var (cluster, snapshot) = Look();
+        var (cluster, snapshot) = ReadCluster();
         var node = name.ToLowerInvariant();
         var ways = Ways(addresses);
         if (cluster.Nodes.Contains(node)) output.WriteLine($"{node} is already in this node's ha.cf");
         else Apply(HaCfText.Add(files.Read("ha.cf"), node, ways), snapshot,
             nodes => ConfigurationOfNodes.LetMajorityDecide(paths, nodes, output));
         UpdateDashboard([], ways[0].Address);
-        Tell(cluster, node, $"ha-agent node add {node} {addresses}", joins: true);
+        PrintNextSteps(cluster, node, $"ha-agent node add {node} {addresses}", joins: true);
         return ExitCode.Done;
     }
 
     public int Remove(string name)
     {
-        var (cluster, snapshot) = Look();
+        var (cluster, snapshot) = ReadCluster();
         var node = Known(cluster, name);
         MustBeGone(snapshot, node);
         var former = AddressesOf(cluster, snapshot, node);
         Apply(HaCfText.Remove(files.Read("ha.cf"), node, former), snapshot,
             _ => ConfigurationOfNodes.Forget(paths, node, output));
         UpdateDashboard(former, added: null);
-        Tell(cluster, node, $"ha-agent node remove {node}", joins: false);
+        PrintNextSteps(cluster, node, $"ha-agent node remove {node}", joins: false);
         return ExitCode.Done;
     }
 
     /// <summary>Replaces a node with another machine of the same name.</summary>
     public int Replace(string name, string addresses)
     {
-        var (cluster, snapshot) = Look();
+        var (cluster, snapshot) = ReadCluster();
         var node = Known(cluster, name);
         MustBeGone(snapshot, node);
         var (ways, former) = (Ways(addresses), AddressesOf(cluster, snapshot, node));
@@ -67,11 +67,11 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
         else
             Apply(HaCfText.Move(files.Read("ha.cf"), former, ways), snapshot, static _ => { });
         UpdateDashboard(former.Where(address => address != ways[0].Address), ways[0].Address);
-        Tell(cluster, node, $"ha-agent node replace {node} {addresses}", joins: true);
+        PrintNextSteps(cluster, node, $"ha-agent node replace {node} {addresses}", joins: true);
         return ExitCode.Done;
     }
 
-    private (HaCf Cluster, ClusterSnapshot Snapshot) Look()
+    private (HaCf Cluster, ClusterSnapshot Snapshot) ReadCluster()
     {
         if (BootstrapFiles.Read(paths.ConfigDirectory, paths.Node).Configuration is not { } configuration)
             throw new SetupException("this node's configuration already has errors; see `ha-agent check-config`");
@@ -154,7 +154,7 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
         output.WriteLine("The dashboard's list of APIs is updated on this node");
     }
 
-    private void Tell(HaCf cluster, string node, string line, bool joins)
+    private void PrintNextSteps(HaCf cluster, string node, string line, bool joins)
     {
         var others = cluster.Nodes.Where(one => one != files.Node && one != node).ToList();
         if (others.Count > 0)

@@ -30,7 +30,7 @@ internal static class SetupQuestions
             if (request.Services.IsEmpty)
             {
                 var services = Prompt("Services behind it, in start order", "none");
-                request = request with { Services = services == "none" ? [] : Words(services) };
+                request = request with { Services = services == "none" ? [] : Tokens(services) };
             }
         }
 
@@ -77,7 +77,7 @@ internal static class SetupQuestions
         return $"{name}={address}";
     }
 
-    private static ImmutableArray<string> Words(string text) =>
+    private static ImmutableArray<string> Tokens(string text) =>
         [.. text.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)];
 
     private static string Prompt(string question, string? otherwise = null)

@@ -145,7 +145,7 @@ public static class AuthKeysParser
                     "give each key a unique number");
             if (KnownSecrets.Find(key.Secret.Span) is { } known)
                 findings.Warning(line, directive, known.Problem, known.Advice);
-            else if (words.Length > SecretWords(key.Method) && words[SecretWords(key.Method)][0] != '#')
+            else if (words.Length > SecretTokens(key.Method) && words[SecretTokens(key.Method)][0] != '#')
                 findings.Warning(line, directive,
                     "only the first word of the secret is used, and the rest of the line is ignored",
                     "use a secret without whitespace");
@@ -247,7 +247,7 @@ public static class AuthKeysParser
         }
 
         // The index of the word after the id, the method and the secret, if any.
-        private static int SecretWords(AuthenticationMethod method) => method == AuthenticationMethod.Crc ? 2 : 3;
+        private static int SecretTokens(AuthenticationMethod method) => method == AuthenticationMethod.Crc ? 2 : 3;
 
         private static string Name(AuthenticationMethod method) => method.ToString().ToLowerInvariant();
 

@@ -42,7 +42,7 @@ internal sealed class ActionReceiver(EngineStep step, NodeTable nodes, RunningCo
             Newest = (nodes.View.Id, order.Transition);
             fencings.Clear();
             local.DropPendingOrders();
-            local.Changed = true;
+            step.RequestReport();
         }
 
         var taken = true;

@@ -103,7 +103,7 @@ internal sealed class ClusterController
     {
         orders.Repeat();
         if (step.At < step.Plans.NextDeadline) return;
-        step.Plans.NextDeadline = MonotonicTime.Never;
+        step.Plans.Reschedule(MonotonicTime.Never);
         step.RequestPlan();
     }
 
@@ -128,7 +128,7 @@ internal sealed class ClusterController
         if (!nodes.IsCoordinator) guard.End();
         scheduler.Clear();
         transition.Forget();
-        step.Plans.NextDeadline = MonotonicTime.Never;
+        step.Plans.Reschedule(MonotonicTime.Never);
         pace.Forget();
     }
 
@@ -223,7 +223,7 @@ internal sealed class ClusterController
         // A finished step can make the next one possible at once; each round issues orders or ends something.
         for (var round = 0; step.Plans.IsDue && round < MaxRounds; round++)
         {
-            step.Plans.IsDue = false;
+            step.Plans.Take();
             if (!nodes.IsCoordinator) return;
             var open = guard.FindOpen();
             if (open.IsEmpty) guard.End();
@@ -266,7 +266,7 @@ internal sealed class ClusterController
     // While the state of some nodes is unknown, only the services on the others are kept running.
     private void KeepRunning(ImmutableArray<OpenNode> open)
     {
-        step.Plans.HasNews = true;
+        step.Plans.Post(PlanRequest.Invalidate);
         if (!guard.IsDue(step.At, options.Keepalive, out var dueAt))
         {
             step.RequestPlanBy(dueAt);

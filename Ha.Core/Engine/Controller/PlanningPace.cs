@@ -41,8 +41,11 @@ internal sealed class PlanningPace(EngineOptions options, EngineStep step, NodeT
 
     /// <summary>The current transition reflects all known changes.</summary>
     /// <param name="isPlain">Whether it needs no new plan after each action.</param>
-    public void Trust(Func<bool> isPlain) =>
-        (step.Plans.HasNews, trustedUntil) = (false, work.IsLarge && isPlain() ? step.At + MaxTrust : default);
+    public void Trust(Func<bool> isPlain)
+    {
+        trustedUntil = work.IsLarge && isPlain() ? step.At + MaxTrust : default;
+        step.Plans.NotePlanned();
+    }
 
     /// <summary>
     /// Peers may have lost their links too, so a move waits for their next heartbeat. After the link returns, a peer

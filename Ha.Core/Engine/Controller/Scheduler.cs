@@ -17,7 +17,7 @@ internal sealed class Scheduler(EngineStep step, RunningConfiguration running, R
     public TransitionPlan? Decide(ClusterState state)
     {
         var decided = Plan(state);
-        step.Plans.NextDeadline = step.At + running.Active.RecheckInterval;
+        step.Plans.Reschedule(step.At + running.Active.RecheckInterval);
         reach.DecideWhenSteady(state);
         var decisions = GroupPlacements.Explain(running.Active, state, decided.Plan);
         ImmutableArray<GroupPlacement> planned =
@@ -43,7 +43,7 @@ internal sealed class Scheduler(EngineStep step, RunningConfiguration running, R
 
     public void Hold(string reason)
     {
-        step.Plans.HasNews = true;
+        step.Plans.Post(PlanRequest.Invalidate);
         if (Placements.FirstOrDefault()?.Reason != reason) step.RequestSnapshot();
         Placements = [.. running.Active.Groups.Select(group =>
             new GroupPlacement(group.Id, [], Blocked: true, reason))];

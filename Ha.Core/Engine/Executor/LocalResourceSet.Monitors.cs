@@ -63,10 +63,10 @@ internal sealed partial class LocalResourceSet
     private EndedOperation CompleteMonitor(LocalResource resource, LocalOperation operation, OperationCompleted done,
         MonotonicTime now, EffectList effects)
     {
-        if (IsLook(resource, operation))
+        if (IsBlockedProbe(resource, operation))
         {
             if (IsFoundStopped(resource, done.Outcome)) return Unblock(resource, operation, done, now, effects);
-            resource.RecheckAt = NextLook(resource, now);
+            resource.RecheckAt = NextProbe(resource, now);
         }
 
         var watch = resource.Watches.Find(one => one.IntervalMs == operation.IntervalMs);

@@ -53,7 +53,7 @@ internal sealed partial class LocalResourceSet
         if (spent >= MaxStopAttempts)
         {
             resource.StopFailure = resource.Detail;
-            (resource.RecheckAt, resource.RecheckKind) = (now + LookPause, OperationKind.Stop);
+            (resource.RecheckAt, resource.RecheckKind) = (now + ProbeInterval, OperationKind.Stop);
             return false;
         }
 

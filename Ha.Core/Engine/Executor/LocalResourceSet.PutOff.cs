@@ -9,7 +9,7 @@ internal sealed partial class LocalResourceSet
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The interval for checking a resource whose stop has failed.</summary>
-    private static readonly TimeSpan LookPause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(5);
 
     /// <returns>True when that is new.</returns>
     public bool NoteCondition(string id, WaitCondition waitsFor)
@@ -92,18 +92,18 @@ internal sealed partial class LocalResourceSet
     }
 
     // Queries the resource, and stops it if it still runs. It stays blocked for peers meanwhile.
-    private void LookAtBlocked(LocalResource resource, MonotonicTime now, EffectList effects)
+    private void ProbeBlocked(LocalResource resource, MonotonicTime now, EffectList effects)
     {
         var kind = resource.RecheckKind == OperationKind.Monitor && resource.Definition.TriesAgain
             ? OperationKind.Stop : OperationKind.Monitor;
-        resource.RecheckAt = now + LookPause;
+        resource.RecheckAt = now + ProbeInterval;
         resource.BeginOperation(new LocalOperation(++lastNumber, OperationKind.Monitor, 0, Token: null, Attempt: 1));
         resource.RecheckKind = kind;
         effects.Add(new RunOperation(
             lastNumber, resource.RunsAs, kind, resource.Definition.Timeout(kind), Urgent: false));
     }
 
-    private static bool IsLook(LocalResource resource, LocalOperation operation) =>
+    private static bool IsBlockedProbe(LocalResource resource, LocalOperation operation) =>
         resource.StopFailure is not null && operation.IntervalMs == 0;
 
     private static bool IsFoundStopped(LocalResource resource, OperationOutcome outcome) =>
@@ -111,8 +111,8 @@ internal sealed partial class LocalResourceSet
             ? !OperationText.IsFailure(OperationKind.Stop, outcome) : outcome == OperationOutcome.NotRunning;
 
     // A resource that still runs is stopped at once, because another node may run it too.
-    private static MonotonicTime NextLook(LocalResource resource, MonotonicTime now) =>
-        resource.RecheckKind == OperationKind.Monitor && resource.Definition.TriesAgain ? now : now + LookPause;
+    private static MonotonicTime NextProbe(LocalResource resource, MonotonicTime now) =>
+        resource.RecheckKind == OperationKind.Monitor && resource.Definition.TriesAgain ? now : now + ProbeInterval;
 
     // The resource has stopped after all, so its group is no longer blocked.
     private EndedOperation Unblock(LocalResource resource, LocalOperation operation, OperationCompleted done,

@@ -24,7 +24,7 @@ internal sealed partial class LocalResourceSet
     public List<LocalResource> All => resources;
 
     /// <summary>Set when the report would change; cleared when it is sent.</summary>
-    public bool Changed { get; set; }
+    public bool Changed { get; private set; }
 
     /// <summary>
     /// True when every resource was probed, or <see cref="ProbeTimeout"/> is over: one script that hangs holds up
@@ -76,6 +76,8 @@ internal sealed partial class LocalResourceSet
             return next;
         }
     }
+
+    public void NoteReported() => Changed = false;
 
     public LocalResource? Find(string id)
     {
@@ -194,7 +196,7 @@ internal sealed partial class LocalResourceSet
             if (resource.RetryAt <= now) Retry(resource, effects);
             if (resource.NextWatch <= now) RunDueWatch(resource, now, effects);
             if (resource.RecheckAt <= now && resource is { StopFailure: not null, IsIdle: true, IsUnmanaged: false })
-                LookAtBlocked(resource, now, effects);
+                ProbeBlocked(resource, now, effects);
             Changed |= resource.Condition.Advance(now);
             if (ExpiryOf(resource) > now) continue;
             resource.History.Expire();
@@ -215,6 +217,34 @@ internal sealed partial class LocalResourceSet
             Changed = true;
             if (resource.IsIdle) Probe(resource, effects);
         }
+    }
+
+    /// <summary>The older of two owners keeps a resource after a split-brain.</summary>
+    public static void Backdate(LocalResource resource, MonotonicTime since) =>
+        resource.ActiveSince = MonotonicTime.Min(resource.ActiveSince, since);
+
+    public void NoteCutOff()
+    {
+        foreach (var resource in resources) resource.Split = resource.Split with { WasCutOff = true };
+    }
+
+    // Never decays to 0: old traffic still counts for more than none.
+    public void NoteTraffic(ImmutableArray<string> served, int weight, int decayDivisor)
+    {
+        foreach (var resource in resources)
+        {
+            var (traffic, wasCutOff) = resource.Split;
+            var added = served.Contains(resource.Definition.Id) ? weight : 0;
+            resource.Split = (traffic - (traffic / decayDivisor) + added, wasCutOff);
+        }
+    }
+
+    /// <returns>Whether any resource had a record of the last partition.</returns>
+    public bool ForgetSplit()
+    {
+        var hadAny = resources.Exists(static resource => resource.Split != default);
+        foreach (var resource in resources) resource.Split = default;
+        return hadAny;
     }
 
     // A failed stop is kept, because the resource may still be running.

@@ -40,31 +40,18 @@ internal sealed class SplitEvidence(EngineStep step, NodeTable nodes, LocalResou
         else if (apart == 0 && before != 0) expiresAt = step.At + Retention;
         if (!isSplit || !isCutOff || wasCutOff) return;
         wasCutOff = true;
-        foreach (var resource in local.All) resource.Split = resource.Split with { WasCutOff = true };
+        local.NoteCutOff();
     }
 
     /// <summary>An interval has ended. The report of the next view carries the result.</summary>
     public void Note(ClientTrafficSeen seen)
     {
-        if (!isSplit) return;
-        // Never back to 0: old traffic still counts for more than none.
-        foreach (var resource in local.All) Add(resource, -(resource.Split.ClientTraffic / DecayDivisor));
-        foreach (var id in seen.Resources)
-        {
-            if (local.Find(id) is { } resource) Add(resource, IntervalWeight);
-        }
+        if (isSplit) local.NoteTraffic(seen.Resources, IntervalWeight, DecayDivisor);
     }
-
-    private static void Add(LocalResource resource, int traffic) =>
-        resource.Split = resource.Split with { ClientTraffic = resource.Split.ClientTraffic + traffic };
 
     private void Clear()
     {
         (wasCutOff, expiresAt) = (false, MonotonicTime.Never);
-        foreach (var resource in local.All)
-        {
-            if (resource.Split != default) step.RequestReport();
-            resource.Split = default;
-        }
+        if (local.ForgetSplit()) step.RequestReport();
     }
 }

@@ -81,7 +81,7 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
         encoder.AddHex(ClusterFields.ReportVersion, (ulong)ReportVersion);
         if (work.IsLarge) encoder.AddDecimal(ClusterFields.ReadsChanges, 1);
         AddEcho(encoder);
-        if (HearsNobody()) encoder.AddDecimal(ReceptionMonitor.DeafField, 1);
+        if (ReceivesNothing()) encoder.AddDecimal(ReceptionMonitor.DeafField, 1);
         sender.SendStatus();
     }
 
@@ -97,7 +97,7 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
     }
 
     // No packet has arrived from any host since the peers fell silent.
-    private bool HearsNobody()
+    private bool ReceivesNothing()
     {
         var silence = new MonotonicTime(0);
         foreach (var peer in nodes.Peers)

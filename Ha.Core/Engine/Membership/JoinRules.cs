@@ -23,7 +23,7 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
         // this node has not seen may run anything until it appears or initdead ends.
         if (peer.State == NodeState.Unknown)
         {
-            return nodes.View is null ? !(step.At - nodes.WaitingSince > options.Deadtime && HearsRunningView())
+            return nodes.View is null ? !(step.At - nodes.WaitingSince > options.Deadtime && SeesRunningView())
                 : nodes.View.Contains(peer.Index);
         }
 
@@ -68,7 +68,7 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
             .Where(static one => one.Node >= 0)];
     }
 
-    private bool HearsRunningView()
+    private bool SeesRunningView()
     {
         foreach (var peer in nodes.Peers)
         {
@@ -98,5 +98,5 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
 
     // A peer that cannot join until ha.cf is corrected does not delay the others.
     private bool KeepsNobodyWaiting(Peer peer) => IsLeftOut(peer)
-        || (peer.NodeList.Lacks(nodes.LocalIndex) && HearsRunningView());
+        || (peer.NodeList.Lacks(nodes.LocalIndex) && SeesRunningView());
 }

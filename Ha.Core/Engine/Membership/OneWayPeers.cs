@@ -44,7 +44,7 @@ internal sealed class OneWayPeers(EngineOptions options, EngineStep step, NodeTa
             {
                 if (theirs.Id != resource.Definition.Id || theirs.State != ResourceState.Started) continue;
                 var since = step.At - TimeSpan.FromMilliseconds(theirs.ActiveForMs) - age - options.Deadtime;
-                resource.ActiveSince = MonotonicTime.Min(resource.ActiveSince, since);
+                LocalResourceSet.Backdate(resource, since);
                 step.RequestReport();
             }
         }

@@ -41,39 +41,19 @@ internal sealed class EngineStep
     }
 
     /// <summary>An input of the placement has changed.</summary>
-    public void RequestPlan() => Plans.IsDue = Plans.HasNews = true;
+    public void RequestPlan() => Plans.Post(PlanRequest.InputChanged);
 
-    public void RequestPlanBy(MonotonicTime time) => Plans.NextDeadline = MonotonicTime.Min(Plans.NextDeadline, time);
+    public void RequestPlanBy(MonotonicTime time) => Plans.Post(time);
 
     /// <summary>An action has gone as planned, so the next ones may be ready.</summary>
-    public void Proceed() => Plans.IsDue = true;
+    public void Proceed() => Plans.Post(PlanRequest.Proceed);
 
     /// <summary>The next transition names the latest cause.</summary>
-    public void NoteCause(TransitionCause cause) => (Plans.Cause, Plans.HasNews) = (cause, true);
+    public void NoteCause(TransitionCause cause) => Plans.Post(cause);
 
-    public void RequestReport() => Reports.IsDue = true;
+    public void RequestReport() => Reports.Post(ReportRequest.Changes);
 
-    public void RequestFullReport() => Reports.IsDue = Reports.IsFullDue = true;
+    public void RequestFullReport() => Reports.Post(ReportRequest.Full);
 
     public void RequestSnapshot() => SnapshotVersion++;
-}
-
-internal sealed class PlanRequests
-{
-    public bool IsDue { get; set; }
-
-    /// <summary>Whether anything has happened that the last plan did not expect.</summary>
-    public bool HasNews { get; set; }
-
-    public TransitionCause Cause { get; set; } = TransitionCause.None;
-
-    public MonotonicTime NextDeadline { get; set; } = MonotonicTime.Never;
-}
-
-internal sealed class ReportRequests
-{
-    public bool IsDue { get; set; } = true;
-
-    /// <summary>Whether a peer lacks the report that an incremental one would be based on.</summary>
-    public bool IsFullDue { get; set; }
 }

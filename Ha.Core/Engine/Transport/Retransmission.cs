@@ -71,6 +71,11 @@ internal sealed class Retransmission(EngineOptions options, EngineStep step, Nod
         events.Emit(EventKind.PeerAnswers, EventSeverity.Info, peer.Name, SnapshotMessages.ReportsResumed(peer.Name));
     }
 
+    public void RequestReport(Peer peer)
+    {
+        if (peer.NextReportRequest == default) peer.NextReportRequest = step.At;
+    }
+
     private void Answer(Peer peer, in HeartbeatMessage message)
     {
         if (!message.TryGetDecimal(FieldNames.FirstSequence, out var first)

@@ -89,7 +89,7 @@ public sealed class UnreadFilesTests
         double later, HaproxyTurn turn = HaproxyTurn.Waits, bool isUnread = true, bool isAtRest = true)
     {
         seconds += later;
-        return unread.Look(isUnread, isAtRest, turn, Now);
+        return unread.Advise(isUnread, isAtRest, turn, Now);
     }
 
     private static ActiveConfiguration Configuration(string more)

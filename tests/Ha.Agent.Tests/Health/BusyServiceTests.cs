@@ -19,25 +19,25 @@ public sealed class BusyServiceTests
     {
         var check = new BusyServiceCheck(new Fake(static _ => throw new TimeoutException()), () => busy);
 
-        var thrown = Assert.Throws<ProbeNotRunException>(() => check.Look(At(kind, (name, value))));
+        var thrown = Assert.Throws<ProbeNotRunException>(() => check.Probe(At(kind, (name, value))));
 
         Assert.Equal(busy, thrown.Message);
         busy = null;
-        Bad(CheckProbeTimedOut(WaitTimeout), check.Look(At(kind, (name, value))));
+        Bad(CheckProbeTimedOut(WaitTimeout), check.Probe(At(kind, (name, value))));
     }
 
     [Fact]
     public void AnotherHostThatDoesNotAnswer_AndAnAnswerThatIsBad_CountAsAlways()
     {
         var silent = new BusyServiceCheck(new Fake(static _ => throw new TimeoutException()), () => busy);
-        Bad(CheckProbeTimedOut(WaitTimeout), silent.Look(At(CheckKind.Tcp, ("address", "192.0.2.1"))));
+        Bad(CheckProbeTimedOut(WaitTimeout), silent.Probe(At(CheckKind.Tcp, ("address", "192.0.2.1"))));
 
         var bad = new BusyServiceCheck(new Fake(static _ => CheckFinding.Bad("HTTP 500")), () => busy);
-        Bad("HTTP 500", bad.Look(At(CheckKind.Tcp, ("address", "127.0.0.1"))));
+        Bad("HTTP 500", bad.Probe(At(CheckKind.Tcp, ("address", "127.0.0.1"))));
     }
 
     private sealed class Fake(Func<CheckAttempt, CheckFinding> look) : ICheckKind
     {
-        public CheckFinding Look(CheckAttempt asked) => look(asked);
+        public CheckFinding Probe(CheckAttempt asked) => look(asked);
     }
 }

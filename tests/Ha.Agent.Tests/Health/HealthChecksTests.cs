@@ -25,12 +25,12 @@ public sealed class HealthChecksTests
         using var checks = new HealthChecks(_ => kind, ended.Add);
         for (var number = 1; number <= 20; number++) checks.Run(Asked(number));
 
-        Wait.Until(() => kind.Now == HealthChecks.MaxLooks, "four look");
+        Wait.Until(() => kind.Now == HealthChecks.MaxConcurrentProbes, "four look");
         Assert.Empty(ended);
         release.Set();
         Wait.Until(() => ended.Count == 20, "all have ended");
 
-        Assert.Equal(HealthChecks.MaxLooks, kind.Most);
+        Assert.Equal(HealthChecks.MaxConcurrentProbes, kind.Most);
         Assert.Equal(Enumerable.Range(1, 20), ended.Select(one => (int)one.Number).Order());
         Assert.All(ended, one => Assert.True(one.IsGood));
     }
@@ -95,7 +95,7 @@ public sealed class HealthChecksTests
 
         public int Most => Volatile.Read(ref most);
 
-        public CheckFinding Look(CheckAttempt asked)
+        public CheckFinding Probe(CheckAttempt asked)
         {
             var running = Interlocked.Increment(ref now);
             for (var seen = Most; running > seen; seen = Most) Interlocked.CompareExchange(ref most, running, seen);

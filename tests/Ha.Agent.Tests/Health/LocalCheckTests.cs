@@ -37,22 +37,22 @@ public sealed class LocalCheckTests : IDisposable
         CopySleep(path);
         var check = new ProcessCheck();
         var name = ("name", "a-sleeper-with-a-long-name");
-        Bad("no process named a-sleeper-with-a-long-name", check.Look(At(CheckKind.Process, name)));
+        Bad("no process named a-sleeper-with-a-long-name", check.Probe(At(CheckKind.Process, name)));
 
         var first = Start(path, "1000");
-        WaitFor(() => check.Look(At(CheckKind.Process, name)).IsGood);
-        Good(ProcessCheckRunning(1), check.Look(At(CheckKind.Process, name)));
-        Bad("1 of 2", check.Look(At(CheckKind.Process, name, ("least", "2"))));
+        WaitFor(() => check.Probe(At(CheckKind.Process, name)).IsGood);
+        Good(ProcessCheckRunning(1), check.Probe(At(CheckKind.Process, name)));
+        Bad("1 of 2", check.Probe(At(CheckKind.Process, name, ("least", "2"))));
         Start(path, "1000");
-        WaitFor(() => check.Look(At(CheckKind.Process, name, ("least", "2"))).IsGood);
+        WaitFor(() => check.Probe(At(CheckKind.Process, name, ("least", "2"))).IsGood);
 
         var file = folder.File("pid");
         File.WriteAllText(file, first.Id.ToString(CultureInfo.InvariantCulture) + "\n");
-        Good(ProcessCheckPidRunning(first.Id), check.Look(At(CheckKind.Process, ("pidFile", file))));
+        Good(ProcessCheckPidRunning(first.Id), check.Probe(At(CheckKind.Process, ("pidFile", file))));
         first.Kill();
         first.WaitForExit();
         Bad(ProcessCheckPidGone(first.Id, file, isZombie: false),
-            check.Look(At(CheckKind.Process, ("pidFile", file))));
+            check.Probe(At(CheckKind.Process, ("pidFile", file))));
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public sealed class LocalCheckTests : IDisposable
         Start("/bin/sh", "-c", $"{path} 0 & exec sleep 1000");
         var check = new ProcessCheck();
 
-        WaitFor(() => check.Look(At(CheckKind.Process, ("name", "hl-zombie"))).Text
+        WaitFor(() => check.Probe(At(CheckKind.Process, ("name", "hl-zombie"))).Text
             == ProcessCheckTooFew("hl-zombie", count: 0, required: 1, zombies: 1).Text);
     }
 
@@ -88,19 +88,19 @@ public sealed class LocalCheckTests : IDisposable
         var time = new SetTime { Now = DateTimeOffset.UtcNow };
         var check = new FileCheck(time);
         var path = folder.File("state");
-        Bad(FileCheckExistence(path, false), check.Look(At(CheckKind.File, ("path", path))));
-        Good(FileCheckExistence(path, false), check.Look(At(CheckKind.File, ("path", path), ("state", "absent"))));
+        Bad(FileCheckExistence(path, false), check.Probe(At(CheckKind.File, ("path", path))));
+        Good(FileCheckExistence(path, false), check.Probe(At(CheckKind.File, ("path", path), ("state", "absent"))));
 
         File.WriteAllText(path, "all is well\n");
-        Good(FileCheckExistence(path, true), check.Look(At(CheckKind.File, ("path", path))));
-        Bad(FileCheckExistence(path, true), check.Look(At(CheckKind.File, ("path", path), ("state", "absent"))));
-        Good(FileCheckTextFound(path), check.Look(At(CheckKind.File, ("path", path), ("contains", "well"))));
-        Bad(FileCheckTextMissing(path, "ill"), check.Look(At(CheckKind.File, ("path", path), ("contains", "ill"))));
-        Good(FileCheckExistence(path, true), check.Look(At(CheckKind.File, ("path", path), ("maxAge", "2min"))));
+        Good(FileCheckExistence(path, true), check.Probe(At(CheckKind.File, ("path", path))));
+        Bad(FileCheckExistence(path, true), check.Probe(At(CheckKind.File, ("path", path), ("state", "absent"))));
+        Good(FileCheckTextFound(path), check.Probe(At(CheckKind.File, ("path", path), ("contains", "well"))));
+        Bad(FileCheckTextMissing(path, "ill"), check.Probe(At(CheckKind.File, ("path", path), ("contains", "ill"))));
+        Good(FileCheckExistence(path, true), check.Probe(At(CheckKind.File, ("path", path), ("maxAge", "2min"))));
         time.Now += TimeSpan.FromMinutes(3);
         Bad(FileCheckTooOld(path, new DateTimeOffset(File.GetLastWriteTimeUtc(path)), "2min"),
-            check.Look(At(CheckKind.File, ("path", path), ("maxAge", "2min"))));
-        Good(FileCheckExistence(folder.Directory, true), check.Look(At(CheckKind.File, ("path", folder.Directory))));
+            check.Probe(At(CheckKind.File, ("path", path), ("maxAge", "2min"))));
+        Good(FileCheckExistence(folder.Directory, true), check.Probe(At(CheckKind.File, ("path", folder.Directory))));
     }
 
     [Fact]
@@ -111,14 +111,14 @@ public sealed class LocalCheckTests : IDisposable
         Start("/usr/bin/mkfifo", path).WaitForExit();
         var check = new FileCheck(TimeProvider.System);
 
-        Bad(FileCheckBlocked(path), check.Look(At(CheckKind.File, Short, ("path", path), ("contains", "x"))));
-        Bad(FileCheckBlocked(path), check.Look(At(CheckKind.File, WaitTimeout, ("path", path), ("contains", "x"))));
+        Bad(FileCheckBlocked(path), check.Probe(At(CheckKind.File, Short, ("path", path), ("contains", "x"))));
+        Bad(FileCheckBlocked(path), check.Probe(At(CheckKind.File, WaitTimeout, ("path", path), ("contains", "x"))));
         File.WriteAllText(path, "x");
         WaitFor(() =>
         {
             File.Delete(path);
             File.WriteAllText(path, "x");
-            return check.Look(At(CheckKind.File, ("path", path), ("contains", "x"))).IsGood;
+            return check.Probe(At(CheckKind.File, ("path", path), ("contains", "x"))).IsGood;
         });
     }
 
@@ -158,11 +158,11 @@ public sealed class LocalCheckTests : IDisposable
         var environment = folder.Environment with { Systemctl = Script("systemctl") };
         var check = new SystemdCheck(new SystemdUnit(environment, folder.Programs));
 
-        var active = check.Look(At(CheckKind.Systemd, ("unit", "nginx")));
+        var active = check.Probe(At(CheckKind.Systemd, ("unit", "nginx")));
         Assert.True(active.IsGood);
         Assert.Contains("nginx.service is active (running)", active.Text, StringComparison.Ordinal);
         FakeSystemctl("failed", "failed", "exit-code");
-        Bad("failed (exit-code)", check.Look(At(CheckKind.Systemd, ("unit", "nginx"))));
+        Bad("failed (exit-code)", check.Probe(At(CheckKind.Systemd, ("unit", "nginx"))));
     }
 
     private CheckFinding Exec(string name, string[]? arguments = null, TimeSpan? timeout = null)
@@ -171,7 +171,7 @@ public sealed class LocalCheckTests : IDisposable
         {
             Arguments = [.. arguments ?? []],
         };
-        return new ExecCheck(folder.Environment, folder.Programs).Look(new CheckAttempt(check, static _ => { }));
+        return new ExecCheck(folder.Environment, folder.Programs).Probe(new CheckAttempt(check, static _ => { }));
     }
 
     private void FakeSystemctl(string active, string detail, string result) => folder.Add("systemctl",

@@ -22,26 +22,26 @@ public sealed class PingAndTcpTests
         network.Ip("neigh add 10.9.9.2 lladdr 02:00:00:00:00:99 dev quiet");
         var ping = new PingCheck();
 
-        Good(PingCheckReplied(), ping.Look(At(CheckKind.Ping, ("address", "127.0.0.1"))));
-        Good(PingCheckReplied(), ping.Look(At(CheckKind.Ping, ("address", "10.9.9.1"), ("source", "127.0.0.1"))));
-        Good(PingCheckReplied(), ping.Look(At(CheckKind.Ping, ("address", "127.0.0.1"), ("interface", "lo"))));
-        Good(PingCheckReplied(), ping.Look(At(CheckKind.Ping, ("address", "::1"))));
+        Good(PingCheckReplied(), ping.Probe(At(CheckKind.Ping, ("address", "127.0.0.1"))));
+        Good(PingCheckReplied(), ping.Probe(At(CheckKind.Ping, ("address", "10.9.9.1"), ("source", "127.0.0.1"))));
+        Good(PingCheckReplied(), ping.Probe(At(CheckKind.Ping, ("address", "127.0.0.1"), ("interface", "lo"))));
+        Good(PingCheckReplied(), ping.Probe(At(CheckKind.Ping, ("address", "::1"))));
         // Sent, and taken by nobody.
-        Bad(CheckProbeTimedOut(Short), ping.Look(At(CheckKind.Ping, Short, ("address", "10.9.9.2"))));
+        Bad(CheckProbeTimedOut(Short), ping.Probe(At(CheckKind.Ping, Short, ("address", "10.9.9.2"))));
         Fails("Network is unreachable", ping, At(CheckKind.Ping, ("address", "192.0.2.1")));
         Fails("Cannot assign requested address", ping,
             At(CheckKind.Ping, ("address", "127.0.0.1"), ("source", "10.1.2.3")));
         Assert.Equal(CheckInterfaceMissing("eth9").Text, Assert.Throws<IOException>(
-            () => ping.Look(At(CheckKind.Ping, ("address", "127.0.0.1"), ("interface", "eth9")))).Message);
+            () => ping.Probe(At(CheckKind.Ping, ("address", "127.0.0.1"), ("interface", "eth9")))).Message);
 
         var tcp = new TcpCheck();
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
         var port = ((IPEndPoint)listener.LocalEndpoint).Port.ToString(CultureInfo.InvariantCulture);
-        Good(TcpCheckConnected(), tcp.Look(At(CheckKind.Tcp, ("address", "127.0.0.1"), ("port", port))));
+        Good(TcpCheckConnected(), tcp.Probe(At(CheckKind.Tcp, ("address", "127.0.0.1"), ("port", port))));
         Fails("Connection refused", tcp, At(CheckKind.Tcp, ("address", "10.9.9.1"), ("port", port)));
         Assert.Throws<TimeoutException>(() =>
-            tcp.Look(At(CheckKind.Tcp, Short, ("address", "10.9.9.2"), ("port", port))));
+            tcp.Probe(At(CheckKind.Tcp, Short, ("address", "10.9.9.2"), ("port", port))));
     });
 
     [Fact]
@@ -75,6 +75,6 @@ public sealed class PingAndTcpTests
     }
 
     private static void Fails(string message, ICheckKind kind, CheckAttempt look) =>
-        Assert.Contains(message, Assert.Throws<SocketException>(() => kind.Look(look)).Message,
+        Assert.Contains(message, Assert.Throws<SocketException>(() => kind.Probe(look)).Message,
             StringComparison.Ordinal);
 }

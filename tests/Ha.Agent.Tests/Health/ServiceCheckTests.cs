@@ -43,9 +43,9 @@ public sealed class ServiceCheckTests
         var counts = new Queue<long?>([firstCount, null, lastCount]);
         var check = new ServiceCheck(() => FailsOnlyHere, () => busy, counts.Dequeue);
 
-        Assert.Equal(busy is not null, check.Look(Look).IsGood);
-        Assert.Equal(busy is not null, check.Look(Look).IsGood);
-        Assert.Equal(isGood, check.Look(Look).IsGood);
+        Assert.Equal(busy is not null, check.Probe(Look).IsGood);
+        Assert.Equal(busy is not null, check.Probe(Look).IsGood);
+        Assert.Equal(isGood, check.Probe(Look).IsGood);
     }
 
     [Theory]
@@ -55,20 +55,20 @@ public sealed class ServiceCheckTests
     {
         var (cluster, count) = (FailsOnlyHere, 0L);
         var check = new ServiceCheck(() => cluster, () => "HAProxy is busy", () => count);
-        check.Look(Look);
+        check.Probe(Look);
         cluster = FailsOnlyHere with { ServiceProbes = [] };
-        check.Look(new(Look.Check with { Group = healthyGroup }, static _ => { }));
+        check.Probe(new(Look.Check with { Group = healthyGroup }, static _ => { }));
 
         (cluster, count) = (FailsOnlyHere, 400);
 
-        Assert.Equal(isGood, check.Look(Look).IsGood);
+        Assert.Equal(isGood, check.Probe(Look).IsGood);
     }
 
     [Fact]
     public void WithoutASnapshotOrTheGroup_CheckPasses()
     {
-        Assert.True(new ServiceCheck(() => null, () => null, () => 0).Look(Look).IsGood);
-        Assert.True(new ServiceCheck(() => FailsOnlyHere with { Groups = [] }, () => null, () => 0).Look(Look).IsGood);
+        Assert.True(new ServiceCheck(() => null, () => null, () => 0).Probe(Look).IsGood);
+        Assert.True(new ServiceCheck(() => FailsOnlyHere with { Groups = [] }, () => null, () => 0).Probe(Look).IsGood);
     }
 
     private static NodeSnapshot Node(string name) => new()

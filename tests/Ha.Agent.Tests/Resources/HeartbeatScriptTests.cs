@@ -73,7 +73,7 @@ public sealed class HeartbeatScriptTests : IDisposable
     [InlineData("", false)]
     public void Status_IsDecidedByItsText(string text, bool running)
     {
-        Assert.Equal(running, HeartbeatScript.SaysRunning(text));
+        Assert.Equal(running, HeartbeatScript.ReportsRunning(text));
 
         // The exit code says the opposite and does not count.
         folder.Add("daemon", $"echo '{text}'; exit {(running ? 3 : 0)}");

@@ -50,7 +50,7 @@ public sealed class ProbeExchangeTests
 
         s2.Publish(Snapshot("s2"), [failing, Passing]);
 
-        Assert.Equal(new ClientLook("s2", Group, "s1", problem), Assert.Single(s1.Looks(Snapshot("s1"))));
+        Assert.Equal(new ClientLook("s2", Group, "s1", problem), Assert.Single(s1.Results(Snapshot("s1"))));
     }
 
     [Theory]

@@ -110,7 +110,7 @@ internal sealed class CibConstraintImport(
         };
         if (sets.Count > 0)
         {
-            if (SaysNothing(sets)) return "a single set with one resource has no effect";
+            if (HasNoEffect(sets)) return "a single set with one resource has no effect";
             Colocations.Add(plain with
             {
                 Id = Id(element),
@@ -149,7 +149,7 @@ internal sealed class CibConstraintImport(
         };
         if (sets.Count > 0)
         {
-            if (SaysNothing(sets)) return "a single set with one resource has no effect";
+            if (HasNoEffect(sets)) return "a single set with one resource has no effect";
             var any = Text(element, "action");
             if (sets.Exists(set => Action(Text(set.Element, "action") ?? any) is null && Text(set.Element, "action")
                 is not null)) return "only start and stop can be ordered";
@@ -208,7 +208,7 @@ internal sealed class CibConstraintImport(
         _ => null,
     };
 
-    private static bool SaysNothing(List<ResourceSet> sets) => sets is [{ Resources.Count: 1 }];
+    private static bool HasNoEffect(List<ResourceSet> sets) => sets is [{ Resources.Count: 1 }];
 
     private static bool IsPromoted(XElement element) => element.Attributes().Any(one =>
         one.Name.LocalName is "role" or "rsc-role" or "with-rsc-role" && one.Value is "Promoted" or "Master");
