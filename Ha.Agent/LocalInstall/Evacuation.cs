@@ -15,8 +15,8 @@ internal sealed class Evacuation(LocalServices host, Func<OperatorCommand, bool>
         // The expiry ends the standby if this agent fails meanwhile.
         var standby = Command(CommandKind.Standby) with { Until = DateTimeOffset.UtcNow + DrainTimeout + StartTimeout };
         if (!execute(standby)) return;
-        Await(DrainTimeout, () =>
-            host.Cluster()?.Operations.FirstOrDefault(other => other.Id == standby.Id)?.FinishedAt is not null);
+        Await(DrainTimeout, () => host.Cluster()?.Operations
+            .FirstOrDefault(operation => operation.Command?.Id == standby.Id)?.FinishedAt is not null);
         Await(StartTimeout, () => execute(Command(CommandKind.Online)));
         Await(StartTimeout, () => haproxy.IsRunning && host.Runs(resource));
     }

@@ -71,6 +71,10 @@ public sealed class LoadBalancerRecoveryTests(ITestOutputHelper output) : Packag
         Assert.All(open.All, static connection => Assert.Equal(ConnectionState.Finished, connection.State));
         Assert.Empty(probe.Recording.Broken(from));
         Assert.DoesNotContain(S1.Snapshot()!.Nodes, static node => node.Mode == NodeMode.Standby);
+        // The completed standby ends the wait, and not the drain timeout of a minute.
+        var operations = S1.Snapshot()!.Operations;
+        Assert.True(operations.First(static one => one.Kind == CommandKind.Online).RequestedAt
+            < operations.First(static one => one.Kind == CommandKind.Standby).RequestedAt.AddMinutes(1));
     }
 
     private void AddFilesAndAnHttpsService(AcmeAuthority authority)
