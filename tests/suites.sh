@@ -34,14 +34,14 @@ install_tools() {
     local names=()
     if selected agent end-to-end; then
         names+=(cluster-glue curl e2fsprogs etcd-server fence-agents haproxy heartbeat iproute2 ipmitool iputils-arping
-            iputils-ping ipvsadm kmod ldirectord libxml2-utils nfs-kernel-server nftables nginx-light openipmi openssl
-            procps psmisc python3 resource-agents snmp socat systemd util-linux)
+            iputils-ping ipvsadm keepalived kmod ldirectord libxml2-utils nfs-kernel-server nftables nginx-light openipmi
+            openssl procps psmisc python3 resource-agents snmp socat systemd util-linux)
     fi
     if selected packages; then
         # The last line is what package.sh needs: two builds side by side cannot both call apt.
         names+=(ca-certificates containernetworking-plugins curl haproxy heartbeat iproute2 iptables kmod mmdebstrap
             nftables nginx-light openssl podman podman-compose procps resource-agents runc socat systemd
-            fence-agents ipmitool openipmi util-linux
+            fence-agents ipmitool keepalived openipmi psmisc util-linux
             binutils git lowdown man-db rpm)
     fi
     if selected machines; then

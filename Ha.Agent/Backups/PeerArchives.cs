@@ -64,7 +64,8 @@ internal static class PeerArchives
     {
         using var requests = ControlClient.Connect(paths.RuntimeDirectory);
         var peer = requests.ReadSnapshot().Nodes.FirstOrDefault(known => known.Name == node);
-        if (peer?.Product == NodeProduct.Heartbeat) throw new BackupException("it runs Heartbeat, not ha-agent");
+        if (peer?.Product is NodeProduct.Heartbeat or NodeProduct.Keepalived)
+            throw new BackupException($"it runs {peer.Product}, not ha-agent");
         if (peer?.State is not (NodeState.Online or NodeState.Joining or NodeState.Leaving))
             throw new BackupException("it is unreachable");
         using var replies = ControlClient.Connect(paths.RuntimeDirectory);

@@ -107,7 +107,13 @@ internal static partial class CommandLine
     {
         var cib = new Option<string>("--cib")
         {
-            Description = "Read this Pacemaker CIB (from cibadmin --query)", HelpName = "FILE", Required = true,
+            Description = "Read this Pacemaker CIB (from cibadmin --query)", HelpName = "FILE",
+        };
+        var keepalived = Many("--keepalived", "FILE", "Read this keepalived.conf; repeat it for each further node");
+        var nodes = new Option<string?>("--nodes")
+        {
+            Description = "With --keepalived: name the nodes, in the order of the files. Default: node1,node2",
+            HelpName = "NAME,NAME",
         };
         var target = new Option<string?>("--output")
         {
@@ -117,8 +123,19 @@ internal static partial class CommandLine
         {
             Description = "Proceed even if services would lose a safeguard for their data",
         };
-        return Verb("import", "Convert a Pacemaker CIB and report on each element; apply nothing",
-            (paths, line) => ImportCib.Run(paths, line.GetRequiredValue(cib),
-                line.GetValue(target), line.GetValue(force), Console.Out, Console.Error), cib, target, force);
+        var import = Verb("import", "Convert keepalived.conf or a Pacemaker CIB and report on each line; apply nothing",
+            (paths, line) => line.GetValue(cib) is { } file
+                ? ImportCib.Run(paths, file, line.GetValue(target), line.GetValue(force), Console.Out, Console.Error)
+                : ImportKeepalived.Run(line.GetValue(keepalived)!,
+                    line.GetValue(nodes)?.ToLowerInvariant().Split(',', StringSplitOptions.TrimEntries) ?? [],
+                    line.GetValue(target), Console.Out, Console.Error),
+            keepalived, nodes, cib, target, force);
+        import.Validators.Add(result =>
+        {
+            if (!IsGiven(result, cib) && !IsGiven(result, keepalived))
+                result.AddError("--keepalived or --cib is required.");
+            Excludes(result, cib, keepalived, nodes);
+        });
+        return import;
     }
 }

@@ -36,7 +36,12 @@ internal static partial class CommandLine
         };
         var print = Flag("--print", "Print the cluster configuration that setup would write; change nothing");
         var convert = Flag("--convert", "Convert a running cluster with systemd:haproxy to HAProxy on all nodes");
-        var dryRun = Flag("--dry-run", "With --convert: check the nodes and print the result; change nothing");
+        var dryRun =
+            Flag("--dry-run", "With --convert or --from-keepalived: check and print the result; change nothing");
+        var fromKeepalived =
+            Flag("--from-keepalived", "Import this node's keepalived.conf, and take over from keepalived");
+        var toKeepalived = Flag("--to-keepalived", "Return this node to the keepalived that it took over from");
+        var force = Flag("--force", "With --from-keepalived or --to-keepalived: proceed despite the reported risks");
         var keepFiles = Flag("--keep-files", "With --join: list the HAProxy files that differ, and copy none");
         var setup = Verb("setup", "Create or join a cluster; prompt for missing settings",
             (paths, line) => SetupCommand.Run(paths, new SetupRequest
@@ -46,10 +51,11 @@ internal static partial class CommandLine
                 Code = line.GetValue(code), Invite = line.GetValue(invite), Port = line.GetValue(port),
                 OnAllNodes = line.GetValue(allNodes) ? true : line.GetValue(oneNode) ? false : null,
                 CheckPort = line.GetValue(checkPort), Print = line.GetValue(print), Convert = line.GetValue(convert),
-                DryRun = line.GetValue(dryRun), KeepFiles = line.GetValue(keepFiles),
+                DryRun = line.GetValue(dryRun), KeepFiles = line.GetValue(keepFiles), Force = line.GetValue(force),
+                FromKeepalived = line.GetValue(fromKeepalived), ToKeepalived = line.GetValue(toKeepalived),
             }),
             address, service, allNodes, oneNode, checkPort, peer, fast, print, join, code, keepFiles, invite, port,
-            convert, dryRun);
+            convert, fromKeepalived, toKeepalived, force, dryRun);
         checkPort.Validators.Add(static result =>
         {
             if (result.Tokens is [var token] && !ushort.TryParse(token.Value, CultureInfo.InvariantCulture, out _))
@@ -63,7 +69,11 @@ internal static partial class CommandLine
             Excludes(result, convert, address, service, allNodes, oneNode, checkPort, peer, fast, print, join, invite);
             foreach (var option in new Option[] { allNodes, oneNode, checkPort, print })
                 Excludes(result, option, join, invite);
-            Requires(result, dryRun, convert);
+            foreach (var option in new[] { fromKeepalived, toKeepalived })
+                Excludes(result, option, address, service, allNodes, oneNode, checkPort, print, invite, convert);
+            Excludes(result, toKeepalived, fromKeepalived, peer, fast, join);
+            Requires(result, dryRun, convert, fromKeepalived);
+            Requires(result, force, fromKeepalived, toKeepalived);
             Requires(result, keepFiles, join);
         });
         yield return setup;
@@ -83,9 +93,10 @@ internal static partial class CommandLine
             line.AddError($"{option.Name} cannot be combined with {given.Name}.");
     }
 
-    private static void Requires(CommandResult line, Option option, Option required)
+    private static void Requires(CommandResult line, Option option, params Option[] anyOf)
     {
-        if (IsGiven(line, option) && !IsGiven(line, required)) line.AddError($"{option.Name} needs {required.Name}.");
+        if (IsGiven(line, option) && !anyOf.Any(other => IsGiven(line, other)))
+            line.AddError($"{option.Name} needs {string.Join(" or ", anyOf.Select(static other => other.Name))}.");
     }
 
     private static Option<string[]> Many(string name, string what, string description) => new(name)

@@ -80,7 +80,7 @@ internal static class ImportCib
     }
 
     // Owner-only, because fence devices have passwords. Never overwrites a file.
-    private static bool WriteFile(string target, byte[] text, TextWriter errors)
+    public static bool WriteFile(string target, byte[] text, TextWriter errors)
     {
         try
         {

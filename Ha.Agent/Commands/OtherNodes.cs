@@ -60,7 +60,7 @@ internal sealed class OtherNodes(Action<string> tell)
     }
 
     private static string WhyNot(NodeSnapshot node) => node.Product == NodeProduct.Heartbeat
-        ? "it runs Linux-HA Heartbeat"
+        ? "it runs Linux-HA Heartbeat" : node.Product == NodeProduct.Keepalived ? "it runs keepalived"
         : node.State == NodeState.Dead ? "it is unreachable" : $"it is not online ({ValueText.Of(node.State)})";
 
     private static (List<string> Heard, IEnumerable<NodeSnapshot> Silent) Split(ClusterSnapshot snapshot)

@@ -21,6 +21,12 @@ internal static class StatusSummary
                 cluster.Groups.Select(group => GroupRow(group, now)));
         }
 
+        if (!cluster.VirtualServers.IsEmpty)
+        {
+            text.AppendTable(["VIRTUAL SERVER", "REAL SERVER", "STATE", "WEIGHT", "CONNECTIONS", "DETAILS"],
+                cluster.VirtualServers.SelectMany(static service => service.Servers, ServerRow));
+        }
+
         text.AppendSection("Problems",
             [.. verdict.Problems.SelectMany(problem => WithRemedy(problem, now)), .. Causes(cluster)]);
         text.AppendSection("In progress", Progress(cluster, now));
@@ -45,11 +51,19 @@ internal static class StatusSummary
             StatusText.Standby(node),
             node.IsCoordinator ? "coordinator" : null,
             node.Product == NodeProduct.Heartbeat ? "Linux-HA Heartbeat" : null,
+            node.Product == NodeProduct.Keepalived ? "keepalived" : null,
             node.IsLocal ? "this node"
-                : node.State == NodeState.Online ? null : StatusText.LastSeen(node.LastHeardAt, now),
+                : node.State == NodeState.Online || node.Product == NodeProduct.Keepalived ? null
+                    : StatusText.LastSeen(node.LastHeardAt, now),
         ];
         return [node.Name, StatusText.State(node), string.Join(", ", details.OfType<string>())];
     }
+
+    private static string[] ServerRow(VirtualServerStatus service, RealServerStatus server) =>
+    [
+        service.Id, server.Address, server.IsUp ? "UP" : "DOWN", $"{server.Weight}", $"{server.ActiveConnections}",
+        server.Detail ?? (server.IsBackup ? "backup" : ""),
+    ];
 
     private static string[] GroupRow(GroupSnapshot group, DateTimeOffset now) =>
     [

@@ -63,7 +63,8 @@ internal static class StatusText
         {
             var mode = Standby(node) is { } standby ? $", {standby}" : "";
             var coordinator = node.IsCoordinator ? ", coordinator" : "";
-            var product = node.Product == NodeProduct.Heartbeat ? ", Linux-HA Heartbeat" : "";
+            var product = node.Product == NodeProduct.Heartbeat ? ", Linux-HA Heartbeat"
+                : node.Product == NodeProduct.Keepalived ? ", keepalived" : "";
             var seen = node.IsLocal ? "this node" : LastSeen(node.LastHeardAt, now);
             text.AppendLine($"Node {node.Name}  {State(node)}{mode}{coordinator}{product}, {seen}");
             if (node.Reason.Length > 0) text.AppendLine($"  {node.Reason}");

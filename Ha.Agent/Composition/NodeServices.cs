@@ -2,6 +2,8 @@ using Ha.Agent.Clients;
 using Ha.Agent.Configuration;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Health;
+using Ha.Agent.Hooks;
+using Ha.Agent.Ipvs;
 using Ha.Agent.LocalInstall;
 using Ha.Agent.Loop;
 using Ha.Agent.Netlink;
@@ -10,6 +12,7 @@ using Ha.Agent.Resources;
 using Ha.Agent.Service;
 using Ha.Agent.Systemd;
 using Ha.Agent.Vips;
+using Ha.Agent.Vrrp;
 using Ha.Core.Configuration;
 
 namespace Ha.Agent.Composition;
@@ -18,7 +21,7 @@ namespace Ha.Agent.Composition;
 /// <remarks>
 /// The heartbeat loop calls <see cref="Operations"/>, <see cref="Checks"/>, <see cref="Addresses"/> and <see
 /// cref="Haproxies"/>, which do not block. Call <see cref="Configure"/> after each configuration change, and <see
-/// cref="LeaveHeld"/> last, after a graceful shutdown.
+/// cref="Leave"/> last, after a graceful shutdown.
 /// </remarks>
 internal sealed class NodeServices : IDisposable
 {
@@ -29,6 +32,8 @@ internal sealed class NodeServices : IDisposable
     private readonly BootUnitWatch bootUnits;
     private readonly StartedScripts started;
     private readonly WatchedUnits units;
+    private readonly RoleHooks roleHooks;
+    private readonly Director director;
     private volatile ActiveConfiguration configured;
     private Timer? configureAgain;
 
@@ -52,8 +57,12 @@ internal sealed class NodeServices : IDisposable
                 FindObstacle = new DrainObstacles(agent.Node, () => this.configured, agent.Publication).Find,
                 AbandonClients = Clients.Abandon,
                 ReturnDelay = ReturnDelay, Cluster = () => agent.Publication.Current?.Snapshot,
+                IsShared = resource => Bridge?.Shares(resource) == true,
             }, PrepareKeeper);
         Clients.Start(() => Addresses.Managed);
+        var view = new NodeView(agent.Node, () => this.configured, () => agent.Publication.Current?.Snapshot,
+            agent.Inputs.TryPost, reports.Warn);
+        Bridge = new VrrpBridge(view, Addresses, execute);
         var programs = new ProgramRun(agent.Scripts, agent.Groups, agent.Shortages);
         // Without a control group for each call: clients wait for the query that follows the end of an HAProxy.
         var systemd = new SystemdUnit(environment, new ProgramRun(null, null, agent.Shortages));
@@ -70,16 +79,23 @@ internal sealed class NodeServices : IDisposable
             () => agent.Publication.Current?.Snapshot);
         started = StartedScripts.Of(agent.Paths.RuntimeDirectory);
         void Warn(string resource, Message message) => reports.OfResource(resource, message);
-        Operations = new LocalResources(new VirtualIps(new VirtualIpResource(agent.Routes, announcer), Addresses),
+        var virtualIps = new VirtualIps(new VirtualIpResource(agent.Routes, announcer), Addresses)
+        {
+            IsShared = Bridge.Shares, HandOver = Bridge.HandOver,
+        };
+        Operations = new LocalResources(virtualIps,
             new AgentClasses(environment, programs, Haproxies, new HeartbeatService(
                 new HeartbeatScript(environment, programs), environment, started, Warn), Warn, units),
             completed, agent.Shortages);
         bootUnits = new BootUnitWatch(() => this.configured, reports.OfResource, reports.OfResolved);
         Haproxies.Configure(Resources(configured));
-        Checks = new HealthChecks(
-            new CheckKinds(environment, programs, Environment.ProcessPath!, Haproxies.FindBusy,
-                new(() => agent.Publication.Current?.Snapshot, Haproxies.FindBusy, Haproxies.CountConnectFailures)).Of,
-            result => agent.Inputs.TryPost(result), agent.Shortages);
+        var kinds = new CheckKinds(environment, programs, Environment.ProcessPath!, Haproxies.FindBusy,
+            new(view.Cluster, Haproxies.FindBusy, Haproxies.CountConnectFailures));
+        Checks = new HealthChecks(kinds.Of, result => agent.Inputs.TryPost(result), agent.Shortages);
+        var hooks = new HookRunner(view, programs, environment.Variables);
+        roleHooks = new(view, hooks, new(agent.Paths.RuntimeDirectory));
+        director = new(
+            view, new(environment.Variables), kinds.Of, hooks, agent.Paths.RuntimeDirectory, agent.Publication.Renew);
         var stoppedUnits = new StoppedUnits(systemd);
         var ports = new PortSearch(NewClientRequests(), new ResourceProcesses(environment).Owns);
         var sources = new ServiceSources(Haproxies.Status,
@@ -87,7 +103,9 @@ internal sealed class NodeServices : IDisposable
             cluster => stoppedUnits.Find(this.configured, cluster),
             new ProbePlanner(() => this.configured, ports, agent.Inputs.TryPost));
         Watch = new ServiceWatch(agent.Publication, sources, agent.Inputs.TryPost, agent.Shortages, reports.Warn);
-        agent.Publication.Complete = Watch.Complete;
+        Watch.AddSource(() => Bridge.Findings.Concat(director.Status.SelectMany(Director.FindProblems)));
+        agent.Publication.Complete = snapshot =>
+            Watch.Complete(director.Status.IsEmpty ? snapshot : snapshot with { VirtualServers = director.Status });
         Observations = new SharedObservations(
             agent.Publication, Addresses.Duplicates, agent.Inputs.TryPost, reports.Warn);
         Observations.Start();
@@ -96,6 +114,8 @@ internal sealed class NodeServices : IDisposable
     public LocalResources Operations { get; }
 
     public VirtualIpKeeper Addresses { get; }
+
+    public VrrpBridge Bridge { get; }
 
     public ClientWatch Clients { get; }
 
@@ -132,11 +152,28 @@ internal sealed class NodeServices : IDisposable
         return null;
     }
 
-    /// <summary>Lets the addresses that were deliberately left up outlive the agent.</summary>
-    public void LeaveHeld() => Addresses.LeaveHeld();
+    /// <summary>Loop: there is a new snapshot.</summary>
+    public void Observe()
+    {
+        Bridge.Observe();
+        roleHooks.Observe();
+        director.Observe();
+    }
+
+    /// <summary>Completes a graceful shutdown. Addresses that were deliberately left up outlive the agent.</summary>
+    public void Leave()
+    {
+        Bridge.Dispose();
+        Addresses.LeaveHeld();
+        roleHooks.Stop();
+        director.Stop();
+    }
 
     public void Dispose()
     {
+        Bridge.Dispose();
+        roleHooks.Dispose();
+        director.Dispose();
         Observations.Dispose();
         configureAgain?.Dispose();
         Watch.Dispose();

@@ -152,6 +152,8 @@ internal sealed class AgentDaemon : IDisposable
             canEncrypt: configuration.Keys.Active.Method != AuthenticationMethod.Crc);
         documents.Services = managed.Generator.CheckIfReadable;
         publication.Published += managed.Files.Observe;
+        publication.Published += _ => services.Observe();
+        services.Bridge.SwitchOff = managed.SwitchOffBridge;
         services.Watch.AddSource(managed.FindProblems);
         var engine = new ClusterEngine(options);
         loop = new ClusterLoop(LoopEngine.Of(engine), LoopClocks.System, media, inputs,
@@ -262,7 +264,7 @@ internal sealed class AgentDaemon : IDisposable
         if (end is null) return ExitCode.Failed;
 
         services.Operations.Dispose();
-        if (end.Clean) services.LeaveHeld();
+        if (end.Clean) services.Leave();
         var farewell = $"Node {options.LocalNode} has left the cluster";
         if (end.Clean) reports.Log(LogLevel.Info, farewell);
         else reports.Log(LogLevel.Critical, $"{farewell} without stopping all resources ({end.Detail})");

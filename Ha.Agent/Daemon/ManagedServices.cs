@@ -20,6 +20,7 @@ internal sealed class ManagedServices : IDisposable
     private readonly NodeAddresses addresses;
     private readonly ConfigurationEditor editor;
     private readonly PeerWatch peerWatch;
+    private readonly ServicePlanner planner;
 
     public ManagedServices(AgentContext agent, LocalServices local, ConfigurationStore store,
         PendingCommands commands, ClusterFacts facts, bool canEncrypt)
@@ -50,7 +51,7 @@ internal sealed class ManagedServices : IDisposable
         Peers =
             new PeerDirectory(agent.Node, agent.Settings.Nodes, DescribePeer, note => agent.Inputs.SendToPeers(note));
         Generator = new ServiceGenerator(host, (id, known) => Peers.Collect(id, Files.Overview.Cluster.Members, known));
-        var planner = new ServicePlanner(host, Generator, facts);
+        planner = new ServicePlanner(host, Generator, facts);
         var rollback = new ServiceRollback(editor, planner, agent.Reports.OfDocument);
         Requests = new ServiceRequests(host, Generator, planner, editor);
         peerWatch = new PeerWatch(host, Peers,
@@ -77,6 +78,12 @@ internal sealed class ManagedServices : IDisposable
     /// <summary>The problems that this node reports. Only one thread may call this.</summary>
     public IEnumerable<ServiceFinding> FindProblems() => Files.Findings.Concat(Certificates.Findings)
         .Concat(local.Cluster()?.View is { } view ? peerWatch.Poll(editor.Current, view, local.NodesRunning) : []);
+
+    /// <summary>The bridge calls this again if the change fails.</summary>
+    public void SwitchOffBridge() => _ = Task.Run(() => editor.ApplyAsync(
+        present => planner.Validate(
+            present with { Vrrp = present.Vrrp is { } vrrp ? vrrp with { Enabled = false } : null }, present),
+        "VRRP bridge", "all nodes run HaAppliance"));
 
     public void Dispose()
     {

@@ -7,9 +7,8 @@ internal sealed class ExecCheck(ScriptEnvironment environment, ProgramRun progra
 {
     public CheckFinding Probe(CheckAttempt attempt)
     {
-        var path = attempt.Parameter(CheckParameters.Path);
-        var end = programs.Run(Call(attempt), path, attempt.Check.Arguments,
-            [.. environment.Variables, $"HA_CHECK={attempt.Check.Id}"], "check");
+        var end = ConfiguredCommand.Of(attempt.Check)
+            .Run(programs, Call(attempt), [.. environment.Variables, $"HA_CHECK={attempt.Check.Id}"], "check");
         if (end.Failure is { } failure)
         {
             ProbeNotRunException.ThrowIfWaiting(failure.WaitsFor);

@@ -56,6 +56,7 @@ internal sealed class FileCheck(TimeProvider time) : ICheckKind
         var file = new FileInfo(path);
         if (attempt.Parameter(CheckParameters.State) == CheckParameters.Absent)
             return Existence(path, file.Exists || Directory.Exists(path), mustExist: false);
+        if (attempt.Parameter(CheckParameters.State) == CheckParameters.Zero) return RequireZero(file);
         if (!file.Exists)
         {
             var isDirectory = Directory.Exists(path) && !attempt.Check.Parameters.ContainsKey(CheckParameters.Contains);
@@ -71,6 +72,16 @@ internal sealed class FileCheck(TimeProvider time) : ICheckKind
 
         return attempt.Parameter(CheckParameters.Contains) is { Length: > 0 } wanted ? Search(path, wanted)
             : Existence(path, exists: true, mustExist: true);
+    }
+
+    // As in keepalived's track_file, a missing file and a text that is not a number count as 0.
+    private static CheckFinding RequireZero(FileInfo file)
+    {
+        using var content = file.Exists ? file.Open(FileMode.Open, FileAccess.Read, FileShare.ReadWrite) : Stream.Null;
+        Span<byte> text = stackalloc byte[64];
+        _ = System.Buffers.Text.Utf8Parser.TryParse(
+            text[..content.Read(text)].TrimStart(" \t"u8), out long number, out _);
+        return new(number == 0, CheckResultMessages.FileCheckNumber(file.FullName, number).Text);
     }
 
     private static CheckFinding Search(string path, string wanted)

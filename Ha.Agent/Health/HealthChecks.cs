@@ -28,12 +28,13 @@ internal sealed class HealthChecks : IDisposable
     /// <param name="completed">Called on a thread of this object; must not throw.</param>
     /// <param name="shortages">Notified when a probe is delayed by resource exhaustion.</param>
     public HealthChecks(
-        Func<CheckKind, ICheckKind> kinds, Action<CheckCompleted> completed, Shortages? shortages = null)
+        Func<CheckKind, ICheckKind> kinds, Action<CheckCompleted> completed, Shortages? shortages = null,
+        int concurrency = MaxConcurrentProbes)
     {
         this.shortages = shortages;
         this.kinds = kinds;
         this.completed = completed;
-        threads = new WorkerThreads("check", MaxConcurrentProbes, ProbeNext);
+        threads = new WorkerThreads("check", concurrency, ProbeNext);
     }
 
     /// <summary>Queues one probe without blocking.</summary>

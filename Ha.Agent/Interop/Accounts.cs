@@ -9,7 +9,7 @@ internal static unsafe partial class Accounts
     private const int BufferBytes = 64 * 1024;
 
     // struct passwd and struct group both begin with name, password and id.
-    private const int RecordWords = 8, IdWord = 2;
+    private const int RecordWords = 8, IdWord = 2, HomeWord = 4;
 
     private delegate int Lookup(nint* record, byte* buffer, nint* found);
 
@@ -31,6 +31,17 @@ internal static unsafe partial class Accounts
     /// <summary>The id for a result of <see cref="GroupName"/>; null if this host has no group of that name.</summary>
     public static uint? GroupId(string name) =>
         Find((record, buffer, found) => getgrnam_r(name, record, buffer, BufferBytes, found))?.Id ?? Number(name);
+
+    /// <summary>A user's id, primary group and home directory; null if this host has no such user.</summary>
+    public static (uint Id, uint Group, string Home)? FindLogin(string name)
+    {
+        var record = stackalloc nint[RecordWords];
+        var buffer = stackalloc byte[BufferBytes];
+        var ids = (uint*)(record + IdWord);
+        nint found = 0;
+        return getpwnam_r(name, record, buffer, BufferBytes, &found) != 0 || found == 0
+            ? null : (ids[0], ids[1], Marshal.PtrToStringUTF8(record[HomeWord])!);
+    }
 
     /// <summary>Sets the owner, the group and then the mode of a path.</summary>
     public static void SetAccess(string path, uint user, uint group, UnixFileMode mode)

@@ -8,8 +8,10 @@ internal static unsafe partial class Libc
     public const int SignalUser1 = 10;
     public const int SignalUser2 = 12;
     public const int SignalTerminate = 15;
+    public const int SignalStop = 19;
     public const int WaitNoHang = 1;
     public const int Executable = 1;
+    public const int Readable = 4;
 
     public const short SpawnSetProcessGroup = 0x02;
     public const short SpawnSetSignalDefaults = 0x04;

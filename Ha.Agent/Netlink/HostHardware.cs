@@ -11,6 +11,9 @@ internal static class HostHardware
         {
             return [.. routes.ListInterfaces()
                 .Where(static link => !link.IsLoopback && !link.HardwareAddress.IsEmpty)
+                // A virtual MAC address belongs to no node.
+                .Where(static link => !link.Name.StartsWith("vmac", StringComparison.Ordinal)
+                    && link.HardwareAddress.Span is not [0x00, 0x00, 0x5E, ..])
                 .Select(static link => link.HardwareText).Distinct().Take(MaxAddresses)];
         }
         catch (NetlinkException)

@@ -7,6 +7,7 @@ internal delegate void NetlinkReader(ReadOnlySpan<byte> body);
 /// <summary>Sends netlink requests and streams their responses. Used by one thread at a time.</summary>
 internal sealed unsafe class NetlinkSocket : IDisposable
 {
+    public const int Routing = 0;
     public const int SocketDiagnosis = 4;
     public const int Netfilter = 12;
 
@@ -20,15 +21,16 @@ internal sealed unsafe class NetlinkSocket : IDisposable
     private const ushort Done = 3;
 
     private readonly byte[] request = new byte[4096];
-    private readonly byte[] responses = new byte[32 * 1024];
+    private readonly byte[] responses;
     private readonly int descriptor;
     private readonly int openError;
     private uint sequence;
 
     /// <summary>Opens the socket in the calling thread's network namespace. A failure is returned by each request.
     /// </summary>
-    public NetlinkSocket(int protocol)
+    public NetlinkSocket(int protocol, int responseBytes = 32 * 1024)
     {
+        responses = new byte[responseBytes];
         descriptor = Libc.Socket(Libc.Netlink, Libc.Raw | Libc.SocketCloseOnExec, protocol);
         if (descriptor < 0)
         {

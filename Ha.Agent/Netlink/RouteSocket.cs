@@ -17,7 +17,7 @@ internal sealed unsafe partial class RouteSocket : IDisposable
     private const ushort Error = 2;
     private const ushort Done = 3;
     private const ushort NewLink = 16;
-    private const ushort GetLink = 18;
+    public const ushort GetLink = 18;
     private const ushort NewAddress = 20;
     private const ushort DeleteAddress = 21;
     private const ushort GetAddress = 22;
@@ -45,7 +45,7 @@ internal sealed unsafe partial class RouteSocket : IDisposable
     private const byte Secondary = 0x01;
 
     private const ushort LinkHardwareAddress = 1;
-    private const ushort LinkName = 3;
+    public const ushort LinkName = 3;
     private const ushort LinkMaster = 10;
     private const ushort LinkInformation = 18;
     private const ushort LinkKind = 1;

@@ -86,8 +86,9 @@ internal sealed unsafe class ChildProcess : IDisposable
         var place = Libc.Duplicate(ends[0]);
         errno = place < 0 ? Marshal.GetLastPInvokeError() : Errno.None;
         var started = 0;
+        var (output, error) = excerpt == OutputExcerpt.Discarded ? (-1, -1) : (ends[1], errors[1]);
         if (errno == Errno.None)
-            errno = SpawnWhenWritten(path, arguments, environment, ends[1], errors[1], out started, input);
+            errno = SpawnWhenWritten(path, arguments, environment, output, error, out started, input);
         _ = Libc.Close(ends[1]);
         if (errors[0] >= 0) _ = Libc.Close(errors[1]);
         if (place >= 0) _ = Libc.Close(place);

@@ -12,6 +12,9 @@ internal sealed class OutputExcerpt(int kept = OutputExcerpt.ForEvents)
     private int headLength;
     private long total;
 
+    /// <summary>Sends the output to /dev/null, and stays empty.</summary>
+    public static OutputExcerpt Discarded { get; } = new();
+
     public void Add(ReadOnlySpan<byte> piece)
     {
         total += piece.Length;

@@ -9,7 +9,7 @@ namespace Ha.Agent.Programs;
 /// <param name="Variables">NAME=value entries; the whole environment of a script.</param>
 internal sealed record ScriptEnvironment(string ConfigurationDirectory, ImmutableArray<string> Variables)
 {
-    private const string SearchPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    public const string SearchPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     /// <summary>Directories that are searched for a script, in order.</summary>
     public ImmutableArray<string> ScriptDirectories { get; init; } =

@@ -12,7 +12,7 @@ internal static unsafe class SpawnRequest
     private const int OpaqueBytes = 512;
 
     /// <param name="environment">NAME=value entries; the whole environment.</param>
-    /// <param name="output">Write end of the pipe for standard output.</param>
+    /// <param name="output">Write end of the pipe for standard output; -1 discards it.</param>
     /// <param name="errors">The same for standard error; may be the same pipe.</param>
     /// <param name="process">Both the process id and the process group id.</param>
     /// <returns>0, or the error number.</returns>
@@ -45,8 +45,8 @@ internal static unsafe class SpawnRequest
         var priority = 0;
         var errno = input is null ? Libc.SpawnActionsOpen(actions, 0, "/dev/null", Libc.ReadOnly, 0)
             : Libc.SpawnActionsDuplicate(actions, input.Descriptor, 0);
-        if (errno == Errno.None) errno = Libc.SpawnActionsDuplicate(actions, output, 1);
-        if (errno == Errno.None) errno = Libc.SpawnActionsDuplicate(actions, errors, 2);
+        if (errno == Errno.None) errno = Redirect(actions, 1, output);
+        if (errno == Errno.None) errno = Redirect(actions, 2, errors);
         if (errno == Errno.None) errno = Libc.SpawnActionsCloseFrom(actions, 3);
         if (errno == Errno.None) errno = Libc.SpawnActionsChangeDirectory(actions, "/");
         if (errno == Errno.None) errno = Libc.SpawnAttributesSetFlags(attributes, flags);
@@ -58,6 +58,10 @@ internal static unsafe class SpawnRequest
         if (errno == Errno.None) errno = Libc.SpawnAttributesSetSignalDefaults(attributes, signals);
         return errno;
     }
+
+    private static int Redirect(byte* actions, int stream, int pipe) => pipe < 0
+        ? Libc.SpawnActionsOpen(actions, stream, "/dev/null", Libc.ReadWrite, 0)
+        : Libc.SpawnActionsDuplicate(actions, pipe, stream);
 
     private static int Spawn(
         string path, IEnumerable<string> arguments, IEnumerable<string> environment, byte* actions, byte* attributes,

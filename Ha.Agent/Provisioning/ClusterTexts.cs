@@ -10,6 +10,8 @@ internal sealed record NewCluster
 {
     public required string Node { get; init; }
 
+    public bool Failback { get; init; }
+
     public required ImmutableArray<string> Peers { get; init; }
 
     public required ImmutableArray<PeerPath> Paths { get; init; }
@@ -63,7 +65,7 @@ internal static class ClusterTexts
         initdead 12
 
         # Keep this equal to the option `failback` of the cluster configuration, which overrides it.
-        auto_failback off
+        auto_failback {(cluster.Failback ? "on" : "off")}
         logfacility daemon
 
         """;

@@ -50,13 +50,27 @@ internal static class HostNetwork
         }
     }
 
+    /// <summary>The host name of an address; null if it has none.</summary>
+    public static string? NameOf(IPAddress address)
+    {
+        try
+        {
+            return Dns.GetHostEntry(address).HostName is var name && !IPAddress.TryParse(name, out _) ? name : null;
+        }
+        catch (SocketException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Whether the address is in a directly connected network.</summary>
     public static bool IsOnLink(IPAddress address) => Addresses().Any(one => one.Unicast.Address is var own
         && own.AddressFamily == address.AddressFamily && !IPAddress.IsLoopback(own)
         && new IPNetwork(Masked(own, one.Unicast.PrefixLength), one.Unicast.PrefixLength).Contains(address));
 
     private static NetworkInterface? Of(IPAddress address) =>
-        Addresses().FirstOrDefault(one => one.Unicast.Address.Equals(address)).Interface;
+        Addresses().FirstOrDefault(
+            one => one.Unicast.Address.GetAddressBytes().SequenceEqual(address.GetAddressBytes())).Interface;
 
     private static IEnumerable<(NetworkInterface Interface, UnicastIPAddressInformation Unicast)> Addresses() =>
         NetworkInterface.GetAllNetworkInterfaces().SelectMany(static one =>

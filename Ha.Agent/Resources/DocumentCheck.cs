@@ -1,6 +1,6 @@
 using Ha.Agent.Arbiter;
 using Ha.Agent.Fencing;
-using Ha.Agent.Health;
+using Ha.Agent.Programs;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
@@ -48,13 +48,12 @@ internal sealed class DocumentCheck(
 
     private IEnumerable<DocumentFinding> FindInChecks(ActiveConfiguration active, ActiveConfiguration? before)
     {
-        foreach (var (index, exec) in active.Checks.Index())
+        var known = (before is null ? [] : ConfiguredCommand.In(before, Node))
+            .Select(static entry => (entry.Id, entry.Command.Tokens[0], entry.Command.User)).ToHashSet();
+        foreach (var (id, pointer, command) in ConfiguredCommand.In(active, Node))
         {
-            if (exec.Kind != CheckKind.Exec || (Node is not null && !exec.IsFor(Node))
-                || before?.Checks.Any(known => known.Id == exec.Id && known.Digest == exec.Digest) == true
-                || CheckProgram.FindProblem(exec.Target) is not { } found) continue;
-            yield return new(FindingSeverity.Warning, $"/checks/{index}/parameters/{CheckParameters.Path}",
-                $"{exec.Id}: {found.Problem}", found.Advice);
+            if (!known.Contains((id, command.Tokens[0], command.User)) && command.FindProblem() is { } found)
+                yield return new(FindingSeverity.Warning, pointer, $"{id}: {found.Problem}", found.Advice);
         }
     }
 

@@ -14,8 +14,8 @@ internal static class ResourcePrograms
     {
         var programs = active.Groups.SelectMany(static group => group.Resources)
             .Select(resource => (resource.Id, Path: Locate(environment, resource)))
-            .Concat(active.Checks.Where(static check => check.Kind == CheckKind.Exec)
-                .Select(static check => (check.Id, Path: (string?)check.Target)));
+            .Concat(ConfiguredCommand.In(active, node: null).Where(static entry => entry.Command.User is null)
+                .Select(static entry => (entry.Id, Path: (string?)entry.Command.Path)));
         foreach (var (id, path) in programs.DistinctBy(static one => one.Path))
         {
             if (path is not null && File.Exists(path) && ForeignWriter.On(path) is { } writer)

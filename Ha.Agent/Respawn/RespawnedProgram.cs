@@ -86,8 +86,10 @@ internal sealed class RespawnedProgram : IDisposable
     {
         try
         {
-            var (path, arguments, variables) = UserSwitch.Of(program);
-            var errno = ChildProcess.Start(path, arguments, [.. Others(variables), .. variables], out var child);
+            var (command, variables) =
+                UserSwitch.Of(program.User, [program.Path, .. program.Arguments], outlets.Variables);
+            var path = command[0];
+            var errno = ChildProcess.Start(path, command[1..], variables, out var child);
             if (child is null) return (null, RespawnMessages.RespawnStartFailed($"{path}: {Errno.Text(errno)}"), "");
             using (child)
             {
@@ -114,12 +116,6 @@ internal sealed class RespawnedProgram : IDisposable
         lock (gate) running = null;
         outlets.Scripts.Remove(child.Id);
         return exit;
-    }
-
-    private IEnumerable<string> Others(IEnumerable<string> own)
-    {
-        var names = own.Select(static one => one[..(one.IndexOf('=') + 1)]).ToList();
-        return outlets.Variables.Where(one => !names.Exists(name => one.StartsWith(name, StringComparison.Ordinal)));
     }
 
     private void Report(Message outcome, string output, TimeSpan? next) => outlets.Report(

@@ -44,7 +44,8 @@ internal sealed class AddressDefence(ManagedAddresses addresses, KeeperCallbacks
     {
         if (Array.Find(addresses.All, vip => vip.Settings.Address.Equals(claim.Address)
                 && vip.Link?.Index == claim.InterfaceIndex) is not { Phase: AddressPhase.Held, Link: { } link } vip
-            || link.HardwareAddress.Span.SequenceEqual(claim.HardwareAddress)) return;
+            || link.HardwareAddress.Span.SequenceEqual(claim.HardwareAddress)
+            || callbacks.IsShared(vip.Resource)) return;
         // The former holder, which serves its clients on, may still ask for one of them as this address.
         if (vip.PassedOn is { } passed && callbacks.HardwareOf(passed.Node).Contains(claim.HardwareText)) return;
         var node = callbacks.NodeOf(claim.HardwareText);

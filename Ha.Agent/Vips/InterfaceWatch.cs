@@ -17,6 +17,7 @@ internal sealed class InterfaceWatch
     public static readonly TimeSpan Calm = TimeSpan.FromSeconds(10);
 
     private readonly ImmutableArray<string> media;
+    private readonly RouteSocket routes;
     private readonly KeeperCallbacks callbacks;
     private readonly EventRateLimit rateLimit = new();
     private readonly Dictionary<int, Interface> known = [];
@@ -26,7 +27,7 @@ internal sealed class InterfaceWatch
     public InterfaceWatch(RouteSocket routes, IEnumerable<string> media, KeeperCallbacks callbacks)
     {
         this.media = [.. media];
-        this.callbacks = callbacks;
+        (this.routes, this.callbacks) = (routes, callbacks);
         foreach (var name in this.media.Distinct())
         {
             if (routes.FindInterface(name) is not { } link) continue;
@@ -107,6 +108,10 @@ internal sealed class InterfaceWatch
     private void ReceiveLink(NetworkInterface link, bool gone, ManagedAddress[] managed)
     {
         if (!media.Contains(link.Name) && !Array.Exists(managed, vip => vip.Link?.Index == link.Index)) return;
+        // The agent switches the interface of a virtual MAC address itself, and receives those changes late.
+        if (Array.FindAll(managed, vip => vip.Settings.Mac?.Interface == link.Name) is [_, ..] own
+            && (!Array.Exists(own, static vip => vip.Phase == AddressPhase.Held)
+                || routes.FindInterface(link.Index)?.HasCarrier == !link.HasCarrier)) return;
         var works = !gone && link is { IsUp: true, HasCarrier: true };
         if (!known.TryGetValue(link.Index, out var one))
         {

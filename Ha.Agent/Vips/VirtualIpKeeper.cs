@@ -166,6 +166,18 @@ internal sealed class VirtualIpKeeper : IDisposable
         done(resource.Run(vip, OperationKind.Start));
     });
 
+    /// <summary>Runs an operation that may take too long for the loop.</summary>
+    /// <param name="done">Called on the keeper's thread.</param>
+    public void Run(ManagedAddress vip, OperationKind kind, Action<OperationResult> done) =>
+        Move(() => done(resource.Run(vip, kind)));
+
+    /// <summary>Announces the addresses again, at most ten times a second.</summary>
+    public void Announce(List<ManagedAddress> vips)
+    {
+        foreach (var vip in vips) vip.AnnounceAt = vip.AnnouncedAt + TimeSpan.FromMilliseconds(100);
+        LoopCalls.Signal(wake);
+    }
+
     private void Move(Action move)
     {
         moves.Enqueue(() =>

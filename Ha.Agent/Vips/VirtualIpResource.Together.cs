@@ -58,9 +58,9 @@ internal sealed partial class VirtualIpResource
                 routes.RemoveAddresses([here]);
             }
 
-            var place = FindPlacement(vips[i]);
+            var place = OnVirtualMac(vip, FindPlacement(vip), present);
             if (place is { Problem: "", Claim: { } claim, Link: { } link })
-                claims.Add((i, claim with { IsWithinOwn = IsWithin(claim, present) }, link));
+                claims.Add((i, claim with { IsWithinOwn = claim.IsWithinOwn || IsWithin(claim, present) }, link));
             else results[i] = Refused(vips[i], place);
         }
 
@@ -75,6 +75,27 @@ internal sealed partial class VirtualIpResource
         foreach (var name in claims.Where(static one => one.Claim.Address.AddressFamily == AddressFamily.InterNetwork)
             .Select(static one => one.Link.Name).Distinct()) KeepSecondaryAddresses(name);
         return results;
+    }
+
+    // Until this point the place is the parent interface, so that a standby sends nothing from the virtual MAC address.
+    private AddressPlace OnVirtualMac(ManagedAddress vip, AddressPlace place, List<InterfaceAddress> present)
+    {
+        if (vip.Settings.Mac is not { } mac || place is not { Problem: "", Claim: { } claim, Link: { } parent })
+            return place;
+        try
+        {
+            var link = macs.Activate(mac, parent);
+            var isRouted =
+                present.Exists(own => own.InterfaceIndex == parent.Index && own.PrefixLength <= claim.PrefixLength
+                && new IPNetwork(own.Address, own.PrefixLength).Contains(claim.Address));
+            return place with { Claim = claim with { InterfaceIndex = link.Index, IsWithinOwn = isRouted },
+                Link = link };
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return place with { Problem =
+                $"The macvlan interface {mac.Interface} could not be set up: {error.Message}." };
+        }
     }
 
     private OperationResult StartPresent(ManagedAddress vip, InterfaceAddress present)
@@ -121,7 +142,10 @@ internal sealed partial class VirtualIpResource
             vip.Release(AddressPhase.Absent);
         }
 
-        return Remove(vips);
+        var results = Remove(vips);
+        foreach (var mac in vips.Select(static vip => vip.Settings.Mac).OfType<VirtualMac>().Distinct())
+            macs.Release(mac);
+        return results;
     }
 
     private OperationResult[] Remove(ManagedAddress[] vips)

@@ -20,6 +20,8 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
     // After the gratuitous ARP of all addresses of a group, which most neighbours accept.
     private static readonly TimeSpan FirstRouterUpdate = TimeSpan.FromMilliseconds(50);
 
+    private readonly VirtualMacs macs = new(routes);
+
     public OperationResult Run(ManagedAddress vip, OperationKind kind) => Run([vip], kind)[0];
 
     public InterfaceAddress? Find(ManagedAddress vip) => routes.ListAddresses().Find(found => Is(vip, found));
@@ -50,12 +52,14 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
         routes.FindInterface(interfaceIndex)?.Name ?? $"interface {interfaceIndex}";
 
     private bool Is(ManagedAddress vip, InterfaceAddress found) => found.Address.Equals(vip.Settings.Address)
-        && (vip.Settings.Scope is not { } scope || routes.FindInterface(scope)?.Index == found.InterfaceIndex);
+        && (vip.Settings.Scope is not { } scope
+            || routes.FindInterface(vip.Settings.Mac?.Interface ?? scope)?.Index == found.InterfaceIndex);
 
     // An address that an earlier generation of the agent has left is adopted with its lease.
     private OperationResult Probe(ManagedAddress vip)
     {
         vip.CheckAt = default;
+        if (vip.Settings.Mac is { } mac) macs.Adopt(mac);
         if (vip.Phase == AddressPhase.Draining) return LeftBehind(vip);
         if (Find(vip) is not { IsRefused: false } found)
         {

@@ -7,7 +7,7 @@ internal sealed record VirtualIpSettings
 {
     private static readonly ImmutableHashSet<string> Known =
     [
-        "address", "ip", "prefix", "cidr_netmask", "interface", "nic", "label", "broadcast",
+        "address", "ip", "prefix", "cidr_netmask", "interface", "nic", "label", "broadcast", "mac", "mac_interface",
         .. VirtualIpNumbers.All.Select(number => number.Name),
     ];
 
@@ -58,6 +58,8 @@ internal sealed record VirtualIpSettings
     /// <summary>How long connected clients may stay with a node that the address leaves; zero: not at all.</summary>
     public TimeSpan Drain { get; init; } = TimeSpan.FromSeconds(VirtualIpNumbers.Drain.Preset);
 
+    public VirtualMac? Mac { get; init; }
+
     public bool NeedsCarrier { get; init; } = true;
 
     /// <summary>The interface that a link-local address is unique on; null if the address is unique on the host.
@@ -90,7 +92,10 @@ internal sealed record VirtualIpSettings
             CarrierDebounce = resource.Parameters.ContainsKey(VirtualIpNumbers.CarrierDebounce.Name)
                 ? TimeSpan.FromMilliseconds(read.Number(VirtualIpNumbers.CarrierDebounce)) : null,
             TickleCount = read.Number(VirtualIpNumbers.TickleCount),
-            Drain = TimeSpan.FromSeconds(read.Number(VirtualIpNumbers.Drain)),
+            // A drain needs the address on two nodes, but a switch sends a MAC address to one port.
+            Drain = TimeSpan.FromSeconds(read.Text("mac") is null ? read.Number(VirtualIpNumbers.Drain) : 0),
+            Mac = read.Text("mac") is { } mac ? new(mac, read.Text("mac_interface")
+                ?? VirtualMac.NamePrefix + string.Concat(mac.Split(':').Skip(1))) : null,
         };
         if (settings.Address.Equals(IPAddress.None)) read.Complain("parameter 'address' is required");
         var six = settings.Address.AddressFamily == AddressFamily.InterNetworkV6;

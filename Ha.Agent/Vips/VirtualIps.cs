@@ -12,6 +12,12 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
     private readonly Dictionary<string, ManagedAddress> known = [];
     private readonly List<(RunOperation Operation, ManagedAddress Vip)> batch = [];
 
+    /// <summary>Whether keepalived may hold a virtual IP until this node has claimed it.</summary>
+    public Func<string, bool> IsShared { get; init; } = static _ => false;
+
+    /// <summary>Offers a shared virtual IP to keepalived, and then calls the action that stops it.</summary>
+    public Action<string, Action> HandOver { get; init; } = static (_, stop) => stop();
+
     public static bool Knows(ResourceDefinition definition) => definition is { Class: "builtin", Type: "vip" };
 
     /// <summary>Carries out operations, in their order; those of a kind that follow each other together.</summary>
@@ -36,14 +42,19 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
         }
 
         var vip = Manage(operation.Resource.Id, settings);
-        if (operation is { Counterpart: { } other, Kind: OperationKind.Stop } && settings.Drain > TimeSpan.Zero)
-            keeper.LeaveClients(vip, other, result => done(operation, result));
-        else if (operation is { Counterpart: { } former, Kind: OperationKind.Start })
-            keeper.PassOnThenStart(vip, former, result => done(operation, result));
-        else if (operation is { Kind: OperationKind.Start, Urgent: false } && settings.ConflictProbes > 0)
-            keeper.ProbeThenStart(vip, result => done(operation, result));
-        else
-            batch.Add((operation, vip));
+        void Done(OperationResult result) => done(operation, result);
+        if (operation.Kind == OperationKind.Stop && IsShared(vip.Resource))
+            HandOver(vip.Resource, () => keeper.Run(vip, OperationKind.Stop, Done));
+        else if (operation is { Counterpart: { } other, Kind: OperationKind.Stop } && settings.Drain > TimeSpan.Zero)
+            keeper.LeaveClients(vip, other, Done);
+        else if (operation is { Counterpart: { } former, Kind: OperationKind.Start } && settings.Mac is null)
+            keeper.PassOnThenStart(vip, former, Done);
+        else if (operation is { Kind: OperationKind.Start, Urgent: false } && settings.ConflictProbes > 0
+            && !IsShared(vip.Resource))
+            keeper.ProbeThenStart(vip, Done);
+        else if (settings.Mac is not null && operation.Kind is OperationKind.Start or OperationKind.Stop)
+            keeper.Run(vip, operation.Kind, Done);
+        else batch.Add((operation, vip));
     }
 
     private void RunBatch(Action<RunOperation, OperationResult> done)
@@ -91,6 +102,9 @@ internal sealed record KeeperCallbacks(Func<bool> MayClaim, Action<ClusterInput>
 
     /// <summary>Whether a node still has clients that an address has left behind there.</summary>
     public Func<string, string, bool> HasClients { get; init; } = static (_, _) => true;
+
+    /// <summary>Whether VRRP settles a conflict over a virtual IP.</summary>
+    public Func<string, bool> IsShared { get; init; } = static _ => false;
 
     public Func<string, bool> IsGone { get; init; } = static _ => false;
 

@@ -1,4 +1,5 @@
 using Ha.Api.Audit;
+using Ha.Api.Cluster;
 using Ha.Api.Configuration;
 using Ha.Api.Documentation;
 using Ha.Api.Requests;
@@ -47,7 +48,16 @@ internal static class ServiceEndpoints
         api.MapGet("/service-templates", ListTemplates).WithName("listServiceTemplates").WithTags("Services")
             .WithSummary("List service templates")
             .WithDescription("Set the id, addresses and servers of a template's 'service', and create it.");
+        api.MapGet("/virtual-servers", ListVirtualServers).WithName("listVirtualServers").WithTags("Services")
+            .WithSummary("List layer-4 services")
+            .WithDescription(
+                "Returns this node's IPVS services with the health, weight and connections of their real servers. " +
+                "Define them in the section 'virtualServers' of /configuration.");
     }
+
+    private static Results<Ok<Page<VirtualServerStatus>>, ProblemResult> ListVirtualServers(AgentClient agent) =>
+        agent.State.Snapshot is { } snapshot
+            ? TypedResults.Ok(new Page<VirtualServerStatus>(snapshot.VirtualServers, null)) : StateReading.NoState;
 
     private static Ok<Page<ServiceTemplate>> ListTemplates() =>
         TypedResults.Ok(new Page<ServiceTemplate>(ServiceTemplates.All, null));

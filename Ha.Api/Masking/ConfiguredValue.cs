@@ -18,12 +18,14 @@ internal sealed record ConfiguredValue(JsonValue Node, string Container, string 
     public const int MinPart = 4;
 
     public static readonly IReadOnlyList<string> Containers =
-        [Parameters, Arguments, Endpoints, RequestHeaders, ResponseHeaders, "frontendLines", "backendLines"];
+        [Parameters, Arguments, Endpoints, RequestHeaders, ResponseHeaders, "frontendLines", "backendLines", Command,
+            "password"];
     private const int MinValue = 3;
     private const int MinServicePart = 6;
     private const int MinPathWord = 12;
     private const string Parameters = "parameters";
     private const string Arguments = "arguments";
+    private const string Command = "command";
     private const string Endpoints = "endpoints";
     private const string RequestHeaders = "requestHeaders";
     private const string ResponseHeaders = "responseHeaders";
@@ -52,12 +54,17 @@ internal sealed record ConfiguredValue(JsonValue Node, string Container, string 
     {
         var shown = Masked;
         if (shown == Value) return [];
-        if (Container is not (Parameters or Arguments or Endpoints))
+        if (Name == Command)
+        {
+            // The executable is public, like the path of a check. Its arguments are mostly words, such as "nginx".
+            return CommandSyntax.Split(Value).Skip(1).SelectMany(static argument => argument.Split(Separators))
+                .Where(IsUnusual);
+        }
+
+        if (Container is not (Parameters or Arguments or Endpoints) && !IsSecret)
         {
             // Headers and raw lines consist mostly of words, such as "server" or "https", that alerts need too.
-            return Value.Split(Separators).Append(Value).Where(static part =>
-                part.Length >= (part.All(char.IsAsciiLetterLower) ? MinPathWord : MinServicePart)
-                && !SafeValues.IsAddress(part));
+            return Value.Split(Separators).Append(Value).Where(IsUnusual);
         }
 
         var path = Uri.TryCreate(Value, UriKind.Absolute, out var url) && !IsSecret ? url.AbsolutePath : "";
@@ -92,6 +99,10 @@ internal sealed record ConfiguredValue(JsonValue Node, string Container, string 
         _ => [],
     };
 
+    private static bool IsUnusual(string part) =>
+        part.Length >= (part.All(char.IsAsciiLetterLower) ? MinPathWord : MinServicePart)
+            && !SafeValues.IsAddress(part);
+
     private static void Walk(
         JsonNode? node, string? container, string name, string pointer, string place, List<ConfiguredValue> found)
     {
@@ -117,7 +128,9 @@ internal sealed record ConfiguredValue(JsonValue Node, string Container, string 
         foreach (var (key, member) in members)
         {
             var escaped = key.Replace("~", "~0", StringComparison.Ordinal).Replace("/", "~1", StringComparison.Ordinal);
-            Walk(member, container ?? (Containers.Contains(key) ? key : null), key, $"{pointer}/{escaped}",
+            // In a snapshot, "command" is an operator's request.
+            var opens = Containers.Contains(key) && (key != Command || member is JsonValue);
+            Walk(member, container ?? (opens ? key : null), key, $"{pointer}/{escaped}",
                 $"{place}/{key}", found);
         }
     }

@@ -22,7 +22,8 @@ internal static class RenewalRollout
     {
         using var agent = new AgentClient(options, TimeProvider.System, NullLogger<AgentClient>.Instance);
         var reply = await agent.RequestAsync(new() { Id = 1, Method = ControlMethod.Snapshot }, CancellationToken.None);
-        var nodes = reply.Snapshot!.Nodes.RemoveAll(static node => node.Product == NodeProduct.Heartbeat);
+        var nodes = reply.Snapshot!.Nodes.RemoveAll(
+            static node => node.Product is NodeProduct.Heartbeat or NodeProduct.Keepalived);
         var confirmed = new HashSet<string?>(StringComparer.Ordinal);
         using var news = agent.Listen(eventCapacity: 0);
         await agent.StartAsync(CancellationToken.None);

@@ -51,7 +51,8 @@ internal static class StatusEndpoint
     internal static List<WebhookNodeStatus> NodesOf(AgentState agent)
     {
         var view = agent.Connected ? agent.Snapshot?.View : null;
-        var names = agent.Snapshot?.Nodes.Where(static node => node.Product != NodeProduct.Heartbeat)
+        var names = agent.Snapshot?.Nodes.Where(
+            static node => node.Product is not (NodeProduct.Heartbeat or NodeProduct.Keepalived))
             .Select(static node => node.Name) ?? [];
         return [.. names.Union([LocalName(agent)]).Select(name => new WebhookNodeStatus
         {

@@ -118,4 +118,10 @@ public static class CheckResultMessages
         5 => "REFUSED",
         _ => $"response code {code}",
     };
+
+    public static Message InterfaceCheckState(string name, bool exists, bool isUp, bool hasCarrier) =>
+        Message.Of(
+            $"{name} {(!exists ? "does not exist" : !isUp ? "is down" : hasCarrier ? "is up" : "has no carrier")}");
+
+    public static Message FileCheckNumber(string path, long number) => Message.Of($"{path} has the value {number}");
 }

@@ -16,6 +16,12 @@ public static class HookMessages
         Message.Of($"Skipped the hooks for {skipped} {(skipped == 1 ? "event" : "events")}: the queue was full "
             + $"(limit {capacity}). Make the hooks faster, or run them for fewer event kinds.");
 
+    public static Message ConfiguredHookSucceeded(string hook, string node, string state, TimeSpan duration) =>
+        Message.Of($"Hook {hook} ran on {node} for the state {state} in {duration}.");
+
+    public static Message ConfiguredHookFailed(string hook, string node, string state, string detail) =>
+        Message.Of($"Hook {hook} failed on {node} for the state {state}, and is not retried. {detail:text}");
+
     public static Message HookNotExecutable(string path, string detail) =>
         Message.Of($"Hook {path} cannot be executed: {detail:text}.");
 

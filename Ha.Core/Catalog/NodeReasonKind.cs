@@ -137,4 +137,12 @@ public enum NodeReasonKind
 
     /// <summary>The group is assigned to a peer that runs Heartbeat.</summary>
     HeldByHeartbeat,
+
+    /// <summary>The node has not won the VRRP election against keepalived.</summary>
+    VrrpBackup,
+
+    RunsKeepalived,
+
+    /// <summary>A location prefers the node, but another node more.</summary>
+    LowerPriority,
 }

@@ -60,6 +60,9 @@ public static class NodeReasonMessages
             NodeReasonKind.ServiceRestarting => Message.Of($"is waiting for {subject} to restart"),
             NodeReasonKind.FewerPingNodes => Message.Of($"reaches fewer ping nodes than {subject} ({evidence})"),
             NodeReasonKind.HeldByHeartbeat => Message.Of($"has ceded it to the Heartbeat peer"),
+            NodeReasonKind.VrrpBackup => Message.Of($"is a VRRP backup"),
+            NodeReasonKind.RunsKeepalived => Message.Of($"runs keepalived"),
+            NodeReasonKind.LowerPriority => Message.Of($"is a fallback node"),
         };
 
     public static Message PlacementPingCounts(int reached, int total, int peerReached, int peerTotal) =>

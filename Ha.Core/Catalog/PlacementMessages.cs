@@ -107,4 +107,13 @@ public static class PlacementMessages
 
     private static string RunningOn(IReadOnlyList<string> nodes) =>
         nodes.Count == 0 ? "not running" : $"running on {string.Join(" and ", nodes)}";
+
+    public static Message PlacementDelayed(string node, string target) =>
+        Message.Of($"{node} keeps it until the failback delay has passed, and {target} then takes over");
+
+    public static Message PlacementNotPreempted(string node, string target) =>
+        Message.Of($"{node} keeps it: {target} has a higher score, but does not preempt");
+
+    /// <summary>Follows "s1 is waiting for ".</summary>
+    public static Message PlacementAwaitsChecks() => Message.Of($"the first results of the health checks");
 }

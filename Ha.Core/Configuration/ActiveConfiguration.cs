@@ -47,6 +47,13 @@ public sealed record ActiveConfiguration
     /// <summary>Whether it defines load-balanced services, which older releases cannot read.</summary>
     public bool HasServices { get; init; }
 
+    public ImmutableArray<VirtualServer> VirtualServers { get; init; } = [];
+
+    public ImmutableArray<RoleHook> RoleHooks { get; init; } = [];
+
+    /// <summary>The virtual routers of both nodes; empty while the VRRP bridge is off.</summary>
+    public ImmutableArray<VrrpInstance> Vrrp { get; init; } = [];
+
     /// <summary>Votes of the nodes, in the order of ha.cf; empty: one each.</summary>
     public ImmutableArray<int> Votes { get; init; } = [];
 

@@ -1,5 +1,6 @@
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Model;
+using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Configuration;
 
@@ -15,7 +16,7 @@ internal static class CheckCompiler
     };
 
     public static ImmutableArray<CheckDefinition> Compile(ConfigurationDocument document) =>
-        [.. document.Checks.Select(check => Compile(FollowIntoGroup(check, document.Groups)))];
+        [.. document.Checks.Select(check => AddPenalties(Compile(FollowIntoGroup(check, document.Groups)), document))];
 
     public static TimeSpan Interval(ConfiguredCheck check) => check.Interval ?? PresetsOf(check).Interval;
 
@@ -31,7 +32,25 @@ internal static class CheckCompiler
         && groups.FirstOrDefault(group => group.Members.Contains(id)) is { } whole
             ? check with { Effect = effect with { Group = whole.Id } } : check;
 
-    private static CheckDefinition Compile(ConfiguredCheck check)
+    // Only a plain comparison has an effect that does not depend on anything else.
+    private static CheckDefinition AddPenalties(CheckDefinition check, ConfigurationDocument document) =>
+        check.Attribute is not { } attribute ? check : check with
+        {
+            Penalties =
+            [
+                .. from location in document.Locations
+                where location is { Score: < 0, Rule: { Comparison: null or Comparison.Equal } rule }
+                    && rule.Attribute == attribute.Name
+                    && (rule.Value == attribute.Healthy || rule.Value == attribute.Unhealthy)
+                select new CheckPenalty(
+                    document.Groups.FirstOrDefault(whole => whole.Members.Contains(location.Resource))?.Id
+                        ?? location.Resource,
+                    location.Rule!.Value == attribute.Healthy ? CheckVerdict.Healthy : CheckVerdict.Unhealthy,
+                    -location.Score!.Value),
+            ],
+        };
+
+    public static CheckDefinition Compile(ConfiguredCheck check)
     {
         var (effect, presets) = (check.Effect, PresetsOf(check));
         return new CheckDefinition

@@ -10,9 +10,12 @@ internal static class ConstraintCompiler
 {
     private const string NodeName = "#uname";
 
-    public static ImmutableArray<LocationConstraint> Locations(ImmutableArray<ConfiguredLocation> locations) =>
-    [
-        .. locations.Select(location => new LocationConstraint
+    public static ImmutableArray<LocationConstraint> Locations(ImmutableArray<ConfiguredLocation> locations)
+    {
+        var highest =
+            locations.Where(static location => location.Node is not null).GroupBy(static location => location.Resource)
+            .ToDictionary(static same => same.Key, static same => same.Max(static location => location.Score));
+        return [.. locations.Select(location => new LocationConstraint
         {
             Id = location.Id,
             Resource = location.Resource,
@@ -21,9 +24,11 @@ internal static class ConstraintCompiler
             ScoreAttribute = location.ScoreAttribute,
             Rule = location.Rule is { } rule ? Outermost(Condition(rule)) : null,
             Discovery = location.Discovery ?? ResourceDiscovery.Always,
-            Why = location is { Node: not null, Score: > 0 } ? NodeReason.Preferred : null,
-        }),
-    ];
+            Why = location is not { Node: not null, Score: > 0 } ? null
+                : location.Score < highest[location.Resource] ? new(NodeReasonKind.LowerPriority)
+                    : NodeReason.Preferred,
+        })];
+    }
 
     public static ImmutableArray<ColocationConstraint> Colocations(ImmutableArray<ConfiguredColocation> colocations)
     {

@@ -17,6 +17,8 @@ public static class DocumentCompiler
         var definitions = document.Resources.ToDictionary(resource => resource.Id,
             resource => ResourceCompiler.Define(resource, document.OperationDefaults), StringComparer.Ordinal);
         var options = document.Options ?? new ConfiguredOptions();
+        var nonPreempting = document.Locations.Where(static location => location is { Preempt: false, Node: not null })
+            .ToLookup(static location => location.Resource, static location => location.Node!, StringComparer.Ordinal);
         return new ActiveConfiguration
         {
             Version = document.Version,
@@ -33,10 +35,16 @@ public static class DocumentCompiler
                 ResourceDefaults = ResourceDefaults(options, document.ResourceDefaults),
                 OperationDefaults = ResourceCompiler.OperationDefaults(document.OperationDefaults),
             },
-            Groups = [.. units.Select(unit => Group(index, unit, definitions, nodes.Length))],
+            Groups = [.. units.Select(unit => Group(index, unit, definitions, nodes.Length) with
+            {
+                NonPreempting = [.. unit.Primitives.Append(unit.Model.Id).SelectMany(id => nonPreempting[id])],
+            })],
             Safety = FencingCompiler.Compile(document.Fencing, nodes.Length),
             Checks = CheckCompiler.Compile(document),
             HasServices = !document.Services.IsEmpty,
+            VirtualServers = document.VirtualServers,
+            RoleHooks = document.RoleHooks,
+            Vrrp = document.Vrrp is { Enabled: true } bridge ? bridge.Instances : [],
             Votes = document.Nodes.Any(node => node.Votes is not null)
                 ? [.. nodes.Select(name => document.Nodes.FirstOrDefault(one => one.Name == name)?.Votes ?? 1)] : [],
             NodesInMaintenance = [.. document.Nodes.Where(node => node.Maintenance == true).Select(node => node.Name)],
@@ -62,6 +70,7 @@ public static class DocumentCompiler
                     new EffectiveMeta(index, id).Complete(definitions[id]) with { CloneOf = clone }),
             ],
             Stickiness = meta.Stickiness,
+            FailbackDelay = meta.FailbackDelay,
             KeepsOne = meta.KeepsOne,
             IsDisabled = unit.Primitives.Any(id => new EffectiveMeta(index, id).IsDisabled),
             IsClone = unit.Model.Kind == ResourceKind.Clone,

@@ -34,6 +34,8 @@ internal sealed class EffectiveMeta
     public bool KeepsOne => chain.Find(one => one.MultipleActive is not null)?.MultipleActive
         == MultipleActivePolicy.StopUnexpected;
 
+    public TimeSpan? FailbackDelay => chain.Find(one => one.FailbackDelay is not null)?.FailbackDelay;
+
     public bool IsDisabled => chain.Find(one => one.TargetRole is not null)?.TargetRole == ResourceTarget.Stopped;
 
     /// <summary>Adds the meta attributes that the resource's node needs.</summary>

@@ -38,7 +38,7 @@ internal static class ResourceCompiler
             Class = agent.Class,
             Provider = agent.Provider,
             Type = agent.Type,
-            Parameters = isVip ? VipParameters.Numbers(resource.Parameters) : resource.Parameters,
+            Parameters = isVip ? VipParameters.Settings(resource.Parameters) : resource.Parameters,
             Arguments = resource.Arguments,
             Vip = isVip ? VipParameters.Read(resource.Parameters) : null,
             Digest = EffectiveMeta.Digest(resource),
@@ -207,15 +207,19 @@ internal static class VipParameters
     public const string Interface = "interface";
     public const string Label = "label";
     public const string Broadcast = "broadcast";
+    public const string Mac = "mac";
+    public const string MacInterface = "mac_interface";
 
     public static VirtualIp Read(ImmutableSortedDictionary<string, string> values) => new(
         values[Address],
         values.GetValueOrDefault(Prefix) is { } prefix ? int.Parse(prefix, CultureInfo.InvariantCulture) : null,
         values.GetValueOrDefault(Interface), values.GetValueOrDefault(Label), values.GetValueOrDefault(Broadcast));
 
-    /// <summary>The numeric settings, which are not part of the address.</summary>
-    public static ImmutableSortedDictionary<string, string> Numbers(ImmutableSortedDictionary<string, string> values) =>
-        SortedText.Empty.AddRange(values.Where(one => VirtualIpNumbers.All.Any(number => number.Name == one.Key)));
+    /// <summary>The settings that are not part of the address.</summary>
+    public static ImmutableSortedDictionary<string,
+        string> Settings(ImmutableSortedDictionary<string, string> values) =>
+        SortedText.Empty.AddRange(values.Where(one =>
+            one.Key is Mac or MacInterface || VirtualIpNumbers.All.Any(number => number.Name == one.Key)));
 
     public static ImmutableSortedDictionary<string, string> Write(VirtualIp vip)
     {

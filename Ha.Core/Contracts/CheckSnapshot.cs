@@ -8,7 +8,7 @@ public sealed record CheckSnapshot
 
     /// <summary>
     /// The check type: <c>ping</c>, <c>tcp</c>, <c>http</c>, <c>dns</c>, <c>process</c>, <c>systemd</c>, <c>file</c>,
-    /// <c>exec</c> or <c>service</c>.
+    /// <c>exec</c>, <c>interface</c> or <c>service</c>.
     /// </summary>
     public required string Type { get; init; }
 
@@ -20,6 +20,9 @@ public sealed record CheckSnapshot
 
     /// <summary>The node attribute that the check sets; null if none.</summary>
     public string? Attribute { get; init; }
+
+    /// <summary>The groups whose location rules lower the score of a node where the check is unhealthy.</summary>
+    public ImmutableArray<string> Lowers { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>The state on each node that runs the check, in the order of ha.cf.</summary>
     public required ImmutableArray<CheckOnNode> Nodes { get; init; }

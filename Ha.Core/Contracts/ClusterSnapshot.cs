@@ -90,6 +90,10 @@ public sealed record ClusterSnapshot
     /// <summary>Backend servers that fail HAProxy's health check, for each member that runs HAProxy.</summary>
     public ImmutableArray<DownServer> DownServers { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>The layer-4 services of this node; empty from an older agent.</summary>
+    public ImmutableArray<VirtualServerStatus> VirtualServers { get; init => field = value.IsDefault ? [] : value; }
+        = [];
+
     /// <summary>Virtual IPs for which two hosts respond.</summary>
     public ImmutableArray<DuplicateAddress> Duplicates { get; init => field = value.IsDefault ? [] : value; } = [];
 

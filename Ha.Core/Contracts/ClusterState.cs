@@ -1,4 +1,3 @@
-
 namespace Ha.Core.Contracts;
 
 /// <summary>The relation of a node to the current membership.</summary>
@@ -77,6 +76,9 @@ public sealed record ClusterState
 
     /// <summary>Groups that a Heartbeat peer runs or will take over; usually empty.</summary>
     public ImmutableArray<string> HeldByHeartbeat { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>Groups whose VRRP election this node has not won; usually empty.</summary>
+    public ImmutableArray<string> CededByVrrp { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>Services whose loaded configuration differs between members; usually empty.</summary>
     public ImmutableArray<string> Drifting { get; init => field = value.IsDefault ? [] : value; } = [];

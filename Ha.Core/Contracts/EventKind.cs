@@ -296,4 +296,7 @@ public enum EventKind
     DrillBegan = 290,
     /// <summary>A failover drill ended. The event's data contains the report.</summary>
     DrillEnded = 291,
+
+    /// <summary>The VRRP bridge has seen a new master, or keepalived has not accepted a handover.</summary>
+    VrrpChanged = 300,
 }

@@ -102,6 +102,7 @@ namespace Ha.Core.Contracts;
 [JsonSerializable(typeof(FileChangeRequest))]
 [JsonSerializable(typeof(FileValidation))]
 [JsonSerializable(typeof(Page<ServiceStatus>))]
+[JsonSerializable(typeof(Page<VirtualServerStatus>))]
 [JsonSerializable(typeof(Page<ServiceTemplate>))]
 [JsonSerializable(typeof(Page<ManagedCertificate>))]
 [JsonSerializable(typeof(DashboardCertificate))]

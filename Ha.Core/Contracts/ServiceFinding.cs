@@ -6,7 +6,8 @@ namespace Ha.Core.Contracts;
 /// <param name="Kind">
 /// <c>secondInstance</c>, <c>runsWhileStopped</c>, <c>noFrontend</c>, <c>outdatedProgram</c>,
 /// <c>certificateExpiry</c>, <c>fileDrift</c>, <c>filesOutdated</c>, <c>fileConflict</c>, <c>servicesNotApplied</c>,
-/// <c>certificateOrder</c>, <c>managedCertificateExpiry</c> or <c>acmeClientMissing</c>. Later versions may add kinds.
+/// <c>certificateOrder</c>, <c>managedCertificateExpiry</c>, <c>acmeClientMissing</c>, <c>realServersDown</c>,
+/// <c>virtualServerDown</c>, <c>ipvsFailed</c> or <c>vrrpFailed</c>. Later versions may add kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
 /// <param name="Remedy">The remedy, without a final period.</param>
@@ -38,6 +39,18 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>The files that the configuration generates could not be rolled out.</summary>
     public const string ServicesNotApplied = "servicesNotApplied";
+
+    /// <summary>Real servers of a layer-4 service fail their health checks.</summary>
+    public const string RealServersDown = "realServersDown";
+
+    /// <summary>The node that receives the clients of a layer-4 service has no server for them.</summary>
+    public const string VirtualServerDown = "virtualServerDown";
+
+    /// <summary>The IPVS table cannot be updated.</summary>
+    public const string IpvsFailed = "ipvsFailed";
+
+    /// <summary>The VRRP bridge cannot use its interface, or its settings differ from keepalived's.</summary>
+    public const string VrrpFailed = "vrrpFailed";
 
     /// <summary>The key in <see cref="ClusterEvent.Data"/> that pairs a warning with the event that ends it.</summary>
     public const string EventKey = "finding";

@@ -50,6 +50,9 @@ public enum NodeProduct
 
     /// <summary>Linux-HA Heartbeat.</summary>
     Heartbeat = 2,
+
+    /// <summary>keepalived, behind the VRRP bridge. It is online only while it advertises as the master.</summary>
+    Keepalived = 3,
 }
 
 /// <summary>State of one link to one peer.</summary>

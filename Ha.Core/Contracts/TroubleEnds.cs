@@ -98,7 +98,8 @@ public static class TroubleEnds
         ([CheckOverruled], new(CheckOverruled) { IsClusterWide = true, Persists = RunsWithFailedCheck }),
         ([
             LoopStalled, LinkLate, NodeLate, NodeStatus, DuplicateNode, AuthenticationFailed, ReplayRejected,
-            PacketsLost, MalformedPacket, AuthorityLost, CommandFailed, CommandRefused, HookFailed, HooksLeftOut,
+            PacketsLost, MalformedPacket, AuthorityLost, CommandFailed, CommandRefused, HookFailed, VrrpChanged,
+            HooksLeftOut,
             ProgramEnded, AddressStray, AddressRestored, NetworkChanged, ClientsTold, ClientsDrained,
             ArbiterDistrusted, ServerIntentFailed, AgentStopped, DrillEnded,
         ], Momentary),

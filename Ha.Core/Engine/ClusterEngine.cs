@@ -210,6 +210,9 @@ public sealed class ClusterEngine
                 if (configuration.Take(read) is { } ready)
                     commands.Begin(ready.OperationId, ready.Command, ready.RequestedAt);
                 break;
+            case VrrpElected elected:
+                controller.Note(elected);
+                break;
             case ShutdownRequested:
                 lifecycle.Stop();
                 break;

@@ -25,6 +25,9 @@ public enum CheckKind
 
     /// <summary>Whether this node serves a group's clients as well as any other node would.</summary>
     Service,
+
+    /// <summary>Whether a network interface is up and has a carrier.</summary>
+    Interface,
 }
 
 /// <summary>The state of a check before its first probe.</summary>
@@ -52,6 +55,9 @@ public enum CheckPlace
 
 /// <summary>The node attribute that a check sets.</summary>
 public sealed record CheckAttribute(string Name, string Healthy, string Unhealthy);
+
+/// <summary>The score that a location rule takes from a node while a check has one verdict there.</summary>
+public sealed record CheckPenalty(string Group, CheckVerdict When, int Points);
 
 /// <summary>One health check as configured, every default filled in.</summary>
 public sealed record CheckDefinition
@@ -95,6 +101,8 @@ public sealed record CheckDefinition
 
     public CheckAttribute? Attribute { get; init; }
 
+    public ImmutableArray<CheckPenalty> Penalties { get; init; } = [];
+
     /// <summary>The group to keep off nodes where the check is unhealthy.</summary>
     public string? Group { get; init; }
 
@@ -112,6 +120,9 @@ public sealed record CheckDefinition
         CheckKind.Dns => $"{Parameter(CheckParameters.Name)} at {Parameter(CheckParameters.Server)}",
         CheckKind.Process => Parameters.GetValueOrDefault(CheckParameters.Name) ?? Parameter(CheckParameters.PidFile),
         CheckKind.Systemd => Parameter(CheckParameters.Unit),
+        CheckKind.Interface => Parameter(CheckParameters.Name),
+        CheckKind.Exec when Parameters.TryGetValue(CheckParameters.Command, out var line) =>
+            CommandSyntax.ExecutableOf(line),
         CheckKind.File or CheckKind.Exec => Parameter(CheckParameters.Path),
         CheckKind.Service => $"ports and backends of {Group}",
     };

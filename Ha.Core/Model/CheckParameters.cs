@@ -23,6 +23,9 @@ public enum CheckValue
     Status,
 
     HostName,
+
+    /// <summary>A user, or <c>USER:GROUP</c>.</summary>
+    User,
 }
 
 /// <param name="Example">A valid value, for messages.</param>
@@ -88,6 +91,13 @@ public static class CheckParameters
 
     public const string Absent = "absent";
 
+    /// <summary>The file must not contain a number other than 0.</summary>
+    public const string Zero = "zero";
+
+    public const string Command = "command";
+
+    public const string User = "user";
+
     public const string DefaultStatus = "200-399";
 
     private static readonly CheckParameter InterfaceOut = new(Interface, CheckValue.Interface, "eth0");
@@ -131,12 +141,16 @@ public static class CheckParameters
         [new(Unit, CheckValue.Text, "nginx", Required: true)],
         [
             new(Path, CheckValue.Path, "/run/ready", Required: true),
-            new(State, CheckValue.Word, Absent) { Words = ["exists", Absent] },
+            new(State, CheckValue.Word, Absent) { Words = ["exists", Absent, Zero] },
             new(MaxAge, CheckValue.Duration, "5min"),
             new(Contains, CheckValue.Text, "ok"),
         ],
-        [new(Path, CheckValue.Path, "/usr/local/bin/check-service", Required: true)],
+        [
+            new(Path, CheckValue.Path, "/usr/local/bin/check-service"),
+            new(Command, CheckValue.Text, "killall -0 nginx"), new(User, CheckValue.User, "www-data"),
+        ],
         [],
+        [new(Name, CheckValue.Interface, "eth1", Required: true)],
     ];
 
     /// <summary>The parameters of a kind, in the order of the documentation.</summary>

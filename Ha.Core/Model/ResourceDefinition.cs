@@ -150,6 +150,11 @@ public sealed record ResourceGroup
     /// <summary>The <see cref="Policy.Model.Score"/> for staying on the current node.</summary>
     public int Stickiness { get; init; }
 
+    public TimeSpan? FailbackDelay { get; init; }
+
+    /// <summary>The nodes that never take the group from a node that can still run it.</summary>
+    public ImmutableArray<string> NonPreempting { get; init; } = [];
+
     /// <summary>Whether one of several owners keeps running (<c>multiple-active</c> stop_unexpected).</summary>
     public bool KeepsOne { get; init; }
 

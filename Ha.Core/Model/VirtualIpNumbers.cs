@@ -50,7 +50,8 @@ public static class VirtualIpNumbers
     public static int LeaseOf(ImmutableSortedDictionary<string, string> parameters) => ValueOf(Lease, parameters);
 
     /// <summary>The drain timeout in the parameters of a virtual IP, in seconds.</summary>
-    public static int DrainOf(ImmutableSortedDictionary<string, string> parameters) => ValueOf(Drain, parameters);
+    public static int DrainOf(ImmutableSortedDictionary<string, string> parameters) =>
+        parameters.ContainsKey("mac") ? 0 : ValueOf(Drain, parameters);
 
     private static int ValueOf(WholeNumber parameter, ImmutableSortedDictionary<string, string> parameters) =>
         int.TryParse(parameters.GetValueOrDefault(parameter.Name, "").Trim().TrimEnd('s'), NumberStyles.None,

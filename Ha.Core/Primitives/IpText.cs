@@ -43,4 +43,9 @@ internal static class IpText
         var length = System.Numerics.BitOperations.PopCount(mask);
         return mask == Mask(length) ? length : null;
     }
+
+    /// <summary>The canonical form of an IPv4 or IPv6 address; null if it is invalid.</summary>
+    public static string? Canonical(string text) => TryParseV4(text, out var v4) ? ShowV4(v4) : CanonicalV6(text);
+
+    public static bool IsV6(string address) => address.Contains(':', StringComparison.Ordinal);
 }

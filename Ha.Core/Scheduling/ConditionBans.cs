@@ -1,4 +1,5 @@
 using Ha.Core.Configuration;
+using Ha.Core.Model;
 using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Scheduling;
@@ -30,11 +31,18 @@ internal static class ConditionBans
             if (node.Presence != NodePresence.Member) continue;
             foreach (var outdated in node.OutdatedGroups ?? [])
             {
-                if (configuration.GroupNamed(outdated)?.Resources is not { } resources || resources.Any(one =>
-                        configuration.ReportOf(one.Id, node.Resources)?.State
-                            is ResourceState.Started or ResourceState.Starting)) continue;
+                if (configuration.GroupNamed(outdated) is not { } group || Runs(configuration, group, node)) continue;
                 bans.Add(new ConditionBan(
-                    outdated, resources[0].Id, node.Name, RolloutMessages.FilesAwaited().Text, IsLiftable: true));
+                    outdated, group.Resources[0].Id, node.Name, RolloutMessages.FilesAwaited().Text, IsLiftable: true));
+            }
+
+            // A node that has just started has no penalty only because its checks have no result.
+            foreach (var group in configuration.Groups)
+            {
+                if (group.FailbackDelay is null || NodeStanding.Of(configuration, group.Id, node).IsKnown
+                    || Runs(configuration, group, node)) continue;
+                bans.Add(new ConditionBan(
+                    group.Id, group.Id, node.Name, PlacementMessages.PlacementAwaitsChecks().Text, IsLiftable: false));
             }
 
             foreach (var report in node.Resources)
@@ -50,4 +58,9 @@ internal static class ConditionBans
 
         return bans.ToImmutable();
     }
+
+    private static bool Runs(ActiveConfiguration configuration, ResourceGroup group, NodeSituation node) =>
+        group.Resources.Any(resource =>
+            configuration.ReportOf(
+                resource.Id, node.Resources)?.State is ResourceState.Started or ResourceState.Starting);
 }

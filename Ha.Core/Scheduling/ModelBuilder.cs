@@ -103,22 +103,32 @@ internal static class ModelBuilder
     };
 
     private static IEnumerable<LocationConstraint> HeldElsewhere(ClusterState state) =>
-        from @group in state.HeldByHeartbeat
+        from @group in state.HeldByHeartbeat.Concat(state.CededByVrrp)
         from node in state.Nodes
         where node.Presence == NodePresence.Member
         select new LocationConstraint
         {
             Id = $"heartbeat-{@group}", Resource = @group, Node = node.Name, Score = -Score.Infinity,
-            Why = new NodeReason(NodeReasonKind.HeldByHeartbeat),
+            Why = new NodeReason(
+                state.CededByVrrp.Contains(@group) ? NodeReasonKind.VrrpBackup : NodeReasonKind.HeldByHeartbeat),
         };
 
     private static IEnumerable<LocationConstraint> Pins(ActiveConfiguration configuration, ClusterState state) =>
-        configuration.Groups.Where(group => IsPinned(group, state))
+        configuration.Groups.Where(group => IsPinned(group, state) && !IsOutweighed(configuration, group, state))
             .Select(group => new LocationConstraint
             {
                 Id = $"pin-{group.Id}", Resource = group.Id, Node = state.Intents.Pins[group.Id],
                 Score = Score.Infinity, Why = new NodeReason(NodeReasonKind.Pinned),
             });
+
+    // An infinite pin would disable the weights on which the failover of such a group depends.
+    private static bool IsOutweighed(ActiveConfiguration configuration, ResourceGroup group, ClusterState state)
+    {
+        if (group.FailbackDelay is null) return false;
+        var penalties = state.Nodes.Where(static node => node.Presence == NodePresence.Member)
+            .ToDictionary(static node => node.Name, node => NodeStanding.Of(configuration, group.Id, node).Penalty);
+        return penalties.TryGetValue(state.Intents.Pins[group.Id], out var own) && own > penalties.Values.Min();
+    }
 
     // A takeover pins all groups, but a clone on every node cannot move. If pinned, its instances would swap places
     // after a failure, and its dependents could not be moved away.

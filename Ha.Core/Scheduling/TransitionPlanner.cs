@@ -14,7 +14,20 @@ public static class TransitionPlanner
     /// <summary>Limits replanning caused by operations in progress that conflict with the plan.</summary>
     private const int MaxPasses = 4;
 
-    public static TransitionPlan Plan(ActiveConfiguration configuration, ClusterState state)
+    /// <param name="isDelayed">Whether a move must wait. Null plans the placement after all delays.</param>
+    public static TransitionPlan Plan(
+        ActiveConfiguration configuration, ClusterState state, Func<Preemption, bool>? isDelayed = null)
+    {
+        var plan = PlanByScores(configuration, state);
+        ImmutableArray<Preemption> withheld = [.. Preemption.In(plan.Plan, configuration, state)
+            .Where(move => move.IsForbidden || isDelayed?.Invoke(move) == true)];
+        if (withheld.IsEmpty) return plan;
+        var kept = withheld.Select(static move => new GroupPlacement(move.Group.Id, [move.Owner], Blocked: false, ""));
+        return PlanByScores(
+            configuration, state with { Settled = [.. state.Settled, .. kept] }) with { Withheld = withheld };
+    }
+
+    private static TransitionPlan PlanByScores(ActiveConfiguration configuration, ClusterState state)
     {
         // Resources that stop regardless of the plan, which starts from the state after these stops.
         var stopped = new List<(string Node, string Resource)>();
@@ -59,6 +72,9 @@ public sealed record TransitionPlan(ClusterPlan Plan, TransitionGraph Graph)
 {
     /// <summary>Health bans that are lifted because their groups would run nowhere.</summary>
     public ImmutableArray<HealthBan> Overruled { get; init; } = [];
+
+    /// <summary>Moves that take place only if the owner cannot run the group.</summary>
+    public ImmutableArray<Preemption> Withheld { get; init; } = [];
 
     /// <summary>Health bans in effect.</summary>
     public ImmutableArray<HealthBan> Bans { get; init; } = [];

@@ -24,6 +24,7 @@ public static class ConfigurationRemoval
             root.RemoveItems(list, broken.Contains);
         }
 
+        root.RemoveItems("/roleHooks", hook => gone.Contains(hook.TextAt("/group")));
         foreach (var check in tree.Items(Checks).Where(check => gone.Contains(check.TextAt("/effect/group"))))
         {
             // Other checks still make sense as a source of events.

@@ -23,6 +23,11 @@ public sealed record GroupStatus(ClusterSnapshot Cluster, ClusterVerdict Health,
     public IEnumerable<FailoverCandidate> Candidates => Cluster.Maintenance ? []
         : FailoverCandidates.Of(Cluster, Group).Where(candidate => !Owners.Contains(candidate.Node));
 
+    /// <summary>None beside a keepalived node, where VRRP priorities decide.</summary>
+    public IEnumerable<FailoverCandidate> SwitchoverTargets =>
+        Cluster.Nodes.Any(static node => node.Product == NodeProduct.Keepalived) ? []
+            : Candidates.Where(static candidate => candidate.Against is null);
+
     private IEnumerable<string> Owners => Duplicates
         .SelectMany(static duplicate => new[] { duplicate.Node, duplicate.OtherNode ?? $"host {duplicate.Hardware}" })
         .Distinct();
@@ -47,7 +52,8 @@ public sealed record GroupStatus(ClusterSnapshot Cluster, ClusterVerdict Health,
 
         var slot = GroupAppearance.Slot(Group, node);
         if (slot.Tone == Tone.Good && Appearance.Tone == Tone.Bad) return Appearance with { Text = "unhealthy" };
-        var isIdle = node is { State: NodeState.Online, Mode: NodeMode.Active, Product: not NodeProduct.Heartbeat };
+        var isIdle = node is { State: NodeState.Online, Mode: NodeMode.Active,
+            Product: not (NodeProduct.Heartbeat or NodeProduct.Keepalived) };
         return isIdle && slot.Tone == Tone.Neutral
             && Candidates.FirstOrDefault(candidate => candidate.Node == node.Name) is { Against: { } obstacle }
             ? new(Tone.Warning, Shape.Triangle, "ineligible", obstacle) : slot;

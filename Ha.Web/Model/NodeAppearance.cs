@@ -6,6 +6,9 @@ public static class NodeAppearance
 {
     public static Appearance Of(NodeSnapshot node) => node.State switch
     {
+        NodeState.Unknown when node.Product == NodeProduct.Keepalived =>
+            new(Tone.Unknown, Shape.Diamond, "keepalived",
+                "A keepalived backup sends nothing, so its state is unknown."),
         NodeState.Unknown => new(Tone.Unknown, Shape.Diamond, "Unknown", "No heartbeat since the agent started."),
         NodeState.Joining => new(Tone.Busy, Shape.Half, "Joining", "The node is reachable and probing its resources."),
         NodeState.Online => OfOnline(node),
@@ -45,6 +48,7 @@ public static class NodeAppearance
         NodeProduct.Unknown => "unknown",
         NodeProduct.HaAppliance => "HaAppliance",
         NodeProduct.Heartbeat => "Linux-HA Heartbeat",
+        NodeProduct.Keepalived => "keepalived",
     };
 
     private static Appearance OfOnline(NodeSnapshot node) => node switch

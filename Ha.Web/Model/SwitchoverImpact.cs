@@ -21,7 +21,7 @@ public static class SwitchoverImpact
         group is { ActiveOn: [var node], Resources.IsEmpty: false }
         && group.Resources.All(resource => resource.Vip is not null)
         && group.Resources.Any(resource => resource.Vip!.DrainSeconds != 0)
-        && cluster.Nodes.All(member => member.Product != NodeProduct.Heartbeat)
+        && cluster.Nodes.All(member => member.Product is not (NodeProduct.Heartbeat or NodeProduct.Keepalived))
         && RunsNeededClones(cluster, group, node) && !HasFailedCheck(cluster, group, node);
 
     private static string Timeout(GroupSnapshot group) =>

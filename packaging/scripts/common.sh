@@ -27,6 +27,8 @@ after_first_install() {
         echo "ha-appliance: 'ha-agent check-config' $verdict:"
         echo "$findings" | head -n 20 | sed 's/^/    /'
         echo "ha-appliance: to migrate one node at a time, see /usr/share/doc/ha-appliance/migration.md"
+    elif [ -s /etc/keepalived/keepalived.conf ]; then
+        echo "ha-appliance: keepalived is unchanged. To migrate, begin with: ha-agent setup --from-keepalived --dry-run"
     else
         echo "ha-appliance: no cluster is configured yet. Begin with: ha-agent setup"
     fi

@@ -14,6 +14,7 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ag
         // Features
         "Files", "Rollouts", "Respawn", "Hooks", "Health", "Connectivity", "Incidents", "Arbiter", "Fencing",
         "Haproxy", "Certificates", "LoadBalancer", "LocalInstall", "Vips", "Clients", "Ocf", "Service", "Resources",
+        "Ipvs", "Vrrp",
         // Administration
         "Validation", "Provisioning", "Control", "Backups",
         // The daemon, and the command line that starts it

@@ -26,7 +26,7 @@ public sealed class FilesCommandTests
     public void EveryExample_IsAValidCommandLine_AndAppearsInItsHelp()
     {
         Assert.All(CommandExamples.All, example => Assert.Empty(CommandLine.Tree().Parse(example).Errors));
-        Assert.Contains(CommandExamples.All[0], AgentProgram.RunIn("/", ["service", "add", "--help"]).Output,
+        Assert.Contains(CommandExamples.All[0], AgentProgram.RunIn("/", ["import", "--help"]).Output,
             StringComparison.Ordinal);
     }
 

@@ -120,4 +120,27 @@ public sealed class ServicesPageTests(Browser browser, DashboardSite site) : Loa
         await Expect("#service-hosts").ToBeDisabledAsync();
         await Expect("#service-hosts").ToHaveValueAsync("typed.example.com");
     }
+
+    [Fact]
+    public async Task VirtualServers_ShowTheirRealServers()
+    {
+        var up = new RealServerStatus
+        {
+            Address = "10.0.0.31:53", Forwarding = ForwardingMethod.Direct, IsUp = true, Weight = 2,
+            InactiveConnections = 40,
+        };
+        var dns = new VirtualServerStatus
+        {
+            Id = "dns", Node = "s1", Address = "192.168.1.100:53", Protocol = TransportProtocol.Udp, Scheduler = "wrr",
+            IsActive = true,
+            Servers =
+                [up, up with { Address = "10.0.0.32:53", IsUp = false, Weight = 0, Detail = "timed out after 2 s" }],
+        };
+        await StartAsync("/services");
+
+        await ShowAsync(SampleHaproxy.Cluster(DateTimeOffset.UtcNow) with { VirtualServers = [dns] });
+
+        await Expect("[data-virtual-server=dns] [data-up=false]").ToContainTextAsync("10.0.0.32:53");
+        await AssertUsableAsync("virtual servers", "[data-virtual-server=dns] [data-up=true]");
+    }
 }

@@ -1,8 +1,10 @@
+using System.Net.Mail;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
 using Ha.Agent.Provisioning;
 using Ha.Agent.State;
+using Ha.Core.Compatibility.Keepalived;
 
 namespace Ha.Agent.Commands.Setup;
 
@@ -31,6 +33,8 @@ internal sealed partial class DashboardFiles(
     public string TokenFile => Path.Combine(folder, "api-token");
 
     private string CertificateFile => Path.Combine(folder, "tls.pfx");
+
+    private string ApiSettings => Path.Combine(folder, "ha-api.env");
 
     private string WebSettings => Path.Combine(folder, "ha-web.env");
 
@@ -97,7 +101,7 @@ internal sealed partial class DashboardFiles(
             Directory.CreateDirectory(one, OwnerFolder);
         Write(TokenFile, keys.Token + "\n");
         DurableFile.Replace(CertificateFile, keys.Certificate, Owner);
-        Write(Path.Combine(folder, "ha-api.env"), $"""
+        Write(ApiSettings, $"""
             {ClusterTexts.Mark}; settings in /etc/default/ha-api take precedence.
             HA_API_TOKEN_FILE={TokenFile}
             Kestrel__Certificates__Default__Path={CertificateFile}
@@ -118,6 +122,16 @@ internal sealed partial class DashboardFiles(
         HostServices.Run("/usr/bin/chown", ["-R", "root:ha", folder]);
         HostServices.Run("/usr/bin/chmod", ["-R", "g=rX", folder]);
         HostServices.Run("/usr/bin/chown", ["-R", "ha-web:ha-web", webFolder]);
+    }
+
+    /// <summary>Sets this node's mail server, which unlike the cluster's may be a relay on the node.</summary>
+    public void AddMailServer(KeepalivedMail mail)
+    {
+        if (!File.Exists(ApiSettings)) return;
+        // An invalid value would keep ha-api from starting.
+        var from = MailAddress.TryCreate(mail.From, out _) && mail.From[0] is not ('"' or '\'') ? mail.From : null;
+        File.AppendAllText(ApiSettings, $"Webhooks__MailServer={mail.Server}:{mail.Port}\n"
+            + (from is null ? "" : $"Webhooks__MailFrom={from}\n"));
     }
 
     private static void Write(string path, string text) =>

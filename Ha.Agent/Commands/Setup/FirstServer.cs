@@ -1,5 +1,9 @@
 using System.Net.NetworkInformation;
+using Ha.Agent.Configuration;
 using Ha.Agent.Provisioning;
+using Ha.Core.Compatibility.Keepalived;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Commands.Setup;
@@ -15,32 +19,9 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         var peers = request.Peers.Select(Peer).ToList();
         var addresses = request.Addresses.Select(VirtualAddress).ToList();
         var layout = new RequestedLayout(paths, Console.Out).Of(request);
-        var ways = peers.SelectMany(static peer => peer.Addresses)
-            .Select(static address => (Address: address, Way: HostNetwork.RouteTo(address))).ToList();
-        var cluster = new NewCluster
-        {
-            Node = files.Node,
-            Peers = [.. peers.Select(static peer => peer.Name)],
-            Paths = [.. ways.Select(static one => new PeerPath(one.Address.ToString(), one.Way.Interface))],
-            Fast = request.Fast,
-        };
         var document = layout.NewDocument(files.Node, peers.Count + 1);
-        var reading = files.Write(ClusterTexts.HaCf(cluster), ClusterTexts.AuthKeys(), ClusterTexts.HaResources,
-            ConfigurationHistory.Empty.Adopt(document, "setup", DateTimeOffset.UtcNow, "written by ha-agent setup"));
-        Console.Out.WriteLine($"Wrote and validated ha.cf and authkeys in {paths.ConfigDirectory}, and the cluster "
-            + "configuration (`ha-agent config show`)");
+        var reading = Write(document, peers, request.Fast);
         foreach (var port in layout.CheckPorts) Console.Out.WriteLine($"Health check: TCP port {port}");
-        foreach (var warning in reading.Findings) Console.Out.WriteLine($"  {warning}");
-
-        var own = ways[0].Way.Own.ToString();
-        ImmutableArray<string> hosts = [own, .. peers.Select(static peer => peer.Addresses[0].ToString())];
-        if (HostServices.Exists("ha-api.service"))
-        {
-            var names = hosts.Concat(addresses.Select(static address => address.ToString()))
-                .Append(files.Node).Concat(cluster.Peers);
-            new DashboardFiles().Write(DashboardFiles.New(names, hosts), own);
-        }
-
         NodeStart.HandOver(reading, paths, runsOn: true);
         if (NodeStart.Start(paths))
         {
@@ -52,6 +33,62 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
 
         NodeStart.NameNextStep(document);
         return new Inviting(paths, files).Run(request.Port);
+    }
+
+    /// <summary>The same for the first node of a keepalived pair.</summary>
+    public int Migrate(SetupRequest request)
+    {
+        var plan = new KeepalivedPlan(paths, files.Node, request.Force);
+        var peer = Peer(KeepalivedPeer(request.Peers, plan.PeerAddress));
+        Console.Out.WriteLine(
+            $"The other node is {peer.Name} ({peer.Addresses[0]}). `uname -n` must print that name there.");
+        var document = plan.MergeInto(KeepalivedImport.For([files.Node, peer.Name])) with { Version = new(1, 0) };
+        if (!plan.Confirm(request.DryRun)) return ExitCode.Done;
+        Write(document, [peer], request.Fast);
+        new KeepalivedSwitch(paths, files).TakeOver(document, plan.Mail);
+        if (plan.Mail is { } mail && new DashboardFiles().Read() is { } keys) MailReceivers.Create(mail, keys);
+        return new Inviting(paths, files).Run(request.Port);
+    }
+
+    // A keepalived backup is silent, so the master's node may not know it.
+    private string KeepalivedPeer(ImmutableArray<string> given, IPAddress? address) => given switch
+    {
+        [var name] => address is null || name.Contains('=', StringComparison.Ordinal) ? name : $"{name}={address}",
+        [] when address is not null && HostNetwork.NameOf(address) is { } name =>
+            $"{(files.Node.Contains('.', StringComparison.Ordinal) ? name : name.Split('.')[0])}={address}",
+        [] when !Console.IsInputRedirected => SetupQuestions.Peer(),
+        _ => throw new SetupException("name the one other node of the pair with --peer NAME or --peer NAME=ADDRESS"),
+    };
+
+    private BootstrapReading Write(
+        ConfigurationDocument document, List<(string Name, ImmutableArray<IPAddress> Addresses)> peers, bool fast)
+    {
+        var ways = peers.SelectMany(static peer => peer.Addresses)
+            .Select(static address => (Address: address, Way: HostNetwork.RouteTo(address))).ToList();
+        var cluster = new NewCluster
+        {
+            Node = files.Node,
+            Peers = [.. peers.Select(static peer => peer.Name)],
+            Paths = [.. ways.Select(static one => new PeerPath(one.Address.ToString(), one.Way.Interface))],
+            Fast = fast,
+            Failback = document.Options?.Failback != false,
+        };
+        var reading = files.Write(ClusterTexts.HaCf(cluster), ClusterTexts.AuthKeys(), ClusterTexts.HaResources,
+            ConfigurationHistory.Empty.Adopt(document, "setup", DateTimeOffset.UtcNow, "written by ha-agent setup"));
+        Console.Out.WriteLine($"Wrote and validated ha.cf and authkeys in {paths.ConfigDirectory}, and the cluster "
+            + "configuration (`ha-agent config show`)");
+        foreach (var warning in reading.Findings) Console.Out.WriteLine($"  {warning}");
+
+        var own = ways[0].Way.Own.ToString();
+        ImmutableArray<string> hosts = [own, .. peers.Select(static peer => peer.Addresses[0].ToString())];
+        if (HostServices.Exists("ha-api.service"))
+        {
+            var names = hosts.Concat(new ServiceTopology(document).VirtualIps.Keys)
+                .Append(files.Node).Concat(cluster.Peers);
+            new DashboardFiles().Write(DashboardFiles.New(names, hosts), own);
+        }
+
+        return reading;
     }
 
     private (string Name, ImmutableArray<IPAddress> Addresses) Peer(string text)

@@ -40,12 +40,18 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
             + $"(the code works once and expires in {ValueText.Duration(Invitation.Lifetime)}):");
         Console.Out.WriteLine();
         var otherPort = port == Invitation.Port ? "" : $" --port {port}";
-        Console.Out.WriteLine($"    ha-agent setup --join {host}{otherPort} --code {code}");
+        var isBridged = ConfigurationFiles.Read(paths.StateDirectory, configuration, TimeProvider.System).Active
+            is { Vrrp.IsEmpty: false };
+        Console.Out.WriteLine(
+            $"    ha-agent setup --join {host}{otherPort} --code {code}{(isBridged ? " --from-keepalived" : "")}");
         Console.Out.WriteLine();
+        if (isBridged)
+            Console.Out.WriteLine("To migrate that node later, press Ctrl+C, and run `ha-agent setup --invite` then.");
         var joined = invitation.Await(Invitation.Lifetime, static text => Console.Error.WriteLine($"ha-agent: {text}"));
         if (joined is null)
         {
-            Console.Error.WriteLine($"ha-agent: {files.Node} runs alone; to get a new code: ha-agent setup --invite");
+            Console.Error.WriteLine($"ha-agent: {files.Node} runs {(isBridged ? "beside keepalived" : "alone")}; "
+                + "to get a new code: ha-agent setup --invite");
             return ExitCode.Failed;
         }
 
@@ -81,7 +87,7 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         // An older node imports haresources as version 1.0, and fetches only a later version that it can read.
         var canFetch = current.Version > imported.Version && !resources.Any(static resource =>
             resource.Type == HaproxyParameters.Type && resource.Parameters.ContainsKey(HaproxyParameters.Unit))
-            && current.Document.Services.IsEmpty
+            && current.Document.Services.IsEmpty && current.Document.Vrrp is null
             && !current.Document.Checks.Any(static check => check.Type == CheckKind.Service);
         return isImported || canFetch ? access : throw new SetupException(
             $"{ask.Node} has an older ha-appliance, which cannot run this cluster's configuration; install the package "

@@ -77,6 +77,14 @@ internal sealed class NodeFiles(AgentPaths paths)
         }
     }
 
+    /// <summary>Makes this host unconfigured, and keeps the files.</summary>
+    public void MoveToBackup()
+    {
+        Directory.CreateDirectory(BackupDirectory, Secret | UnixFileMode.UserExecute);
+        foreach (var name in Existing)
+            File.Move(Path.Combine(paths.ConfigDirectory, name), Path.Combine(BackupDirectory, name));
+    }
+
     private void WriteCluster(ConfigurationHistory cluster, BootstrapConfiguration bootstrap)
     {
         var state = paths.StateDirectory;

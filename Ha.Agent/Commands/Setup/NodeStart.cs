@@ -85,18 +85,28 @@ internal static class NodeStart
     /// <summary>Waits until all nodes have joined, and prints the status summary.</summary>
     public static void ShowMeeting(AgentPaths paths)
     {
-        ClusterSnapshot? snapshot = null;
-        for (var left = MeetingLimit; left > TimeSpan.Zero; left -= PollInterval)
-        {
-            snapshot = Snapshot(paths) ?? snapshot;
-            if (snapshot is { Transition: null } met && met.Nodes.All(static node => node.State == NodeState.Online)
-                && met.Groups.All(static group => group.State == GroupState.Active)) break;
-            Thread.Sleep(PollInterval);
-        }
-
+        var snapshot = Await(paths, MeetingLimit, static met => met.Transition is null
+            && met.Nodes.All(static node => node is { State: NodeState.Online, Product: not NodeProduct.Keepalived })
+            && met.Groups.All(static group => group.State == GroupState.Active));
         if (snapshot is null) return;
         Console.Out.WriteLine();
         TerminalText.Write(StatusSummary.Of(snapshot, [], DateTimeOffset.UtcNow));
+    }
+
+    /// <summary>
+    /// The first snapshot that meets a condition, or else the last one; null if the agent does not run.
+    /// </summary>
+    public static ClusterSnapshot? Await(AgentPaths paths, TimeSpan timeout, Func<ClusterSnapshot, bool> condition)
+    {
+        ClusterSnapshot? snapshot = null;
+        for (var left = timeout; left > TimeSpan.Zero; left -= PollInterval)
+        {
+            snapshot = Snapshot(paths) ?? snapshot;
+            if (snapshot is not null && condition(snapshot)) break;
+            Thread.Sleep(PollInterval);
+        }
+
+        return snapshot;
     }
 
     private static string FirstAddress(ConfigurationDocument document) => document.Resources

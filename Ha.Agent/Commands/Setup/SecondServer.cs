@@ -13,6 +13,8 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
         // Validated locally, so that a typo does not use up the invitation.
         var code = JoinCode.Read(request.Code ?? SetupQuestions.Code())
             ?? throw new SetupException("the code is mistyped: expected five groups of five letters and digits");
+        var plan = request.FromKeepalived ? new KeepalivedPlan(paths, files.Node, request.Force) : null;
+        if (plan?.Confirm(request.DryRun) == false) return ExitCode.Done;
         var access = JoinRequest.Send(host, request.Port, code, files.Node);
         var haCf = ClusterTexts.ForThisNode(access.HaCf, access.SeenFrom,
             static one => IPAddress.TryParse(one, out var address) ? HostNetwork.IsOwn(address)
@@ -21,6 +23,7 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
                 ? HostNetwork.RouteTo(known).Interface
                 : throw new SetupException($"the name {one} does not resolve on this host; add it to /etc/hosts"));
         var cluster = access.Configuration is { } stored ? ReadConfiguration(stored) : null;
+        cluster = WithKeepalived(cluster, plan);
         var reading = files.Write(haCf, access.AuthKeys, access.HaResources, cluster);
         Console.Out.WriteLine($"Wrote the cluster's configuration to {paths.ConfigDirectory} on {files.Node}");
         foreach (var warning in reading.Findings) Console.Out.WriteLine($"  {warning}");
@@ -29,9 +32,30 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
         if (access.Dashboard is { } dashboard && HostServices.Exists("ha-api.service"))
             WriteDashboard(dashboard, access);
         NodeStart.HandOver(reading, paths, runsOn: false);
-        if (NodeStart.Start(paths)) NodeStart.ShowMeeting(paths);
+        if (plan is not null) new KeepalivedSwitch(paths, files).TakeOver(cluster!.Current!.Document, plan.Mail);
+        if (plan is not null || NodeStart.Start(paths)) NodeStart.ShowMeeting(paths);
         NodeStart.NameNextStep(cluster?.Current?.Document ?? reading.Configuration!.Import());
         return ExitCode.Done;
+    }
+
+    // The inviting node adopts the newer version when the two meet.
+    private ConfigurationHistory? WithKeepalived(ConfigurationHistory? cluster, KeepalivedPlan? plan)
+    {
+        var isBridged = cluster?.Current?.Document.Vrrp?.Enabled == true;
+        if (isBridged != plan is not null)
+        {
+            throw new SetupException(
+                
+                $"nothing was changed: this cluster must be joined {(isBridged ? "with" : "without")} "
+                + "--from-keepalived. Run `ha-agent setup --invite` on the other node, and use the line that it "
+                + "prints");
+        }
+
+        if (plan is null) return cluster;
+        var present = cluster!.Current!.Document;
+        var nodes = present.Vrrp!.Instances.Select(static router => router.Node).Union([files.Node]);
+        return cluster.Adopt(cluster.Next(plan.MergeInto(new([.. nodes], present))), "setup", DateTimeOffset.UtcNow,
+            $"imported keepalived.conf of {files.Node}");
     }
 
     private static ConfigurationHistory ReadConfiguration(byte[] content) =>

@@ -18,12 +18,14 @@ internal static class SetupCommand
             if (Environment.UserName != "root")
                 throw new SetupException("setup needs root: sudo ha-agent setup …");
             var files = new NodeFiles(paths);
+            if (request.ToKeepalived) return new KeepalivedSwitch(paths, files).GoBack(request.Force);
             if (request.Invite) return new Inviting(paths, files).Run(request.Port);
             if (!files.Existing.IsEmpty) return Explain(paths, files);
             if (request.Join is { } host) return new SecondServer(paths, files).Run(host, request);
+            if (request.FromKeepalived) return new FirstServer(paths, files).Migrate(request);
             return new FirstServer(paths, files).Run(SetupQuestions.Complete(request, files.Node));
         }
-        catch (Exception e) when (e is SetupException or StateException)
+        catch (Exception e) when (e is SetupException or StateException or IOException)
         {
             Console.Error.WriteLine($"ha-agent: {e.Message}");
             return ExitCode.Failed;

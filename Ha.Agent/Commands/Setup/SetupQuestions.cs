@@ -69,7 +69,11 @@ internal static class SetupQuestions
         ? Console.In.ReadLine() ?? ""
         : Prompt("Join code printed by the first node");
 
-    private static string Peer()
+    /// <summary>Without a terminal, the command line is the confirmation.</summary>
+    public static bool Confirm() =>
+        Console.IsInputRedirected || Prompt("Proceed? yes or no").ToLowerInvariant() is "y" or "yes";
+
+    public static string Peer()
     {
         var name = Prompt("Name of the other node, as `uname -n` prints it there").ToLowerInvariant();
         var known = HostNetwork.Resolve(name)?.ToString();

@@ -41,4 +41,10 @@ internal sealed record SetupRequest
     public bool Invite { get; init; }
 
     public int Port { get; init; } = Invitation.Port;
+
+    public bool FromKeepalived { get; init; }
+
+    public bool ToKeepalived { get; init; }
+
+    public bool Force { get; init; }
 }

@@ -42,6 +42,12 @@ public sealed record ConfigurationDocument
 
     /// <summary>Load-balanced services, from which HAProxy files are generated.</summary>
     public ImmutableArray<ServiceDefinition> Services { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    public ImmutableArray<VirtualServer> VirtualServers { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    public ImmutableArray<RoleHook> RoleHooks { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    public ConfiguredVrrp? Vrrp { get; init; }
 }
 
 public sealed record ConfiguredOptions

@@ -24,7 +24,9 @@ namespace Ha.Core.Configuration.Documents;
         typeof(CamelCaseEnumConverter<ValueKind>), typeof(CamelCaseEnumConverter<OrderKind>),
         typeof(CamelCaseEnumConverter<OrderedAction>), typeof(CamelCaseEnumConverter<FencingGoal>),
         typeof(CamelCaseEnumConverter<UnprotectedTakeover>), typeof(CamelCaseEnumConverter<CheckKind>),
-        typeof(CamelCaseEnumConverter<CheckStart>), typeof(CamelCaseEnumConverter<CheckPlace>)])]
+        typeof(CamelCaseEnumConverter<CheckStart>), typeof(CamelCaseEnumConverter<CheckPlace>),
+        typeof(CamelCaseEnumConverter<NodeRole>),
+        typeof(CamelCaseEnumConverter<VrrpChecksum>), typeof(CamelCaseEnumConverter<ServerTransition>)])]
 [JsonSerializable(typeof(ConfigurationDocument))]
 internal sealed partial class ConfigurationJson : JsonSerializerContext;
 

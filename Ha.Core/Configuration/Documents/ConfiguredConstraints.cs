@@ -28,6 +28,8 @@ public sealed record ConfiguredLocation
 
     /// <summary>Where it is probed. Default always.</summary>
     public ResourceDiscovery? Discovery { get; init; }
+
+    public bool? Preempt { get; init; }
 }
 
 /// <summary>

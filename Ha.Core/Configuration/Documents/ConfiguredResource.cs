@@ -79,6 +79,8 @@ public sealed record ResourceMeta
     [JsonConverter(typeof(ScoreConverter))]
     public int? Stickiness { get; init; }
 
+    public TimeSpan? FailbackDelay { get; init; }
+
     /// <summary>After how many failures a node is banned; 0: never. Default INFINITY.</summary>
     [JsonConverter(typeof(ScoreConverter))]
     public int? MigrationThreshold { get; init; }

@@ -53,6 +53,31 @@ internal sealed class CheckParameterChecks(DocumentFindings findings)
         if (check.Type == CheckKind.Process) Process(pointer, check.Parameters);
         if (check.Type == CheckKind.File) File(pointer, check.Parameters);
         if (check.Type == CheckKind.Dns) Dns(pointer, check.Parameters);
+        if (check.Type == CheckKind.Exec) Exec(pointer, check);
+    }
+
+    public static void Command(DocumentFindings findings, string at, string line)
+    {
+        if (line.Length == 0) return;
+        if (CommandSyntax.Split(line, out var needsShell) is not [{ Length: > 0 } executable, ..])
+            findings.Error(at, "the command is empty, or a quote is not closed", "use a form such as `pidof nginx`");
+        else if (needsShell)
+            findings.Error(at, "the command uses shell syntax, but no shell runs it", "use `/bin/sh -c 'COMMAND'`");
+        else if (executable.IndexOf('/', StringComparison.Ordinal) > 0)
+            findings.Error(at, "the executable has a relative path", "use an absolute path, or only its name");
+    }
+
+    private void Exec(string pointer, ConfiguredCheck check)
+    {
+        var (at, hasPath) =
+            (Pointer.To(pointer, CheckParameters.Command), check.Parameters.ContainsKey(CheckParameters.Path));
+        if (!check.Parameters.TryGetValue(CheckParameters.Command, out var line))
+        {
+            if (!hasPath) findings.Missing(pointer, "no executable is specified", "add either `path` or `command`");
+        }
+        else if (hasPath || !check.Arguments.IsEmpty)
+            findings.Error(at, "`command` replaces `path` and `arguments`", "use only one of the two forms");
+        else Command(findings, at, line);
     }
 
     private void Value(string at, CheckParameter parameter, string value)
@@ -71,6 +96,7 @@ internal sealed class CheckParameterChecks(DocumentFindings findings)
             CheckValue.Url => (TryReadUrl(value, out _), "an HTTP or HTTPS URL without credentials or a fragment"),
             CheckValue.Status => (StatusRanges.TryParse(value) is not null, "a list of status codes from 100 to 599"),
             CheckValue.HostName => (IsHostName(value), "a valid host name"),
+            CheckValue.User => (Texts.User.IsGood(value), Texts.User.What),
         };
         if (!good)
             findings.Error(at, $"{Quote(value)} is not {what}", $"use a value such as `\"{parameter.Example}\"`");
@@ -117,11 +143,12 @@ internal sealed class CheckParameterChecks(DocumentFindings findings)
 
     private void File(string pointer, ImmutableSortedDictionary<string, string> values)
     {
-        if (values.GetValueOrDefault(CheckParameters.State) != CheckParameters.Absent) return;
+        if (values.GetValueOrDefault(CheckParameters.State) is not ((CheckParameters.Absent or CheckParameters.Zero)
+            and var state)) return;
         foreach (var name in (string[])[CheckParameters.MaxAge, CheckParameters.Contains])
         {
             if (values.ContainsKey(name))
-                findings.Error(Pointer.To(pointer, name), $"`{name}` does not apply to a file that must be absent",
+                findings.Error(Pointer.To(pointer, name), $"`{name}` does not apply to a file that must be {state}",
                     $"remove `{name}` or `{CheckParameters.State}`");
         }
     }

@@ -73,6 +73,8 @@ public static class ConfigurationReader
         FencingChecks.Run(document, names);
         HealthChecks.Run(document, names);
         ServiceChecks.Run(document, findings);
+        new VirtualServerChecks(document, names).Run();
+        new RoleChecks(document, names).Run();
     }
 
     // Null if the text cannot be parsed. Invalid values are dropped, so that the rest can still be checked.

@@ -65,6 +65,8 @@ internal static class ConstraintShapes
         new("score", SignedScore, "Preference for the node. A positive score prefers it and a negative score avoids "
             + "it. `INFINITY` requires it and `-INFINITY` bans it"),
         new("scoreAttribute", Texts.AttributeName, "Node attribute that contains the score. Requires `rule`"),
+        new("preempt", Flag, "Let the node take the resource from a node with a lower score that can still run it. "
+            + "Applies only with `node`", "`true`"),
         new("discovery", EnumShape.Of<ResourceDiscovery>(),
             "Where the resource is probed. `never` skips this node, and `exclusive` probes only the nodes that have "
                 + "this setting. Both require `node`", "`always`"),

@@ -87,6 +87,21 @@ internal sealed class DocumentNames
                 ? $"use `\"{Printable(near)}\"`, or define it" : "define it, or correct the ID");
     }
 
+    public void MustBeUnique(string list, IEnumerable<string> ids)
+    {
+        var seen = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var (index, id) in ids.Index())
+        {
+            if (id.Length > 0 && !seen.Add(id))
+                Findings.Error($"{list}/{index}/id", $"duplicate ID {Quote(id)}", "choose another ID");
+        }
+    }
+
+    public void MustBeNodes(string list, ImmutableArray<string> listed)
+    {
+        foreach (var (index, node) in listed.Index()) MustBeNode(Pointer.To(list, index), node);
+    }
+
     public void MustBeNode(string pointer, string node)
     {
         if (node.Length == 0 || Nodes.Contains(node)) return;

@@ -55,6 +55,9 @@ internal static class DocumentShapes
     [
         new("priority", SignedScore, "Priority. If not all resources can run, lower priorities yield", "`0`"),
         new("stickiness", UnsignedScore, "Score for staying on the current node", "`0`; `1` for clone instances"),
+        new("failbackDelay", Between(TimeSpan.Zero, TimeSpan.FromDays(1)),
+            "Time for which another node must have the higher score before the resource leaves a node that can still "
+            + "run it"),
         new("migrationThreshold", UnsignedScore,
             "Number of failures that bans the resource from a node. `0` means never", "`INFINITY`"),
         new("failureTimeout", Between(TimeSpan.Zero, DurationText.Max),
@@ -154,5 +157,11 @@ internal static class DocumentShapes
         new("fencing", FencingShapes.Fencing, "Fencing and other split-brain protection"),
         new("checks", new ListShape(CheckShapes.Check, 0, CheckShapes.MaxChecks), "Health checks"),
         new("services", new ListShape(ServiceShapes.Service, 0, ServiceShapes.MaxServices), "Load-balanced services"),
+        new("virtualServers",
+            new ListShape(VirtualServerShapes.VirtualServer, 0, VirtualServerShapes.MaxVirtualServers),
+            "Layer-4 services"),
+        new("roleHooks", new ListShape(RoleShapes.Hook, 0, RoleShapes.MaxHooks),
+            "Role hooks, in the order of execution"),
+        new("vrrp", RoleShapes.Vrrp, "VRRP bridge, written by `ha-agent setup --from-keepalived`"),
     ]);
 }

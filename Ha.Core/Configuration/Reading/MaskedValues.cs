@@ -31,6 +31,12 @@ internal static class MaskedValues
                 static item => (item.Id, item.Parameters.Values.Concat(item.Arguments))))
             .Concat(Find("/fencing/devices", document.Fencing?.Devices ?? [],
                 static item => (item.Id, item.Parameters.Values)))
+            .Concat(Find("/roleHooks", document.RoleHooks, static item => (item.Id, [item.Command])))
+            .Concat(Find("/vrrp/instances", document.Vrrp?.Instances ?? [],
+                static item => (item.Id, [item.Password ?? ""])))
+            .Concat(Find("/virtualServers", document.VirtualServers, static item => (item.Id,
+                item.Servers.SelectMany(static server => ValuesOf(server.Checks, server.Hooks))
+                    .Concat(ValuesOf(item.Checks, item.Hooks)))))
             // A service's URL with a masked part is no mask: its values are masked whole.
             .Concat(Find("/services", document.Services, static item =>
                 (item.Id, ServiceMasks.Secrets(item).Where(static value => value == SecretParameters.Hidden))));
@@ -39,4 +45,7 @@ internal static class MaskedValues
         string list, ImmutableArray<T> items, Func<T, (string Id, IEnumerable<string> Values)> read) =>
         items.Select(read).Index().Where(static entry => entry.Item.Values.Any(SecretParameters.IsMask))
             .Select(entry => ($"{list}/{entry.Item.Id}", Pointer.To(list, entry.Index)));
+
+    private static IEnumerable<string> ValuesOf(IEnumerable<RealServerCheck> checks, IEnumerable<ServerHook> hooks) =>
+        checks.SelectMany(static check => check.Parameters.Values).Concat(hooks.Select(static hook => hook.Command));
 }

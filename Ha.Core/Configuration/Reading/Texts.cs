@@ -29,6 +29,10 @@ internal static class Texts
     public static readonly TextShape Argument = new("a valid argument", "use 1 to 1,024 printable characters",
         @"^[^\u0000-\u001f\u007f]+$", 1024, text => text.Length > 0 && text.All(c => c is >= ' ' and not '\u007f'));
 
+    public static readonly TextShape User = new("a valid user", "use `USER` or `USER:GROUP`",
+        "^[A-Za-z0-9_.@-]+(:[A-Za-z0-9_.@-]+)?$", 128,
+        text => text.Split(':') is { Length: <= 2 } names && names.All(name => IsMadeOf(name, "_.@-")));
+
     public static readonly TextShape FenceAgent = new("a valid fence agent name",
         "use an agent from the fence-agents package, for example `fence_ipmilan`", "^fence_[a-z0-9_]+$", 64,
         text => text.Length > 6 && text.StartsWith("fence_", StringComparison.Ordinal)

@@ -13,7 +13,8 @@ internal sealed class VipChecks(DocumentFindings findings)
     private static readonly BuiltinParameters Parameters = new("builtin:vip",
     [
         VipParameters.Address, VipParameters.Prefix, VipParameters.Interface, VipParameters.Label,
-        VipParameters.Broadcast, .. VirtualIpNumbers.All.Select(number => number.Name),
+        VipParameters.Broadcast, VipParameters.Mac, VipParameters.MacInterface,
+        .. VirtualIpNumbers.All.Select(number => number.Name),
     ], VirtualIpNumbers.All);
 
     private readonly Dictionary<string, List<(string? Link, string At)>> uses = new(StringComparer.Ordinal);
@@ -56,7 +57,28 @@ internal sealed class VipChecks(DocumentFindings findings)
 
         CheckPrefix(pointer, values, isV4, address);
         CheckInterface(pointer, values, isV4);
+        CheckMac(pointer, values);
     }
+
+    private void CheckMac(string pointer, ImmutableSortedDictionary<string, string> values)
+    {
+        var mac = values.GetValueOrDefault(VipParameters.Mac);
+        if (mac is not null && !IsUnicastMac(mac))
+        {
+            findings.Error(Pointer.To(pointer, VipParameters.Mac), $"{Quote(mac)} is not a unicast MAC address",
+                "use lowercase digits, such as `\"00:00:5e:00:01:33\"`");
+        }
+
+        if (values.TryGetValue(VipParameters.MacInterface, out var name) && (mac is null || !IsInterface(name)))
+        {
+            findings.Error(Pointer.To(pointer, VipParameters.MacInterface),
+                "this must be a valid interface name, and requires `mac`", "use a name such as `\"vrrp.51\"`");
+        }
+    }
+
+    private static bool IsUnicastMac(string text) => text.Split(':') is { Length: 6 } bytes
+        && bytes.All(static part => part.Length == 2 && part.All(char.IsAsciiHexDigitLower))
+        && Convert.FromHexString(bytes[0])[0] % 2 == 0 && bytes.Any(static part => part != "00");
 
     private string? FindEarlierUse(string address, string? link, string at)
     {

@@ -119,7 +119,8 @@ public static class ConfigurationDiff
 
     // In a service, only headers have a field named value.
     private static bool IsSecret(string name, bool isParameter, bool inService) => inService
-        ? name is "value" or "frontendLines" or "backendLines" : isParameter && SecretParameters.IsSecret(name);
+        ? name is "value" or "frontendLines" or "backendLines"
+        : (isParameter || name == "password") && SecretParameters.IsSecret(name);
 
     private static void Hide(JsonNode? value, bool isParameters, bool inService)
     {

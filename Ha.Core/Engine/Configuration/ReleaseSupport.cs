@@ -15,6 +15,8 @@ internal static class ReleaseSupport
                 return Unreadable(peer, "health checks of type service");
             if (peer.Heartbeats.LacksManagedFiles && !present.HasServices && wanted().HasServices)
                 return Unreadable(peer, "the services section");
+            if (peer.Heartbeats.LacksManagedFiles && FindLaterSetting(present) is null
+                && FindLaterSetting(wanted()) is { } setting) return Unreadable(peer, setting);
         }
 
         return null;
@@ -26,4 +28,19 @@ internal static class ReleaseSupport
 
     private static bool HasServiceCheck(ActiveConfiguration configuration) =>
         configuration.Checks.Any(static check => check.Kind == CheckKind.Service);
+
+    private static string? FindLaterSetting(ActiveConfiguration configuration) => configuration switch
+    {
+        { RoleHooks.IsEmpty: false } => "roleHooks",
+        { VirtualServers.IsEmpty: false } => "virtualServers",
+        { Vrrp.IsEmpty: false } => "vrrp",
+        _ when configuration.Groups.Any(static group => group.FailbackDelay is not null) => "failbackDelay",
+        _ when configuration.Groups.Any(static group => !group.NonPreempting.IsEmpty) => "preempt",
+        _ when configuration.Groups.SelectMany(static group => group.Resources).Any(static resource =>
+            resource.IsVip && resource.Parameters.ContainsKey(VipParameters.Mac)) => "a virtual MAC address",
+        _ => configuration.Checks.Where(static check => check.Kind == CheckKind.Interface
+                || check.Parameters.Keys.Any(static name => name is CheckParameters.Command or CheckParameters.User)
+                || check.Parameter(CheckParameters.State) == CheckParameters.Zero)
+            .Select(static check => $"health check {check.Id}").FirstOrDefault(),
+    };
 }

@@ -72,7 +72,7 @@ internal sealed class ClusterController
         pace = new PlanningPace(options, step, nodes, work);
         transition = new ActiveTransition(options, step, nodes, sender, events, local);
         reporter = new GroupStateReporter(options, step, events, running, Cluster);
-        scheduler = new Scheduler(step, running, reach, Sharing, pace, transition, Commands, reporter);
+        scheduler = new Scheduler(step, running, reach, Cluster, pace, transition, Commands, reporter);
         guard = new ServiceGuard(nodes, running, transition, Cluster);
         handover = new AddressHandover(options, running, Cluster, transition);
         receiver = new ActionReceiver(step, nodes, running, local, membership, fencing);
@@ -148,6 +148,8 @@ internal sealed class ClusterController
         if (!nodes.IsCoordinator) reporter.Retries.Clear();
     }
 
+    public void Note(VrrpElected elected) => Cluster.Vrrp.Note(elected);
+
     public void ShareWithHeartbeat() => moves.Advance();
 
     public void ReceiveActions(Peer from, in HeartbeatMessage message)
@@ -207,7 +209,7 @@ internal sealed class ClusterController
         Transition = transition.Current?.Snapshot(),
     };
 
-    public ClusterSnapshot AddTo(ClusterSnapshot snapshot, ClusterTime now) => snapshot with
+    public ClusterSnapshot AddTo(ClusterSnapshot snapshot, ClusterTime now) => Cluster.Vrrp.AddTo(snapshot) with
     {
         Groups = groups.Read(now),
         Operations = [.. Commands.All.Take(ClusterSnapshot.MaxOperations)],

@@ -97,7 +97,7 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
 
     public void ReportGroups(TransitionEngine ended, ImmutableArray<GroupPlacement> placements)
     {
-        foreach (var placement in placements)
+        foreach (var placement in placements.Select(cluster.Vrrp.Place))
         {
             // A group that is being retried is reported once it stays up.
             if (Retries.Contains(placement.Group) || !ended.Graph.Actions.Any(action =>

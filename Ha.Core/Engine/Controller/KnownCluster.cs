@@ -9,6 +9,13 @@ namespace Ha.Core.Engine.Controller;
 internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConfiguration running,
     ClusterMembership membership, ClusterFencing fencing, ResourceExecutor executor, HeartbeatSharing sharing)
 {
+    public VrrpSharing Vrrp { get; } = new(step, nodes, running, executor.Resources);
+
+    public HeartbeatSharing Heartbeat => sharing;
+
+    /// <summary>Places a group on the peer if that holds it under Heartbeat or keepalived.</summary>
+    public GroupPlacement Place(GroupPlacement planned) => Vrrp.Place(sharing.Place(planned));
+
     /// <summary>Whether a peer has rejected the configuration that this node runs.</summary>
     public bool Refuses(int node) => nodes.Find(node)?.Report?.Refused is { } refused
         && refused.Version == running.Active.Version && refused.Hash == running.Active.Hash;
@@ -43,6 +50,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
         HaveQuorum = fencing.HasQuorum,
         Intents = WithoutRefusing(executor.Intents),
         HeldByHeartbeat = sharing.HeldByPeer(),
+        CededByVrrp = Vrrp.Ceded(),
         Drifting = [.. executor.Files.KnownDrift.Keys],
         At = at.Wall,
     };
@@ -91,7 +99,9 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
     public ResourceReport? ReportOf(int node, string resource)
     {
         if (node == nodes.LocalIndex) return executor.Resources.Find(resource)?.Report(step.At);
-        return running.Active.ReportOf(resource, nodes.Find(node)?.Report?.Resources ?? [])
+        // A peer that has gone back to keepalived has left a last report, which is outdated.
+        return Vrrp.ReportOf(node, resource)
+            ?? running.Active.ReportOf(resource, nodes.Find(node)?.Report?.Resources ?? [])
             ?? sharing.ReportOf(node, resource);
     }
 
@@ -132,6 +142,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
     private NodeReason? FindObstacle(int node)
     {
         if (executor.Intents.Standby.Contains(nodes.NameOf(node))) return new(NodeReasonKind.Standby);
+        if (Vrrp.Peer is { IsAlive: false } bridged && bridged.Index == node) return new(NodeReasonKind.RunsKeepalived);
         var state = nodes.Find(node)?.State;
         if (state == NodeState.Dead) return new(NodeReasonKind.Unreachable);
         if (state == NodeState.Left) return new(NodeReasonKind.Left);
@@ -185,7 +196,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
         return new NodeSituation
         {
             Name = name,
-            Presence = member ? NodePresence.Member : peer == sharing.Peer ? NodePresence.Off
+            Presence = member ? NodePresence.Member : peer == sharing.Peer || peer == Vrrp.Peer ? NodePresence.Off
                 : fencing.IsFenced(peer) ? NodePresence.Off : peer.State switch
             {
                 NodeState.Left => NodePresence.Off,

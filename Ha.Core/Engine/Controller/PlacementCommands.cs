@@ -32,6 +32,10 @@ internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, Runnin
         {
             Command.Standby or Command.Maintenance when command.Until <= step.Now.Wall =>
                 Command.Malformed($"the end time {command.Until:u} is in the past"),
+            Command.Takeover or Command.Move or Command.Standby { Set: not GroupSet.All }
+                when cluster.Vrrp.Peer is { } peer => new(RejectionCode.NodeNotOnline,
+                    $"VRRP priorities place the groups while {peer.Name} runs keepalived; use 'ha-agent standby' and "
+                    + $"'ha-agent online' here, or stop keepalived on {peer.Name}"),
             Command.Standby standby => RefuseStandby(standby.Node, standby.Set),
             Command.Online online => RequireMember(online.Node),
             Command.Takeover takeover => RequireMember(takeover.Node),
@@ -54,7 +58,7 @@ internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, Runnin
             .Any(group => cluster.IsActive(group.Id, node));
         var others = nodes.AgreedView.Members.Any(member =>
             nodes.NameOf(member.Node) != node && cluster.MayRunOn(member.Node));
-        return servesHere && !others
+        return servesHere && !others && cluster.Vrrp.Peer is null
             ? new(RejectionCode.NoOtherNode, $"no node can take over from {node}, so the service would stop; "
                 + "bring another node online first")
             : null;

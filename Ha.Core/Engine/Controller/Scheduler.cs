@@ -5,31 +5,40 @@ namespace Ha.Core.Engine.Controller;
 
 /// <summary>Runs the planner, and keeps the resulting placement of each group with its reason.</summary>
 internal sealed class Scheduler(EngineStep step, RunningConfiguration running, Reachability reach,
-    HeartbeatSharing sharing, PlanningPace pace, ActiveTransition transition, CommandTracker commands,
+    KnownCluster cluster, PlanningPace pace, ActiveTransition transition, CommandTracker commands,
     GroupStateReporter reporter)
 {
+    private readonly FailbackDelays delays = new();
+
     /// <summary>Empty except on the coordinator.</summary>
     public ImmutableArray<GroupPlacement> Placements { get; private set; } = [];
 
-    public void Clear() => Placements = [];
+    public void Clear()
+    {
+        Placements = [];
+        delays.Clear();
+    }
 
     // Null: the plan would have stopped a group, so the command behind it was rolled back.
     public TransitionPlan? Decide(ClusterState state)
     {
         var decided = Plan(state);
-        step.Plans.Reschedule(step.At + running.Active.RecheckInterval);
+        step.Plans.Reschedule(MonotonicTime.Min(step.At + running.Active.RecheckInterval, delays.NextDeadline));
         reach.DecideWhenSteady(state);
         var decisions = GroupPlacements.Explain(running.Active, state, decided.Plan);
+        if (!decided.Withheld.IsEmpty)
+            decisions = [.. decisions.Select(decision => Explain(decision, decided.Withheld))];
         ImmutableArray<GroupPlacement> planned =
-            [.. decisions.Select(decision => sharing.Place(reporter.WithNextTry(decision.Placement, decided.Tries)))];
+            [.. decisions.Select(decision => cluster.Place(reporter.WithNextTry(decision.Placement, decided.Tries)))];
         if (commands.RollBack(planned)) return null;
         Placements = planned;
         foreach (var (placement, decision) in planned.Zip(decisions))
         {
-            if (!state.HeldByHeartbeat.Contains(placement.Group)) reporter.Report(placement, decision.Reason);
+            if (!state.HeldByHeartbeat.Contains(placement.Group) && !IsUndecided(placement, state))
+                reporter.Report(placement, decision.Reason);
         }
 
-        sharing.GiveWhatCannotRun(Placements);
+        cluster.Heartbeat.GiveWhatCannotRun(Placements);
         reporter.PlanNextTry(decided.Tries);
         Placements = reporter.ReportOverruled(Placements, decided.Overruled, decided.Bans);
         return decided;
@@ -38,7 +47,7 @@ internal sealed class Scheduler(EngineStep step, RunningConfiguration running, R
     public TransitionPlan Plan(ClusterState state)
     {
         pace.NotePlan(transition.Replaced);
-        return TransitionPlanner.Plan(running.Active, state);
+        return delays.Plan(running.Active, state, step.At);
     }
 
     public void Hold(string reason)
@@ -56,4 +65,18 @@ internal sealed class Scheduler(EngineStep step, RunningConfiguration running, R
         Placements = [.. GroupPlacements.Read(running.Active, state, decided.Plan)
             .Select(one => mayChange(one.Group) || !before.TryGetValue(one.Group, out var kept) ? one : kept)];
     }
+
+    // Such a group has no node in the plan, but has not failed.
+    private bool IsUndecided(GroupPlacement placement, ClusterState state) => cluster.Vrrp.Elects(placement.Group)
+        || (placement is { Node: null, Blocked: false }
+            && running.Active.GroupNamed(placement.Group)?.FailbackDelay is not null
+            && state.Nodes.Any(node => node.Presence == NodePresence.Member
+                && !NodeStanding.Of(running.Active, placement.Group, node).IsKnown));
+
+    private static GroupDecision Explain(GroupDecision decision, ImmutableArray<Preemption> withheld) => withheld
+        .Where(move => move.Group.Id == decision.Placement.Group && move.Owner == decision.Placement.Node)
+        .Select(static move => move.IsForbidden ? PlacementMessages.PlacementNotPreempted(move.Owner, move.Target)
+            : PlacementMessages.PlacementDelayed(move.Owner, move.Target))
+        .Select(reason => new GroupDecision(decision.Placement with { Reason = reason.Text }, reason))
+        .FirstOrDefault(decision);
 }

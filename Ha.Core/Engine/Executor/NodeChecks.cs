@@ -107,6 +107,8 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         Target = check.Target,
         Group = check.Group,
         Attribute = check.Attribute?.Name,
+        Lowers = [.. check.Penalties.Where(static cost => cost.When == CheckVerdict.Unhealthy)
+            .Select(static cost => cost.Group)],
         Nodes = [.. nodes.Names.Where(check.IsFor).Select(node => ReadCheck(check.Id, node))],
     };
 

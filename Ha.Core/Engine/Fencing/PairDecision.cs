@@ -42,8 +42,8 @@ internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog ev
         step.RequestPlan();
         arbiter.AskSoon();
         step.RequestSnapshot();
-        // The normal state at startup needs no event.
-        if (row.Action == AuthorityAction.NormalPolicy && before is null) return;
+        // The normal state at startup needs no event, and the VRRP bridge reports its own elections.
+        if ((row.Action == AuthorityAction.NormalPolicy && before is null) || !running.Active.Vrrp.IsEmpty) return;
         // A routine decision adds nothing to nodeDead. A change between unprotected rows is still the same failure.
         var severity = row.IsRoutine(inputs) ? EventSeverity.Info
             : IsUnprotected(before) && IsUnprotected(row) ? EventSeverity.Warning : row.Severity;

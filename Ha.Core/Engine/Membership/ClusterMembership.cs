@@ -42,7 +42,7 @@ internal sealed class ClusterMembership
         views = new ViewAgreement(options, step, nodes, sender, local, joining);
         heartbeats = new HeartbeatSender(options, step, nodes, sender, reception, views, work);
         oneWay = new OneWayPeers(options, step, nodes, events, running, local, work);
-        detector = new FailureDetector(options, step, nodes, transport, events, heartbeats, oneWay, work);
+        detector = new FailureDetector(options, step, nodes, transport, running, heartbeats, oneWay, work);
         statuses = new StatusReader(options, step, nodes, transport, views);
         Stalls = new LocalStalls(options, step, nodes, events, local, reception, work);
         nodeSnapshots = new NodeSnapshots(options, nodes, transport, executor, joining, heartbeats, isFenced);

@@ -5,8 +5,11 @@ namespace Ha.Core.Engine.Membership;
 
 /// <summary>Declares a peer dead when no heartbeat has arrived within the deadtime that it announced.</summary>
 internal sealed class FailureDetector(EngineOptions options, EngineStep step, NodeTable nodes,
-    ClusterTransport transport, EventLog events, HeartbeatSender heartbeats, OneWayPeers oneWay, Workload work)
+    ClusterTransport transport, RunningConfiguration running, HeartbeatSender heartbeats, OneWayPeers oneWay,
+    Workload work)
 {
+    private readonly EventLog events = transport.Events;
+
     public void BeginGeneration(Peer peer, in HeartbeatMessage message, uint generation)
     {
         var restarted = peer.Generation != 0;
@@ -138,6 +141,7 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
     private void MarkDead(Peer peer, Message reason, TransitionCause cause, Message message)
     {
         Invariant.Holds(peer.IsAlive || peer.State == NodeState.Unknown);
+        var isExpected = peer.State == NodeState.Unknown && !running.Active.Vrrp.IsEmpty;
         peer.State = NodeState.Dead;
         peer.Status = HeartbeatStatus.Dead;
         peer.Reason = reason.Text;
@@ -146,7 +150,9 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
         step.NoteCause(cause);
         step.RequestSnapshot();
         step.RequestPlan();
-        events.Emit(EventKind.NodeDead, EventSeverity.Error, peer.Name, message);
+        if (isExpected)
+            events.Emit(EventKind.VrrpChanged, EventSeverity.Info, peer.Name, VrrpMessages.VrrpPeerExpected(peer.Name));
+        else events.Emit(EventKind.NodeDead, EventSeverity.Error, peer.Name, message);
     }
 
     private void BecomeJoining(Peer peer, bool announce)

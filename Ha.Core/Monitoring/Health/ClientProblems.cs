@@ -72,7 +72,9 @@ internal static class ClientProblems
     /// <summary>A check that fails on the active node. On other nodes it is only an obstacle to failover.</summary>
     public static VerdictProblem? Check(ClusterSnapshot cluster, CheckSnapshot check)
     {
-        if (check.Type == ServiceCheck || cluster.Groups.FirstOrDefault(one => one.Id == check.Group) is not { } group
+        if (check.Type == ServiceCheck
+            || cluster.Groups.FirstOrDefault(one => one.Id == check.Group || check.Lowers.Contains(one.Id))
+                is not { } group
             || check.Nodes.FirstOrDefault(one => group.ActiveOn.Contains(one.Node)
                 && FailoverCandidates.IsUnhealthy(one.State)) is not { } on) return null;
         var message = HealthCheckFailingOnActiveNode(
@@ -81,7 +83,8 @@ internal static class ClientProblems
         // A check that passes again, but is held down or has not risen yet, no longer affects clients.
         return problem with
         {
-            Level = on.State == CheckState.Unhealthy ? VerdictLevel.Down : VerdictLevel.Warning,
+            Level = on.State == CheckState.Unhealthy && check.Group is not null
+                ? VerdictLevel.Down : VerdictLevel.Warning,
             Node = on.Node, Group = group.Id,
         };
     }

@@ -51,6 +51,8 @@ public static class FailoverCandidates
     /// <summary>The obstacle that applies to every group; null if none.</summary>
     internal static FailoverCandidate? Membership(NodeSnapshot node) => node.State switch
     {
+        NodeState.Online or NodeState.Unknown when node.Product == NodeProduct.Keepalived =>
+            new(node.Name, VrrpMessages.VrrpBackupUnobservable(node.Name)) { IsPlanned = true },
         NodeState.Online when node.Mode == NodeMode.Standby => new(node.Name, CandidateInStandby(node.Name))
         {
             Remedy = RemedyBringOnline(node.Name), Action = VerdictAction.SetOnline, IsPlanned = true,
@@ -141,7 +143,8 @@ public static class FailoverCandidates
 
     private static FailoverCandidate? Checks(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
         cluster.Checks
-        .Where(check => check.Group == group.Id && check.Nodes.Any(one => one.Node == node && IsUnhealthy(one.State)))
+        .Where(check => (check.Group == group.Id || check.Lowers.Contains(group.Id))
+            && check.Nodes.Any(one => one.Node == node && IsUnhealthy(one.State)))
         .Select(check => new FailoverCandidate(node, CandidateCheckFailing(node, check.Id))
         {
             Remedy = RemedyCheckTarget(check.Target, node),

@@ -9,5 +9,9 @@ internal static class FindingProblems
         .Select(static finding =>
             Problems.Warning(finding.Resource, ClusterHealthMessages.HealthServiceFinding(finding.Sentence))
                 .About(finding.Kind).On(finding.Node)
-                with { Remedy = finding.Remedy, Topic = $"{finding.Kind}/{finding.Resource}" });
+                with
+            {
+                Remedy = finding.Remedy, Topic = $"{finding.Kind}/{finding.Resource}",
+                Level = finding.Kind == ServiceFinding.VirtualServerDown ? VerdictLevel.Down : VerdictLevel.Warning,
+            });
 }

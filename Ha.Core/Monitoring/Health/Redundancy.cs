@@ -26,7 +26,9 @@ internal static class Redundancy
     public static HashSet<string> Check(List<VerdictProblem> problems, ClusterSnapshot cluster)
     {
         if (cluster.Maintenance || cluster.View is null) return [];
-        var all = Movable(cluster)
+        // Whether keepalived would take over is unknown, which the warning about the bridge states.
+        var isBridged = cluster.Nodes.Any(static node => node.Product == NodeProduct.Keepalived);
+        var all = Movable(cluster).Where(group => !isBridged || group.ActiveOn[0] != cluster.Node)
             .Select(group => (Group: group, Others: FailoverCandidates.Of(cluster, group))).ToList();
         var faulty = all.SelectMany(static entry => entry.Others).Where(static other => other.NeedsRepair)
             .Distinct().ToList();

@@ -28,6 +28,7 @@ public static class VerdictRules
         Configuration(problems, cluster);
         problems.AddRange(FindingProblems.Of(cluster));
         foreach (var group in cluster.Groups) Restart(problems, group);
+        problems.AddRange(cluster.Nodes.Where(static node => node.Product == NodeProduct.Keepalived).Select(Bridge));
         AbsentNodes(problems, cluster, reported: Redundancy.Check(problems, cluster));
         problems.AddRange(ClientProblems.DownServers(cluster));
         Devices(problems, cluster);
@@ -59,6 +60,10 @@ public static class VerdictRules
         VerdictLevel.Unknown => 1,
         VerdictLevel.Warning or VerdictLevel.Well => 0,
     };
+
+    private static VerdictProblem Bridge(NodeSnapshot peer) => Problems.Warning(
+        peer.Name, VrrpMessages.HealthVrrpBridge(peer.Name), VrrpMessages.RemedyFinishMigration(peer.Name))
+        with { IsPlanned = true, Topic = "vrrp" };
 
     private static void Configuration(List<VerdictProblem> problems, ClusterSnapshot cluster)
     {

@@ -165,6 +165,38 @@ public sealed class LocalCheckTests : IDisposable
         Bad("failed (exit-code)", check.Probe(At(CheckKind.Systemd, ("unit", "nginx"))));
     }
 
+    [Theory]
+    [InlineData("sh -c 'echo $(id -un) $(id -gn) $USER'", "nobody:daemon", "nobody daemon nobody")]
+    [InlineData("echo \"a  b\" $HOME * it\\'s", "root", "a  b $HOME * it's")]
+    public void CommandLine_RunsAsItsUser_WithoutExpansion(string command, string user, string output)
+    {
+        var check = Check(CheckKind.Exec, WaitTimeout, ("command", command), ("user", user));
+
+        Assert.Equal(
+            new(true, output), new ExecCheck(folder.Environment, folder.Programs).Probe(new(check, static _ => { })));
+    }
+
+    [Theory]
+    [InlineData(null, true)]
+    [InlineData("0\n", true)]
+    [InlineData("", true)]
+    [InlineData(" -50\n", false)]
+    public void FileThatMustBeZero_FailsOnlyWithAnotherNumber(string? content, bool isGood)
+    {
+        var check =
+            Check(CheckKind.File, WaitTimeout, ("path", Path.Combine(folder.Directory, "value")), ("state", "zero"));
+        if (content is not null) File.WriteAllText(check.Target, content);
+
+        Assert.Equal(isGood, new FileCheck(TimeProvider.System).Probe(new(check, static _ => { })).IsGood);
+    }
+
+    [Theory]
+    [InlineData("lo", true)]
+    [InlineData("missing0", false)]
+    public void Interface_MustExistAndBeUp(string name, bool isGood) => Assert.Equal(isGood,
+        new InterfaceCheck().Probe(new(Check(CheckKind.Interface, WaitTimeout, ("name", name)), static _ => { }))
+        .IsGood);
+
     private CheckFinding Exec(string name, string[]? arguments = null, TimeSpan? timeout = null)
     {
         var check = Check(CheckKind.Exec, timeout ?? WaitTimeout, ("path", Script(name))) with

@@ -65,4 +65,18 @@ public sealed class ServiceMaskingTests
         ["global", "***", "***", "***", "defaults"],
         LineRedaction.HideInFile(
             ["global", $"-----BEGIN {label}-----", "kanar", $"-----END {label}-----", "defaults"]));
+
+    [Fact]
+    public void HookCommandsAndTheVrrpPassword_AreMasked_ButNotThePathOfAnExecutable()
+    {
+        var document = """
+            {"roleHooks":[{"id":"a","command":"/etc/keepalived/notify -p kanar1"}],
+             "vrrp":{"instances":[{"id":"b","password":"kanar2"}]}}
+            """u8;
+
+        Assert.DoesNotMatch(CanaryCluster.Marker, HiddenSecrets.HideAll(document).ToJsonString());
+        Assert.DoesNotContain("kanar2", HiddenSecrets.Hide(document).ToJsonString(), StringComparison.Ordinal);
+        Assert.Equal(["kanar1", "kanar2"],
+            ConfiguredValue.In(JsonNode.Parse(document)).SelectMany(static value => value.Parts()).Distinct());
+    }
 }

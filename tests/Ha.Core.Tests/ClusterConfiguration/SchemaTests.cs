@@ -40,6 +40,32 @@ public class SchemaTests
         }
         """;
 
+    private const string FromKeepalived = """
+        {
+          "resources": [ { "id": "vip", "type": "builtin:vip", "parameters": { "address": "192.168.1.100" } } ],
+          "groups": [ { "id": "web", "members": [ "vip" ], "meta": { "failbackDelay": "1min" } } ],
+          "roleHooks": [ { "id": "notify", "group": "web", "command": "/bin/true", "syncGroup": true } ],
+          "virtualServers": [
+            {
+              "id": "dns", "firewallMark": 7, "protocol": "udp", "scheduler": "rr", "forwarding": "direct",
+              "onePacket": true, "quiesce": true, "quorum": 1, "servers": [ { "address": "10.0.0.1", "port": 53 } ],
+              "hooks": [ { "on": "down", "command": "/bin/true" } ]
+            }
+          ],
+          "vrrp": {
+            "enabled": false,
+            "instances": [
+              {
+                "id": "a", "node": "s1", "group": "web", "interface": "eth0", "routerId": 51, "version": 2,
+                "priority": 100, "interval": "1s", "addresses": [ "192.168.1.100" ], "preempt": true,
+                "preemptDelay": "5s", "password": "1111", "source": "192.168.1.202", "unicastPeer": "192.168.1.203",
+                "multicastGroup": "224.0.0.19", "checksum": "messageOnly"
+              }
+            ]
+          }
+        }
+        """;
+
     private static readonly JsonElement Schema = JsonSerializer.Deserialize<JsonElement>(ConfigurationSchema.Write());
 
     [Fact]
@@ -47,20 +73,20 @@ public class SchemaTests
     {
         var compared = new HashSet<Type>();
         Compare(ConfigurationText.TypeInfo, Schema, compared);
-        Assert.Equal(30, compared.Count);
+        Assert.Equal(37, compared.Count);
     }
 
     [Fact]
     public void FullDocument_IsGoodForBoth_AndUsesEveryMember()
     {
-        foreach (var document in (string[])[Documents.Full, Services])
+        foreach (var document in (string[])[Documents.Full, Services, FromKeepalived])
         {
             using var json = JsonDocument.Parse(document);
             Assert.NotNull(Documents.Good(document));
             Assert.True(Validator().Evaluate(json.RootElement).IsValid);
         }
 
-        var both = Documents.Full + Services;
+        var both = Documents.Full + Services + FromKeepalived;
         var unused = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var definition in Schema.GetProperty("$defs").EnumerateObject())
         {

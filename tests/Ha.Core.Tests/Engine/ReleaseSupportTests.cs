@@ -46,4 +46,16 @@ public sealed class ReleaseSupportTests
 
         Assert.Equal(isRejected ? RejectionCode.InvalidConfiguration : null, rejection?.Code);
     }
+
+    [Fact]
+    public void FirstRoleHook_IsRejectedWhileAnOlderReleaseRuns()
+    {
+        var options = new ScenarioCluster().Options("s1", 1);
+        var peer = new NodeTable(options).Peers.Single();
+        (peer.State, peer.Product, peer.Heartbeats.LacksManagedFiles) =
+            (NodeState.Online, NodeProduct.HaAppliance, true);
+
+        Assert.NotNull(ReleaseSupport.Reject([peer], options.Configuration,
+            () => options.Configuration with { RoleHooks = [new() { Id = "a", Group = "web", Command = "true" }] }));
+    }
 }

@@ -71,6 +71,7 @@ public class CheckDocumentTests
             {
                 var needed = CheckParameters.Of(kind).Where(one => one.Required && one != parameter).Append(parameter)
                     .ToDictionary(one => one.Name, one => one.Example);
+                if (kind == CheckKind.Exec && parameter.Name != "command") needed.TryAdd("path", "/bin/true");
                 if (kind == CheckKind.Process) needed.TryAdd("name", "haproxy");
                 if (kind == CheckKind.Process && parameter.Name == "pidFile") needed.Remove("name");
                 if (parameter.Name is "ca" or "days" or "verify") needed["url"] = "https://127.0.0.1/";

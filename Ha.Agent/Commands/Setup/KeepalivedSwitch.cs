@@ -1,0 +1,93 @@
+using Ha.Agent.Control;
+using Ha.Agent.Hooks;
+using Ha.Agent.Provisioning;
+using Ha.Core.Compatibility.Keepalived;
+using Ha.Core.Configuration.Documents;
+
+namespace Ha.Agent.Commands.Setup;
+
+/// <summary>
+/// Replaces this host's keepalived with the agent, or the reverse, while the virtual IPs stay in service.
+/// </summary>
+internal sealed class KeepalivedSwitch(AgentPaths paths, NodeFiles files)
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
+
+    private static string Agent => HostServices.Own[0];
+
+    /// <summary>The agent starts first and adopts what keepalived holds, so a failed start changes nothing.</summary>
+    public void TakeOver(ConfigurationDocument document, KeepalivedMail? mail)
+    {
+        if (mail is not null) new DashboardFiles().AddMailServer(mail);
+        var routers = document.Vrrp!.Instances.Where(router => router.Node == files.Node).ToList();
+        try
+        {
+            KeepalivedUnit.Suspend(paths);
+            // keepalived has already run the notify scripts of these roles.
+            ControlAccess.OfThisMachine().CreateDirectory(paths.RuntimeDirectory);
+            foreach (var router in HostServices.IsActive(KeepalivedUnit.Name) ? routers : [])
+            {
+                new RoleRecords(paths.RuntimeDirectory)
+                    .Write(router.Group, KeepalivedPlan.IsMasterOf(router) ? NodeRole.Active : NodeRole.Standby);
+            }
+
+            HostServices.Control("enable", "--quiet", "--now", Agent);
+        }
+        catch (Exception e) when (e is SetupException or IOException or UnauthorizedAccessException)
+        {
+            Restore();
+            throw new SetupException($"keepalived keeps running, because the agent did not start: {e.Message}");
+        }
+
+        NodeStart.Await(
+            paths, Timeout, cluster => cluster.Groups.SelectMany(static group => group.Resources).All(resource =>
+            resource.Nodes.Any(on => on.Node == files.Node && on.State != ResourceState.Unknown)));
+        KeepalivedUnit.Kill();
+        HostServices.Control(["enable", "--quiet", "--now", .. HostServices.Own.Where(HostServices.Exists)]);
+        Console.Out.WriteLine($"ha-agent has taken over from keepalived on {files.Node}.");
+    }
+
+    /// <summary><c>setup --to-keepalived</c>.</summary>
+    public int GoBack(bool force)
+    {
+        if (!KeepalivedUnit.IsSuspended || !HostServices.Exists(KeepalivedUnit.Name))
+            throw new SetupException("this node was not set up with --from-keepalived, or keepalived has been removed");
+        if (!force) PreparePeer();
+        Restore();
+        Console.Out.WriteLine(
+            $"keepalived runs on {files.Node} again. The cluster's files are in {files.BackupDirectory}.");
+        return ExitCode.Done;
+    }
+
+    // A peer without the bridge and a keepalived here would both take the addresses.
+    private void PreparePeer()
+    {
+        const string alternative = "If the other node runs keepalived or stays off, use --force";
+        var cluster = NodeStart.Await(
+            paths, HostServices.IsActive(Agent) ? Timeout : default, static state => state.View is not null)
+            ?? throw new SetupException($"the agent must run to prepare the other node; start it. {alternative}");
+        if (cluster.Maintenance)
+            throw new SetupException("no group moves in maintenance mode; run `ha-agent maintenance off`");
+        if (cluster.Nodes.Any(static node => node.Product == NodeProduct.Keepalived)) return;
+        var document = ConfigurationText.Read(ConfigurationCommands.Present(paths));
+        if (document.Vrrp is not { } vrrp || cluster.Nodes.Any(static node =>
+            node is { IsLocal: false } and not { State: NodeState.Online, Mode: NodeMode.Active }))
+            throw new SetupException(
+                $"the other node must be online and not in standby, and the section vrrp must exist. {alternative}");
+        if (ConfigurationCommands.Submit(
+            paths, ConfigurationText.Write(document with { Vrrp = vrrp with { Enabled = true } }),
+            document.Version.ToString(), $"{files.Node} goes back to keepalived", force: false,
+            Timeout) != ExitCode.Done)
+            throw new SetupException("the VRRP bridge could not be turned on, so this node stays as it is");
+    }
+
+    private void Restore()
+    {
+        // The agent leaves first, before the bridge turns itself off again. A stop job would wait for ha-api and
+        // ha-web.
+        if (HostServices.MainProcess(Agent) is { } process) _ = Libc.Kill(process, Libc.SignalTerminate);
+        HostServices.Control(["disable", "--quiet", "--now", .. HostServices.Own.Where(HostServices.Exists)]);
+        files.MoveToBackup();
+        KeepalivedUnit.Resume();
+    }
+}

@@ -1,0 +1,21 @@
+using Ha.Agent.Netlink;
+
+namespace Ha.Agent.Health;
+
+/// <summary>Whether a network interface is up and has a carrier.</summary>
+internal sealed class InterfaceCheck : ICheckKind
+{
+    public CheckFinding Probe(CheckAttempt attempt)
+    {
+        var name = attempt.Parameter(CheckParameters.Name);
+        using var socket = new NetlinkSocket(NetlinkSocket.Routing, responseBytes: 8192);
+        var request = socket.Begin(RouteSocket.GetLink, NetlinkSocket.Command, new byte[16]);
+        request.Add(RouteSocket.LinkName, Encoding.UTF8.GetBytes(name + '\0'));
+        NetworkInterface? link = null;
+        if (socket.Exchange(
+            request, body => link = RouteSocket.ReadLink(body)) is not (Errno.None or Errno.NoDevice) and var errno)
+            throw new ProbeNotRunException(Errno.Text(errno));
+        return new(link is { IsUp: true, HasCarrier: true }, CheckResultMessages.InterfaceCheckState(
+            name, link is not null, link?.IsUp == true, link?.HasCarrier == true).Text);
+    }
+}

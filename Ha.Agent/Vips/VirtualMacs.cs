@@ -1,0 +1,68 @@
+using Ha.Agent.Netlink;
+
+namespace Ha.Agent.Vips;
+
+/// <param name="Interface">The name of the macvlan interface.</param>
+internal sealed record VirtualMac(string Address, string Interface)
+{
+    public const string NamePrefix = "vmac";
+
+    public byte[] Bytes => Convert.FromHexString(Address.Replace(":", "", StringComparison.Ordinal));
+}
+
+/// <summary>
+/// The macvlan interfaces that carry virtual IPs with a virtual MAC address. A switch follows the last frame from that
+/// address, so an interface without a virtual IP must stay silent, even after a crash of the agent.
+/// </summary>
+internal sealed class VirtualMacs(RouteSocket routes)
+{
+    /// <summary>Creates the interface if necessary, and brings it up.</summary>
+    /// <exception cref="IOException">The kernel refuses it.</exception>
+    public NetworkInterface Activate(VirtualMac mac, NetworkInterface parent)
+    {
+        if (Find(mac) is null) Require(routes.AddMacvlan(mac.Interface, parent.Index, mac.Bytes));
+        var link = Find(mac) ?? throw new IOException("it has vanished");
+        // By default, Linux answers and asks for any local address on any interface.
+        Set("ipv4", parent, "arp_ignore", "1", onlyIfZero: true);
+        Set("ipv4", parent, "arp_announce", "2");
+        Set("ipv4", link, "arp_ignore", "1");
+        // Responses leave through the parent, which has the routes.
+        Set("ipv4", link, "rp_filter", "2");
+        Set("ipv6", link, "addr_gen_mode", "1");
+        Set("ipv6", link, "accept_ra", "0");
+        Require(routes.SetLink(link.Index, isUp: true));
+        return Find(mac) ?? link;
+    }
+
+    public void Adopt(VirtualMac mac)
+    {
+        if (Find(mac) is { } link) routes.AdoptMacvlan(link.Index);
+    }
+
+    /// <summary>Takes the interface down after its last virtual IP. Deleting it would delay a switchover.</summary>
+    public void Release(VirtualMac mac)
+    {
+        if (Find(mac) is { } link
+            && !routes.ListAddresses()
+            .Exists(left => left.InterfaceIndex == link.Index && !left.Address.IsIPv6LinkLocal))
+            routes.SetLink(link.Index, isUp: false);
+    }
+
+    private static void Require(int errno)
+    {
+        if (errno != Errno.None) throw new IOException(Errno.Text(errno));
+    }
+
+    private static void Set(string family, NetworkInterface link, string name, string value, bool onlyIfZero = false)
+    {
+        var path = $"/proc/sys/net/{family}/conf/{link.Name}/{name}";
+        if (File.Exists(path) && File.ReadAllText(path).Trim() is var current && current != value
+            && (!onlyIfZero || current == "0"))
+            File.WriteAllText(path, value);
+    }
+
+    // Any other interface with that name is left alone.
+    private NetworkInterface? Find(VirtualMac mac) =>
+        routes.FindInterface(mac.Interface) is { Kind: "macvlan" } link && link.HardwareText == mac.Address ? link
+            : null;
+}
