@@ -1,5 +1,9 @@
 using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using Ha.Core.Contracts;
 using Ha.Lab;
+using Ha.Lab.Interop;
 using Xunit.Abstractions;
 
 namespace Ha.Machines.Tests;
@@ -59,6 +63,42 @@ public sealed class DirectorTests(ITestOutputHelper output) : MachineScenario(ou
         }
         """;
 
+    private const string BuiltInDocument = $$"""
+        {
+          "resources": [
+            { "id": "gateway", "type": "builtin:vip", "parameters": { "address": "{{Gateway}}", "drain": "0" } },
+            { "id": "address", "type": "builtin:vip", "parameters": { "address": "{{VirtualAddress}}", "drain": "0" } }
+          ],
+          "groups": [ { "id": "web", "members": ["gateway", "address"] } ],
+          "locations": [ { "id": "home", "resource": "web", "node": "s1", "score": 100 } ],
+          "virtualServers": [
+            { "id": "nat", {{Common}}, "port": 8080, {{NatServers}} },
+            { "id": "nat-udp", {{Common}}, "port": 8080, "protocol": "udp", "onePacket": true, {{NatServers}} },
+            { "id": "direct", {{Common}}, "port": 8081, "quiesce": true, {{DirectServers}} },
+            { "id": "direct-udp", {{Common}}, "port": 8081, "protocol": "udp", {{DirectServers}} },
+            { "id": "all-ports", "address": "fd00::100", "port": 0, "persistence": "50s", {{Ipv6Servers}} },
+            { "id": "marked", "firewallMark": 17, "scheduler": "sh", "forwarding": "tunnel", {{Ipv6Servers}} }
+          ]
+        }
+        """;
+
+    private const string Common = $$"""
+        "address": "{{VirtualAddress}}", "scheduler": "rr",
+        "checks": [ { "type": "http", "parameters": { "url": "/health", "contains": "fine" }, "timeout": "5s" } ]
+        """;
+
+    private const string NatServers = """
+        "servers": [ { "address": "192.168.2.31", "port": 8081 }, { "address": "192.168.2.32", "port": 8081 } ]
+        """;
+
+    private const string DirectServers = """
+        "forwarding": "direct", "servers": [ { "address": "192.168.1.31" }, { "address": "192.168.1.32" } ]
+        """;
+
+    private const string Ipv6Servers = """
+        "servers": [ { "address": "fd00::31", "weight": 7 } ]
+        """;
+
     private const string NatSetup = $"ip route add default via {Gateway}";
 
     private const string DirectRoutingSetup = $"""
@@ -70,10 +110,36 @@ public sealed class DirectorTests(ITestOutputHelper output) : MachineScenario(ou
     private static readonly IPEndPoint Nat = new(IPAddress.Parse(VirtualAddress), 8080);
     private static readonly IPEndPoint DirectRouting = new(IPAddress.Parse(VirtualAddress), RealServer.Port);
 
+    private bool hasUdp;
+
     [Fact]
-    public void RealServerFailsAndReturns_ThenTheDirectorLosesPower_ClientsReachTheHealthyServers()
+    public void Ldirectord_BalancesTheHealthyServers_OnTheActiveNodeOnly()
     {
-        StartAndServe(Document, static machine =>
+        FailRealServersAndDirector(Document);
+
+        Assert.Equal("", S2.Run("ipvsadm", "--save", "-n"));
+    }
+
+    [Fact]
+    public void VirtualServers_BalanceTcpAndUdp_RestoreAFlushedTable_AndLeaveOtherServicesAlone()
+    {
+        hasUdp = true;
+        FailRealServersAndDirector(BuiltInDocument);
+
+        S2.Shell("ipvsadm --clear; ipvsadm -A -t 192.168.1.99:80 -s rr");
+        WaitUntil(() => S2.Run("ipvsadm", "--save", "-n").Split("-A ").Length == 8, "the table is not restored");
+        Tell(S2.Run("cat", "/proc/net/ip_vs") + S2.Try("ha-agent", "status").Output);
+        var services = System.Text.Json.JsonSerializer.Deserialize(
+            S2.Try("ha-agent", "status", "--json").Output, HaJson.Default.ClusterSnapshot)!.VirtualServers;
+        Assert.All(services, static service => Assert.Null(service.Problem));
+        Assert.Equal([7, 7], services.TakeLast(2).Select(static service => service.Servers[0].Weight));
+        S2.Run("systemctl", "stop", "ha-agent");
+        Assert.Equal("-A -t 192.168.1.99:80 -s rr", S2.Run("ipvsadm", "--save", "-n").Trim());
+    }
+
+    private void FailRealServersAndDirector(string document)
+    {
+        StartAndServe(document, static machine =>
         {
             machine.Write("/etc/ha.d/web.cf", Settings);
             machine.Shell(Preparation);
@@ -111,7 +177,6 @@ public sealed class DirectorTests(ITestOutputHelper output) : MachineScenario(ou
         S1.PowerOn();
         WaitUntilOwnedBy(S1);
         WaitUntilBalanced("the failback", Claims.LastOf(S2)!.Value, [nat1, nat2], [direct1, direct2]);
-        Assert.Equal("", S2.Run("ipvsadm", "--save", "-n"));
         Assert.Equal([S1.HardwareAddress, S2.HardwareAddress, S1.HardwareAddress], Claims.Owners);
     }
 
@@ -119,6 +184,8 @@ public sealed class DirectorTests(ITestOutputHelper output) : MachineScenario(ou
     {
         WaitUntil(() => IsBalanced(Nat, nat), $"NAT is not balanced after {cause}");
         WaitUntil(() => IsBalanced(DirectRouting, direct), $"direct routing is not balanced after {cause}");
+        WaitUntil(() => !hasUdp || (IsUdpBalanced(Nat, nat) && IsUdpBalanced(DirectRouting, direct)),
+            $"UDP is not balanced after {cause}");
         Tell($"requests are balanced {Seconds(from)} after {cause}");
     }
 
@@ -133,5 +200,18 @@ public sealed class DirectorTests(ITestOutputHelper output) : MachineScenario(ou
         }
 
         return true;
+    }
+
+    private bool IsUdpBalanced(IPEndPoint service, RealServer[] servers) => servers.Select(_ => Query(service)).Order()
+        .SequenceEqual(servers.Select(static server => server.Address));
+
+    private string? Query(IPEndPoint service)
+    {
+        using var client = NetworkNamespace.Run(Rack.Network, static () => new UdpClient());
+        client.Connect(service);
+        client.Send("?"u8);
+        IPEndPoint? from = null;
+        return client.Client.Poll(TimeSpan.FromSeconds(5), SelectMode.SelectRead) && client.Available > 0
+            ? Encoding.ASCII.GetString(client.Receive(ref from)) : null;
     }
 }

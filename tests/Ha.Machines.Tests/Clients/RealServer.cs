@@ -19,6 +19,7 @@ internal sealed class RealServer : IDisposable
     // It keeps the namespace, and ends when its standard input closes, however the test ends.
     private readonly Process holder = Command.Start(["unshare", "--net", "sh", "-c", "echo; exec cat"]);
     private TcpListener? listener;
+    private UdpClient? datagrams;
 
     /// <summary>Connects the server to a bridge, runs a shell script in its namespace, and starts it.</summary>
     public RealServer(Rack rack, string bridge, string address, string setup)
@@ -46,10 +47,20 @@ internal sealed class RealServer : IDisposable
         listener = NetworkNamespace.Run(Network, static () => new TcpListener(IPAddress.Any, Port));
         listener.Start();
         _ = AcceptAsync(listener);
+        // With direct routing, a response must come from the virtual IP, which is then on the loopback interface.
+        var local =
+            Command.Run(["nsenter", $"--net={Network}", "ip", "-4", "-br", "address", "show", "lo", "scope", "global"])
+            .Split([' ', '/'], StringSplitOptions.RemoveEmptyEntries).ElementAtOrDefault(2) ?? Address;
+        datagrams = NetworkNamespace.Run(Network, () => new UdpClient(new IPEndPoint(IPAddress.Parse(local), Port)));
+        _ = EchoAsync(datagrams);
     }
 
     /// <summary>Refuses new connections.</summary>
-    public void Stop() => listener?.Dispose();
+    public void Stop()
+    {
+        listener?.Dispose();
+        datagrams?.Dispose();
+    }
 
     /// <inheritdoc/>
     public void Dispose()
@@ -60,10 +71,16 @@ internal sealed class RealServer : IDisposable
         holder.Dispose();
     }
 
-    // Both loops end with an exception when their socket is closed.
+    // The loops end with an exception when their socket is closed.
     private async Task AcceptAsync(TcpListener from)
     {
         while (true) _ = RespondAsync(await from.AcceptSocketAsync());
+    }
+
+    private async Task EchoAsync(UdpClient socket)
+    {
+        while (true)
+            await socket.SendAsync(Encoding.ASCII.GetBytes(Address), (await socket.ReceiveAsync()).RemoteEndPoint);
     }
 
     private async Task RespondAsync(Socket socket)
