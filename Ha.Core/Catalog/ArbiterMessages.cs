@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about the etcd arbiter.</summary>
 public static class ArbiterMessages
 {
     /// <summary>The arbiter has not responded for one lease.</summary>
@@ -12,7 +11,6 @@ public static class ArbiterMessages
 
     public static Message ArbiterReachable(string node) => Message.Of($"The arbiter is responding to {node} again.");
 
-    /// <summary>A response is older than an earlier one.</summary>
     public static Message ArbiterStaleResponse(long epoch, long revision, Message repeats) =>
         Message.Of($"Ignored a stale response from the arbiter (epoch {epoch}, revision {revision}). Likely cause: "
             + $"etcd lost its data or was restored from a backup.{repeats}");

@@ -89,19 +89,15 @@ public static class AuthorityMessages
 
     public static Message AuthorityNoArbiter() => Message.Of($"the node reaches neither its peer nor the arbiter");
 
-    /// <summary>Reason: the time-limited permission to run resources has run out.</summary>
     public static Message AuthorityExpired() =>
         Message.Of($"the node's authority has expired because neither its peers nor the arbiter renewed it in time");
 
-    /// <summary>Reason: the peers may have taken over during a stall.</summary>
     public static Message AuthorityExpiredInStall() =>
         Message.Of($"the node's authority expired while the node was stalled");
 
-    /// <summary>Reason: a member may still support the authority of an unreachable node.</summary>
     public static Message AuthorityAwaitsMembers() =>
         Message.Of($"some members have not yet acknowledged the new membership");
 
-    /// <summary>Reason: an unreachable node may still run its resources.</summary>
     public static Message AuthorityAwaitsSelfFencing(string peer, TimeSpan delay) =>
         Message.Of($"node {peer} is unreachable, and failover waits until it must have stopped ({delay:s} after its "
             + $"last contact with a member)");
@@ -109,12 +105,10 @@ public static class AuthorityMessages
     public static Message AuthorityPeerRejected(string peer, Message problem) =>
         Message.Of($"Node {peer} may not join: {problem}.");
 
-    /// <summary>Reason: this node would take over before the peer's watchdog has fired.</summary>
     public static Message AuthorityLocalDelayTooShort(string peer, TimeSpan delay, Message needs) =>
         Message.Of($"the local node would take over {delay:exact} after the last heartbeat, when {peer} may still be "
             + $"running {needs}");
 
-    /// <summary>Reason: the peer would take over before this node's watchdog has fired.</summary>
     public static Message AuthorityPeerDelayTooShort(string peer, TimeSpan delay, Message needs) =>
         Message.Of($"{peer} would take over {delay:exact} after the last heartbeat, when the local node may still be "
             + $"running {needs}");

@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>The result of one probe of a health check.</summary>
 public static class CheckResultMessages
 {
     public static Message CheckProbeTimedOut(TimeSpan timeout) => Message.Of($"no response within {timeout:exact}");
@@ -10,7 +9,6 @@ public static class CheckResultMessages
 
     public static Message PingCheckReplied() => Message.Of($"echo reply received");
 
-    /// <summary>An ICMP destination unreachable message has arrived.</summary>
     public static Message PingCheckUnreachable(int icmpCode) =>
         icmpCode switch
         {
@@ -43,7 +41,6 @@ public static class CheckResultMessages
     /// <summary>The TLS handshake has failed for a reason other than the certificate.</summary>
     public static Message TlsCheckHandshakeFailed(string detail) => Message.Of($"TLS handshake failed: {detail:text}");
 
-    /// <summary>The file of the parameter <c>ca</c> cannot be loaded.</summary>
     public static Message TlsCheckAuthorityInvalid(string path, string detail) =>
         Message.Of($"cannot load the CA file {path}: {detail:text}");
 
@@ -52,7 +49,6 @@ public static class CheckResultMessages
     public static Message TlsCheckExpired(DateTimeOffset expiry) =>
         Message.Of($"the certificate expired on {expiry:yyyy-MM-dd HH:mm} UTC");
 
-    /// <summary>The certificate expires sooner than the parameter <c>days</c> allows.</summary>
     public static Message TlsCheckExpiresSoon(DateTimeOffset expiry, int days) =>
         Message.Of($"the certificate expires on {expiry:yyyy-MM-dd HH:mm} UTC, in less than {days} "
             + $"{(days == 1 ? "day" : "days")}");
@@ -93,7 +89,6 @@ public static class CheckResultMessages
     public static Message FileCheckExistence(string path, bool exists) =>
         Message.Of($"{path} {(exists ? "exists" : "does not exist")}");
 
-    /// <summary>The file is older than <c>maxAge</c>.</summary>
     public static Message FileCheckTooOld(string path, DateTimeOffset modified, string maxAge) =>
         Message.Of($"{path} was last modified at {modified:yyyy-MM-dd HH:mm:ss} UTC, more than {maxAge} ago");
 

@@ -51,13 +51,11 @@ public static class ClusterHealthMessages
 
     public static Message HealthGroupStopping(string service) => Message.Of($"{service} is stopping");
 
-    /// <summary>Probes or reports of a group are missing.</summary>
     public static Message HealthGroupUnknown(string service) => Message.Of($"the state of {service} is not known yet");
 
     public static Message HealthGroupDown(string service, string reason) =>
         Message.Of($"{service} is not running on any node{Detail(reason)}");
 
-    /// <summary>A group may not start until an operator acts.</summary>
     public static Message HealthGroupBlocked(string service, string reason) =>
         Message.Of($"{service} is blocked{Detail(reason)}");
 
@@ -78,11 +76,9 @@ public static class ClusterHealthMessages
     public static Message HealthServiceProbeFailed(string service, IReadOnlyList<string> nodes, string detail) =>
         Message.Of($"client requests to {service} on {nodes:and} are failing: {detail:text}");
 
-    /// <summary>A service probe failed while no node ran the group.</summary>
     public static Message HealthServiceAbsent(string service, string detail) =>
         Message.Of($"client requests to {service} are failing: {detail:text}");
 
-    /// <summary>A start or move of a group has kept it from serving for several seconds.</summary>
     public static Message HealthGroupInterrupted(string service) =>
         Message.Of($"{service} is unavailable while it is being stopped or started");
 
@@ -112,7 +108,6 @@ public static class ClusterHealthMessages
         string peer, string service, IReadOnlyList<string> nodes, string detail) =>
         Message.Of($"{peer} cannot reach {service} on {nodes:and}, so clients may be affected too: {detail:text}");
 
-    /// <summary>A node has reported a problem of a local service.</summary>
     public static Message HealthServiceFinding(string finding) => Message.Of($"{finding:text}");
 
     public static Message HealthRestartWouldFail(string resource, string node, string error) =>

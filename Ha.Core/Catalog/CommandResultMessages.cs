@@ -2,7 +2,6 @@ using static Ha.Core.Catalog.Clauses;
 
 namespace Ha.Core.Catalog;
 
-/// <summary>The results of operator commands, and the clauses that explain them.</summary>
 public static class CommandResultMessages
 {
     public static Message CommandSucceeded(string title) => Message.Of($"Command succeeded: {title:text}.");
@@ -25,15 +24,12 @@ public static class CommandResultMessages
     public static Message CommandResultRejectedByNode(string node, string reason) =>
         Message.Of($"{node} cannot run it: {reason:text}");
 
-    /// <summary>A standby has not emptied the node.</summary>
     public static Message CommandResultStillRunning(string group, string node, string reason) =>
         Message.Of($"{group} is still running on {node}: {reason:text}");
 
-    /// <summary>A move or takeover has not started a group on its target.</summary>
     public static Message CommandResultNotRunning(string group, string node, string reason) =>
         Message.Of($"{group} is not running on {node}: {reason:text}");
 
-    /// <summary>The group is still failed after a cleanup.</summary>
     public static Message CommandResultStillFailed(string group, string reason) =>
         Message.Of($"{group} still cannot run: {reason:text}");
 
@@ -41,12 +37,10 @@ public static class CommandResultMessages
     public static Message CommandResultTargetFailed(string node, string resource, string detail) =>
         Message.Of($"{node} cannot run {resource}: {detail.TrimEnd('.')}");
 
-    /// <summary>A switchover was rolled back, and the group runs.</summary>
     public static Message CommandResultRolledBack(Message targetFailure, string group, IReadOnlyList<string> nodes) =>
         Message.Of($"{targetFailure}. The command was rolled back, and {group} is running on {nodes:and}. Fix the "
             + $"cause, run 'ha-agent cleanup' and repeat the command");
 
-    /// <summary>A switchover was rolled back, and a group does not run.</summary>
     public static Message CommandResultRolledBackButDown(Message targetFailure, string group) =>
         Message.Of($"{targetFailure}. The command was rolled back, but {group} is down. Run 'ha-agent status' for "
             + $"the cause");

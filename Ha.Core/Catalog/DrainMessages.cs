@@ -17,12 +17,10 @@ public static class DrainMessages
         Message.Of($"Draining of {address} ended after {duration:s}, "
             + $"dropping {connections} open {Noun(connections)}.");
 
-    /// <summary>The old owner cannot continue to serve the open connections.</summary>
     public static Message DrainAborted(string address, TimeSpan duration, int connections, Message cause) =>
         Message.Of($"Draining of {address} was aborted after {duration:s}, "
             + $"resetting {connections} {Noun(connections)}. Cause: {cause}.");
 
-    /// <summary>The old owner cannot begin to drain.</summary>
     public static Message DrainUnavailable(string address, string peer, int connections, Message cause) =>
         Message.Of($"Virtual IP {address} is moving to {peer} without draining, "
             + $"dropping {connections} {Noun(connections)}. Cause: {cause}.");
@@ -41,13 +39,11 @@ public static class DrainMessages
             + $"To prevent this, replace 'flush ruleset' in the firewall script with commands that delete only the "
             + $"firewall's own tables.{repeats}");
 
-    /// <summary>A cause: nft is missing or has failed.</summary>
     public static Message DrainFilterFailed(string error) => Message.Of($"{error:text}");
 
     public static Message DrainRulesLost(Message problem) =>
         Message.Of($"the nftables rules were removed and cannot be restored: {problem}");
 
-    /// <summary>A cause: the rules cannot distinguish the interfaces of a link-local address.</summary>
     public static Message DrainAddressAmbiguous() => Message.Of($"the address is configured on several interfaces");
 
     public static Message DrainPeerCannotForward(string peer) =>
@@ -58,7 +54,6 @@ public static class DrainMessages
 
     public static Message DrainServiceStopped(string service) => Message.Of($"{service} is not running on this node");
 
-    /// <summary>A cause: the new owner has no hardware address to forward to.</summary>
     public static Message DrainPeerInterfaceUnknown(string peer) =>
         Message.Of($"the interface that has the address on {peer} is unknown");
 

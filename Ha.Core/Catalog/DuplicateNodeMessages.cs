@@ -20,7 +20,6 @@ public static class DuplicateNodeMessages
         $"Duplicate node name: another machine ({machine}) also claims to be {node}. "
         + $"Power it off, or rename it in ha.cf and nodeinfo.");
 
-    /// <summary>This machine is the duplicate.</summary>
     public static Message DuplicateNodeCannotJoin(string node, uint generation) => Message.Of(
         $"This machine cannot join the cluster: another machine is already active as {node} (generation "
         + $"{generation}). No resources run here until that machine is gone. "

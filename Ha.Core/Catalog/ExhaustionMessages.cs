@@ -8,7 +8,6 @@ public static class ExhaustionMessages
             + $"Running resources are not stopped, and the agent keeps retrying. "
             + $"Check the limits with 'systemctl status', 'ulimit -a' and 'free'.");
 
-    /// <summary>Processes can be started again.</summary>
     public static Message ExhaustionCleared(string node, SystemResource exhausted, TimeSpan duration) =>
         Message.Of($"Node {node} has free {PrefixOf(exhausted)}{exhausted} again after {duration:s}.");
 

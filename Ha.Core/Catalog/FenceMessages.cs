@@ -58,7 +58,6 @@ public static class FenceMessages
         Message.Of($"Node {node} is fenced, but device {device} did not power it back on. Power it on "
             + $"manually.{Error(detail)}");
 
-    /// <summary>Fencing was canceled after a device had acted irreversibly.</summary>
     public static Message FenceCannotBeUndone(string device, string node) =>
         Message.Of($"Fence device {device} has already fenced node {node} and cannot undo that. Reboot the node, then "
             + $"turn the device on manually.");

@@ -31,12 +31,10 @@ public static class FenceReasonMessages
 
     public static Message FenceTargetReachable() => Message.Of($"the node is sending heartbeats again");
 
-    /// <summary>Canceled: a fabric agent has already acted.</summary>
     public static Message FenceTargetIsolated() => Message.Of($"the node is already isolated");
 
     public static Message FenceDeviceUntrusted() => Message.Of($"a fence device reported false success");
 
-    /// <summary>Canceled: a call that had timed out has succeeded.</summary>
     public static Message FenceConfirmedLate(string device) =>
         Message.Of($"device {device} confirmed an earlier attempt");
 

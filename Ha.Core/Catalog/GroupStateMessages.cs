@@ -19,7 +19,6 @@ public static class GroupStateMessages
     public static Message GroupUnplaced(string group, Message reason) =>
         Message.Of($"Group {group} cannot run. Cause: {reason}{PeriodAfter(reason)}");
 
-    /// <summary>A group needs an operator.</summary>
     public static Message GroupBlockedByFailure(string group, Message reason) =>
         Message.Of($"Group {group} is blocked: {reason}{PeriodAfter(reason)}");
 

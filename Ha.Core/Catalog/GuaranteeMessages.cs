@@ -22,7 +22,6 @@ public static class GuaranteeMessages
         Message.Of($"With fencing, each resource has one owner at any time, even in a network partition. Failover "
             + $"waits until a fence device confirms that the unreachable node is off.{Grant(hasArbiter)}");
 
-    /// <summary>Fabric agents leave a fenced node running.</summary>
     public static Message GuaranteeIsolation(IReadOnlyList<string> devices, bool hasArbiter) =>
         Message.Of($"With fencing by isolation, the disks and networks behind {devices:and} have one owner. Failover "
             + $"waits until a fence device confirms that the unreachable node is off or isolated.{Grant(hasArbiter)}");
@@ -49,13 +48,11 @@ public static class GuaranteeMessages
             + $"for longer than deadtime. A node that reaches neither its peer nor a ping node releases its resources "
             + $"and does not take over.");
 
-    /// <summary>Three or more nodes that ignore quorum.</summary>
     public static Message GuaranteeQuorumIgnored(bool hasFencing) => hasFencing
         ? Message.Of($"Quorum is ignored. With fencing, failover waits until the unreachable node is fenced.")
         : Message.Of($"Quorum is ignored. Without fencing, each resource has one owner as long as the network is not "
             + $"partitioned.");
 
-    /// <summary>Three or more nodes with quorum.</summary>
     public static Message GuaranteeQuorum(int needed, int expected, Message policy) =>
         Message.Of($"Starting and recovering resources requires quorum ({needed} of {expected} votes). {policy}");
 
@@ -82,7 +79,6 @@ public static class GuaranteeMessages
         Message.Of($"A partition without quorum stops its resources, because it has no watchdogs to reset it. The "
             + $"majority recovers them only after fencing.");
 
-    /// <summary>Limit: deadtime is shorter than the lease of a virtual IP needs.</summary>
     public static Message GuaranteeLimitShortDeadtime(TimeSpan overlap) =>
         Message.Of($"one owner of a virtual IP if an agent freezes (two nodes can hold it for up to {overlap:exact}, "
             + $"because deadtime is shorter than its lease plus 1 s)");
@@ -91,7 +87,6 @@ public static class GuaranteeMessages
         Message.Of($"one owner of a virtual IP if an agent freezes (it has no lease, so two nodes can hold it until "
             + $"that agent resumes)");
 
-    /// <summary>Limit: an isolated node keeps running.</summary>
     public static Message GuaranteeLimitIsolation(IReadOnlyList<string> devices) =>
         Message.Of($"one owner of resources that are not behind {devices:and}, such as a virtual IP (an isolated node "
             + $"keeps running)");
@@ -111,7 +106,6 @@ public static class GuaranteeMessages
     public static Message GuaranteeLimitNoArbiter() =>
         Message.Of($"service while both the arbiter and the peer are unreachable");
 
-    /// <summary>Limit: a watchdog may not fire.</summary>
     public static Message GuaranteeLimitWatchdog() =>
         Message.Of($"one owner if a watchdog does not fire, as in a paused virtual machine");
 
@@ -119,12 +113,10 @@ public static class GuaranteeMessages
         Message.Of($"one owner during a network partition or a longer stall (split-brain: both nodes serve until "
             + $"contact is restored)");
 
-    /// <summary>Limit: ping nodes do not detect a failure of the link between the nodes.</summary>
     public static Message GuaranteeLimitLinkFailure() =>
         Message.Of($"one owner if only the link between the nodes fails and both reach a ping node (split-brain: both "
             + $"serve until contact is restored)");
 
-    /// <summary>Limit: both nodes may consider themselves isolated.</summary>
     public static Message GuaranteeLimitNoPingNode() =>
         Message.Of($"service during a partition in which neither node reaches a ping node");
 
@@ -133,14 +125,12 @@ public static class GuaranteeMessages
     public static Message GuaranteeLimitTie(int needed, int half) =>
         Message.Of($"service with fewer than {needed} nodes, including a {half}:{half} tie");
 
-    /// <summary>Limit: partitions that ignore quorum fence each other.</summary>
     public static Message GuaranteeLimitFenceRace() =>
         Message.Of($"that more than one node survives a network partition");
 
     public static Message GuaranteeLimitPartition() =>
         Message.Of($"one owner during a network partition (split-brain)");
 
-    /// <summary>Limit: nodes without a fence device or watchdog.</summary>
     public static Message GuaranteeLimitManualRecovery(IReadOnlyList<string> nodes) =>
         Message.Of($"failover from {nodes:or} before an operator confirms that the node is off");
 

@@ -36,16 +36,12 @@ public static class HandoverMessages
 
     public static Message HandoverNodeStopping() => Message.Of($"this node is shutting down");
 
-    /// <summary>Heartbeat's resource set <c>none</c>.</summary>
     public static Message HandoverSetNone() => Message.Of($"no groups");
 
-    /// <summary>Heartbeat's resource set <c>local</c>.</summary>
     public static Message HandoverSetLocal() => Message.Of($"this node's groups");
 
-    /// <summary>Heartbeat's resource set <c>foreign</c>.</summary>
     public static Message HandoverSetForeign(string peer) => Message.Of($"the groups of {peer}");
 
-    /// <summary>Heartbeat's resource set <c>all</c>.</summary>
     public static Message HandoverSetAll() => Message.Of($"all groups");
 
     public static Message HandoverObstacleClone(string group) =>

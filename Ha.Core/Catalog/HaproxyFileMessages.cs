@@ -2,7 +2,6 @@ namespace Ha.Core.Catalog;
 
 public static class HaproxyFileMessages
 {
-    /// <summary>The executable or a configuration file is missing.</summary>
     public static WaitCondition HaproxyFileCondition(string path) => new(WaitKind.File, path, Message.Of($"{path}"));
 
     /// <summary>The configuration fails validation.</summary>
@@ -12,13 +11,11 @@ public static class HaproxyFileMessages
     public static Message HaproxyValidationFailed(string config, string output) =>
         Message.Of($"{config:text} is rejected by haproxy -c: {output:text}.");
 
-    /// <summary>The result of a start that has failed although validation passed.</summary>
     public static Message HaproxyStartFailed(string output) => Message.Of($"HAProxy did not start: {output:text}.");
 
     public static Message HaproxyReloadSkipped(string output) =>
         Message.Of($"HAProxy was not reloaded and keeps its current configuration: {Clauses.WithPeriod(output)}");
 
-    /// <summary>The result of a reload whose new process has not started.</summary>
     public static Message HaproxyReloadFailed(string output) =>
         Message.Of($"The reload failed. If the new process could not bind an address, all frontends refused "
             + $"connections for about two seconds. HAProxy keeps its previous configuration: {output:text}.");
@@ -38,11 +35,9 @@ public static class HaproxyFileMessages
     public static Message HaproxyReloadNoLongerPending(string resource, string node) =>
         Message.Of($"HAProxy {resource} on {node} is running the configuration that is on disk.");
 
-    /// <summary>A <c>conf.d</c> directory beside the main file is not passed to HAProxy.</summary>
     public static Message HaproxyFileIgnored(string resource, string node, string path, string config) =>
         Message.Of($"HAProxy {resource} on {node} does not read {path}. Set the parameter config to `{config:text}`.");
 
-    /// <summary>The <c>conf.d</c> directory is read, or is empty.</summary>
     public static Message HaproxyNoFileIgnored(string resource, string node) =>
         Message.Of($"HAProxy {resource} on {node} no longer ignores any file in conf.d.");
 

@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about the processes and the load of <c>builtin:haproxy</c>.</summary>
 public static class HaproxyMessages
 {
     public static Message HaproxyProcessExited(bool isMaster, int pid) =>
@@ -8,7 +7,6 @@ public static class HaproxyMessages
 
     public static Message HaproxyProcessStopped(int pid) => Message.Of($"HAProxy process {pid} is stopped (SIGSTOP)");
 
-    /// <summary>The agent's own check of a running HAProxy has failed.</summary>
     public static Message HaproxyCheckFailed(string detail) => Message.Of($"{Clauses.WithoutPeriod(detail)}");
 
     public static WaitCondition HaproxyUnmanagedCondition(int pid) =>
@@ -19,7 +17,6 @@ public static class HaproxyMessages
         Message.Of($"HAProxy {resource} on {node} is busy: {reason}. "
             + $"It will not be restarted, because that would drop its connections.");
 
-    /// <summary>HAProxy has not been busy for a while, or has stopped.</summary>
     public static Message HaproxyNoLongerBusy(string resource, string node, TimeSpan duration) =>
         Message.Of($"HAProxy {resource} on {node} is no longer busy, after {duration:s}.");
 
@@ -32,7 +29,6 @@ public static class HaproxyMessages
     public static Message HaproxyRequestsQueued(string backend) =>
         Message.Of($"requests are queued in backend {backend}");
 
-    /// <summary>A reason for being busy: the request to <c>check_url</c> times out.</summary>
     public static Message HaproxyRequestsTimeOut() => Message.Of($"its runtime socket responds, but requests time out");
 
     /// <summary>A reason for being busy, with the failure of the request to <c>check_url</c>.</summary>
@@ -41,7 +37,6 @@ public static class HaproxyMessages
     /// <summary>A reason for being busy: a working or reloading process responds late.</summary>
     public static Message HaproxyRespondsLate(string detail) => Message.Of($"{Clauses.WithoutPeriod(detail)}");
 
-    /// <summary>The master has run out of file descriptors for its workers.</summary>
     public static Message HaproxyTooManyOldWorkers() =>
         Message.Of($"the master process cannot reach the current worker or list its processes, because too many old "
             + $"workers are still running. Statistics and server overrides are unavailable until a reload with fewer "
@@ -54,7 +49,6 @@ public static class HaproxyMessages
     public static Message HaproxyOverrideRejection(string command, string response) =>
         Message.Of($"'{command:text}' ({Clauses.WithoutPeriod(response)})");
 
-    /// <summary>The drop-in that sets <c>Restart=no</c> could not be installed.</summary>
     public static Message HaproxyDropInFailed(string unit, string node, string detail) =>
         Message.Of($"The cluster's drop-in for {unit} on {node} is not in effect, so systemd may restart the unit "
             + $"outside the cluster's control: {Clauses.WithPeriod(detail)}");
@@ -73,7 +67,6 @@ public static class HaproxyMessages
         Message.Of($"add a service in the dashboard or with `ha-agent service add`, or add a frontend to {path} and "
             + $"{HaproxyReloadAdvice(resource, node)}");
 
-    /// <summary>A health problem: the executable has been replaced since the last start or reload.</summary>
     public static Message HaproxyOutdatedBinary(string node) =>
         Message.Of($"HAProxy on {node} was upgraded but is still running the old binary");
 

@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>State changes of health checks. A <c>detail</c> is the result of the last probe.</summary>
 public static class HealthCheckMessages
 {
     /// <summary>A health check has changed its state. The change is one of the predicates below.</summary>
@@ -12,13 +11,10 @@ public static class HealthCheckMessages
         new(isUnhealthy ? CauseKind.CheckFailed : CauseKind.CheckRecovered, check,
             Message.Of($"health check {check} on {node} {change:text}"));
 
-    /// <summary>The group of a check with <c>where: active</c> has started on the node.</summary>
     public static Message HealthCheckResumed() => Message.Of($"has started because its group is running there");
 
-    /// <summary>The group of a check with <c>where: active</c> has left the node.</summary>
     public static Message HealthCheckSuspended() => Message.Of($"has stopped because its group is not running there");
 
-    /// <summary>The hold-down of a check that does not run on the node has ended.</summary>
     public static Message HealthCheckExpired() =>
         Message.Of($"no longer counts as unhealthy: its hold-down has expired and its group is not running there");
 
@@ -28,7 +24,6 @@ public static class HealthCheckMessages
     /// <summary>A probe has succeeded before <c>fall</c> probes failed.</summary>
     public static Message HealthCheckPassingAgain(string detail) => Message.Of($"is passing again{Result(detail)}");
 
-    /// <summary>A probe has succeeded during the hold-down.</summary>
     public static Message HealthCheckHeldDown() =>
         Message.Of($"is passing, but stays unhealthy until its hold-down expires");
 
@@ -53,7 +48,6 @@ public static class HealthCheckMessages
         Message.Of($"is flapping and stays unhealthy for at least {holdDown:exact}, after {failures} failed "
             + $"{Probes(failures)} within {healthyFor:s} of its recovery{Result(detail)}");
 
-    /// <summary>A clause for the event of resource exhaustion.</summary>
     public static Message HealthCheckDelayed(string check) => Message.Of($"health check {check} could not run");
 
     private static string Probes(int count) => count == 1 ? "probe" : "probes";

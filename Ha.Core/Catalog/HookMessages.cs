@@ -36,10 +36,8 @@ public static class HookMessages
 
     public static Message HookExitUnknown(string path) => Message.Of($"Hook {path} exited with an unknown code.");
 
-    /// <summary>A clause: resource exhaustion prevents reading the hook directory.</summary>
     public static Message HookListingDelayed() => Message.Of($"the hooks could not be listed");
 
-    /// <summary>A clause: resource exhaustion prevents starting a hook.</summary>
     public static Message HookStartDelayed(string path) => Message.Of($"hook {path} could not be started");
 
     // The API recognizes the output by the words before the colon, and masks it.

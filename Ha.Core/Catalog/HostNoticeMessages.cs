@@ -13,7 +13,6 @@ public static class HostNoticeMessages
     public static Message HostFindingCleared(string setting) =>
         Message.Of($"A change to the cluster configuration has cleared the warning about {setting}.");
 
-    /// <summary>A unit that the cluster controls is no longer enabled.</summary>
     public static Message HostUnitDisabled(string unit) =>
         Message.Of($"Unit {unit} no longer starts at boot on this node.");
 

@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>The causes, effects and events of incidents.</summary>
 public static class IncidentMessages
 {
     public static Message OutageNodeUnreachable(string node) => Message.Of($"node {node} became unreachable");

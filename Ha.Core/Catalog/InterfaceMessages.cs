@@ -20,7 +20,6 @@ public static class InterfaceMessages
         Message.Of($"Interface {interfaceName} is flapping: {changes} state changes within {window:s}. "
             + $"Further changes are not reported until it has been stable for {window:s}.");
 
-    /// <summary>An address other than a virtual IP was added or removed.</summary>
     public static Message InterfaceAddressChanged(
         string address, int prefix, string interfaceName, bool isAdded, Message repeats) =>
         Message.Of($"Address {address}/{prefix} was {(isAdded ? "added to" : "removed from")} {interfaceName}."
@@ -31,7 +30,6 @@ public static class InterfaceMessages
         Message.Of($"The default route {(gateway is null ? "" : "via ")}{gateway}{(gateway is null ? "" : " ")}on "
             + $"{interfaceName} was {(isAdded ? "added" : "removed")}.{repeats}");
 
-    /// <summary>A netlink request has failed.</summary>
     public static Message InterfaceTablesUnreadable(string error, Message repeats) =>
         Message.Of($"The kernel's network tables could not be read: {error:text}. The agent will retry.{repeats}");
 }

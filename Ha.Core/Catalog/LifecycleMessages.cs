@@ -15,13 +15,11 @@ public static class LifecycleMessages
     public static TransitionCause AgentStoppingCause(string node) =>
         new(CauseKind.NodeStopping, node, Message.Of($"node {node} is shutting down"));
 
-    /// <summary>The agent has stopped all resources that it manages.</summary>
     public static Message AgentStopped(string node, Message? note) => Message.Of($"Agent stopped on {node}.{note}");
 
     public static Message AgentStoppedUncleanly(string node, IReadOnlyList<string> resources, Message? note) =>
         Message.Of($"Agent stopped on {node} but could not stop {resources:and}, which may still be running.{note}");
 
-    /// <summary>The end of a shutdown event: resources that the agent must not stop.</summary>
     public static Message AgentLeftResourcesRunning(IReadOnlyList<string> unmanaged) =>
         Message.Of($" Left running (in maintenance or unmanaged): {unmanaged}.");
 
@@ -29,11 +27,9 @@ public static class LifecycleMessages
         $"The heartbeat loop on {node} stalled for {stall}. This time does not count toward the deadtime of its "
         + $"peers.");
 
-    /// <summary>Why nothing starts: a peer may have acted during a stall of this node.</summary>
     public static Message AgentAwaitsPeerAfterStall(string node, string peer) =>
         Message.Of($"{node} stalled and starts no resources until it receives a new heartbeat from {peer}");
 
-    /// <summary>Why nothing starts: a peer that left during a stall of this node may have restarted.</summary>
     public static Message AgentAwaitsPeerThatLeft(string node, string peer, TimeSpan deadtime) => Message.Of(
         $"{peer} left while {node} was stalled and may have restarted; no resources start until {deadtime} have "
         + $"passed without a heartbeat from it");

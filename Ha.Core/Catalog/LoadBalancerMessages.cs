@@ -2,7 +2,6 @@ namespace Ha.Core.Catalog;
 
 public static class LoadBalancerMessages
 {
-    /// <summary>An HAProxy has no connection to the stick tables of other nodes.</summary>
     public static Message TablesNotShared(string node, IReadOnlyList<string> peers) => Message.Of(
         $"HAProxy on {node} shares no tables with {peers:and}; a failover resets source persistence and rate limits");
 
@@ -13,7 +12,6 @@ public static class LoadBalancerMessages
     public static Message ServicesRestored(string version, string output) =>
         Message.Of($"Restored the previous services because version {version} failed; output: {output:text}");
 
-    /// <summary>A failed change of services is still in the configuration.</summary>
     public static Message ServicesNotRestored(string version, string output) => Message.Of(
         $"The services of version {version} are not live; fix them or run a rollback; output: {output:text}");
 }

@@ -9,31 +9,25 @@ public static class MembershipMessages
         CauseKind.ClusterStarted, "",
         Message.Of($"the cluster has formed with {(nodes.Count == 1 ? "only " : "")}{nodes:and}"));
 
-    /// <summary>This node has joined nodes that already had a membership.</summary>
     public static TransitionCause MembershipEnteredCause(string node, IReadOnlyList<string> peers) =>
         new(CauseKind.NodeJoined, node, Message.Of($"node {node} has joined {peers:and}"));
 
-    /// <summary>Other nodes have joined this node's membership.</summary>
     public static TransitionCause MembershipGrewCause(IReadOnlyList<string> nodes) => new(
         CauseKind.NodeJoined, string.Join(',', nodes),
         nodes.Count == 1
             ? Message.Of($"node {nodes} has joined the cluster")
             : Message.Of($"nodes {nodes:and} have joined the cluster"));
 
-    /// <summary>A peer has formed a membership without this node, which keeps its resources.</summary>
     public static Message MembershipLost(string node, string peer) =>
         Message.Of($"Node {peer} has formed a new membership without {node}. Node {node} is rejoining.");
 
-    /// <summary>Why this node releases its resources: a peer has formed a membership without it.</summary>
     public static Message MembershipExcludesNode(string node, string peer, bool afterStall) => afterStall
         ? Message.Of($"{node} stalled for longer than deadtime, and {peer} formed a new membership without it")
         : Message.Of($"{peer} formed a new membership without {node}");
 
-    /// <summary>Why this node releases its resources: a peer that cannot receive its heartbeats took over.</summary>
     public static Message MembershipOneWayTakeover(string node, string peer) =>
         Message.Of($"{peer} receives no heartbeats from {node} and is running the same resources");
 
-    /// <summary>Why this node releases its resources: a Heartbeat peer appears to hold one of them.</summary>
     public static Message MembershipHeartbeatConflict(string peer, string resource) =>
         Message.Of($"Heartbeat node {peer} is online, and another host is also using {resource}");
 }

@@ -2,11 +2,9 @@ namespace Ha.Core.Catalog;
 
 public static class NodeMessages
 {
-    /// <summary>The first heartbeat of a peer has arrived.</summary>
     public static Message NodeReachable(string node, uint generation) =>
         Message.Of($"Node {node} is reachable (generation {generation}).");
 
-    /// <summary>A peer that was unreachable or had left has a new generation.</summary>
     public static Message NodeBackAfterRestart(string node, uint generation) =>
         Message.Of($"Node {node} has restarted and is reachable again (generation {generation}).");
 
@@ -36,14 +34,12 @@ public static class NodeMessages
     public static Message NodeInitdeadExpired(TimeSpan initdead) =>
         Message.Of($"no heartbeat within {initdead:s} of startup (initdead)");
 
-    /// <summary>A peer has been fenced before its deadtime expired.</summary>
     public static Message NodeFencedWhileReachable(string node, Message evidence) =>
         Message.Of($"Node {node} has been fenced and is no longer a cluster member: {evidence}.");
 
     public static Message NodeLeft(string node) =>
         Message.Of($"Node {node} has released its resources and left the cluster.");
 
-    /// <summary>A peer sends heartbeats, but has stopped echoing those of this node.</summary>
     public static Message NodeOneWay(string node, string localNode, TimeSpan deadtime, Message cause) => Message.Of(
         $"Node {node} is sending heartbeats but has received none from {localNode} for more than {deadtime}. "
         + $"Cause: {cause}.");

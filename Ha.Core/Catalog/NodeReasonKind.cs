@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>The kinds of reasons for or against running a resource on a node.</summary>
 public enum NodeReasonKind
 {
     /// <summary>The node is not available. The detail is the coordinator's description of its state.</summary>
@@ -11,7 +10,6 @@ public enum NodeReasonKind
 
     NotMember,
 
-    /// <summary>The node has shut down gracefully.</summary>
     Left,
 
     Fenced,
@@ -22,7 +20,6 @@ public enum NodeReasonKind
     /// <summary>The node is about to join.</summary>
     NotJoined,
 
-    /// <summary>The node has not reported its state in the current membership.</summary>
     NotReported,
 
     OtherConfiguration,
@@ -45,7 +42,6 @@ public enum NodeReasonKind
 
     RunningUnmanaged,
 
-    /// <summary>The configuration prefers the node.</summary>
     Preferred,
 
     /// <summary>An operator has moved the group there.</summary>
@@ -87,10 +83,8 @@ public enum NodeReasonKind
     /// <summary>A failure with on-fail stop bans all nodes.</summary>
     StoppedOnFailure,
 
-    /// <summary>The resource was active on several nodes, and multiple-active stop_only bans all nodes.</summary>
     MultipleActive,
 
-    /// <summary>The node has its maximum of clone instances.</summary>
     CloneNodeMax,
 
     /// <summary>The subject, which the resource should be colocated with, runs there.</summary>
@@ -135,10 +129,8 @@ public enum NodeReasonKind
     /// <summary>The subject, another node, reaches more ping nodes.</summary>
     FewerPingNodes,
 
-    /// <summary>The group is assigned to a peer that runs Heartbeat.</summary>
     HeldByHeartbeat,
 
-    /// <summary>The node has not won the VRRP election against keepalived.</summary>
     VrrpBackup,
 
     RunsKeepalived,

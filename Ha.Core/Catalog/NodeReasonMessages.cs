@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Reasons for or against running a resource on a node.</summary>
 public static class NodeReasonMessages
 {
     /// <summary>A predicate that follows the name of a node. See <see cref="NodeReasonKind"/> for the facts.</summary>
@@ -68,7 +67,6 @@ public static class NodeReasonMessages
     public static Message PlacementPingCounts(int reached, int total, int peerReached, int peerTotal) =>
         Message.Of($"{reached} of {total} versus {peerReached} of {peerTotal}");
 
-    /// <summary>A failed operation in the history of a resource.</summary>
     public static Message PlacementOperationFailed(
         string operation, string resource, RecordedFailure failure, int exitCode) => failure switch
         {
@@ -114,13 +112,10 @@ public enum RecordedFailure
 
     TimedOut,
 
-    /// <summary>The resource agent or the software is not installed.</summary>
     NotInstalled,
 
-    /// <summary>The resource agent lacks privileges.</summary>
     NotPermitted,
 
-    /// <summary>A monitor found the resource stopped.</summary>
     NotRunning,
 
     /// <summary>Only the fail count remains.</summary>
@@ -130,13 +125,10 @@ public enum RecordedFailure
 /// <summary>The membership states in which a node must be fenced.</summary>
 public enum UncleanCause
 {
-    /// <summary>Startup fencing.</summary>
     NotSeenSinceStart,
 
-    /// <summary>Quorum is lost, and no-quorum-policy is fence.</summary>
     NoQuorum,
 
-    /// <summary>The membership has no record of the node.</summary>
     NeverSeen,
 
     JoinRejected,
@@ -148,7 +140,6 @@ public enum UncleanCause
     /// <summary>The node has the terminate attribute.</summary>
     FencingRequested,
 
-    /// <summary>The node has no join state.</summary>
     JoinUnknown,
 
     /// <summary>The agent of an expected node is down, and fencing is disabled.</summary>

@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about rejected and lost heartbeat packets, and the keys that sign them.</summary>
 public static class PacketMessages
 {
     public static Message PacketFromUnknownNode(string? source, string medium, Message repeated) => Message.Of(
@@ -23,12 +22,10 @@ public static class PacketMessages
     public static Message PacketMalformed(string decodeResult) =>
         Message.Of($"they are not valid Heartbeat messages ({decodeResult})");
 
-    /// <summary>A packet has an older generation than its sender.</summary>
     public static Message PacketReplayed(string node, uint generation, uint currentGeneration, Message repeated) =>
         Message.Of($"Rejected a packet from node {node} with outdated generation {generation} (current: "
             + $"{currentGeneration}). Likely cause: a replay, or a cloned machine.{repeated}");
 
-    /// <summary>Sequence numbers are missing.</summary>
     public static Message PacketsLost(string node, long count, Message repeated) => Message.Of(
         $"Lost {count} {(count == 1 ? "packet" : "packets")} from node {node}; requesting retransmission.{repeated}");
 
@@ -46,7 +43,6 @@ public static class PacketMessages
         $"Packets of {bytes} bytes from {localNode} do not reach node {node}, but smaller ones do. Likely cause: a "
         + $"low MTU, or a firewall that drops fragments. Switching to smaller packets.");
 
-    /// <summary>A peer announces reports that do not arrive.</summary>
     public static Message PacketsWithReportsMissing(string node) => Message.Of(
         $"Heartbeats from node {node} are arriving, but its state reports are not; still retrying. Likely cause: "
         + $"large packets are lost (a low MTU, or a firewall that drops fragments), or the nodes run incompatible "

@@ -22,14 +22,12 @@ public static class PlacementMessages
     public static Message PlacementOnlyEligibleNode(string node, IReadOnlyList<Message> excluded) =>
         Message.Of($"{node} is the only eligible node{After(": ", excluded)}");
 
-    /// <summary>No reason favors the chosen node over the other eligible ones.</summary>
     public static Message PlacementTie(string node, IReadOnlyList<string> peers, IReadOnlyList<Message> excluded) =>
         Message.Of($"{node} ranks equal to {peers:and}{After("; ", excluded)}");
 
     public static Message PlacementNoEligibleNode(string resource, IReadOnlyList<Message> excluded) =>
         Message.Of($"no node can run {resource}{After(": ", excluded)}");
 
-    /// <summary>A resource may still be active after a failure.</summary>
     public static Message PlacementBlocked(Message failure) =>
         Message.Of($"{failure}; it may still be running there, so it is not started elsewhere until an operator "
             + $"checks the node and runs 'ha-agent cleanup'");
@@ -61,21 +59,17 @@ public static class PlacementMessages
     public static Message PlacementAllDisabled(string resource) =>
         Message.Of($"{resource} is disabled with all other resources (stop-all-resources)");
 
-    /// <summary>An instance of an interleaved clone lacks its counterpart.</summary>
     public static Message PlacementNoPartnerInstance(string resource) =>
         Message.Of($"{resource} depends on a clone that has no instance on its node");
 
     public static Message PlacementNoResources() => Message.Of($"the group has no resources");
 
-    /// <summary>A group has a node, but the cluster lacks quorum.</summary>
     public static Message PlacementNoQuorum(IReadOnlyList<string> members, int total, string policy) =>
         Message.Of($"no quorum with {members.Count} of {total} nodes ({members}); no-quorum-policy={policy}");
 
-    /// <summary>A group has a node, but lost nodes may still run it.</summary>
     public static Message PlacementAwaitsFencing(IReadOnlyList<string> nodes) =>
         Message.Of($"waiting for {nodes:and} to be fenced or confirmed off");
 
-    /// <summary>A group has a node, but an ordering constraint is not met.</summary>
     public static Message PlacementAwaitsDependency() =>
         Message.Of($"a resource that must start before it is not running");
 
@@ -85,19 +79,15 @@ public static class PlacementMessages
 
     public static Message PlacementPending() => Message.Of($"no placement has been calculated yet");
 
-    /// <summary>Placement is suspended while a reachable node joins.</summary>
     public static Message PlacementAwaitsJoin(string peer) => Message.Of($"waiting for {peer} to join");
 
-    /// <summary>Placement is suspended because a reachable node may not join.</summary>
     public static Message PlacementJoinRejected(string peer, string reason) =>
         Message.Of($"{peer} is not allowed to join: {reason:text}");
 
-    /// <summary>Placement is suspended because a reachable node does not list this one.</summary>
     public static Message PlacementNodeListsDiffer(string peer, string node) =>
         Message.Of($"ha.cf on {peer} does not list node {node}; no further resources are started until the node "
             + $"lists match");
 
-    /// <summary>Placement is suspended during an asymmetric partition.</summary>
     public static Message PlacementOneWayPeer(string peer, string node) =>
         Message.Of($"{peer} receives no heartbeats from {node}, although its own arrive; no resources are started "
             + $"until the network works in both directions");

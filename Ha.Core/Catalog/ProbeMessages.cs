@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>The failures of service probes, and the events of backend servers.</summary>
 public static class ProbeMessages
 {
     public static Message ProbeRefused(string target) => Message.Of($"{target} refused the connection");
@@ -22,7 +21,6 @@ public static class ProbeMessages
     public static Message ProbeGatewayError(string target, int status) =>
         Message.Of($"{target} returned HTTP {status}");
 
-    /// <summary>A standby lacks a port of the active node.</summary>
     public static Message ProbeNoListener(string node, int port) =>
         Message.Of($"{node} does not listen on port {port}");
 
@@ -33,7 +31,6 @@ public static class ProbeMessages
     public static Message BackendServerUp(string server, string node) =>
         Message.Of($"Backend server {server} is up: it passes the health check of HAProxy on {node} again.");
 
-    /// <summary>The rate limit has suppressed events about single servers.</summary>
     public static Message BackendServerEventsSuppressed(string node, int count) =>
         Message.Of($"Many backend servers of HAProxy on {node} went down or up within a minute "
             + $"(suppressed events: {count}). The cluster status lists the servers that are down.");

@@ -11,7 +11,6 @@ public static class QuorumMessages
     public static Message QuorumWaitsForAll(IReadOnlyList<string> missing) =>
         Message.Of($"waiting for {missing:and}, not seen since boot (waitForAll)");
 
-    /// <summary>State: one node of a pair is left.</summary>
     public static Message QuorumOneOfTwo(IReadOnlyList<string> missing) =>
         Message.Of($"one of two nodes is present, and split-brain protection decides on a failover from {missing}");
 
@@ -26,7 +25,6 @@ public static class QuorumMessages
     public static Message QuorumStartsWithPeerOff(string node, string peer) =>
         Message.Of($"Node {node} starts without {peer}, which it has not seen since boot but which is confirmed off.");
 
-    /// <summary>An operator has ended the wait for the other nodes.</summary>
     public static Message QuorumStartsAlone(string node, IReadOnlyList<string> missing, string actor, string? reason) =>
         Message.Of($"Node {node} starts without {missing:and}, not seen since boot. Requested by "
             + $"{actor}{InParentheses(reason)}.");

@@ -5,22 +5,18 @@ public static class RemedyMessages
 {
     public static Message RemedyAddResource() => Message.Of($"add a resource with 'ha-agent config edit'");
 
-    /// <summary>For an agent that no longer updates its state.</summary>
     public static Message RemedyCheckAgent(string node) =>
         Message.Of($"query another node, and check 'systemctl status ha-agent' on {node}");
 
-    /// <summary>For a node without working heartbeats.</summary>
     public static Message RemedyCheckNode(string node) =>
         Message.Of($"check power, network and 'systemctl status ha-agent' on {node}");
 
     public static Message RemedyCheckNetwork(string node) =>
         Message.Of($"check the network of {node}, and query another node");
 
-    /// <summary>For nodes that hold the same virtual IP.</summary>
     public static Message RemedyRestoreHeartbeats(IReadOnlyList<string> nodes) =>
         Message.Of($"restore the heartbeat link between {nodes:and}, or stop ha-agent on one of them");
 
-    /// <summary>For a foreign host that uses a virtual IP.</summary>
     public static Message RemedyRemoveAddress(string hardware) =>
         Message.Of($"remove the address from the host with the MAC address {hardware}");
 
@@ -44,44 +40,36 @@ public static class RemedyMessages
         Message.Of($"correct the differences shown by 'ha-agent status --verbose', then restart ha-agent on the "
             + $"changed node");
 
-    /// <summary>For a group that runs on several nodes.</summary>
     public static Message RemedyStopExtraInstances(string group) =>
         Message.Of($"if this persists, stop the resources on all nodes but one, then run 'ha-agent cleanup {group}'");
 
-    /// <summary>For a start or move that keeps clients waiting.</summary>
     public static Message RemedyFindPendingOperation() =>
         Message.Of($"run 'ha-agent status' to see which operation is still in progress");
 
     public static Message RemedyFindPlacement() =>
         Message.Of($"run 'ha-agent status' to see why no node runs the service");
 
-    /// <summary>For a group that is down until its next start attempt.</summary>
     public static Message RemedyFixBeforeRetry() =>
         Message.Of($"fix the cause shown by 'ha-agent status'; the cluster retries automatically");
 
-    /// <summary>For a failure whose cause is part of the problem's message.</summary>
     public static Message RemedyCleanUp(string group) =>
         Message.Of($"fix the cause, then run 'ha-agent cleanup {group}'");
 
     public static Message RemedyCleanUpAfterStatus(string group) =>
         Message.Of($"fix the cause shown by 'ha-agent status', then run 'ha-agent cleanup {group}'");
 
-    /// <summary>For a failure whose cause is only in the events.</summary>
     public static Message RemedyCleanUpAfterEvents(string group) =>
         Message.Of($"fix the cause shown by 'ha-agent events', then run 'ha-agent cleanup {group}'");
 
-    /// <summary>For a failed stop.</summary>
     public static Message RemedyStopManually(string group) =>
         Message.Of($"stop the failed resource manually, then run 'ha-agent cleanup {group}'");
 
-    /// <summary>For a group whose nodes all lack a precondition.</summary>
     public static Message RemedyMeetCondition() =>
         Message.Of($"restore the missing dependency or correct the configuration; the group then starts automatically");
 
     public static Message RemedyFixService(string resource, string node) =>
         Message.Of($"fix the configuration of {resource} on {node}");
 
-    /// <summary>For an invalid configuration of a service on a failover candidate.</summary>
     public static Message RemedyFixServiceAndCleanUp(string resource, string node, string group) =>
         Message.Of($"fix the configuration of {resource} on {node}, then run 'ha-agent cleanup {group}'");
 
@@ -91,7 +79,6 @@ public static class RemedyMessages
     public static Message RemedyCheckServers(string node) =>
         Message.Of($"run 'ha-agent haproxy' on {node} to see why the servers are down");
 
-    /// <summary>For a backend with a server that an operator has drained or disabled.</summary>
     public static Message RemedyEnableServer(string backend, string server, string actor, string reason) =>
         Message.Of($"run 'ha-agent haproxy ready {backend}/{server}'; {actor} took this server out of service"
             + $"{(reason.Length > 0 ? $" ({reason})" : "")}");

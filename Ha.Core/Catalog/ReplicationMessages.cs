@@ -14,25 +14,21 @@ public static class ReplicationMessages
     public static TransitionCause ReplicationAppliedCause(string version) => new(
         CauseKind.ConfigurationChanged, "", Message.Of($"version {version} of the cluster configuration was applied"));
 
-    /// <summary>A node uses a peer's configuration during a conflict.</summary>
     public static TransitionCause ReplicationBorrowedCause(string peer) => new(CauseKind.ConfigurationChanged, "",
         Message.Of($"the nodes' configurations differ, and that of {peer} applies"));
 
     public static TransitionCause ReplicationRestoredCause(string node) =>
         new(CauseKind.ConfigurationChanged, "", Message.Of($"node {node} uses its own configuration again"));
 
-    /// <summary>A peer does not send the version that it announces.</summary>
     public static Message ReplicationStalled(string peer, string version, Message repeated) =>
         Message.Of($"Node {peer} has version {version} of the cluster configuration but is not sending it. "
             + $"Retrying the request.{repeated}");
 
-    /// <summary>A node cannot apply the version of a peer.</summary>
     public static Message ReplicationRejected(
         string node, string version, string peer, string activeVersion, string error) =>
         Message.Of($"Node {node} cannot apply version {version} of the cluster configuration from {peer}. It keeps "
             + $"version {activeVersion} and takes over no resources until this is fixed. Cause: {error:text}.");
 
-    /// <summary>The cause of a rejection: this release computes another version or hash from the same text.</summary>
     public static Message ReplicationIncompatible(string node) =>
         Message.Of($"the HaAppliance release on {node} interprets the configuration differently; upgrade {node}");
 

@@ -33,7 +33,6 @@ public static class ResourceMessages
         OperationKind operation, string resource, OperationOutcome outcome, TimeSpan duration, string? detail) =>
         Message.Of($"{NounOf(operation)} of {resource} {Describe(operation, outcome, duration)}{AfterColon(detail)}");
 
-    /// <summary>A probe or stop cannot run until a condition is met.</summary>
     public static Message ResourceOperationWaiting(OperationKind operation, string resource, string condition) =>
         Message.Of($"{NounOf(operation)} of {resource} is waiting for {condition:text}");
 
@@ -41,7 +40,6 @@ public static class ResourceMessages
     public static TransitionCause ResourceFailureCause(string resource, string node, string detail) =>
         new(CauseKind.ResourceFailed, resource, Message.Of($"on {node}, {WithoutPeriod(detail)}"));
 
-    /// <summary>The agent has detected a failure between two monitors.</summary>
     public static Message ResourceFailureDetected(string resource, string node, Message problem) =>
         Message.Of($"Resource {resource} has failed on {node}: {problem}{PeriodAfter(problem.Text)}");
 
@@ -52,7 +50,6 @@ public static class ResourceMessages
     public static Message ResourceDegraded(string resource, string node, string output) =>
         Message.Of($"Resource {resource} on {node} is degraded: {output:text}{PeriodAfter(output)}");
 
-    /// <summary>A Heartbeat resource script has no usable <c>status</c> action.</summary>
     public static Message ResourceNotMonitored(string resource, string node, string path) =>
         Message.Of($"Resource {resource} is running on {node} but is not monitored: {path} does not report its status. "
             + $"Make its `status` action print `running` or `stopped`.");

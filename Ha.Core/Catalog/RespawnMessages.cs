@@ -10,7 +10,6 @@ public static class RespawnMessages
     public static Message RespawnDeclined(string path, Message outcome, string output) =>
         Message.Of($"Process {path} {outcome}, which means that it must not be restarted.{Quoted(output)}");
 
-    /// <summary>A <c>failfast</c> process has died.</summary>
     public static Message RespawnFailfast(string path, Message outcome, string output) =>
         Message.Of($"Process {path} {outcome}. Resetting this node, because ha.cf lists the process under "
             + $"`failfast`.{Quoted(output)}");

@@ -6,11 +6,9 @@ public static class RolloutMessages
     public static Message RolloutCommitted(string set, long version, string actor, IReadOnlyList<string> nodes) =>
         Message.Of($"Version {version} of file set {set}, changed by {actor}, is live on {nodes:and}.");
 
-    /// <summary>A rollout has failed before any node was changed.</summary>
     public static Message RolloutRejected(string set, string node, string location) =>
         Message.Of($"A change of file set {set} was rejected by {node} ({location}). No file was changed.");
 
-    /// <summary>A rollout has failed while it was applied.</summary>
     public static Message RolloutRolledBack(string set, string node, string location) =>
         Message.Of($"A change of file set {set} failed on {node} ({location}) and was rolled back.");
 
@@ -35,11 +33,9 @@ public static class RolloutMessages
     public static Message FilesOutdatedProblem(string set, string node) =>
         Message.Of($"{node} cannot install the current version of file set {set}");
 
-    /// <summary>A health problem: the generated files do not match the configuration.</summary>
     public static Message FilesNotGeneratedProblem(string set) =>
         Message.Of($"the configured services could not be applied to {set}");
 
-    /// <summary>The remedy for files that are outdated or not generated.</summary>
     public static Message FilesFailureRemedy() => Message.Of($"fix the cause that `ha-agent files list` shows");
 
     public static Message FileConflictProblem(string set, long version) =>

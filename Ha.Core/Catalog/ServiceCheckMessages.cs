@@ -1,12 +1,10 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>The results of a health check of type <c>service</c>.</summary>
 public static class ServiceCheckMessages
 {
     /// <summary>The service works here, or fails on the other nodes as well.</summary>
     public static Message ServiceCheckPassed() => Message.Of($"no node is known to serve better");
 
-    /// <summary>A fault that another node does not have.</summary>
     public static Message ServiceCheckWorksElsewhere(Message fault, string otherNode) =>
         Message.Of($"{fault}, but not on {otherNode}");
 

@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about the configuration files of services, and about service findings.</summary>
 public static class ServiceMessages
 {
     public static Message ServiceConfigurationInvalid(string resource, string node, string problem) =>
@@ -9,7 +8,6 @@ public static class ServiceMessages
     public static Message ServiceConfigurationValid(string resource, string node) =>
         Message.Of($"The configuration of {resource} on {node} is valid again.");
 
-    /// <summary>Members have loaded different files.</summary>
     public static Message ServiceDriftDetected(string resource, IReadOnlyList<Message> versions) =>
         Message.Of($"The configuration of {resource} differs between nodes ({string.Join("; ", versions)}). "
             + $"Copy the intended files to every node and reload the service.");

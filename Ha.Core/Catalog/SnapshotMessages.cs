@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about the reports of peers, and the reasons that a snapshot gives for a state.</summary>
 public static class SnapshotMessages
 {
     public static Message ReportsResumed(string node) => Message.Of($"Reports from node {node} are arriving again.");

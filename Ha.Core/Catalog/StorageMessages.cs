@@ -15,7 +15,6 @@ public static class StorageMessages
         Message.Of($"Cannot write the event journal in {path}: {detail.TrimEnd('.')}. "
             + $"Only the last {capacity} events are kept, in memory. Free disk space or repair the disk.");
 
-    /// <summary>Events have left the memory buffer before they were written.</summary>
     public static Message StorageJournalOverrun(long lost, long position) =>
         Message.Of($"The event journal could not keep up and lost {lost} {Events(lost)} before position {position}.");
 
@@ -26,11 +25,9 @@ public static class StorageMessages
         Message.Of($"The event journal in {path} is being written again. "
             + $"It lost {lost} {Events(lost)} before position {position}.");
 
-    /// <summary>The cluster configuration or the operators' intents cannot be saved.</summary>
     public static Message StorageStateUnsaved(string detail) =>
         Message.Of($"Cannot save the cluster state on this node: {detail.TrimEnd('.')}. The agent keeps retrying.");
 
-    /// <summary>The generation and UUID cannot be saved.</summary>
     public static Message StorageDirectoryUnwritable(string path, string detail) =>
         Message.Of($"Cannot write to the state directory {path}: {detail.TrimEnd('.')}. "
             + $"The node stays in service and keeps retrying.");

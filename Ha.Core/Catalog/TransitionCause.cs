@@ -17,16 +17,13 @@ public enum CauseKind
 
     ClusterStarted,
 
-    /// <summary>A node has joined or returned.</summary>
     NodeJoined,
 
-    /// <summary>A node has sent no heartbeat within deadtime.</summary>
     NodeDead,
 
     /// <summary>A node receives no heartbeats, although its own arrive.</summary>
     NodeOneWay,
 
-    /// <summary>A node is shutting down, or has shut down, gracefully.</summary>
     NodeStopping,
 
     /// <summary>A node has released its resources without an action of the coordinator.</summary>
@@ -48,10 +45,8 @@ public enum CauseKind
 
     CheckRecovered,
 
-    /// <summary>An operator has ended the standby of a node.</summary>
     NodeOnline,
 
-    /// <summary>An operator has sent another command.</summary>
     Command,
 
     /// <summary>Maintenance mode or a standby has reached its end time.</summary>

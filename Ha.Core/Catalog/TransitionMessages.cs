@@ -2,7 +2,6 @@ using static Ha.Core.Catalog.Clauses;
 
 namespace Ha.Core.Catalog;
 
-/// <summary>Messages about transitions: their plans, their ends, and the causes that they create themselves.</summary>
 public static class TransitionMessages
 {
     public static Message TransitionStarted(MoveKind move, IReadOnlyList<Message> changes, Message causeMessage)
@@ -21,7 +20,6 @@ public static class TransitionMessages
 
     public static Message TransitionMembershipChanged() => Message.Of($"the cluster membership changed");
 
-    /// <summary>A transition is aborted without a new cause.</summary>
     public static Message TransitionPlanOutdated() => Message.Of($"the plan no longer matches the cluster state");
 
     public static Message TransitionStarts(IReadOnlyList<string> resources, IReadOnlyList<string> nodes) =>
@@ -64,7 +62,6 @@ public static class TransitionMessages
     public static TransitionCause TransitionActionSkippedCause(string action) =>
         new(CauseKind.Replanned, "", Message.Of($"the action \"{action}\" was not executed"));
 
-    /// <summary>A warm HAProxy has been restarted after a failure.</summary>
     public static TransitionCause TransitionResourceRecoveredCause(string resource, string node) =>
         new(CauseKind.ResourceRecovered, resource, Message.Of($"resource {resource} has recovered on {node}"));
 

@@ -18,14 +18,12 @@ public static class VirtualIpMessages
     public static Message VipConfirmed(string resource, string node, IReadOnlyList<string> peers) =>
         Message.Of($"Virtual IP {resource} on {node} is visible to {peers:and} again.");
 
-    /// <summary>Two nodes of the cluster have the virtual IP.</summary>
     public static Message VipConflictWithPeer(
         string address, string peer, string hardware, string interfaceName, Message repeats) =>
         Message.Of($"Virtual IP {address} is also active on node {peer} (MAC address {hardware}, seen on "
             + $"{interfaceName}). Cause: split-brain after a network partition. "
             + $"One node will release it as soon as heartbeats resume.{repeats}");
 
-    /// <summary>A host outside the cluster has the virtual IP.</summary>
     public static Message VipConflictWithHost(string address, string hardware, string interfaceName, Message repeats) =>
         Message.Of($"Virtual IP {address} is also in use by the host with MAC address {hardware} on {interfaceName}. "
             + $"Remove the address from that host.{repeats}");
@@ -38,25 +36,20 @@ public static class VirtualIpMessages
         Message.Of($"Virtual IP {address} was restored after its lease of {lease:s} had expired. "
             + $"Cause: the agent was stalled, or the node had no authority to run resources.{repeats}");
 
-    /// <summary>The network configuration has returned after a change that removed the virtual IP.</summary>
     public static Message VipRestoredAfterReconfiguration(string address, string interfaceName, Message repeats) =>
         Message.Of($"Virtual IP {address} was restored after a reconfiguration of {interfaceName} had removed it."
             + $"{repeats}");
 
-    /// <summary>Another process has removed the virtual IP, and the agent has added it again.</summary>
     public static Message VipRestoredAfterRemoval(string address, string interfaceName, Message repeats) =>
         Message.Of($"Virtual IP {address} was restored after another process had removed it from {interfaceName}. "
             + $"If systemd-networkd was restarted, set KeepConfiguration=yes for this interface.{repeats}");
 
-    /// <summary>The problem of a virtual IP that was removed and is not restored.</summary>
     public static Message VipRemoved(string address, string interfaceName) =>
         Message.Of($"another process removed {address} from {interfaceName}");
 
-    /// <summary>The problem of a virtual IP that cannot be added again after a reconfiguration.</summary>
     public static Message VipNotRestored(string address, string error) =>
         Message.Of($"{address} could not be restored: {WithoutPeriod(error)}");
 
-    /// <summary>Another process has added the virtual IP on a node that does not own it.</summary>
     public static Message VipStrayRemoved(string address, string interfaceName, Message repeats) =>
         Message.Of($"Virtual IP {address} was removed from {interfaceName}: another process had added it, "
             + $"but the cluster does not run it on this node.{repeats}");

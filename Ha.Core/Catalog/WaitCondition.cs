@@ -26,13 +26,10 @@ public enum WaitKind
     /// <summary>Another host uses the virtual IP. The subject is that host's hardware address.</summary>
     AddressInUse,
 
-    /// <summary>A file, directory or executable is missing or has unsafe permissions.</summary>
     File,
 
-    /// <summary>The configuration of a service fails validation.</summary>
     ValidConfiguration,
 
-    /// <summary>The node has run out of processes, threads, file descriptors or memory.</summary>
     SystemResource,
 
     /// <summary>The kernel or a service on the node does not respond.</summary>

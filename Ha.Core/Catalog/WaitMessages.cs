@@ -1,6 +1,5 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>The conditions that a resource can wait for on a node, and the messages about waiting.</summary>
 public static class WaitMessages
 {
     public static Message WaitStarted(string node, string resource, Message condition) =>
@@ -47,14 +46,12 @@ public static class WaitMessages
     public static WaitCondition WaitForKernelMemory() =>
         new(WaitKind.SystemResource, "", Message.Of($"free kernel memory"));
 
-    /// <summary>The node cannot start a process.</summary>
     public static WaitCondition WaitForSystemResource(SystemResource exhausted) =>
         new(WaitKind.SystemResource, "", Message.Of($"free {ExhaustionMessages.PrefixOf(exhausted)}{exhausted}"));
 
     public static WaitCondition WaitForDevice(string device) =>
         new(WaitKind.File, device, Message.Of($"device {device:text} to appear"));
 
-    /// <summary>A user other than root could replace an executable.</summary>
     public static WaitCondition WaitForSafePermissions(string path) =>
         new(WaitKind.File, path, Message.Of($"{path} to be owned and writable only by root"));
 

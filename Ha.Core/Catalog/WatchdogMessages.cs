@@ -28,7 +28,6 @@ public static class WatchdogMessages
         Message.Of($"watchdog {device} ({driver}) lacks magic close, so it does not reset the node if the agent is "
             + $"killed; load its driver with nowayout=1, or configure another device in ha.cf");
 
-    /// <summary>The configuration relies on a watchdog that may not reset the node.</summary>
     public static Message WatchdogUnreliable(Message defect) =>
         Message.Of($"/fencing/watchdog cannot guarantee a single owner: {defect}");
 
@@ -36,7 +35,6 @@ public static class WatchdogMessages
         Message.Of($"the pretimeout of watchdog {device} cannot be disabled, so the kernel may panic {grace:s} after "
             + $"the last feed; disable it in the driver's parameters");
 
-    /// <summary>A hung node is reset only after the failover.</summary>
     public static Message WatchdogSlowerThanDeadtime(string device, TimeSpan timeout, TimeSpan deadtime) =>
         Message.Of($"watchdog {device} resets a hung node after {timeout:s}, possibly after the failover (deadtime "
             + $"{deadtime:exact}), so it does not prevent split-brain");
@@ -45,14 +43,12 @@ public static class WatchdogMessages
         Message.Of($"watchdog {device} does not report its timeout, which the cluster configuration relies on; use "
             + $"another device");
 
-    /// <summary>The driver has set a longer timeout. The detail lists the timing rules that this breaks.</summary>
     public static Message WatchdogTimeoutTooLong(
         string device, TimeSpan timeout, TimeSpan configured, string? detail) =>
         Message.Of($"the driver of watchdog {device} set a timeout of {timeout:s}, but the cluster configuration "
             + $"relies on {configured:exact}; set /fencing/watchdog/timeout to the driver's value, or use another "
             + $"device{InParentheses(detail)}");
 
-    /// <summary>The device cannot be opened, and the node runs without it.</summary>
     public static Message WatchdogUnavailable(string detail) =>
         Message.Of($"no watchdog will reset this node if it hangs: {detail:text}; then restart the agent");
 

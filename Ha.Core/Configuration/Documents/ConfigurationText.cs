@@ -69,7 +69,6 @@ public static class ConfigurationText
     /// <summary>SHA-256 of the text, in lower-case hexadecimal digits.</summary>
     public static string Hash(ConfigurationDocument document) => Hash(Write(document));
 
-    /// <summary>SHA-256 of a text, in lower-case hexadecimal digits.</summary>
     public static string Hash(ReadOnlySpan<byte> text) => Convert.ToHexStringLower(SHA256.HashData(text));
 
     private static void LeaveOutEmptyLists(JsonTypeInfo type)

@@ -64,7 +64,6 @@ public static class ServiceAddresses
         };
     }
 
-    /// <summary>The addresses on which services listen.</summary>
     public static IEnumerable<string> InUse(ConfigurationDocument document) =>
         document.Services.SelectMany(ServiceListener.Of).Select(static listener => listener.Address.Host).Distinct();
 
