@@ -12,9 +12,8 @@ internal sealed class InterfaceCheck : ICheckKind
         var request = socket.Begin(RouteSocket.GetLink, NetlinkSocket.Command, new byte[16]);
         request.Add(RouteSocket.LinkName, Encoding.UTF8.GetBytes(name + '\0'));
         NetworkInterface? link = null;
-        if (socket.Exchange(
-            request, body => link = RouteSocket.ReadLink(body)) is not (Errno.None or Errno.NoDevice) and var errno)
-            throw new ProbeNotRunException(Errno.Text(errno));
+        var errno = socket.Exchange(request, body => link = RouteSocket.ReadLink(body));
+        if (errno is not (Errno.None or Errno.NoDevice)) throw new ProbeNotRunException(Errno.Text(errno));
         return new(link is { IsUp: true, HasCarrier: true }, CheckResultMessages.InterfaceCheckState(
             name, link is not null, link?.IsUp == true, link?.HasCarrier == true).Text);
     }

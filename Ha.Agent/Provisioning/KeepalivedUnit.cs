@@ -49,8 +49,8 @@ internal static class KeepalivedUnit
         static string? ProgramOf(int process) => new FileInfo($"/proc/{process}/exe").LinkTarget;
         // The parent would restart a child, and a child would clean up after the parent's exit.
         _ = Libc.Kill(main, Libc.SignalStop);
-        var children =
-            File.ReadAllText($"/proc/{main}/task/{main}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries)
+        var children = File.ReadAllText($"/proc/{main}/task/{main}/children")
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .Select(static id => int.Parse(id, CultureInfo.InvariantCulture));
         foreach (var process in children.Where(child => ProgramOf(child) == ProgramOf(main)).Append(main).ToList())
             _ = Libc.Kill(process, Libc.SignalKill);

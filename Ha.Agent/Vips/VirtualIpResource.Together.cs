@@ -88,13 +88,13 @@ internal sealed partial class VirtualIpResource
             var isRouted =
                 present.Exists(own => own.InterfaceIndex == parent.Index && own.PrefixLength <= claim.PrefixLength
                 && new IPNetwork(own.Address, own.PrefixLength).Contains(claim.Address));
-            return place with { Claim = claim with { InterfaceIndex = link.Index, IsWithinOwn = isRouted },
-                Link = link };
+            var moved = claim with { InterfaceIndex = link.Index, IsWithinOwn = isRouted };
+            return place with { Claim = moved, Link = link };
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            return place with { Problem =
-                $"The macvlan interface {mac.Interface} could not be set up: {error.Message}." };
+            var problem = $"The macvlan interface {mac.Interface} could not be set up: {error.Message}.";
+            return place with { Problem = problem };
         }
     }
 

@@ -42,9 +42,8 @@ internal sealed class VirtualMacs(RouteSocket routes)
     /// <summary>Takes the interface down after its last virtual IP. Deleting it would delay a switchover.</summary>
     public void Release(VirtualMac mac)
     {
-        if (Find(mac) is { } link
-            && !routes.ListAddresses()
-            .Exists(left => left.InterfaceIndex == link.Index && !left.Address.IsIPv6LinkLocal))
+        if (Find(mac) is not { } link) return;
+        if (!routes.ListAddresses().Exists(left => left.InterfaceIndex == link.Index && !left.Address.IsIPv6LinkLocal))
             routes.SetLink(link.Index, isUp: false);
     }
 

@@ -115,8 +115,7 @@ internal sealed class VrrpBridge : IDisposable
         }
 
         // A router begins as the master if the probes have found its addresses here.
-        foreach (var instances in wanted.Where(
-            instances => !groups.ContainsKey(instances.Key) && instances.All(IsProbed)))
+        foreach (var instances in wanted.Where(group => !groups.ContainsKey(group.Key) && group.All(IsProbed)))
             groups[instances.Key] =
                 new([.. instances.Select(one => new RouterLink(one, Holds(one), routes ??= new()))]);
     }

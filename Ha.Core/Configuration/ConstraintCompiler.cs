@@ -12,8 +12,8 @@ internal static class ConstraintCompiler
 
     public static ImmutableArray<LocationConstraint> Locations(ImmutableArray<ConfiguredLocation> locations)
     {
-        var highest =
-            locations.Where(static location => location.Node is not null).GroupBy(static location => location.Resource)
+        var highest = locations.Where(static location => location.Node is not null)
+            .GroupBy(static location => location.Resource)
             .ToDictionary(static same => same.Key, static same => same.Max(static location => location.Score));
         return [.. locations.Select(location => new LocationConstraint
         {

@@ -216,8 +216,8 @@ internal static class VipParameters
         values.GetValueOrDefault(Interface), values.GetValueOrDefault(Label), values.GetValueOrDefault(Broadcast));
 
     /// <summary>The settings that are not part of the address.</summary>
-    public static ImmutableSortedDictionary<string,
-        string> Settings(ImmutableSortedDictionary<string, string> values) =>
+    public static ImmutableSortedDictionary<string, string> Settings(
+        ImmutableSortedDictionary<string, string> values) =>
         SortedText.Empty.AddRange(values.Where(one =>
             one.Key is Mac or MacInterface || VirtualIpNumbers.All.Any(number => number.Name == one.Key)));
 

@@ -52,8 +52,8 @@ public sealed record GroupStatus(ClusterSnapshot Cluster, ClusterVerdict Health,
 
         var slot = GroupAppearance.Slot(Group, node);
         if (slot.Tone == Tone.Good && Appearance.Tone == Tone.Bad) return Appearance with { Text = "unhealthy" };
-        var isIdle = node is { State: NodeState.Online, Mode: NodeMode.Active,
-            Product: not (NodeProduct.Heartbeat or NodeProduct.Keepalived) };
+        var isIdle = node is { State: NodeState.Online, Mode: NodeMode.Active }
+            && node.Product is not (NodeProduct.Heartbeat or NodeProduct.Keepalived);
         return isIdle && slot.Tone == Tone.Neutral
             && Candidates.FirstOrDefault(candidate => candidate.Node == node.Name) is { Against: { } obstacle }
             ? new(Tone.Warning, Shape.Triangle, "ineligible", obstacle) : slot;

@@ -81,8 +81,8 @@ public abstract class KeepalivedScenario(ITestOutputHelper output) : ClusterScen
         Await(() => Owner == node.Node.Name && !Holds(PeerOf(node)), () => $"{node.Node.Name} is not the only owner");
 
     protected void WaitUntilJoined(HaNode node) => Await(
-        () => RunsKeepalived(node) ? Notifications(node).Length > 0 : node.Snapshot?.View is not null, () =>
-            "no start");
+        () => RunsKeepalived(node) ? Notifications(node).Length > 0 : node.Snapshot?.View is not null,
+        () => "no start");
 
     protected void Await(Func<bool> condition, Func<string> otherwise) => LabClock.WaitUntil(() =>
     {

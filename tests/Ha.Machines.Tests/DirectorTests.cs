@@ -73,9 +73,9 @@ public sealed class DirectorTests(ITestOutputHelper output) : MachineScenario(ou
           "locations": [ { "id": "home", "resource": "web", "node": "s1", "score": 100 } ],
           "virtualServers": [
             { "id": "nat", {{Common}}, "port": 8080, {{NatServers}} },
-            { "id": "nat-udp", {{Common}}, "port": 8080, "protocol": "udp", "onePacket": true, {{NatServers}} },
+            { "id": "nat-udp", {{Common}}, "port": 8080, "protocol": "udp", {{NatServers}} },
             { "id": "direct", {{Common}}, "port": 8081, "quiesce": true, {{DirectServers}} },
-            { "id": "direct-udp", {{Common}}, "port": 8081, "protocol": "udp", {{DirectServers}} },
+            { "id": "direct-udp", {{Common}}, "port": 8081, "protocol": "udp", "onePacket": true, {{DirectServers}} },
             { "id": "all-ports", "address": "fd00::100", "port": 0, "persistence": "50s", {{Ipv6Servers}} },
             { "id": "marked", "firewallMark": 17, "scheduler": "sh", "forwarding": "tunnel", {{Ipv6Servers}} }
           ]

@@ -68,14 +68,7 @@ internal sealed class KeepalivedPlan
         var merged = AddTo(cluster);
         foreach (var warning in merged.Warnings.Except(alone.Warnings))
             Console.Out.WriteLine($"  {KeepalivedFiles.Describe(warning)}");
-        return WithBridge(merged.Document) with
-        {
-            Resources = [.. merged.Document.Resources.Select(static resource =>
-                resource.Type != ClusterLayout.VipType || resource.Parameters.ContainsKey(VirtualIpNumbers.Lease.Name)
-                    ? resource
-                : resource with { Parameters =
-                    resource.Parameters.Add(VirtualIpNumbers.Lease.Name, $"{ClusterTexts.Lease}") })],
-        };
+        return WithBridge(merged.Document) with { Resources = [.. merged.Document.Resources.Select(WithLease)] };
     }
 
     /// <summary>Prints the plan; true if it is to be carried out.</summary>
@@ -100,6 +93,13 @@ internal sealed class KeepalivedPlan
     private static ConfigurationDocument WithBridge(ConfigurationDocument document) =>
         document with { Vrrp = document.Vrrp! with { Enabled = true } };
 
+    private static ConfiguredResource WithLease(ConfiguredResource resource)
+    {
+        var name = VirtualIpNumbers.Lease.Name;
+        return resource.Type != ClusterLayout.VipType || resource.Parameters.ContainsKey(name) ? resource
+            : resource with { Parameters = resource.Parameters.Add(name, $"{ClusterTexts.Lease}") };
+    }
+
     private static SetupException Refusal(string reason) => new($"nothing was changed, because {reason}");
 
     private KeepalivedImport AddTo(KeepalivedImport cluster) => cluster.Add(node, file, KeepalivedFiles.HostOf(file));
@@ -113,13 +113,11 @@ internal sealed class KeepalivedPlan
                 reading.Findings.Select(finding => ConfigurationFiles.Located(file.Path, finding)));
         var ocfRoot = new ScriptEnvironment(paths.ConfigDirectory, []).OcfRoot;
         var agents = active.Groups.SelectMany(static group => group.Resources).Where(static resource => !resource.IsVip)
-            .Select(resource =>
-                $"{ocfRoot}/resource.d/heartbeat/{resource.Type}")
+            .Select(resource => $"{ocfRoot}/resource.d/heartbeat/{resource.Type}")
             .Where(static path => !File.Exists(path))
             .Select(static path => $"{path} is missing; install resource-agents");
         return ConfiguredCommand.In(active, node).Select(static entry => entry.Command.FindProblem()?.Text)
-            .OfType<string>()
-            .Concat(agents).Distinct();
+            .OfType<string>().Concat(agents).Distinct();
     }
 
     /// <summary>Compares the file with the advertisements. It may have changed since keepalived read it.</summary>

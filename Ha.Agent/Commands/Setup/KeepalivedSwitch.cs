@@ -39,9 +39,8 @@ internal sealed class KeepalivedSwitch(AgentPaths paths, NodeFiles files)
             throw new SetupException($"keepalived keeps running, because the agent did not start: {e.Message}");
         }
 
-        NodeStart.Await(
-            paths, Timeout, cluster => cluster.Groups.SelectMany(static group => group.Resources).All(resource =>
-            resource.Nodes.Any(on => on.Node == files.Node && on.State != ResourceState.Unknown)));
+        NodeStart.Await(paths, Timeout, cluster => cluster.Groups.SelectMany(static group => group.Resources)
+            .All(resource => resource.Nodes.Any(on => on.Node == files.Node && on.State != ResourceState.Unknown)));
         KeepalivedUnit.Kill();
         HostServices.Control(["enable", "--quiet", "--now", .. HostServices.Own.Where(HostServices.Exists)]);
         Console.Out.WriteLine($"ha-agent has taken over from keepalived on {files.Node}.");
@@ -74,17 +73,16 @@ internal sealed class KeepalivedSwitch(AgentPaths paths, NodeFiles files)
             node is { IsLocal: false } and not { State: NodeState.Online, Mode: NodeMode.Active }))
             throw new SetupException(
                 $"the other node must be online and not in standby, and the section vrrp must exist. {alternative}");
-        if (ConfigurationCommands.Submit(
-            paths, ConfigurationText.Write(document with { Vrrp = vrrp with { Enabled = true } }),
-            document.Version.ToString(), $"{files.Node} goes back to keepalived", force: false,
-            Timeout) != ExitCode.Done)
+        var bridged = ConfigurationText.Write(document with { Vrrp = vrrp with { Enabled = true } });
+        var exitCode = ConfigurationCommands.Submit(
+            paths, bridged, $"{document.Version}", $"{files.Node} goes back to keepalived", force: false, Timeout);
+        if (exitCode != ExitCode.Done)
             throw new SetupException("the VRRP bridge could not be turned on, so this node stays as it is");
     }
 
     private void Restore()
     {
-        // The agent leaves first, before the bridge turns itself off again. A stop job would wait for ha-api and
-        // ha-web.
+        // The agent must leave before the bridge turns itself off again, and a stop job would wait for ha-api.
         if (HostServices.MainProcess(Agent) is { } process) _ = Libc.Kill(process, Libc.SignalTerminate);
         HostServices.Control(["disable", "--quiet", "--now", .. HostServices.Own.Where(HostServices.Exists)]);
         files.MoveToBackup();

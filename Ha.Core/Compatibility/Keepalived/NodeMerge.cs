@@ -103,9 +103,8 @@ internal sealed class NodeMerge(
     private void AddCheck(ConfiguredCheck check, List<ConfiguredLocation> rules)
     {
         var content = ContentOf(check, rules);
-        if (start.Checks.FirstOrDefault(
-            other => document.Checks.Contains(other) && ContentOf(other, start.Locations) == content)
-            is { } known)
+        var unchanged = start.Checks.Where(document.Checks.Contains);
+        if (unchanged.FirstOrDefault(other => ContentOf(other, start.Locations) == content) is { } known)
         {
             document =
                 document with { Checks = document.Checks.Replace(known, known with { Nodes = With(known.Nodes) }) };

@@ -73,7 +73,7 @@ internal sealed class VirtualServerImport(Statement root, ScriptImport scripts, 
             OnePacket = block.Take("ops", "onePacket") is not null && protocol == "UDP" ? true : null,
             Quorum = block.Take("quorum", "quorum")?.Number(1, int.MaxValue),
             Quiesce = block.All("real_server").Append(block)
-            .Select(static scope => scope.Take("inhibit_on_failure", "quiesce"))
+                .Select(static scope => scope.Take("inhibit_on_failure", "quiesce"))
                 .ToList().Exists(static line => line?.IsOn == true) ? true : null,
             Hooks = [.. Hooks(block, "quorum_up", "quorum_down")], Servers = [],
         };

@@ -111,8 +111,10 @@ public sealed class KeepalivedImportTests
     [InlineData("/bin/check", "user", "keepalived_script")]
     public void Script_BecomesACheckThatRunsWithoutAShell(string script, string parameter, string value)
     {
-        var host = new KeepalivedHost { ReadScript = path => path == "/no-interpreter" ? "exit 0" : null,
-            HasScriptUser = true };
+        var host = new KeepalivedHost
+        {
+            ReadScript = path => path == "/no-interpreter" ? "exit 0" : null, HasScriptUser = true,
+        };
 
         Assert.Equal(
             value, Import(host, Instance("", $"script {script}")).Document.Checks.Single().Parameters[parameter]);
@@ -142,8 +144,10 @@ public sealed class KeepalivedImportTests
     [InlineData("priority 5\r\npriority 77#comment")]
     public void Preprocessor_ProducesTheSetting(string text)
     {
-        var host = new KeepalivedHost { Find = pattern => pattern == "/etc/conf.d/*"
-            ? [new("/etc/conf.d/a", "priority 77")] : [] };
+        var host = new KeepalivedHost
+        {
+            Find = pattern => pattern == "/etc/conf.d/*" ? [new("/etc/conf.d/a", "priority 77")] : [],
+        };
 
         Assert.Equal(77, Import(host, Instance(text)).Document.Vrrp!.Instances.Single().Priority);
     }
