@@ -10,8 +10,7 @@ namespace Ha.Agent.Commands;
 /// </summary>
 internal static class ImportKeepalived
 {
-    /// <param name="nodes">The names for the files, in their order; empty for <c>node1</c>, <c>node2</c> and so
-    /// on.</param>
+    /// <param name="nodes">The node of each file; empty for <c>node1</c>, <c>node2</c> and so on.</param>
     /// <param name="target">The file to write; null prints the configuration, and the report as errors.</param>
     public static int Run(string[] paths, string[] nodes, string? target, TextWriter output, TextWriter errors)
     {

@@ -5,9 +5,9 @@ namespace Ha.Agent.Drills;
 
 /// <summary>A drill's callbacks into the agent that leads it.</summary>
 /// <param name="Ask">Submits a command.</param>
-/// <param name="Tell">Sends a step to the active node.</param>
+/// <param name="Send">Sends a step to the active node.</param>
 internal sealed record DrillCallbacks(
-    Func<ClusterSnapshot> Cluster, Func<OperatorCommand, Task<CommandAnswer>> Ask, Action<DrillStep> Tell);
+    Func<ClusterSnapshot> Cluster, Func<OperatorCommand, Task<CommandAnswer>> Ask, Action<DrillStep> Send);
 
 /// <summary>
 /// Runs one drill on the node that would take over: measures client connections, triggers the fault, waits for recovery
@@ -75,7 +75,7 @@ internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillRepo
     private async Task<string?> DoAsync(CancellationToken end)
     {
         if (request.Kind == DrillKind.Move) return await MoveAsync(parts.Group, parts.From, end);
-        outlets.Tell(DrillStep.Ask);
+        outlets.Send(DrillStep.Ask);
         try
         {
             if (await answer.Task.WaitAsync(AnswerLimit, end) is { } refusal) return refusal;
@@ -86,7 +86,7 @@ internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillRepo
         }
 
         HasActed = true;
-        outlets.Tell(DrillStep.Do);
+        outlets.Send(DrillStep.Do);
         return null;
     }
 

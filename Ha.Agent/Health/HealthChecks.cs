@@ -7,8 +7,7 @@ namespace Ha.Agent.Health;
 
 /// <summary>
 /// Runs health probes on normal-priority threads, at most <see cref="MaxConcurrentProbes"/> at once, and completes each
-/// exactly
-/// once. The queue is bounded, because the engine has one pending probe per check.
+/// exactly once. The queue is bounded, because the engine has one pending probe per check.
 /// </summary>
 internal sealed class HealthChecks : IDisposable
 {

@@ -57,8 +57,8 @@ internal sealed record EventQuery
         {
             Kinds = QueryValues.Parse<EventKind>(text.Kind, "?kind", errors),
             Severities = QueryValues.Parse<EventSeverity>(text.Severity, "?severity", errors),
-            Nodes = Words(text.Node, "?node", errors),
-            Subjects = Words(text.Subject, "?subject", errors),
+            Nodes = ReadNames(text.Node, "?node", errors),
+            Subjects = ReadNames(text.Subject, "?subject", errors),
             From = QueryValues.Time(text.From, "?from", errors),
             To = QueryValues.Time(text.To, "?to", errors),
             Search = text.Q is { Length: > 0 } ? text.Q : null,
@@ -99,7 +99,7 @@ internal sealed record EventQuery
             : rows.OrderByDescending(row => row.AtMicroseconds).ThenByDescending(row => row.RowId);
     }
 
-    private static ImmutableArray<string> Words(
+    private static ImmutableArray<string> ReadNames(
         string[]? values, string pointer, ImmutableArray<ProblemError>.Builder errors)
     {
         if (values is { Length: > MaxWords } || values?.Any(value => value.Length is 0 or > Text.MaxId) == true)

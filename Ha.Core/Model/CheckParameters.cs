@@ -35,7 +35,7 @@ public sealed record CheckParameter(string Name, CheckValue Value, string Exampl
 
     public long Max { get; init; }
 
-    public ImmutableArray<string> Words { get; init; } = [];
+    public ImmutableArray<string> Choices { get; init; } = [];
 }
 
 /// <summary>The parameters of each kind of check. Parser, agent and documentation follow this list.</summary>
@@ -117,7 +117,7 @@ public static class CheckParameters
             new(Address, CheckValue.Address, "127.0.0.1"),
             new(Status, CheckValue.Status, "200-399"),
             new(Contains, CheckValue.Text, "ok"),
-            new(Verify, CheckValue.Word, "false") { Words = ["true", "false"] },
+            new(Verify, CheckValue.Word, "false") { Choices = ["true", "false"] },
             new(Authority, CheckValue.Path, "/etc/ssl/certs/company.pem"),
             new(Days, CheckValue.Number, "14") { Min = 0, Max = 3650 },
             InterfaceOut, SourceAddress,
@@ -127,7 +127,7 @@ public static class CheckParameters
             new(Name, CheckValue.HostName, "www.example.org", Required: true),
             new(Record, CheckValue.Word, "a")
             {
-                Words = ["a", "aaaa", "ns", "cname", "soa", "ptr", "mx", "txt", "srv"],
+                Choices = ["a", "aaaa", "ns", "cname", "soa", "ptr", "mx", "txt", "srv"],
             },
             new(Answer, CheckValue.Address, "192.168.1.100"),
             new(Port, CheckValue.Number, "53") { Min = 1, Max = 65535 },
@@ -141,7 +141,7 @@ public static class CheckParameters
         [new(Unit, CheckValue.Text, "nginx", Required: true)],
         [
             new(Path, CheckValue.Path, "/run/ready", Required: true),
-            new(State, CheckValue.Word, Absent) { Words = ["exists", Absent, Zero] },
+            new(State, CheckValue.Word, Absent) { Choices = ["exists", Absent, Zero] },
             new(MaxAge, CheckValue.Duration, "5min"),
             new(Contains, CheckValue.Text, "ok"),
         ],

@@ -8,10 +8,10 @@ public static class SecretParameters
     /// <summary>Shorter values match only as whole words, or they would mask much unrelated text.</summary>
     private const int MinPartLength = 4;
 
-    private static readonly string[] Words = ["pass", "secret", "token", "key"];
+    private static readonly string[] Markers = ["pass", "secret", "token", "key"];
 
     public static bool IsSecret(string name) =>
-        Words.Any(word => name.Contains(word, StringComparison.OrdinalIgnoreCase));
+        Markers.Any(word => name.Contains(word, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Whether a value is a mask, or a URL with a masked part.</summary>
     public static bool IsMask(string value) => value == Hidden

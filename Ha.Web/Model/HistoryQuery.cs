@@ -52,7 +52,7 @@ public sealed record HistoryQuery
         ? (State, IncidentKind) != default
         : (Search, Node, Subject, Kind) != default || Least != EventSeverity.Info);
 
-    public string Link => QueryHelpers.AddQueryString("history", Words(new Dictionary<string, string?>
+    public string Link => QueryHelpers.AddQueryString("history", NonNull(new Dictionary<string, string?>
     {
         ["view"] = View == HistoryView.Incidents ? null : Word<HistoryView>(View),
         ["q"] = Search,
@@ -71,11 +71,11 @@ public sealed record HistoryQuery
     /// <summary>The API path of the query.</summary>
     public string Path => View switch
     {
-        HistoryView.Actions => QueryHelpers.AddQueryString($"{Api}operations", Words(
+        HistoryView.Actions => QueryHelpers.AddQueryString($"{Api}operations", NonNull(
             new Dictionary<string, string?> { ["limit"] = $"{ActionsAtOnce}", ["cursor"] = Cursor })),
         HistoryView.Availability => $"{Api}availability",
         HistoryView.Events => EventsPath(ShowRoutine ? EventPage.MaxEntries : EventsAtOnce),
-        HistoryView.Incidents => QueryHelpers.AddQueryString($"{Api}incidents", Words(new Dictionary<string, string?>
+        HistoryView.Incidents => QueryHelpers.AddQueryString($"{Api}incidents", NonNull(new Dictionary<string, string?>
         {
             ["state"] = Word(State), ["kind"] = Word(IncidentKind), ["from"] = Text(From), ["to"] = Text(To),
             ["limit"] = $"{IncidentsAtOnce}", ["cursor"] = Cursor,
@@ -114,7 +114,7 @@ public sealed record HistoryQuery
                 .Select(static severity => Word<EventSeverity>(severity)).ToArray()),
         ];
         var path = QueryHelpers.AddQueryString($"{Api}events", severities);
-        return QueryHelpers.AddQueryString(path, Words(new Dictionary<string, string?>
+        return QueryHelpers.AddQueryString(path, NonNull(new Dictionary<string, string?>
         {
             ["q"] = Search, ["node"] = Node, ["subject"] = Subject, ["from"] = Text(From), ["to"] = Text(To),
             ["kind"] = Word(Kind), ["limit"] = $"{limit}", ["cursor"] = Cursor,
@@ -134,8 +134,8 @@ public sealed record HistoryQuery
         && QueryHelpers.ParseQuery(query).GetValueOrDefault("cursor") is [{ } cursor]
             ? this with { Cursor = cursor } : null;
 
-    private static Dictionary<string, string?> Words(Dictionary<string, string?> words) =>
-        words.Where(one => one.Value is not null).ToDictionary();
+    private static Dictionary<string, string?> NonNull(Dictionary<string, string?> values) =>
+        values.Where(one => one.Value is not null).ToDictionary();
 
     private static string? Word<TEnum>(TEnum? value)
         where TEnum : struct, Enum => value is null ? null : JsonNamingPolicy.CamelCase.ConvertName($"{value}");

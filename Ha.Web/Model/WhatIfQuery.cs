@@ -34,7 +34,7 @@ public sealed record WhatIfQuery
     ]);
 
     /// <summary>The available scenarios: label, whether it is selected, and the query that toggles it.</summary>
-    public IEnumerable<(string Words, bool IsSupposed, WhatIfQuery Next)> Choices(ClusterSnapshot cluster)
+    public IEnumerable<(string Label, bool IsSupposed, WhatIfQuery Next)> Choices(ClusterSnapshot cluster)
     {
         foreach (var node in cluster.Nodes.Where(node => node.State == NodeState.Online))
         {
@@ -54,7 +54,7 @@ public sealed record WhatIfQuery
         }
     }
 
-    private (string Words, bool IsSupposed, WhatIfQuery Next) Choice(string words, string kind, string name) =>
+    private (string Label, bool IsSupposed, WhatIfQuery Next) Choice(string words, string kind, string name) =>
         all.Contains((kind, name))
             ? (words, true, new(all.Remove((kind, name)))) : (words, false, new(all.Add((kind, name))));
 

@@ -60,7 +60,7 @@ public sealed class AgentRunTests
     }
 
     [Fact]
-    public void Started_SystemdIsToldWhenTheLoopRunsAndWhenItEnds()
+    public void Started_SystemdIsNotifiedWhenTheLoopRunsAndWhenItEnds()
     {
         using var node = new LonelyNode();
         using var systemd = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
@@ -135,7 +135,7 @@ public sealed class AgentRunTests
     }
 
     [Fact]
-    public void NeitherStateNorInterfaceIsThere_TheAgentServes_TellsIt_AndGoesOnTrying()
+    public void NeitherStateNorInterfaceIsThere_TheAgentServes_ReportsIt_AndGoesOnTrying()
     {
         using var node = new LonelyNode();
         node.WriteHaCf("bcast nosuch0", LoopbackPort.Free());

@@ -196,7 +196,7 @@ public sealed class CommandLineTests
     [Theory]
     [InlineData("--limit", "events", "--limit", "many")]
     [InlineData("'ha-agent config diff --help'", "config", "diff")]
-    public void WrongUsage_IsToldInWordsThatLeadSomewhere(string expected, params string[] arguments)
+    public void WrongUsage_NamesTheRemedy(string expected, params string[] arguments)
     {
         var error = AgentProgram.RunIn("/tmp", arguments).Error;
 

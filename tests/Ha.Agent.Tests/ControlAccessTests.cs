@@ -67,7 +67,7 @@ public sealed class ControlAccessTests
     }
 
     [Fact]
-    public async Task MoreClientsThanAllowed_AreToldSo()
+    public async Task MoreClientsThanAllowed_AreNotified()
     {
         await using var agent = new ControlFixture();
         var clients = new List<RawClient>();

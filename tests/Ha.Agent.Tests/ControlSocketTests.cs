@@ -90,7 +90,7 @@ public sealed class ControlSocketTests
     }
 
     [Fact]
-    public async Task PositionAfterTheNewestEvent_HasNoEvents_AndCannotBeFollowed_BecauseTheJournalWasBegunAnew()
+    public async Task PositionAfterTheNewestEvent_HasNoEvents_AndCannotBeFollowed_BecauseTheJournalWasRestarted()
     {
         await using var agent = new ControlFixture(eventCount: 2);
         using var client = agent.Connect();
@@ -103,7 +103,7 @@ public sealed class ControlSocketTests
     }
 
     [Fact]
-    public async Task ConfigurationThatTheAgentsDoNotAccept_IsRefusedUnlessForced_AndOddOnesAreTold()
+    public async Task ConfigurationThatTheAgentsDoNotAccept_IsRefusedUnlessForced_AndOddOnesAreReported()
     {
         await using var agent = new ControlFixture();
         using var client = agent.Connect();
@@ -206,7 +206,7 @@ public sealed class ControlSocketTests
     }
 
     [Fact]
-    public void SocketPathLongerThanTheKernelAllows_IsRefusedInWords()
+    public void SocketPathLongerThanTheKernelAllows_IsRejectedWithAMessage()
     {
         var directory = "/tmp/" + new string('d', 120);
         var refusal = Assert.Throws<NotRunningException>(() => ControlClient.Connect(directory));

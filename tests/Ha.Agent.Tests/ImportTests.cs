@@ -63,7 +63,7 @@ public sealed class ImportTests : IDisposable
     }
 
     [Fact]
-    public void WhatCannotHold_IsTold_WithExitCode6()
+    public void WhatCannotHold_IsReported_WithExitCode6()
     {
         var (code, _, error) = Run("import", "--cib",
             Write("<rsc_colocation id='c' rsc='web' with-rsc='web' score='INFINITY'/>"));
@@ -114,7 +114,7 @@ public sealed class ImportTests : IDisposable
     }
 
     [Fact]
-    public void MissingFileAndMissingOption_AreTold()
+    public void MissingFileAndMissingOption_AreReported()
     {
         var (code, _, error) = Run("import", "--cib", Path.Combine(folder.Path, "none.xml"));
         Assert.Equal(1, code);

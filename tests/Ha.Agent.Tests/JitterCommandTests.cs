@@ -66,7 +66,7 @@ public sealed class JitterCommandTests
     }
 
     [Fact]
-    public async Task AsJson_IsWhatTheAgentTells()
+    public async Task AsJson_IsWhatTheAgentReports()
     {
         await using var agent = new ControlFixture { Jitter = Measured };
 

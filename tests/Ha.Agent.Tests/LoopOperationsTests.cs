@@ -9,7 +9,7 @@ namespace Ha.Agent.Tests;
 public sealed class LoopOperationsTests
 {
     [Fact]
-    public void ManyResultsAtOnce_AreToldTogether_NoHeartbeatWaitsForAllOfThem_AndNoneIsForgotten()
+    public void ManyResultsAtOnce_AreReportedTogether_NoHeartbeatWaitsForAllOfThem_AndNoneIsForgotten()
     {
         const int many = 512;
         using var loop = new ScriptedLoop();
@@ -34,7 +34,7 @@ public sealed class LoopOperationsTests
     }
 
     [Fact]
-    public void OneResult_IsToldAlone_AndResultsKeepTheirPlaceAmongOtherInputs()
+    public void OneResult_IsReportedAlone_AndResultsKeepTheirPlaceAmongOtherInputs()
     {
         using var loop = new ScriptedLoop();
         loop.Turn();
@@ -72,7 +72,7 @@ public sealed class LoopOperationsTests
     }
 
     [Fact]
-    public void OperationThatIsDoneAtOnce_IsToldInTheSameWakeAfterTheOtherEffects()
+    public void OperationThatIsDoneAtOnce_IsReportedInTheSameWakeAfterTheOtherEffects()
     {
         using var loop = new ScriptedLoop();
         loop.OnStep = (input, effects) =>

@@ -74,7 +74,7 @@ public sealed class OperatorCommandsTests
     }
 
     [Fact]
-    public async Task OtherNodeLacksSomething_IsTold_ButNotWhatItSaidLongBefore()
+    public async Task OtherNodeLacksSomething_IsReported_ButNotWhatItSaidLongBefore()
     {
         await using var agent = new ControlFixture();
         agent.OnCommand = command =>

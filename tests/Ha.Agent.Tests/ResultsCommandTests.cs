@@ -53,7 +53,7 @@ public sealed class ResultsCommandTests
     }
 
     [Fact]
-    public async Task AsJson_IsWhatTheAgentTells()
+    public async Task AsJson_IsWhatTheAgentReports()
     {
         ImmutableArray<ResourceResults> known = [new("haproxy", "s1", [Good, Bad])];
         await using var agent = new ControlFixture { Results = known };

@@ -93,7 +93,7 @@ public sealed class CommandOnceTests
     }
 
     [Fact]
-    public async Task ApiRestartedDuringAnOperation_StillTellsItsEnd()
+    public async Task ApiRestartedDuringAnOperation_StillReportsItsEnd()
     {
         await using var api = await ApiApplication.StartAsync();
         api.Agent.Answer = _ => new CommandAnswer("op-1", null);

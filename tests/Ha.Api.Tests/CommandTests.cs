@@ -184,7 +184,7 @@ public sealed class CommandTests(SharedApi shared) : IClassFixture<SharedApi>
     [InlineData("""{"kind":"everything"}""", "/kind", "One of: all, local, foreign, failback.")]
     [InlineData("""{"to":7}""", "/to", "Must be a string.")]
     [InlineData("""{"to":"s2","force":"yes"}""", "/force", "true or false.")]
-    public async Task WrongTakeover_IsToldWhatIsAccepted(string body, string pointer, string words)
+    public async Task WrongTakeover_ListsWhatIsAccepted(string body, string pointer, string words)
     {
         var problem = await ApiApplication.ProblemAsync(await shared.Api.Client.PostAsync(Takeovers, Json(body)),
             HttpStatusCode.BadRequest, "malformed-request");

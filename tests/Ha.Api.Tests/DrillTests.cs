@@ -15,7 +15,7 @@ public sealed class DrillTests
     };
 
     [Fact]
-    public async Task DrillBegins_ItsAddressTellsTheReportWhenItIsOver()
+    public async Task DrillBegins_ItsAddressReturnsTheReportWhenItIsOver()
     {
         await using var api = await ApiApplication.StartAsync();
         DrillRequest? asked = null;

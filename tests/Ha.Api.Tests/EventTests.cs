@@ -160,7 +160,7 @@ public sealed class EventTests(SharedApi shared) : IClassFixture<SharedApi>
     }
 
     [Fact]
-    public async Task JournalThatBeganAnew_IsReadFromItsStartWithoutDoubles()
+    public async Task JournalThatRestarted_IsReadFromItsStartWithoutDoubles()
     {
         await using var api = await ApiApplication.StartAsync();
         api.Agent.Append([.. Enumerable.Range(1, 10).Select(number => Sample.Event(number))]);

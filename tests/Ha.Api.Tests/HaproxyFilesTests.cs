@@ -14,7 +14,7 @@ public sealed class HaproxyFilesTests : IDisposable
     private readonly string directory = Directory.CreateTempSubdirectory("ha-files-").FullName;
 
     [Fact]
-    public async Task FilesOfTwoNodesDiffer_EachNodeTellsWhichLines()
+    public async Task FilesOfTwoNodesDiffer_EachNodeReportsWhichLines()
     {
         var here = await WriteAsync("s1/haproxy.cfg", Common + "    default_backend app\n");
         var there = await WriteAsync("s2/haproxy.cfg", Common + "    default_backend old\n");
@@ -41,7 +41,7 @@ public sealed class HaproxyFilesTests : IDisposable
     }
 
     [Fact]
-    public async Task FileHasChangedSinceItWasLoaded_TheChangeIsTold_WithoutItsSecrets()
+    public async Task FileHasChangedSinceItWasLoaded_TheChangeIsReported_WithoutItsSecrets()
     {
         var file = await WriteAsync("haproxy.cfg", Common);
         await using var api = await ApiApplication.StartAsync();
@@ -92,7 +92,7 @@ public sealed class HaproxyFilesTests : IDisposable
     }
 
     [Fact]
-    public async Task OtherNodeIsSilent_ThatIsToldWhereItMatters()
+    public async Task OtherNodeIsSilent_ThatIsReportedWhereItMatters()
     {
         var file = await WriteAsync("haproxy.cfg", Common);
         await using var api = await ApiApplication.StartAsync();
@@ -136,7 +136,7 @@ public sealed class HaproxyFilesTests : IDisposable
     }
 
     [Fact]
-    public void LongFilesWithNothingInCommon_AreToldOneAfterTheOther()
+    public void LongFilesWithNothingInCommon_AreReportedOneAfterTheOther()
     {
         ImmutableArray<string> before = [.. Enumerable.Range(1, 5000).Select(number => $"old {number}")];
         ImmutableArray<string> after = [.. Enumerable.Range(1, 5000).Select(number => $"new {number}")];

@@ -42,7 +42,7 @@ public sealed class HistorySizeTests(SharedApi shared)
     }
 
     [Fact]
-    public void NewEvents_AreLookedUpAlongAnIndex_HoweverManyNodesTellThem()
+    public void NewEvents_AreLookedUpAlongAnIndex_HoweverManyNodesReportThem()
     {
         var plan = Plan(static history =>
             HistoryProjection.Present(history, [.. Enumerable.Range(1, 160).Select(static node => $"s{node}/1/1")]));
@@ -61,7 +61,7 @@ public sealed class HistorySizeTests(SharedApi shared)
     }
 
     [Fact]
-    public async Task SearchThatTakesTooLong_IsEndedAndToldHowToNarrowIt()
+    public async Task SearchThatTakesTooLong_EndsWithAdvice()
     {
         await using var api = await ApiApplication.StartAsync();
         api.Agent.Append([.. Enumerable.Range(1, 1000).Select(number => Sample.Event(number))]);

@@ -38,7 +38,7 @@ public sealed class HubTests
     }
 
     [Fact]
-    public async Task SignsOfLife_TellWhenTheAgentDiesAndComesBack()
+    public async Task SignsOfLife_ReportWhenTheAgentDiesAndComesBack()
     {
         await using var api = await ApiApplication.StartAsync();
         await using var hub = await HubClient.ConnectAsync(api);
@@ -71,7 +71,7 @@ public sealed class HubTests
     }
 
     [Fact]
-    public async Task JournalThatBeganAnew_TellsClientsToReadAgain()
+    public async Task JournalThatRestarted_AsksClientsToReadAgain()
     {
         await using var api = await ApiApplication.StartAsync();
         await using var hub = await HubClient.ConnectAsync(api);
@@ -102,7 +102,7 @@ public sealed class HubTests
     }
 
     [Fact]
-    public async Task ClientAfterTheLast_IsToldSo_AndGetsInWhenAnotherLeaves()
+    public async Task ClientAfterTheLast_IsNotified_AndGetsInWhenAnotherLeaves()
     {
         await using var api = await ApiApplication.StartAsync();
         var following = new List<HubClient>();

@@ -14,7 +14,7 @@ namespace Ha.Api.Tests;
 /// <summary>Mail against a real SMTP server, aiosmtpd (see mail-server.py).</summary>
 public sealed class MailTests : IDisposable
 {
-    private const string Words = "the words of the server";
+    private const string Reply = "the words of the server";
 
     private readonly string directory = Directory.CreateTempSubdirectory("ha-mail-").FullName;
     private readonly WebhookOptions options = new();
@@ -72,7 +72,7 @@ public sealed class MailTests : IDisposable
 
         var answer = await SendAsync();
 
-        Assert.Equal((code, isRefusal, $"***: {Words}"), (answer.Status, answer.IsRefusal, answer.MailReply));
+        Assert.Equal((code, isRefusal, $"***: {Reply}"), (answer.Status, answer.IsRefusal, answer.MailReply));
         Assert.Equal(["login PLAIN tls"], await StopAsync());
     }
 
@@ -84,7 +84,7 @@ public sealed class MailTests : IDisposable
         foreach (var code in new[] { 410, 421, 432, 450, 451, 452, 454, 455, 500, 503, 521, 530, 550, 554 })
         {
             var answer = await SendAsync($"{code}@example.com");
-            Assert.Equal((code, code >= 500, false, Words),
+            Assert.Equal((code, code >= 500, false, Reply),
                 (answer.Status, answer.IsRefusal, answer.IsGone, answer.MailReply));
         }
     }
@@ -106,7 +106,7 @@ public sealed class MailTests : IDisposable
             (delivery = (await api.GetAsync(path, ApiJson.Shared.PageWebhookDelivery)).Items.SingleOrDefault())
                 is { Attempts: > 4 } or { State: not DeliveryState.Pending }, "five attempts");
         Assert.Equal((DeliveryState.Pending, 421), (delivery!.State, delivery.LastStatus));
-        Assert.Contains(Words, delivery.LastError, StringComparison.Ordinal);
+        Assert.Contains(Reply, delivery.LastError, StringComparison.Ordinal);
     }
 
     [Fact]

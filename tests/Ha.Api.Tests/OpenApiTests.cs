@@ -71,11 +71,11 @@ public sealed class OpenApiTests(SharedApi shared)
 
         var schemas = document.RootElement.GetProperty("components").GetProperty("schemas");
         Assert.Equal(["unknown", "joining", "online", "left", "dead", "leaving", "halfConnected"],
-            Words(schemas.GetProperty("NodeState")));
+            Values(schemas.GetProperty("NodeState")));
         var kinds = Parameters(document.RootElement.GetProperty("paths").GetProperty("/api/v1/events")
             .GetProperty("get"))
             .Single(parameter => parameter.GetProperty("name").GetString() == "kind");
-        Assert.Contains("groupActive", Words(kinds.GetProperty("schema").GetProperty("items")));
+        Assert.Contains("groupActive", Values(kinds.GetProperty("schema").GetProperty("items")));
     }
 
     [Fact]
@@ -153,7 +153,7 @@ public sealed class OpenApiTests(SharedApi shared)
     private static List<JsonElement> Parameters(JsonElement operation) =>
         operation.TryGetProperty("parameters", out var parameters) ? [.. parameters.EnumerateArray()] : [];
 
-    private static string[] Words(JsonElement schema) =>
+    private static string[] Values(JsonElement schema) =>
         [.. schema.GetProperty("enum").EnumerateArray().Select(word => word.GetString()!)];
 
     private static void CheckResponses(JsonElement operation, bool needsToken, string name, List<string> broken)

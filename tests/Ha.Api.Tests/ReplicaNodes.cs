@@ -129,10 +129,10 @@ internal sealed class ReleasedNode(string name) : ReplicaNode(name)
     public override List<SharedWebhook> Webhooks => [.. webhooks.Values];
 
     public override void AddUser(string id, string userName, ImmutableArray<Right> rights, string hash, long now) =>
-        users[id] = new(id, userName, Words(rights), hash, now, now);
+        users[id] = new(id, userName, NamesOf(rights), hash, now, now);
 
     public override void EditUser(string id, string userName, ImmutableArray<Right> rights, long now) =>
-        Keep(users[id] with { Name = userName, Rights = Words(rights) }, now);
+        Keep(users[id] with { Name = userName, Rights = NamesOf(rights) }, now);
 
     public override void SetToken(string id, string hash, long now) =>
         Keep(users[id] with { Sha256 = hash, TokenSince = now }, now);
@@ -171,7 +171,7 @@ internal sealed class ReleasedNode(string name) : ReplicaNode(name)
             ? [WebhookList(asks: false) with { Node = message.Node }] : [];
     }
 
-    private static string Words(ImmutableArray<Right> rights) =>
+    private static string NamesOf(ImmutableArray<Right> rights) =>
         string.Join(',', rights.Append(Right.Read).Distinct().Order());
 
     private void Keep(LegacyUser user, long now) =>

@@ -12,7 +12,7 @@ public sealed class ResourceResultsTests(SharedApi shared)
     };
 
     [Fact]
-    public async Task ResultsOfAResource_AreThoseThatTheAgentTells()
+    public async Task ResultsOfAResource_AreThoseThatTheAgentReports()
     {
         await using var api = await ApiApplication.StartAsync();
         const string id = "192.168.1.100/24/eth0:0";

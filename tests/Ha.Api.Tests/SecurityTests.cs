@@ -178,7 +178,7 @@ public sealed class SecurityTests(SharedApi shared) : IClassFixture<SharedApi>
     }
 
     [Fact]
-    public async Task DamagedCertificate_IsMadeAnew()
+    public async Task DamagedCertificate_IsRecreated()
     {
         await using var api = await ApiApplication.StartAsync(["--urls=https://127.0.0.1:0"]);
         var first = await CertificateAsync(api);

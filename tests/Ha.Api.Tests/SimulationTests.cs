@@ -66,7 +66,7 @@ public sealed class SimulationTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task DocumentWithAMistake_IsToldWithItsPlaceAndHarmsNothing()
+    public async Task DocumentWithAMistake_IsReportedWithItsPlaceAndHarmsNothing()
     {
         var check = await CheckAsync("""{"resources":[{"id":"web","type":"heartbeat:haproxy","colour":"red"}]}""");
 
@@ -76,7 +76,7 @@ public sealed class SimulationTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task DocumentWithoutTheServiceThatRuns_TellsTheDifferenceAndThatItWouldStop()
+    public async Task DocumentWithoutTheServiceThatRuns_ReportsTheDifferenceAndThatItWouldStop()
     {
         var check = await CheckAsync("""{"resources":[{"id":"db","type":"heartbeat:postgres"}]}""");
 

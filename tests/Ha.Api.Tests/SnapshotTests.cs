@@ -110,7 +110,7 @@ public sealed class SnapshotTests(SharedApi shared)
     [InlineData("this is not JSON")]
     [InlineData("{\"snapshot\":{\"version\":1}}")]
     [InlineData(null)]
-    public async Task AgentThatSendsNonsense_IsConnectedToAnew(string? line)
+    public async Task AgentThatSendsNonsense_IsConnectedToAgain(string? line)
     {
         await using var api = await ApiApplication.StartAsync();
 

@@ -72,7 +72,7 @@ public sealed class VerdictTests(SharedApi shared)
     }
 
     [Fact]
-    public async Task MaintenanceWithAnEnd_TheAgentIsToldWhen()
+    public async Task MaintenanceWithAnEnd_TheAgentReceivesTheTime()
     {
         await using var api = await ApiApplication.StartAsync();
 

@@ -82,7 +82,7 @@ public sealed partial class WebhookTests
     }
 
     [Fact]
-    public async Task WhoWasToldOfAnError_IsToldThatItWorksAgain()
+    public async Task ReportedError_IsFollowedByARecoveryReport()
     {
         await using var receiver = await Receiver.StartAsync();
         await using var api = await ApiApplication.StartAsync(Local);

@@ -8,7 +8,7 @@ namespace Ha.Api.Tests;
 public sealed partial class WebhookTests
 {
     [Fact]
-    public async Task OnlyTheCoordinatorSends_AndItsSuccessorSendsWhatTellsOfItsDeath()
+    public async Task OnlyTheCoordinatorSends_AndItsSuccessorSendsWhatReportsItsDeath()
     {
         await using var receiver = await Receiver.StartAsync();
         await using var api =

@@ -65,7 +65,7 @@ public sealed class BadDayTests(ITestOutputHelper output) : ClusterScenario(outp
         // Once s1 has answered, the client knows again where the address is.
         Probe.WaitUntilServedBy(S1.Node, Soon);
         AssertNoChangeOfOwner(from);
-        Tell($"{wire.Frames.Count} announcements of s1 beside {Claims} of the stranger");
+        Print($"{wire.Frames.Count} announcements of s1 beside {Claims} of the stranger");
         // The start's own burst (five times two frames), one answer,
         // one more burst because s2 saw the stranger's claim.
         Assert.InRange(wire.Frames.Count, 0, Claims);
@@ -117,7 +117,7 @@ public sealed class BadDayTests(ITestOutputHelper output) : ClusterScenario(outp
         Settle();
 
         var changes = Cluster.Lab.Vip.Ownership.Changes.Where(change => change.At > from).ToList();
-        Tell("flapping: " + Cluster.Lab.Vip.Ownership.Since(from));
+        Print("flapping: " + Cluster.Lab.Vip.Ownership.Since(from));
         // Started anew in place up to the threshold of three failures, then one move.
         Assert.InRange(changes.Count(change => change.Holds), 0, 6);
         Assert.InRange(changes.Count(change => change is { Holds: true, Node: "s2" }), 0, 2);

@@ -22,7 +22,7 @@ public sealed class BoardControllerTests(ITestOutputHelper output) : ClusterScen
         Cluster.Lab.Switch.PortDown(S1.Node);
         WaitUntil(() => boards[S1].Requests.Count > 0, "s1 is not fenced");
         Probe.WaitUntilAnsweredBy(S2.Node, cut, Soon);
-        Tell($"served by s2 {LabClock.Milliseconds(cut, LabClock.Now) / 1000:0.0} s after the cut");
+        Print($"served by s2 {LabClock.Milliseconds(cut, LabClock.Now) / 1000:0.0} s after the cut");
         // It gets its power back, joins, and takes its group home.
         Probe.WaitUntilServedBy(S1.Node, Soon);
         Assert.Equal(["off", "on"], boards[S1].Requests);

@@ -51,7 +51,7 @@ public sealed class ChangeoverTests(ITestOutputHelper output)
         pair.Stop(pair.S1);
         pair.StartOurs(pair.S1);
         pair.WaitUntilServedBy(pair.S1);
-        Tell(pair, from, "both run this product");
+        Print(pair, from, "both run this product");
 
         from = LabClock.Now;
         pair.Stop(pair.S2);
@@ -62,7 +62,7 @@ public sealed class ChangeoverTests(ITestOutputHelper output)
         pair.Stop(pair.S1);
         pair.StartHeartbeat(pair.S1);
         pair.WaitUntilServedBy(pair.S1);
-        Tell(pair, from, "both run Heartbeat again");
+        Print(pair, from, "both run Heartbeat again");
     }
 
     private static void WaitUntilHeard(MixedPair pair, string by)
@@ -77,7 +77,7 @@ public sealed class ChangeoverTests(ITestOutputHelper output)
     private static void AssertOneOwner(MixedPair pair, long from) => Assert.True(
         pair.Lab.Vip.Ownership.WithSeveralOwners(from, LabClock.Now).Count == 0, pair.Lab.Vip.Ownership.Since(from));
 
-    private void Tell(MixedPair pair, long from, string title)
+    private void Print(MixedPair pair, long from, string title)
     {
         AssertOneOwner(pair, from);
         var holes = pair.Probe.OutagesSince(from, leastMs: 50);

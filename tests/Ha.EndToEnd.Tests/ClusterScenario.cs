@@ -100,7 +100,7 @@ public abstract class ClusterScenario(ITestOutputHelper output) : IDisposable
         Assert.Equal("", Cluster.Lab.Vip.Ownership.Since(from));
 
     /// <summary>Adds a line to the test's output.</summary>
-    protected void Tell(string line) => output.WriteLine(line);
+    protected void Print(string line) => output.WriteLine(line);
 
     /// <summary>From <paramref name="from"/> on every request was answered, if late, and still is.</summary>
     protected void AssertServedAllTheTime(long from)
@@ -108,11 +108,11 @@ public abstract class ClusterScenario(ITestOutputHelper output) : IDisposable
         Probe.WaitUntilServedBy(S1.Node, Soon);
         AssertNoChangeOfOwner(from);
         var recording = Probe.Recording;
-        string Tell(IEnumerable<ProbeRecord> requests) => string.Join(", ", requests.Take(20).Select(r =>
+        string Print(IEnumerable<ProbeRecord> requests) => string.Join(", ", requests.Take(20).Select(r =>
             $"{r.Outcome} {LabClock.Milliseconds(from, r.Start):0}-{LabClock.Milliseconds(from, r.End):0} ms"));
-        output.WriteLine("late: " + Tell(recording.Records.Where(r => !r.IsAnswered && r.Start >= from)));
+        output.WriteLine("late: " + Print(recording.Records.Where(r => !r.IsAnswered && r.Start >= from)));
         var broken = recording.Broken(from);
-        Assert.True(broken.Count == 0, Tell(broken));
+        Assert.True(broken.Count == 0, Print(broken));
     }
 
     /// <summary>The service came back; how long it was away is told and not judged.</summary>

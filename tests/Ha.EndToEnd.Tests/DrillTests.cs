@@ -11,7 +11,7 @@ namespace Ha.EndToEnd.Tests;
 public sealed class DrillTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Fact]
-    public void EachIsTried_ItTellsWhatClientsNoticed_AndAllIsAsBefore()
+    public void EachIsTried_ItReportsWhatClientsNoticed_AndAllIsAsBefore()
     {
         BuildAndServe(Quick, haproxy: ReferenceHaproxy.Warm);
         WaitUntil(() => S2.Node.Processes("haproxy").Count > 0, "HAProxy does not run on the standby");
@@ -53,7 +53,7 @@ public sealed class DrillTests(ITestOutputHelper output) : ClusterScenario(outpu
     private void Try(string kind, HaNode asked)
     {
         var done = asked.Cli("drill", kind, "--force", "--json", "--reason", "each month");
-        Tell(done.Output + done.Error);
+        Print(done.Output + done.Error);
         Assert.True(done.ExitCode == 0, $"{kind}: {done.Output}{done.Error}");
         var report = JsonSerializer.Deserialize(done.Output, HaJson.Default.DrillReport)!;
         Assert.Equal(("s1", "s2", "s1", $"{Laboratory.VirtualAddress}:80"),

@@ -67,6 +67,6 @@ public sealed class DuplicateAddressTests(ITestOutputHelper output) : ClusterSce
     {
         var from = LabClock.Now;
         WaitUntil(condition, $"timed out before {what}");
-        Tell($"{what} after {LabClock.Milliseconds(from, LabClock.Now):0} ms");
+        Print($"{what} after {LabClock.Milliseconds(from, LabClock.Now):0} ms");
     }
 }

@@ -63,7 +63,7 @@ public sealed class FencingTests(ITestOutputHelper output) : ClusterScenario(out
         unit.Works = true;
         var confirmed = LabClock.Now;
         Probe.WaitUntilAnsweredBy(S2.Node, confirmed, Soon);
-        Tell($"served {LabClock.Milliseconds(confirmed, LabClock.Now):0} ms after the power unit was let go on");
+        Print($"served {LabClock.Milliseconds(confirmed, LabClock.Now):0} ms after the power unit was let go on");
 
         // A reboot: it gets its power back, joins, and takes its group home.
         Probe.WaitUntilServedBy(S1.Node, Soon);

@@ -111,7 +111,7 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterScenario(
         foreach (var agent in Cluster.Lab.Nodes.SelectMany(node => node.Processes(HaNode.AgentProcess)))
         {
             using var process = System.Diagnostics.Process.GetProcessById(agent);
-            Tell($"agent: {process.PeakWorkingSet64 >> 20} MiB at most");
+            Print($"agent: {process.PeakWorkingSet64 >> 20} MiB at most");
             Assert.InRange(process.PeakWorkingSet64 >> 20, 1, 300);
         }
     }
@@ -232,7 +232,7 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterScenario(
     }
 
     [Fact]
-    public void FormerNodeDiesWhileItServesItsClients_TheyAreTold()
+    public void FormerNodeDiesWhileItServesItsClients_TheyAreNotified()
     {
         BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);
         WaitUntil(() => S2.Node.Processes("haproxy").Count > 0, "HAProxy does not run on the standby");

@@ -241,7 +241,7 @@ public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(ou
         }
         finally
         {
-            Tell(on.Describe());
+            Print(on.Describe());
         }
     }
 

@@ -26,7 +26,7 @@ public sealed class LeaseTests(ITestOutputHelper output) : ClusterScenario(outpu
 
         var ownership = Cluster.Lab.Vip.Ownership;
         var gone = ownership.Changes.Last(change => change is { Node: "s1", Holds: false }).At;
-        Tell($"gone from s1 {LabClock.Milliseconds(from, gone):0} ms after its agent; {ownership.Since(from)}");
+        Print($"gone from s1 {LabClock.Milliseconds(from, gone):0} ms after its agent; {ownership.Since(from)}");
         Assert.InRange(LabClock.Milliseconds(from, gone), 0, LongestMs);
         Assert.DoesNotContain("192.168.1.100/", S1.Node.Run("ip", "addr", "show", "eth0"), StringComparison.Ordinal);
         Assert.DoesNotContain(ownership.WithoutOwner(from, LabClock.Now), gap => gap.Milliseconds > 0);
@@ -56,7 +56,7 @@ public sealed class LeaseTests(ITestOutputHelper output) : ClusterScenario(outpu
         Probe.WaitUntilServedBy(S1.Node, Soon);
 
         var ownership = Cluster.Lab.Vip.Ownership;
-        Tell(ownership.Since(from));
+        Print(ownership.Since(from));
         Assert.True(Cluster.Lab.Vip.IsOnlyOn(S1.Node), ownership.Since(from));
     }
 }

@@ -56,5 +56,5 @@ public sealed class LoadBalancerSmokeTests(ITestOutputHelper output) : ClusterSc
 
     private SiteResponse Get(string authority) => SiteResponse.Get(Cluster.Lab, $"http://{authority}/");
 
-    private void Run(HaNode node, string line) => Tell($"{node.Node.Name}# {line}\n{node.Node.Run("sh", "-c", line)}");
+    private void Run(HaNode node, string line) => Print($"{node.Node.Name}# {line}\n{node.Node.Run("sh", "-c", line)}");
 }

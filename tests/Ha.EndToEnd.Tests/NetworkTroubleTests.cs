@@ -31,7 +31,7 @@ public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterScena
 
         var ownership = Cluster.Lab.Vip.Ownership;
         var two = ownership.WithSeveralOwners(healed, LabClock.Now).Sum(stretch => stretch.Milliseconds);
-        Tell($"after the heal: two owners for {two:0.0} ms; {ownership.Since(healed)}");
+        Print($"after the heal: two owners for {two:0.0} ms; {ownership.Since(healed)}");
         Assert.Empty(ownership.WithoutOwner(healed, LabClock.Now));
         WaitUntil(() => Cluster.Lab.Vip.IsOnlyOn(S1.Node), ownership.Since(healed));
         AssertCameBack(healed);
@@ -57,7 +57,7 @@ public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterScena
     }
 
     [Fact]
-    public void WrongKeyOnOneNode_BothSayAuthenticationFailed_AndOneOwnerWhenItIsMended()
+    public void WrongKeyOnOneNode_BothSayAuthenticationFailed_AndOneOwnerWhenItIsFixed()
     {
         Build(TimerProfile.Fast);
         ClusterFiles.UseKeys(S2.Node, "auth 3\n3 md5 Goodbye!\n");

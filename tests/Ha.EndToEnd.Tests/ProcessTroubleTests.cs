@@ -67,7 +67,7 @@ public sealed class ProcessTroubleTests(ITestOutputHelper output) : ClusterScena
         Last(4);
 
         AssertNeverTwoOwners(settled);
-        Tell($"one owner {LabClock.Milliseconds(thawed, settled):0} ms after it went on");
+        Print($"one owner {LabClock.Milliseconds(thawed, settled):0} ms after it went on");
         WaitUntil(() => LabClock.Milliseconds(Probe.LastAnswer, LabClock.Now) < 500, "nobody serves");
         Assert.False(S1.Saw(EventKind.NodeDead, e => e.Node == "s1"),
             "the node that hung blamed its peer:\n" + S1.Transcript);

@@ -56,7 +56,7 @@ public sealed class RecipeTests(ITestOutputHelper output) : ClusterScenario(outp
     }
 
     [Fact]
-    public void ServiceMoves_AndComesHome_ThenItsOtherNodeIsMadeAnew_WhichNoClientNotices()
+    public void ServiceMoves_AndComesHome_ThenItsOtherNodeIsRecreated_WhichNoClientNotices()
     {
         BuildPair(machines: 2);
 
@@ -146,10 +146,10 @@ public sealed class RecipeTests(ITestOutputHelper output) : ClusterScenario(outp
 
     private void Follow(string title)
     {
-        Tell($"== {title}");
+        Print($"== {title}");
         var runner = new RecipeRunner(
             (node, line) => Node(node).Node.Start("bash", "-c", $"export PATH=/run/lab/ha-api:$PATH; {line}"),
-            node => Reboot(Node(node)), Tell);
+            node => Reboot(Node(node)), Print);
         runner.Run(Recipe.Read(Manual, title));
     }
 

@@ -33,7 +33,7 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterScenario(output
     }
 
     [Fact]
-    public void ApiKilledWhileATakeoverRuns_TheTakeoverEnds_AndTheOperationIsToldAfterwards()
+    public void ApiKilledWhileATakeoverRuns_TheTakeoverEnds_AndTheOperationIsReportedAfterwards()
     {
         Build(Quick);
         // In its middle until the API is dead.
@@ -55,7 +55,7 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterScenario(output
     }
 
     [Fact]
-    public void HistoryDatabaseDeletedWhileRunning_IsMadeAnewFromTheJournal()
+    public void HistoryDatabaseDeletedWhileRunning_IsRecreatedFromTheJournal()
     {
         BuildAndServe(Quick);
         using var api = StartApi(S1);
@@ -73,7 +73,7 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterScenario(output
 
     [Fact]
     [Trait(Category.Name, Category.Smoke)]
-    public void NodeDies_WebhookOfTheSurvivorTellsIt_Signed()
+    public void NodeDies_WebhookOfTheSurvivorReportsIt_Signed()
     {
         BuildAndServe(Quick);
         using var receiver = new WebhookReceiver(Cluster.Lab.Client);

@@ -13,7 +13,7 @@ public sealed class SerialTests(ITestOutputHelper output) : ClusterScenario(outp
 
     [Fact]
     [Trait(Category.Name, Category.Smoke)]
-    public void NetworkIsCutButTheCableLives_NobodyTakesOver_AndAPulledCableIsToldAndComesBack()
+    public void NetworkIsCutButTheCableLives_NobodyTakesOver_AndAPulledCableIsReportedAndComesBack()
     {
         Build(Calm);
         using var cable = new SerialCable(S1.Node, S2.Node);
@@ -57,7 +57,7 @@ public sealed class SerialTests(ITestOutputHelper output) : ClusterScenario(outp
         Assert.True(pair.BothAreActive, $"{pair.Ours.Transcript}\n{pair.Heartbeat.Log}");
         Assert.DoesNotContain(pair.HeartbeatComplaints, line => line.Contains("auth", StringComparison.Ordinal)
             || line.Contains("TTY", StringComparison.Ordinal));
-        Tell(string.Join('\n', pair.HeartbeatComplaints));
+        Print(string.Join('\n', pair.HeartbeatComplaints));
     }
 
     private static void UseCable(LabNode node)

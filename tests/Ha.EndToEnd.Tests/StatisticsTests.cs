@@ -19,12 +19,12 @@ public sealed class StatisticsTests(ITestOutputHelper output) : ClusterScenario(
         S1.Node.Die();
         AwaitSampleAfter(DateTimeOffset.UtcNow.AddSeconds(10));
 
-        Tell(string.Join('\n', Served()));
+        Print(string.Join('\n', Served()));
         Assert.Equal(before, Served().Take(before.Count));
         Assert.Superset(new HashSet<MarkerKind> { MarkerKind.Configuration, MarkerKind.Failover },
             Report("cluster").Markers.Select(marker => marker.Kind).ToHashSet());
         var loss = Report("node:s1").ValuesOf(StatisticsMetric.HeartbeatLossPercent).OfType<double>().ToList();
-        Tell($"heartbeat loss: {string.Join(' ', loss)}");
+        Print($"heartbeat loss: {string.Join(' ', loss)}");
         Assert.InRange(loss.Min(), 0, 50);
         Assert.Equal(100, loss[^1]);
         var owners = on.Get(S2, "/api/v1/statistics/owners", HaJson.Default.OwnerHistory)!.Items.Single().Periods;

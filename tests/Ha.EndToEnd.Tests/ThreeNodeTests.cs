@@ -15,7 +15,7 @@ public sealed class ThreeNodeTests(ITestOutputHelper output) : ClusterScenario(o
         BuildAndServe(Quick, nodes: 3);
         var foretold = S3.Cli("simulate", "--fail-node", "s1");
         Assert.True(foretold.ExitCode == 0, foretold.Output + foretold.Error);
-        Tell(foretold.Output);
+        Print(foretold.Output);
 
         var died = S1.Node.Die();
         WaitUntil(() => Cluster.Lab.Vip.IsOnlyOn(S2.Node) || Cluster.Lab.Vip.IsOnlyOn(S3.Node), "nobody takes over");

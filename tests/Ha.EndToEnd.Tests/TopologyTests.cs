@@ -41,7 +41,7 @@ public sealed class TopologyTests(ITestOutputHelper output) : ClusterScenario(ou
         }
         catch
         {
-            Tell(TopologyNetwork.Describe(Cluster.Lab));
+            Print(TopologyNetwork.Describe(Cluster.Lab));
             throw;
         }
     }
@@ -68,7 +68,7 @@ public sealed class TopologyTests(ITestOutputHelper output) : ClusterScenario(ou
             .Where(request => request.IsAnswered && request.Start >= draining)
             .Select(request => request.Node).Distinct());
         connections.Finish(Timeout);
-        Tell($"switchover: {connections}");
+        Print($"switchover: {connections}");
         Assert.All(connections.All, connection => Assert.Equal(ConnectionState.Finished, connection.State));
     }
 
@@ -85,7 +85,7 @@ public sealed class TopologyTests(ITestOutputHelper output) : ClusterScenario(ou
 
         Probe.WaitUntilServedBy(S1.Node, Soon);
         connections.Finish(Timeout);
-        Tell($"failover: {connections}");
+        Print($"failover: {connections}");
         var reset = connections.All.Count(connection => connection.State == ConnectionState.Reset);
         Assert.True(reset == Few + Many + Young, $"not every connection was reset: {connections}");
     }

@@ -11,7 +11,7 @@ public sealed class WaitingClientsTests(ITestOutputHelper output) : ClusterScena
 
     [Fact]
     [Trait(Category.Name, Category.Smoke)]
-    public void ActiveNodeDies_EveryClientThatWaitsForAnAnswerIsToldSo()
+    public void ActiveNodeDies_EveryClientThatWaitsForAnAnswerIsNotified()
     {
         BuildAndServe(Quick);
         using var clients = new WaitingClients(S1.Node, Count);

@@ -128,7 +128,7 @@ public sealed class DirectorTests(ITestOutputHelper output) : MachineScenario(ou
 
         S2.Shell("ipvsadm --clear; ipvsadm -A -t 192.168.1.99:80 -s rr");
         WaitUntil(() => S2.Run("ipvsadm", "--save", "-n").Split("-A ").Length == 8, "the table is not restored");
-        Tell(S2.Run("cat", "/proc/net/ip_vs") + S2.Try("ha-agent", "status").Output);
+        Print(S2.Run("cat", "/proc/net/ip_vs") + S2.Try("ha-agent", "status").Output);
         var services = System.Text.Json.JsonSerializer.Deserialize(
             S2.Try("ha-agent", "status", "--json").Output, HaJson.Default.ClusterSnapshot)!.VirtualServers;
         Assert.All(services, static service => Assert.Null(service.Problem));
@@ -186,7 +186,7 @@ public sealed class DirectorTests(ITestOutputHelper output) : MachineScenario(ou
         WaitUntil(() => IsBalanced(DirectRouting, direct), $"direct routing is not balanced after {cause}");
         WaitUntil(() => !hasUdp || (IsUdpBalanced(Nat, nat) && IsUdpBalanced(DirectRouting, direct)),
             $"UDP is not balanced after {cause}");
-        Tell($"requests are balanced {Seconds(from)} after {cause}");
+        Print($"requests are balanced {Seconds(from)} after {cause}");
     }
 
     // Round robin: no request fails, and each server gets the same share.

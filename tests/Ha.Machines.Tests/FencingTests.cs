@@ -29,7 +29,7 @@ public sealed class FencingTests(ITestOutputHelper output) : MachineScenario(out
         S1.Plug(1, isIn: false);
 
         WaitUntilFencingOfS1Fails();
-        Tell($"the board has said 'done' {board.Requests.Count} times, and s1 still has power after {Seconds(cut)}");
+        Print($"the board has said 'done' {board.Requests.Count} times, and s1 still has power after {Seconds(cut)}");
         AssertNothingRunsOn(S2);
         var lines = Lines(S1);
 
@@ -40,7 +40,7 @@ public sealed class FencingTests(ITestOutputHelper output) : MachineScenario(out
         Assert.Equal([S1.HardwareAddress, S2.HardwareAddress], Claims.Owners);
 
         WaitUntilOwnedBy(S1);
-        Tell($"s1 got its power back, and serves after {Seconds(cut)}");
+        Print($"s1 got its power back, and serves after {Seconds(cut)}");
         Assert.True(Lines(S1) >= lines, "s1 does not have what it has written");
     }
 
@@ -56,7 +56,7 @@ public sealed class FencingTests(ITestOutputHelper output) : MachineScenario(out
 
         Rack.Boards[0].Kill();
         var dead = S2.Try("ha-agent", "fence", "s1", "--off", "--reason", "the service is needed", "--wait");
-        Tell(dead.Output + dead.Error);
+        Print(dead.Output + dead.Error);
         Assert.NotEqual(0, dead.ExitCode);
         AssertNothingRunsOn(S2);
         // A machine that is slow for a moment says that first.
@@ -82,7 +82,7 @@ public sealed class FencingTests(ITestOutputHelper output) : MachineScenario(out
         S1.Resume();
         var awake = LabClock.Now;
         WaitUntil(() => Claims.FirstOf(S1, awake) is not null, "s1 does not go on");
-        Tell($"s1 slept for {Seconds(paused, awake)}, and serves again after {Seconds(awake)}");
+        Print($"s1 slept for {Seconds(paused, awake)}, and serves again after {Seconds(awake)}");
         Assert.Equal([S1.HardwareAddress], Claims.Owners);
 
         board.Start();
@@ -103,7 +103,7 @@ public sealed class FencingTests(ITestOutputHelper output) : MachineScenario(out
     {
         var served = Claims.FirstOf(S2, fault)!.Value;
         Assert.True(S1.OffAt > fault && S1.OffAt < served, "s2 served before s1 was off");
-        Tell($"s1 has lost its power {Seconds(fault, S1.OffAt)} after the fault, s2 serves "
+        Print($"s1 has lost its power {Seconds(fault, S1.OffAt)} after the fault, s2 serves "
             + $"{Seconds(S1.OffAt.Value, served)} later");
     }
 

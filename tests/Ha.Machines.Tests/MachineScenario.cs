@@ -49,16 +49,16 @@ public abstract class MachineScenario(ITestOutputHelper output) : IDisposable
         var from = LabClock.Now;
         rack = new Rack();
         claims = rack.Watch(VirtualAddress);
-        Tell($"both machines are up after {Seconds(from)}");
+        Print($"both machines are up after {Seconds(from)}");
         if (prepare is not null) Parallel.Invoke(() => prepare(S1), () => prepare(S2));
         Parallel.Invoke(() => Install(S1, S2, document, settings), () => Install(S2, S1, document, settings));
         WaitUntilOwnedBy(S1);
         WaitUntil(() => Status(S2).Contains("ACTIVE on s1", StringComparison.Ordinal), "the cluster does not settle");
-        Tell($"s1 serves after {Seconds(from)}");
+        Print($"s1 serves after {Seconds(from)}");
     }
 
     /// <summary>Adds a line to the test's output.</summary>
-    protected void Tell(string line) => output.WriteLine(line);
+    protected void Print(string line) => output.WriteLine(line);
 
     /// <summary>Waits for a condition.</summary>
     protected void WaitUntil(Func<bool> condition, string otherwise)
@@ -137,22 +137,22 @@ public abstract class MachineScenario(ITestOutputHelper output) : IDisposable
         using (claims)
         {
             foreach (var machine in (Machine[])[rack.S1, rack.S2]) WriteTranscript(machine);
-            if (rack.Client.IsUp) Tell($"the client:\n{Journal(rack.Client)}");
+            if (rack.Client.IsUp) Print($"the client:\n{Journal(rack.Client)}");
         }
     }
 
     private void WriteTranscript(Machine machine)
     {
-        Tell($"console of {machine.Name}:\n{machine.Console}");
-        if (machine.HasPower) Tell("emulator events: " + string.Join(' ', machine.Events.Select(static e => e.Name)));
+        Print($"console of {machine.Name}:\n{machine.Console}");
+        if (machine.HasPower) Print("emulator events: " + string.Join(' ', machine.Events.Select(static e => e.Name)));
         if (!machine.IsUp)
         {
-            Tell($"{machine.Name} is not up");
+            Print($"{machine.Name} is not up");
             return;
         }
 
         // The system journal explains an agent that does not run, and a service that does not start.
-        Tell($"{machine.Name}:\n{Events(machine, "--verbose")}\n{Status(machine)}\n{Journal(machine)}");
+        Print($"{machine.Name}:\n{Events(machine, "--verbose")}\n{Status(machine)}\n{Journal(machine)}");
     }
 
     private static string Journal(Machine machine) => machine.Try("sh", "-c",

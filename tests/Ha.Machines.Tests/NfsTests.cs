@@ -139,7 +139,7 @@ public sealed class NfsTests(ITestOutputHelper output) : MachineScenario(output)
             var before = writer.Acknowledged();
             WaitUntil(() => writer.Acknowledged() >= before + 5, $"{writer.Name} does not write to {server.Name}");
             WaitUntil(() => IsLocked(server, writer), $"{writer.Name} has no lock on {server.Name}");
-            Tell($"{writer.Name} writes to {server.Name} and holds its lock after {Seconds(from)}");
+            Print($"{writer.Name} writes to {server.Name} and holds its lock after {Seconds(from)}");
         }
     }
 }

@@ -19,12 +19,12 @@ public sealed class SerialLineTests(ITestOutputHelper output) : MachineScenario(
         var waited = LabClock.Now;
         WaitUntil(() => Claims.FirstOf(S1, waited) is not null, "s1 released the virtual IP");
         Assert.Equal([S1.HardwareAddress], Claims.Owners);
-        Tell($"s1 is the only owner {Seconds(cut)} after the cut:\n{Status(S2)}");
+        Print($"s1 is the only owner {Seconds(cut)} after the cut:\n{Status(S2)}");
 
         var requested = LabClock.Now;
         S2.Run("ha-agent", "standby", "s1", "--wait");
         WaitUntilOwnedBy(S2);
-        Tell($"the switchover over the serial line took {Seconds(requested)}");
+        Print($"the switchover over the serial line took {Seconds(requested)}");
         S2.Run("ha-agent", "online", "s1", "--wait");
         WaitUntilOwnedBy(S1);
 

@@ -29,12 +29,12 @@ public sealed class WatchdogTests(ITestOutputHelper output) : MachineScenario(ou
         Assert.True(Resets().Count > resets,
             $"{fault}: s2 took over after {Seconds(from, takeover)}, and s1 is not reset");
         var reset = Resets()[resets];
-        Tell($"{fault}: s1 last answered after {Seconds(from, Claims.LastOf(S1)!.Value)}, was reset after "
+        Print($"{fault}: s1 last answered after {Seconds(from, Claims.LastOf(S1)!.Value)}, was reset after "
             + $"{Seconds(from, reset)}, s2 took over after {Seconds(from, takeover)}: margin "
             + Seconds(reset, takeover));
         Assert.True(reset < takeover, $"{fault}: s2 took over before s1 was reset");
         WaitUntilOwnedBy(S1);
-        Tell($"s1 is back and serves after {Seconds(from)}");
+        Print($"s1 is back and serves after {Seconds(from)}");
     }
 
     private List<long> Resets() =>

@@ -81,25 +81,25 @@ public sealed class ChangeOverTests(ITestOutputHelper output) : PackageScenario
 
         var standby = Follow(S1, "Migrating the active node", lines: 1);
         WaitUntilServedBy(S2);
-        Tell(probe, ref from, standby);
+        Print(probe, ref from, standby);
         Follow(S1, "Migrating the active node", after: 1);
         // auto_failback is on: it comes home.
         WaitUntilSaid(S1, "Node s2  ONLINE", "ACTIVE on s1");
         WaitUntilServedBy(S1);
-        Tell(probe, ref from, "s1 changes over, and its groups return");
+        Print(probe, ref from, "s1 changes over, and its groups return");
         Assert.Equal(before, S1.Shell(Files));
 
         var back = Follow(S1, "Rollback to Heartbeat", lines: 1);
         WaitUntilServedBy(S2);
-        Tell(probe, ref from, back);
+        Print(probe, ref from, back);
         Follow(S1, "Rollback to Heartbeat", after: 1);
         WaitUntilServedBy(S1);
         WaitUntilSaid(S2, "Linux-HA Heartbeat", "ACTIVE on s1");
-        Tell(probe, ref from, "s1 goes back, and its groups return");
+        Print(probe, ref from, "s1 goes back, and its groups return");
         Follow(S2, "Rollback to Heartbeat");
         LabClock.WaitUntil(() => S2.Try("cl_status", "rscstatus").Output == "local\n", Soon,
             () => S2.Host.Read("/var/log/ha-log"));
-        Tell(probe, ref from, "s2 goes back");
+        Print(probe, ref from, "s2 goes back");
         Assert.Equal("s1", ServedBy());
         Assert.Equal(before, S1.Shell(Files));
     }
@@ -115,7 +115,7 @@ public sealed class ChangeOverTests(ITestOutputHelper output) : PackageScenario
         return typed;
     }
 
-    private void Tell(Probe probe, ref long from, string step)
+    private void Print(Probe probe, ref long from, string step)
     {
         var holes = probe.OutagesSince(from, leastMs: 100);
         output.WriteLine($"{step}: the client waited {holes.Sum(one => one.Milliseconds):0} ms "

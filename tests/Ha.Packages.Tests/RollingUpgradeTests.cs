@@ -52,7 +52,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output) : PackageScena
             WaitUntilTogether();
             Assert.Empty(probe.Recording.Broken(from));
             Assert.True(Lab.Vip.Ownership.WithoutOwner(from, LabClock.Now) is [], Lab.Vip.Ownership.Since(from));
-            Tell($"upgrade of {server.Host.Name}", from);
+            Print($"upgrade of {server.Host.Name}", from);
         }
 
         // There and back, each time ordered on another node.
@@ -63,10 +63,10 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output) : PackageScena
             WaitUntilServedBy(S2);
             S1.Run("ha-agent", "online", "s1", "--wait");
             WaitUntilServedBy(S1);
-            Tell($"moves, {when}", from);
+            Print($"moves, {when}", from);
         }
 
-        void Tell(string what, long from) => output.WriteLine(
+        void Print(string what, long from) => output.WriteLine(
             $"{what}: longest outage {probe.Recording.LongestOutage(from)?.Milliseconds:0.0} ms, "
                 + $"{probe.Recording.Broken(from).Count} requests broken");
     }

@@ -12,7 +12,7 @@ public sealed class DemotionTests
     [Theory]
     [InlineData(8)]
     [InlineData(191)]
-    public void PlainResourceIsFoundPromoted_ItIsStartedAnewAsAPlainOne(int code) =>
+    public void PlainResourceIsFoundPromoted_ItIsRestartedAsAPlainOne(int code) =>
         Assert.Equal(["demote disk s1", "stop disk s1", "start disk s1", "monitor=10000 disk s1"],
             Cluster.Resource(Primitive("disk")).Found("disk", "s1", 0, code).NotOn("s2", "disk").Plan());
 

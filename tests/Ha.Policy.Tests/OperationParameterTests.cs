@@ -31,7 +31,7 @@ public sealed class OperationParameterTests
                 .Runs("web", "s1", with: " fake=\"a\"", startedWith: " depth=\"1\"").NotOn("s2", "web").Plan());
 
     [Fact]
-    public void MonitorGetsOtherParameters_OnlyTheMonitorBeginsAnew() =>
+    public void MonitorGetsOtherParameters_OnlyTheMonitorRestarts() =>
         Assert.Equal(["monitor=10000 web s1"],
             Cluster.Resource(Primitive("web", monitorDepth: "2")).Runs("web", "s1").NotOn("s2", "web").Plan());
 

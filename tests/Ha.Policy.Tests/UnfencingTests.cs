@@ -21,7 +21,7 @@ public sealed class UnfencingTests
             .Attribute("s1", "#digests-all", Other).Attribute("s2", "#digests-all", Known).Plan().Order());
 
     [Fact]
-    public void DeviceRunsWithOtherParameters_ItsNodeIsLetInAnew() =>
+    public void DeviceRunsWithOtherParameters_ItsNodeIsLetInAgain() =>
         Assert.Equal(AllRestartOnS1, LockedFiles(
             new WrittenCluster().UnfencingDevice(fake: "b", startedWith: " fake=\"a\"")).Plan().Order());
 

@@ -51,7 +51,7 @@ public sealed class ConfigurationCheckerTests
     }
 
     [Fact]
-    public void ConflictThatNobodyTells_IsFound()
+    public void ConflictThatNobodyReports_IsFound()
     {
         var books = Known();
         var (one, other) = Divergent(books);
@@ -77,7 +77,7 @@ public sealed class ConfigurationCheckerTests
         var broken = CheckerRecords.Broken(() => books.Do(0, OperationKind.Start, books.Vip));
 
         Assert.Equal("S5 start in conflict", broken.Rule);
-        Assert.True(books.Coverage[CoverageMark.ConflictTold] > 0);
+        Assert.True(books.Coverage[CoverageMark.ConflictReported] > 0);
     }
 
     [Fact]

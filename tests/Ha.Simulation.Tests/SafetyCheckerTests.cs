@@ -176,7 +176,7 @@ public sealed class SafetyCheckerTests
     }
 
     [Fact]
-    public void AddressThatCouldNotBeStoppedAndRunsStill_MayBeToldToStopAgain()
+    public void AddressThatCouldNotBeStoppedAndRunsStill_MayBeOrderedToStopAgain()
     {
         var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Do(0, OperationKind.Start, books.Haproxy).Talk(5).Silence(7);

@@ -26,7 +26,7 @@ public sealed class SimulatedHostTests
     }
 
     [Fact]
-    public void Probe_TellsTheTruth()
+    public void Probe_ReportsTheActualState()
     {
         Assert.Equal(OperationOutcome.NotRunning, Do(OperationKind.Probe));
         Do(OperationKind.Start);

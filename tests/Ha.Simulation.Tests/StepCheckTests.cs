@@ -143,7 +143,7 @@ public sealed class StepCheckTests
     }
 
     [Fact]
-    public void OperationsThatFailAsFastAsTheyAreTriedAgain_AreTold()
+    public void OperationsThatFailAsFastAsTheyAreTriedAgain_AreReported()
     {
         var books = new CheckerRecords();
         void Tell(int from, int to)

@@ -17,7 +17,7 @@ public sealed class AlertsPageTests(Browser browser, DashboardSite site) : Dashb
 
     [Fact]
     [Trait(Category.Name, Category.Smoke)]
-    public async Task NobodyIsTold_AChannelIsAddedAndTested()
+    public async Task NobodyIsNotified_AChannelIsAddedAndTested()
     {
         Answer(_ => Results.Json(Slack, ApiSession.Json, statusCode: 201));
         var page = await OpenAsync("/alerts");

@@ -101,7 +101,7 @@ public sealed class BrowserTests(Browser browser, DashboardSite site) : Dashboar
 
     [Fact]
     [Trait(Category.Name, Category.Smoke)]
-    public async Task Standby_ByKeyboardOnly_AsksFirstCarriesTheReasonAndTellsTheOutcome()
+    public async Task Standby_ByKeyboardOnly_AsksFirstCarriesTheReasonAndReportsTheOutcome()
     {
         var now = DateTimeOffset.UtcNow;
         var running = SampleCluster.Operation("op-1", CommandState.Running, now);

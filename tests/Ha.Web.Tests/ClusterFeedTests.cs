@@ -114,7 +114,7 @@ public sealed class ClusterFeedTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task TokenRefusedEverywhere_IsTold()
+    public async Task TokenRefusedEverywhere_IsReported()
     {
         foreach (var api in new[] { "s1:8443", "s2:8443" })
         {

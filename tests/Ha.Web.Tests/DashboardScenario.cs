@@ -29,7 +29,7 @@ public abstract class DashboardScenario(Browser browser, DashboardSite site) : I
     }
 
     /// <summary>Both tell it, for the same reason.</summary>
-    private protected async Task TellAsync(ClusterEvent happened)
+    private protected async Task PublishAsync(ClusterEvent happened)
     {
         await First.PushAsync(happened);
         await Second.PushAsync(happened);

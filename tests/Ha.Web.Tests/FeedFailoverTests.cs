@@ -108,7 +108,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task WrongToken_IsToldForWhatItIs()
+    public async Task WrongToken_IsReportedAsSuch()
     {
         await using var feed = NewFeed("wrong");
 
@@ -162,7 +162,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task RefusedCommand_IsNotTriedElsewhereAndTellsTheReason()
+    public async Task RefusedCommand_IsNotTriedElsewhereAndReportsTheReason()
     {
         first.OnCommand = _ => FakeApi.Problem(409, "The node is in standby", "Set it active first.");
 

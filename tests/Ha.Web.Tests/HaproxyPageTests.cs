@@ -116,7 +116,7 @@ public sealed class HaproxyPageTests(Browser browser, DashboardSite site) : Dash
     }
 
     [Fact]
-    public async Task OneNodeIsGone_TheOtherIsShownAndTheReasonTold()
+    public async Task OneNodeIsGone_TheOtherIsShownAndTheReasonReported()
     {
         await ShowAsync(SampleHaproxy.Cluster(DateTimeOffset.UtcNow));
         First.Haproxy = [SampleHaproxy.On("s1")];

@@ -80,8 +80,8 @@ public sealed class HistoryPageTests(Browser browser, DashboardSite site) : Dash
         await Assertions.Expect(page.GetByText(Back)).ToBeVisibleAsync();
 
         var stopped = GroupStateMessages.GroupStopped("web");
-        await TellAsync(SampleCluster.Routine(49) with { At = DateTimeOffset.UtcNow });
-        await TellAsync(SampleCluster.Event(50, stopped, at: DateTimeOffset.UtcNow, kind: EventKind.GroupStopped));
+        await PublishAsync(SampleCluster.Routine(49) with { At = DateTimeOffset.UtcNow });
+        await PublishAsync(SampleCluster.Event(50, stopped, at: DateTimeOffset.UtcNow, kind: EventKind.GroupStopped));
 
         await page.GetByText("1 new event").ClickAsync();
         await Assertions.Expect(page.GetByText(stopped.Text)).ToBeVisibleAsync();

@@ -6,7 +6,7 @@ namespace Ha.Web.Tests;
 public sealed class IncidentPhaseTests
 {
     [Fact]
-    public void WhatHappenedWhatWasDoneAndWhatCameAfterIt_AreToldApart()
+    public void WhatHappenedWhatWasDoneAndWhatCameAfterIt_AreDistinguished()
     {
         var phases = IncidentPhase.Of(
         [

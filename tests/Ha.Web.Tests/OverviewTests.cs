@@ -152,7 +152,7 @@ public sealed class OverviewTests
     }
 
     [Fact]
-    public async Task HangingHeartbeatLoop_IsTold() => Assert.Contains(
+    public async Task HangingHeartbeatLoop_IsReported() => Assert.Contains(
         "has not run for",
         await RenderAsync(Live(AtRest) with { Alive = new AliveSign(SampleCluster.Then, 42, 4200, 4200) }),
         StringComparison.Ordinal);

@@ -103,7 +103,7 @@ public sealed class ValueTextTests
     }
 
     [Fact]
-    public void Move_TellsTheClusterWhereTheViewerBelievesTheGroupRuns()
+    public void Move_SendsWhereTheViewerBelievesTheGroupRuns()
     {
         var plan = CommandPlan.Move(Cluster, Cluster.Groups[0], "s2");
 
@@ -122,7 +122,7 @@ public sealed class ValueTextTests
     }
 
     [Fact]
-    public void Announcement_TellsMovesAndDeathsOnce()
+    public void Announcement_ReportsMovesAndDeathsOnce()
     {
         var after = Cluster with
         {

@@ -56,8 +56,7 @@ internal sealed class NodeImport
         SortedText.Empty.AddRange(values.Where(static pair => !string.IsNullOrEmpty(pair.Value))
             .Select(static pair => KeyValuePair.Create(pair.Name, pair.Value!)));
 
-    /// <param name="isAssumed">Whether the file is the other node's, so that the priorities must differ from
-    /// it.</param>
+    /// <param name="isAssumed">Whether the file is the other node's, so that the priorities must differ.</param>
     public ConfigurationDocument ToDocument(bool isAssumed)
     {
         var services = new VirtualServerImport(root, scripts, tracks).Read(node);

@@ -91,7 +91,7 @@ internal sealed class CheckParameterChecks(DocumentFindings findings)
                 && number >= parameter.Min && number <= parameter.Max,
                 $"an integer from {parameter.Min} to {parameter.Max}"),
             CheckValue.Path => (value.StartsWith('/') && value.Length > 1, "an absolute path"),
-            CheckValue.Word => (parameter.Words.Contains(value), $"one of {string.Join(", ", parameter.Words)}"),
+            CheckValue.Word => (parameter.Choices.Contains(value), $"one of {string.Join(", ", parameter.Choices)}"),
             CheckValue.Duration => (DurationText.TryParse(value) is { Ticks: > 0 }, "a positive duration"),
             CheckValue.Url => (TryReadUrl(value, out _), "an HTTP or HTTPS URL without credentials or a fragment"),
             CheckValue.Status => (StatusRanges.TryParse(value) is not null, "a list of status codes from 100 to 599"),

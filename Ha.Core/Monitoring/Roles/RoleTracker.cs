@@ -85,8 +85,8 @@ public sealed class RoleTracker(string group, NodeRole? reported)
         hook.SyncGroup == true ? "GROUP" : "INSTANCE", hook.Name ?? group,
         Role!.Value switch
         {
-            NodeRole.Active => "MASTER", NodeRole.Standby => "BACKUP", NodeRole.Fault => "FAULT", NodeRole.Stop =>
-                "STOP",
+            NodeRole.Active => "MASTER", NodeRole.Standby => "BACKUP", NodeRole.Fault => "FAULT",
+            NodeRole.Stop => "STOP",
         },
         $"{(hook.SyncGroup == true ? 0 : priority)}",
     ];

@@ -7,7 +7,7 @@ public static class Suppositions
 {
     /// <summary>Applies, in this order: node failures, standby, end of standby, resource failures.</summary>
     /// <returns>The resulting state and a description of each change, or the reason for a rejection.</returns>
-    public static (ClusterState? State, ImmutableArray<string> Words, string? Refusal) Apply(
+    public static (ClusterState? State, ImmutableArray<string> Descriptions, string? Refusal) Apply(
         ActiveConfiguration configuration, ClusterState state, SimulationRequest wanted)
     {
         var words = ImmutableArray.CreateBuilder<string>();

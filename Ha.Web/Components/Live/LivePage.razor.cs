@@ -164,7 +164,7 @@ public sealed partial class LivePage
         if (view.Snapshot is { } after && !ReferenceEquals(before, after))
         {
             announcement = Announcement.Between(before, after) ?? announcement;
-            TellOutcome(after);
+            ShowOutcome(after);
         }
 
         StateHasChanged();
@@ -244,7 +244,7 @@ public sealed partial class LivePage
     }
 
     /// <summary>Shows the outcome of the command that this page submitted.</summary>
-    private void TellOutcome(ClusterSnapshot cluster)
+    private void ShowOutcome(ClusterSnapshot cluster)
     {
         if (this.followed is not { } followed
             || cluster.Operations.FirstOrDefault(one => one.Id == followed.OperationId) is not { } operation

@@ -56,7 +56,7 @@ public sealed class ArbiterTests
     }
 
     [Fact]
-    public void MembersStandStillOrDie_AMajorityAnswers_WithoutOneItIsTold_AndTheGrantOutlivesIt()
+    public void MembersStandStillOrDie_AMajorityAnswers_WithoutOneItIsReported_AndTheGrantOutlivesIt()
     {
         using var etcd = new EtcdServers(3);
         using var s1 = new ArbiterSeat("s1", etcd.Settings(TimeSpan.FromSeconds(5)));
@@ -79,7 +79,7 @@ public sealed class ArbiterTests
     }
 
     [Fact]
-    public void EtcdIsFull_TheHolderIsTold_AndTheOtherStillHearsWhoHoldsIt()
+    public void EtcdIsFull_TheHolderIsNotified_AndTheOtherStillHearsWhoHoldsIt()
     {
         using var etcd = new EtcdServers(1, quotaBytes: 200_000);
         using var s1 = new ArbiterSeat("s1", etcd.Settings(Lease));

@@ -125,7 +125,7 @@ public sealed class GrantRegisterTests
     }
 
     [Fact]
-    public void ClientThatStartsAgain_IsToldWhatTheAgentHasSeen_AndDoesNotBelieveAnOlderEtcd()
+    public void ClientThatStartsAgain_LearnsWhatTheAgentHasSeen_AndDoesNotBelieveAnOlderEtcd()
     {
         var (s1, s2) = (Of("s1"), Of("s2"));
         Begin(s1, s2);

@@ -26,7 +26,7 @@ public sealed class ClientWatchTests : IDisposable
         hosts.S2.Serve();
         var waiting = hosts.Connect(50, address);
         var others = hosts.Connect(5, Other);
-        hosts.S1.WaitUntilTold(55);
+        hosts.S1.WaitUntilReported(55);
 
         Die();
         hosts.S2.Hold(address);
@@ -47,7 +47,7 @@ public sealed class ClientWatchTests : IDisposable
         hosts.S1.Serve(port: 81);
         var closed = hosts.Connect(10, Vip, port: 80);
         var cut = hosts.Connect(5, Other, port: 81);
-        hosts.S1.WaitUntilTold(15);
+        hosts.S1.WaitUntilReported(15);
 
         ending.Dispose();
         HostsWithClients.WaitUntilReset(closed);
@@ -67,10 +67,10 @@ public sealed class ClientWatchTests : IDisposable
         hosts.S1.Hold(Vip);
         var service = hosts.S1.Serve();
         var waiting = hosts.Connect(5, Vip);
-        hosts.S1.WaitUntilTold(5);
+        hosts.S1.WaitUntilReported(5);
 
         hosts.S1.GiveBack(Vip);
-        hosts.S1.WaitUntilTold(0);
+        hosts.S1.WaitUntilReported(0);
         service.Dispose(); // its resets cannot be sent without the address
         hosts.S1.Hold(Vip);
 
@@ -104,7 +104,7 @@ public sealed class ClientWatchTests : IDisposable
         hosts.S1.Hold(Vip);
         hosts.S1.Serve();
         var waiting = hosts.Connect(5, Vip, fromPort: 5000);
-        hosts.S1.WaitUntilTold(5);
+        hosts.S1.WaitUntilReported(5);
 
         Die();
         hosts.S2.Hold(Vip);
@@ -118,7 +118,7 @@ public sealed class ClientWatchTests : IDisposable
         hosts.S1.Hold(Vip);
         hosts.S1.Serve();
         hosts.Connect(5, Vip);
-        hosts.S1.WaitUntilTold(5);
+        hosts.S1.WaitUntilReported(5);
         Die();
         hosts.S2.Hold(Vip, tickles: 1000);
         Wait.Until(() => hosts.S2.Host.Execute("ip", "neighbour").Contains("10.78.0.10 ", StringComparison.Ordinal),
@@ -152,7 +152,7 @@ public sealed class ClientWatchTests : IDisposable
     }
 
     [Fact]
-    public void ParameterIsZero_NobodyIsToldOfTheClients()
+    public void ParameterIsZero_NobodyIsNotifiedOfTheClients()
     {
         hosts.S1.Hold(Vip, tickles: 0);
         hosts.S1.Hold(Other);
@@ -160,7 +160,7 @@ public sealed class ClientWatchTests : IDisposable
         hosts.Connect(3, Vip);
         hosts.Connect(2, Other);
 
-        hosts.S1.WaitUntilTold(2);
+        hosts.S1.WaitUntilReported(2);
         Assert.DoesNotContain(hosts.S1.Told, static one => one.Own == Connections.Number(Vip));
     }
 
@@ -173,7 +173,7 @@ public sealed class ClientWatchTests : IDisposable
         hosts.S1.Hold(Vip);
         hosts.S1.Serve();
         var waiting = hosts.Connect(3, Vip);
-        hosts.S1.WaitUntilTold(3);
+        hosts.S1.WaitUntilReported(3);
 
         Die();
         hosts.S2.Hold(Vip);

@@ -16,7 +16,7 @@ public sealed class ConnectionPublisherTests
     public ConnectionPublisherTests() => own.StartSeries(1);
 
     [Fact]
-    public void OnlyChangesAreTold()
+    public void OnlyChangesAreReported()
     {
         Assert.Equal([(ClientChange.Opened, 3)], Look(Of(3), Vip));
         Assert.Empty(Look(Of(3), Vip));
@@ -24,7 +24,7 @@ public sealed class ConnectionPublisherTests
     }
 
     [Fact]
-    public void MoreClientsThanTheLimits_AreToldBitByBit_AndThoseBeyondAreLeftAlone()
+    public void MoreClientsThanTheLimits_AreNotifiedBitByBit_AndThoseBeyondAreLeftAlone()
     {
         var all = Of(ConnectionPublisher.MaxConnections + 1000);
         var told = 0;
@@ -40,7 +40,7 @@ public sealed class ConnectionPublisherTests
     }
 
     [Fact]
-    public void AmongAStreamOfShortConnections_OnlyThoseThatLastAreTold()
+    public void AmongAStreamOfShortConnections_OnlyThoseThatLastAreReported()
     {
         var lasting = Of(500);
         for (var second = 1; second < 10; second++) Look([.. lasting, .. Of(2000, first: second * 10_000)], Vip);
@@ -49,7 +49,7 @@ public sealed class ConnectionPublisherTests
     }
 
     [Fact]
-    public void QuickLooks_TellAConnectionAtItsSecondLook_AndLeaveItsEndToTheNextRegularOne()
+    public void QuickLooks_ReportAConnectionAtItsSecondLook_AndLeaveItsEndToTheNextRegularOne()
     {
         own.Wanted([Number(Vip)], []);
 
@@ -85,7 +85,7 @@ public sealed class ConnectionPublisherTests
     }
 
     [Fact]
-    public void ManyAreCutOff_AllAreToldInTheEnd_AndNobodyTwice()
+    public void ManyAreCutOff_AllAreNotifiedInTheEnd_AndNobodyTwice()
     {
         var all = Of(3000);
         for (var looks = 0; looks < 20; looks++) Look(all, Vip);
@@ -98,7 +98,7 @@ public sealed class ConnectionPublisherTests
     }
 
     [Fact]
-    public void NewSeries_ReplacesWhatWasToldBefore_AndAnOldOneThatComesLateIsIgnored()
+    public void NewSeries_ReplacesWhatWasReportedBefore_AndAnOldOneThatComesLateIsIgnored()
     {
         Look(Of(5), Vip);
         own.StartSeries(2);
@@ -109,7 +109,7 @@ public sealed class ConnectionPublisherTests
     }
 
     [Fact]
-    public void PeersThatTellTooMuch_FindNoEndlessMemory()
+    public void PeersThatReportTooMuch_FindNoEndlessMemory()
     {
         foreach (var peer in new[] { "s1", "s3", "s4" })
         {

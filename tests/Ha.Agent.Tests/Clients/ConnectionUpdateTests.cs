@@ -12,7 +12,7 @@ public sealed class ConnectionUpdateTests
     [Theory]
     [InlineData("192.168.1.100", 40)]
     [InlineData("fd77::100", 13)]
-    public void WhatIsTold_IsReadAsItWas_AndFitsIntoOnePacket(string own, int most)
+    public void WhatIsReported_IsReadAsItWas_AndFitsIntoOnePacket(string own, int most)
     {
         Assert.Equal(most, ConnectionUpdate.MaxConnections(isFour: !own.Contains(':')));
         foreach (var change in Enum.GetValues<ClientChange>())

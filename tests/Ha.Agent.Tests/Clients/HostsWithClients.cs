@@ -216,7 +216,7 @@ internal sealed class ServingNode : IDisposable
 
     public void CutOff() => isCutOff = true;
 
-    public void WaitUntilTold(int connections) => Wait.Until(() =>
+    public void WaitUntilReported(int connections) => Wait.Until(() =>
     {
         lock (Told) return Told.Count == connections;
     }, () => $"{name} has told of {Told.Count} connections, not of {connections}");

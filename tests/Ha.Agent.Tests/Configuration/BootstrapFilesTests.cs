@@ -49,7 +49,7 @@ public sealed class BootstrapFilesTests : IDisposable
     [InlineData("haresources")]
     [InlineData("hooks.d")]
     [InlineData("")]
-    public void WhatEverybodyMayWrite_IsAnErrorWithTheCommandThatMendsIt(string name)
+    public void WhatEverybodyMayWrite_IsAnErrorWithTheCommandThatFixesIt(string name)
     {
         Directory.CreateDirectory(directory.Path("hooks.d"));
         var path = Path.TrimEndingDirectorySeparator(directory.Path(name));

@@ -68,7 +68,7 @@ public sealed class CheckConfigTests : IDisposable
     }
 
     [Fact]
-    public void ScriptThatCannotTellItsState_IsWarnedOf_WithWhatToWrite()
+    public void ScriptThatCannotReportItsState_IsWarnedOf_WithWhatToWrite()
     {
         Assert.Equal(0, Check(state: directory.Path("state")));
 

@@ -41,7 +41,7 @@ public sealed class HaproxyLifeTests : IDisposable
     }
 
     [Fact]
-    public void Killed_ItIsToldAtOnce_NotByTheNextLook()
+    public void Killed_ItIsReportedAtOnce_NotByTheNextLook()
     {
         bench.Parameters["check_interval"] = "60000";
         bench.Run(OperationKind.Start);
@@ -58,7 +58,7 @@ public sealed class HaproxyLifeTests : IDisposable
     }
 
     [Fact]
-    public void WorkerAloneKilled_IsToldAtOnce_AndAnotherStartLeavesOnlyOneHaproxy()
+    public void WorkerAloneKilled_IsReportedAtOnce_AndAnotherStartLeavesOnlyOneHaproxy()
     {
         bench.Parameters["check_interval"] = "60000";
         bench.Run(OperationKind.Start);
@@ -136,7 +136,7 @@ public sealed class HaproxyLifeTests : IDisposable
     }
 
     [Fact]
-    public void ConnectionsUsedUp_IsToldOnce_AndNoFailure()
+    public void ConnectionsUsedUp_IsReportedOnce_AndNoFailure()
     {
         bench.WriteConfiguration(connections: 10);
         bench.Parameters["check_interval"] = "100";
@@ -211,7 +211,7 @@ public sealed class HaproxyLifeTests : IDisposable
     }
 
     [Fact]
-    public void MasterThatExecutesItselfAnew_IsFoundInEveryMoment()
+    public void MasterThatExecutesItselfAgain_IsFoundInEveryMoment()
     {
         // A shell script that does nothing else, for as long as the test's folder is there.
         var again = bench.File("again");

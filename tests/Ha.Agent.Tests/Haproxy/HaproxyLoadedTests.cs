@@ -79,7 +79,7 @@ public sealed class HaproxyLoadedTests : IDisposable
     }
 
     [Fact]
-    public void AgentStartsAnew_ItKnowsWhatWasLoadedBefore()
+    public void AgentRestarts_ItKnowsWhatWasLoadedBefore()
     {
         var first = Started();
         bench.WriteConfiguration("other");

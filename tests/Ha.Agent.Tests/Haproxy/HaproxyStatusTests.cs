@@ -15,7 +15,7 @@ public sealed class HaproxyStatusTests : IDisposable
     public void Dispose() => bench.Dispose();
 
     [Fact]
-    public void RunningOne_TellsProcessFrontendsBackendsAndServers()
+    public void RunningOne_ReportsProcessFrontendsBackendsAndServers()
     {
         bench.Run(OperationKind.Start);
         bench.Request();
@@ -102,7 +102,7 @@ public sealed class HaproxyStatusTests : IDisposable
     }
 
     [Fact]
-    public void ServerThatHaproxyDoesNotKnow_IsToldOnce()
+    public void ServerThatHaproxyDoesNotKnow_IsReportedOnce()
     {
         bench.Run(OperationKind.Start);
         Want(Intent("nobody", HaproxyServerAdmin.Drain, null), Intent("a", HaproxyServerAdmin.Drain, null));

@@ -48,7 +48,7 @@ public sealed class UnreadFilesTests
     }
 
     [Fact]
-    public void WhereClientsCome_ItsOperatorsAreToldOnceWhenItLasts()
+    public void WhereClientsCome_ItsOperatorsAreNotifiedOnceWhenItLasts()
     {
         Look(0, HaproxyTurn.Serves, isUnread: false);
         var advice = Enumerable.Range(0, 600).Select(_ => Look(1, HaproxyTurn.Serves)).ToList();

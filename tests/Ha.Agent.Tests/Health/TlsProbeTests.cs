@@ -91,7 +91,7 @@ public sealed class TlsProbeTests : IDisposable
     }
 
     [Fact]
-    public void WhatIsNoTls_IsToldSo()
+    public void WhatIsNoTls_IsReported()
     {
         using var server = new HttpServer(Answer);
 
@@ -101,7 +101,7 @@ public sealed class TlsProbeTests : IDisposable
     }
 
     [Fact]
-    public void AuthorityFileThatIsNone_IsToldSo()
+    public void AuthorityFileThatIsNone_IsReported()
     {
         using var certificate = Certificate("a", Now.AddDays(5));
         using var server = new HttpServer(Answer, certificate);

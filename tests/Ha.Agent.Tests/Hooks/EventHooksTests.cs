@@ -40,7 +40,7 @@ public sealed class EventHooksTests : IDisposable
     }
 
     [Fact]
-    public void Hook_IsToldTheEvent_InOurNamesAndInHeartbeats()
+    public void Hook_ReceivesTheEvent_InOurNamesAndInHeartbeats()
     {
         Write("hooks.d/show", $"{{ echo \"$#:$1:$2\"; env; pwd; }} > {folder.File("seen")}");
         using var hooks = Start();

@@ -238,7 +238,7 @@ public sealed class EventJournalTests : IDisposable
     }
 
     [Fact]
-    public void DirectoryCannotBeUsed_IsTold_MemoryGoesOn_AndTheEventsAreWrittenWhenItCan()
+    public void DirectoryCannotBeUsed_IsReported_MemoryGoesOn_AndTheEventsAreWrittenWhenItCan()
     {
         var path = folder.File("taken");
         File.WriteAllText(path, "");

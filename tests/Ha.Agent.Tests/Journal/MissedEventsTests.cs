@@ -29,7 +29,7 @@ public sealed class MissedEventsTests : IDisposable
     }
 
     [Fact]
-    public void NodeThatWasDead_LearnsOfItsOwnDeath_AndBothHistoriesTellTheSameStory()
+    public void NodeThatWasDead_LearnsOfItsOwnDeath_AndBothHistoriesAgree()
     {
         Both(Event("s1", 1, EventKind.NodeHeard, "s2 is heard"));
         one.Journal.Append(Event("s1", 2, EventKind.NodeDead, "node s2 is dead"));
@@ -40,8 +40,8 @@ public sealed class MissedEventsTests : IDisposable
         one.Joins();
         two.Joins();
 
-        Wait.Until(() => Story(one).SequenceEqual(Story(two)), "both journals have the same events");
-        Assert.Equal(250, Story(two).Count);
+        Wait.Until(() => EventIds(one).SequenceEqual(EventIds(two)), "both journals have the same events");
+        Assert.Equal(250, EventIds(two).Count);
         var death = Read(two).Single(entry => entry.Event.Kind == EventKind.NodeDead);
         Assert.True(death.WasMissed);
         Assert.False(Read(one).Single(entry => entry.Event.Kind == EventKind.NodeDead).WasMissed);
@@ -54,7 +54,7 @@ public sealed class MissedEventsTests : IDisposable
         one.Journal.Append(late);
 
         two.Joins();
-        Wait.Until(() => Story(two).Contains(late.Id), "it is fetched");
+        Wait.Until(() => EventIds(two).Contains(late.Id), "it is fetched");
 
         Assert.False(two.Missed.IsNew(late));
         Assert.True(two.Missed.IsNew(Event("s1", 8, EventKind.LinkUp, "link s2 up")));
@@ -74,7 +74,7 @@ public sealed class MissedEventsTests : IDisposable
 
     private static ImmutableArray<JournalEntry> Read(Node node) => node.Journal.Read(0, 1000);
 
-    private static List<string> Story(Node node) =>
+    private static List<string> EventIds(Node node) =>
         [.. Read(node).Select(entry => entry.Event.Id).Order(StringComparer.Ordinal)];
 
     private sealed class Node : IDisposable

@@ -90,7 +90,7 @@ public sealed class HeartbeatLogTests : IDisposable
     }
 
     [Fact]
-    public void MovedFile_IsCreatedAnew()
+    public void MovedFile_IsRecreated()
     {
         using var log = Open();
         log.Write(LogLevel.Info, "before");

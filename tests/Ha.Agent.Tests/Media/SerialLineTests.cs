@@ -99,7 +99,7 @@ public sealed class SerialLineTests : IDisposable
     }
 
     [Fact]
-    public void AdapterIsPulledOut_ItIsToldAndTheLineWorksWhenItIsBack()
+    public void AdapterIsPulledOut_ItIsReportedAndTheLineWorksWhenItIsBack()
     {
         cable.Unplug(0);
         Assert.Equal(ReceiveStatus.Nothing, one.Receive(buffer, now).Status);
@@ -119,7 +119,7 @@ public sealed class SerialLineTests : IDisposable
     }
 
     [Fact]
-    public void CableIsPulled_ItIsToldWhenTheNodeIsHeardElsewhere_AndEndsWithTheNextHeartbeat()
+    public void CableIsPulled_ItIsReportedWhenTheNodeIsHeardElsewhere_AndEndsWithTheNextHeartbeat()
     {
         isHeardElsewhere = false;
         Pass(100);

@@ -156,7 +156,7 @@ public sealed class ArpAnnouncerTests : IDisposable
     }
 
     [Fact]
-    public void LoopbackHasNobodyToTell()
+    public void LoopbackHasNoNeighborToNotify()
     {
         var lo = hosts.One.Run(() =>
         {

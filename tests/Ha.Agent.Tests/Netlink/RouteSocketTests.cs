@@ -61,7 +61,7 @@ public sealed class RouteSocketTests(HostPair hosts) : IClassFixture<HostPair>
     });
 
     [Fact]
-    public void Interface_TellsItsStateAndHardwareAddress() => On(routes =>
+    public void Interface_ReportsItsStateAndHardwareAddress() => On(routes =>
     {
         var eth0 = routes.FindInterface("eth0")!;
         var mac = Convert.ToHexString(eth0.HardwareAddress.Span);

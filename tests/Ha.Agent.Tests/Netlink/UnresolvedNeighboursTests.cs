@@ -28,7 +28,7 @@ public sealed class UnresolvedNeighboursTests : IDisposable
     [Theory]
     [InlineData("10.77.0.2")]
     [InlineData("fd77::2")]
-    public void LinkWorksAgain_WhoeverTheKernelLooksForIsKnownAtOnce(string neighbour)
+    public void LinkWorksAgain_AHostThatTheKernelLooksForIsKnownAtOnce(string neighbour)
     {
         // The kernel has asked while the link was dark, and does not ask again by itself while the test runs.
         foreach (var family in new[] { "ipv4", "ipv6" })

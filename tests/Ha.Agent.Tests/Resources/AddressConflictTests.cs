@@ -115,7 +115,7 @@ public sealed class AddressConflictTests : IDisposable
     }
 
     [Fact]
-    public void UrgentClaim_TakesTheAddressAtOnce_ThenTellsOfTheForeignHolder_AndAnswersItOnce()
+    public void UrgentClaim_TakesTheAddressAtOnce_ThenReportsTheForeignHolder_AndAnswersItOnce()
     {
         hosts.Two.Execute("ip", "addr", "add", "10.77.0.100/24", "dev", "eth0");
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());

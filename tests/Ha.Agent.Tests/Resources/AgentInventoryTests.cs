@@ -18,7 +18,7 @@ public sealed class AgentInventoryTests : IDisposable
     public void Dispose() => folder.Dispose();
 
     [Fact]
-    public void EveryAgentOfThePackage_TellsItsParameters()
+    public void EveryAgentOfThePackage_ReportsItsParameters()
     {
         var inventory = new AgentInventory(folder.Environment, folder.Groups);
         var types = inventory.Types

@@ -104,7 +104,7 @@ public sealed class DebianAgentsTests : IDisposable
     }
 
     [Fact]
-    public void MailTo_TellsOfTakeoverAndRelease()
+    public void MailTo_ReportsTakeoverAndRelease()
     {
         var mails = folder.File("mails");
         folder.Add("mail", $"echo \"$@\" >> {mails}; cat > /dev/null");

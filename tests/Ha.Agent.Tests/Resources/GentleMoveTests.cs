@@ -130,7 +130,7 @@ public sealed class GentleMoveTests : TwoKeepers
     }
 
     [Fact]
-    public void NobodyComesAndNobodyTakesIt_ItIsGivenUp_AndNothingIsToldOfClients()
+    public void NobodyComesAndNobodyTakesIt_ItIsGivenUp_AndNothingIsReportedOfClients()
     {
         former.Do("10.77.0.100", OperationKind.Start);
 

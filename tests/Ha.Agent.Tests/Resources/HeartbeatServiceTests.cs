@@ -47,7 +47,7 @@ public sealed class HeartbeatServiceTests : IDisposable
     [InlineData("case $1 in status) echo 'myservice is stopped'; exit 3 ;; esac")]
     [InlineData("case $1 in status) exit 0 ;; esac")]
     [InlineData("[ \"$1\" = status ] && echo running >&2; exit 0")]
-    public void ScriptThatCannotTell_IsStartedOnceAndRunsOn(string body)
+    public void ScriptThatCannotReport_IsStartedOnceAndRunsOn(string body)
     {
         var service = folder.Add("data", body);
 
@@ -76,7 +76,7 @@ public sealed class HeartbeatServiceTests : IDisposable
     }
 
     [Fact]
-    public void ScriptThatCanTell_IsBelieved()
+    public void ScriptThatCanReport_IsBelieved()
     {
         var httpd = Httpd();
 
@@ -121,7 +121,7 @@ public sealed class HeartbeatServiceTests : IDisposable
     }
 
     [Fact]
-    public void NextLifeOfTheAgent_DoesNotBelieveWhatCouldNotTellBefore()
+    public void NextLifeOfTheAgent_DoesNotBelieveWhatCouldNotReportBefore()
     {
         var disk = folder.Add("disk", "case $1 in status) echo 'the name of a resource is needed' ;; esac");
         Do(disk, OperationKind.Start);
@@ -185,7 +185,7 @@ public sealed class HeartbeatServiceTests : IDisposable
     [InlineData("# usage: start|status\necho \"usage: $0 {start|stop|status}\"", false)]
     [InlineData("killall nfsd; /etc/init.d/nfs restart; exit 0", false)]
     [InlineData("case $1 in\nstart)\n  run ;;\nstop)\n  end ;;\nesac", false)]
-    public void TextOfAScript_TellsWhetherItKnowsStatus(string body, bool knows)
+    public void TextOfAScript_ShowsWhetherItKnowsStatus(string body, bool knows)
     {
         folder.Add("script", body);
         Assert.Equal(knows, ScriptText.ImplementsStatus(Path.Combine(folder.Directory, "resource.d", "script")));

@@ -7,7 +7,7 @@ namespace Ha.Agent.Tests.Resources;
 public sealed class MediumCarrierTests : KeeperOnAHost
 {
     [Fact]
-    public void CarrierOfAMediumIsLostAndReturns_TheEngineIsToldOfBoth()
+    public void CarrierOfAMediumIsLostAndReturns_TheEngineIsNotifiedOfBoth()
     {
         hosts.Two.Execute("ip", "link", "set", "eth0", "down");
         Wait.Until(() => Told().SequenceEqual([(0, false)]), "lost");

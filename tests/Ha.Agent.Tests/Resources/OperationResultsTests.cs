@@ -15,7 +15,7 @@ public sealed class OperationResultsTests
     private long number;
 
     [Fact]
-    public void Results_AreToldNewestFirst_WithWhatIsKnownOfEach()
+    public void Results_AreReportedNewestFirst_WithWhatIsKnownOfEach()
     {
         Add("web", OperationKind.Start, Exit(0, "up"), OperationResult.Succeeded("up"));
         Add("web", OperationKind.Monitor, Exit(1, "no answer"),
@@ -88,7 +88,7 @@ public sealed class OperationResultsTests
     }
 
     [Fact]
-    public void WithoutAResource_TheLastOfEachIsTold_InTheOrderOfIds()
+    public void WithoutAResource_TheLastOfEachIsReported_InTheOrderOfIds()
     {
         Add("web", OperationKind.Probe, null, new(OperationOutcome.NotRunning, ""));
         Add("db", OperationKind.Probe, null, new(OperationOutcome.NotRunning, ""));

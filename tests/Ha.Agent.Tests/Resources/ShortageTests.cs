@@ -64,7 +64,7 @@ public sealed class ShortageTests : IDisposable
     }
 
     [Fact]
-    public void Shortage_IsToldOnce_AndItsEndOnce()
+    public void Shortage_IsReportedOnce_AndItsEndOnce()
     {
         var shortages = new Shortages("s1", Take, TimeSpan.Zero);
 

@@ -35,7 +35,7 @@ public sealed class VirtualIpLinksTests : KeeperOnAHost
     [Theory]
     [InlineData(Address)]
     [InlineData("fd77::100")]
-    public void CarrierLostWhereTheAddressOnlyCouldBe_IsToldToo_AndRefusesAStart(string address)
+    public void CarrierLostWhereTheAddressOnlyCouldBe_IsReportedToo_AndRefusesAStart(string address)
     {
         var vip = Vip(address);
         Do(vip, OperationKind.Probe);
@@ -75,7 +75,7 @@ public sealed class VirtualIpLinksTests : KeeperOnAHost
     }
 
     [Fact]
-    public void OwnAddressSetAnew_IsWhatTheHostSpeaksAsAgain()
+    public void OwnAddressSetAgain_IsWhatTheHostSpeaksAsAgain()
     {
         string[] both = [Address, "10.77.0.101"];
         foreach (var address in both) Do(Vip(address), OperationKind.Start);
@@ -205,7 +205,7 @@ public sealed class VirtualIpLinksTests : KeeperOnAHost
     }
 
     [Fact]
-    public void InterfaceThatFlaps_IsToldOfAFewTimesOnly()
+    public void InterfaceThatFlaps_IsReportedAFewTimesOnly()
     {
         Do(Vip(Address), OperationKind.Start);
         // The kernel itself tells of carriers once a second at most when it is in a hurry.
@@ -226,7 +226,7 @@ public sealed class VirtualIpLinksTests : KeeperOnAHost
     }
 
     [Fact]
-    public void OwnAddressOfTheHostGone_IsTold()
+    public void OwnAddressOfTheHostGone_IsReported()
     {
         hosts.One.Execute("ip", "addr", "add", "10.88.0.1/24", "dev", "eth0");
         hosts.One.Execute("ip", "addr", "del", "10.77.0.1/24", "dev", "eth0");

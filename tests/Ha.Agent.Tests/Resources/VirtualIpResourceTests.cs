@@ -171,7 +171,7 @@ public sealed class VirtualIpResourceTests : IDisposable
     }
 
     [Fact]
-    public void AddressThatTheKernelRefusesToUse_IsClaimedAnew()
+    public void AddressThatTheKernelRefusesToUse_IsClaimedAgain()
     {
         hosts.One.Run(() => File.WriteAllText("/proc/sys/net/ipv6/conf/eth0/accept_dad", "1"));
         hosts.Two.Execute("ip", "addr", "add", "fd77::100/64", "dev", "eth0", "nodad");

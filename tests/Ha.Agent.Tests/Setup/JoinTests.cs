@@ -70,7 +70,7 @@ public sealed class JoinTests : IDisposable
     }
 
     [Fact]
-    public async Task ServerWithAnotherName_IsToldWhichIsExpected_AndMayTryAgain()
+    public async Task ServerWithAnotherName_LearnsWhichIsExpected_AndMayTryAgain()
     {
         var waiting = Wait(Limit);
         var refused = Assert.Throws<SetupException>(

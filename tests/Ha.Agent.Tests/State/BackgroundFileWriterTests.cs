@@ -14,7 +14,7 @@ public sealed class BackgroundFileWriterTests : IDisposable
     public void Dispose() => folder.Dispose();
 
     [Fact]
-    public void DirectoryIsMissing_ToldOnce_AndTheNewestIsThereWhenItCanBeWritten()
+    public void DirectoryIsMissing_ReportedOnce_AndTheNewestIsThereWhenItCanBeWritten()
     {
         var state = folder.File("state");
         using var files = new BackgroundFileWriter(state, reports.Enqueue, retryPause: TimeSpan.FromMilliseconds(5));

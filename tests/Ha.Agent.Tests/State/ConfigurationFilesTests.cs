@@ -61,7 +61,7 @@ public sealed class ConfigurationFilesTests : IDisposable
     }
 
     [Fact]
-    public void StonithLines_FenceUntilThereIsADocument_WhichIsToldWhenItHasNoDevices()
+    public void StonithLines_FenceUntilThereIsADocument_WhichIsReportedWhenItHasNoDevices()
     {
         ConfigurationFiles.Write(state.Path, Read().History);
         var withLines = bootstrap with
@@ -195,7 +195,7 @@ public sealed class ConfigurationFilesTests : IDisposable
     }
 
     [Fact]
-    public void DocumentThatEverybodyMayWrite_IsNotRun_AndTheCommandThatMendsItIsTold()
+    public void DocumentThatEverybodyMayWrite_IsNotRun_AndTheCommandThatFixesItIsReported()
     {
         ConfigurationFiles.Write(state.Path, Read().History);
         var path = ConfigurationFiles.DocumentPath(state.Path);

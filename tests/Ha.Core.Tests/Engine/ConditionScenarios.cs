@@ -98,7 +98,7 @@ public sealed class ConditionScenarios
     }
 
     [Fact]
-    public void ServiceThatRunsCouldNotBeStartedAnew_StaysWhereItIs_UntilItDies()
+    public void ServiceThatRunsCouldNotBeRestarted_StaysWhereItIs_UntilItDies()
     {
         var cluster = Serving();
         cluster["s1"].Misses(Proxy, HaproxyFileMessages.HaproxyFileCondition("haproxy.cfg"));

@@ -60,9 +60,9 @@ public sealed class EncryptionScenarios
         Start(cluster);
         var filler = string.Concat(Enumerable.Range(0, 4000).Select(static number => $"{number} "));
 
-        cluster["s1"].Tell("s2", "users", "canary-short");
-        cluster["s1"].Tell(null, "users", $"{filler[..3000]}canary-pieces");
-        cluster["s1"].Tell(null, "users", $"{filler}canary-packed");
+        cluster["s1"].Relay("s2", "users", "canary-short");
+        cluster["s1"].Relay(null, "users", $"{filler[..3000]}canary-pieces");
+        cluster["s1"].Relay(null, "users", $"{filler}canary-packed");
         cluster["s2"].See(ScenarioCluster.Proxy, "", "canary-report");
         cluster["s2"].Misses(ScenarioCluster.Proxy, WaitMessages.WaitForDevice("canary-event"));
         cluster["s2"].Ask(new OperatorCommand
@@ -114,7 +114,7 @@ public sealed class EncryptionScenarios
             var wire = new Eavesdropper(cluster);
             cluster[changing].Heard.Clear();
 
-            cluster[newer].Tell(null, "users", "canary");
+            cluster[newer].Relay(null, "users", "canary");
             cluster.Run(Second);
 
             Assert.Single(cluster[changing].Heard);
@@ -132,10 +132,10 @@ public sealed class EncryptionScenarios
         var wire = new Eavesdropper(cluster);
         Start(cluster);
 
-        cluster["s1"].Tell("s2", "users", "canary-direct");
+        cluster["s1"].Relay("s2", "users", "canary-direct");
         cluster["s3"].Stop();
         cluster.Run(Second);
-        cluster["s1"].Tell(null, "users", "canary-all");
+        cluster["s1"].Relay(null, "users", "canary-all");
         cluster.Run(Second);
 
         Assert.Equal(2, cluster["s2"].Heard.Count);
@@ -171,7 +171,7 @@ public sealed class EncryptionScenarios
         foreach (var datagram in recorded)
         {
             cluster["s1"].Receive(datagram);
-            cluster["s1"].Tell(null, "users", "canary");
+            cluster["s1"].Relay(null, "users", "canary");
             cluster.Run(TimeSpan.FromMilliseconds(10));
         }
 
@@ -196,7 +196,7 @@ public sealed class EncryptionScenarios
             {
                 cluster[changing].Keys = keys;
                 Restart(cluster, changing);
-                foreach (var name in cluster.Names) cluster[name].Tell(null, "users", "canary");
+                foreach (var name in cluster.Names) cluster[name].Relay(null, "users", "canary");
                 cluster.Run(Second / 10);
             }
         }

@@ -29,7 +29,7 @@ public sealed class LargeClusterScenarios
     [Theory]
     [InlineData(0)]
     [InlineData(15)]
-    public void AllMove_NodesTellOnlyWhatChanges_AndSeeTheSame_AlsoWhenPacketsAreLost(int lostOfHundred)
+    public void AllMove_NodesReportOnlyWhatChanges_AndSeeTheSame_AlsoWhenPacketsAreLost(int lostOfHundred)
     {
         var cluster = WithManyServices();
         cluster.Loses = lostOfHundred;

@@ -82,7 +82,7 @@ public sealed class MonitorScenarios
     }
 
     [Fact]
-    public void CleanedUp_WhatRunsIsLookedForAnew_AndTheNodeServesAgainAtOnce()
+    public void CleanedUp_WhatRunsIsLookedForAgain_AndTheNodeServesAgainAtOnce()
     {
         var cluster = Warm();
         cluster["s1"].BreakHaproxy();

@@ -26,7 +26,7 @@ public sealed class ReportChangesTests
     }
 
     [Fact]
-    public void WhatHasOnlyGrownOlder_IsNotToldAgain()
+    public void WhatHasOnlyGrownOlder_IsNotReportedAgain()
     {
         var (before, now) = (Draw(new SplitMix64(3), 1), Draw(new SplitMix64(3), 2));
 

@@ -208,7 +208,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     public List<string> Heard { get; } = [];
 
     /// <summary>A program beside its engine says something.</summary>
-    public void Tell(string? peer, string topic, string text) => Step(new SendSideMessage(peer, topic, text));
+    public void Relay(string? peer, string topic, string text) => Step(new SendSideMessage(peer, topic, text));
 
     public void SendConfidential(string? peer, string text) =>
         Step(new SendSideMessage(peer, "files", text) { IsConfidential = true });

@@ -38,7 +38,7 @@ public sealed class ServerIntentScenarios
     }
 
     [Fact]
-    public void NodeStartsHaproxyAgain_IsToldAgain()
+    public void NodeStartsHaproxyAgain_IsNotifiedAgain()
     {
         var cluster = Warm();
         Drain(cluster, "s1", "app/one");
@@ -55,7 +55,7 @@ public sealed class ServerIntentScenarios
     }
 
     [Fact]
-    public void AgentIsKilledAndStartsAgain_FindsHaproxyRunning_TellsItFromDiskAtOnce()
+    public void AgentIsKilledAndStartsAgain_FindsHaproxyRunning_RestoresServerStatesFromDiskAtOnce()
     {
         var cluster = Warm();
         Drain(cluster, "s1", "app/one");
@@ -69,7 +69,7 @@ public sealed class ServerIntentScenarios
     }
 
     [Fact]
-    public void ColdTakeover_TheNewOwnerIsToldAfterItsStart()
+    public void ColdTakeover_TheNewOwnerIsNotifiedAfterItsStart()
     {
         var cluster = Cold();
         Drain(cluster, "s1", "app/one");

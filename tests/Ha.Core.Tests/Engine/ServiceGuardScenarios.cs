@@ -53,7 +53,7 @@ public sealed class ServiceGuardScenarios
     }
 
     [Fact]
-    public void OtherNodeActedAloneAndRestartsBeforeItCouldTell_NothingIsStartedThatItMayRun()
+    public void OtherNodeActedAloneAndRestartsBeforeItCouldReport_NothingIsStartedThatItMayRun()
     {
         var cluster = Alone();
         cluster["s2"].Start();

@@ -16,8 +16,8 @@ public sealed class SideMessageScenarios
         cluster.LosesEvery = 7;
         var text = string.Concat(Enumerable.Range(0, 5000).Select(static number => $"{number} "));
 
-        cluster["s1"].Tell("s2", "webhooks", text);
-        cluster["s1"].Tell(null, "webhooks", "to all");
+        cluster["s1"].Relay("s2", "webhooks", text);
+        cluster["s1"].Relay(null, "webhooks", "to all");
 
         cluster.RunUntil(() => cluster["s2"].Heard.Count == 2 && cluster["s3"].Heard.Count == 1, Long);
         Assert.Contains($"s1 webhooks: {text}", cluster["s2"].Heard);

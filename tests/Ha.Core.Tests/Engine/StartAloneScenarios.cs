@@ -45,7 +45,7 @@ public sealed class StartAloneScenarios
     }
 
     [Fact]
-    public void ThreeNodes_TwoWait_OneIsTold_BothStart()
+    public void ThreeNodes_TwoWait_OneIsNotified_BothStart()
     {
         var cluster = Waiting("s1", "s2", "s3");
         cluster["s3"].Ask(Command("s3"));

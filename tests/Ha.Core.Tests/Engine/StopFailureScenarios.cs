@@ -23,7 +23,7 @@ public sealed class StopFailureScenarios
     }
 
     [Fact]
-    public void StopFailsForAWhile_ItIsToldToStopAgain_AndTheGroupGoesOnElsewhere()
+    public void StopFailsForAWhile_ItIsOrderedToStopAgain_AndTheGroupGoesOnElsewhere()
     {
         var cluster = Serving();
         cluster["s1"].Fate = Failing(OperationKind.Stop);

@@ -8,7 +8,7 @@ public sealed class UrgencyScenarios
     [Theory]
     [InlineData("s1", "s2")]
     [InlineData("s2", "s1")]
-    public void AddressMoves_NothingIsReportedOrToldBetweenItsStopAndItsStart(string from, string to)
+    public void AddressMoves_NothingIsReportedBetweenItsStopAndItsStart(string from, string to)
     {
         var cluster = HaproxyCluster.Warm();
         if (from == "s2") Move(cluster, "s1", "s2");

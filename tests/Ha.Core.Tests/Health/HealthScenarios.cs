@@ -248,7 +248,7 @@ public class HealthScenarios
     }
 
     [Fact]
-    public void CheckWithoutEffect_OnlyTells()
+    public void CheckWithoutEffect_OnlyReports()
     {
         var cluster = Running(Web with { Group = null });
         cluster["s1"].Trouble = _ => "HTTP 503";

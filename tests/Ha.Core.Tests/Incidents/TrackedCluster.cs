@@ -155,7 +155,7 @@ internal sealed class TrackedCluster
         foreach (var message in agent.Outbox.Take(agent.Tracker, Now))
         {
             messages.Add(message);
-            node.Tell(null, "incidents", (messages.Count - 1).ToString(CultureInfo.InvariantCulture));
+            node.Relay(null, "incidents", (messages.Count - 1).ToString(CultureInfo.InvariantCulture));
         }
 
         if (agent.Tracker.IsIdle) disks[name] = disks[name] with { At = Now };

@@ -29,7 +29,7 @@ public sealed class JitterReaderTests
     [InlineData(3, 0.01, 18.5)] // ms: the shortest delay, and what 200 heartbeats a second bring in a year
     [InlineData(3, 0.1, 185)]
     [InlineData(5, 0.1, 9.1)]
-    public void DelaysThatGetRarerByAPowerOfTheirLength_AnHourTellsAboutWhatComesOnceAYear(
+    public void DelaysThatGetRarerByAPowerOfTheirLength_AnHourPredictsWhatComesOnceAYear(
         int power, double shortest, double yearly)
     {
         for (var beat = 0; beat < Hour; beat++) Hear(shortest * Math.Pow(Draw(), -1.0 / power));

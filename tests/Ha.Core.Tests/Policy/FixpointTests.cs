@@ -27,7 +27,7 @@ public sealed class FixpointTests
             var plans = 0;
             while (plan.Steps.Length > 0)
             {
-                var steps = string.Join(", ", plan.Steps.Select(Words));
+                var steps = string.Join(", ", plan.Steps.Select(Describe));
                 Assert.True(plans++ < 3, $"seed {seed} is still not settled: {steps}");
                 model = PlanOutcome.Apply(model, plan);
                 plan = ClusterPlanner.Plan(model);

@@ -199,7 +199,7 @@ public sealed class PlanTests
                 .Clone("k", Primitive("d")).Runs("a", "s2").Runs("b", "s2").Runs("c", "s3").Runs("d", "s1", "s2", "s3")
                 .Together("c", "g", -Score.Infinity).Order("k", "g").Lost("s2");
             var plan = cluster.Plan();
-            return string.Join('\n', plan.Steps.Select(step => $"{Words(step)} {string.Join(',', step.After)}"))
+            return string.Join('\n', plan.Steps.Select(step => $"{Describe(step)} {string.Join(',', step.After)}"))
                 + string.Join('\n', plan.Placements.Select(one => $"{one.Group} {one.Node} {one.Reason}"));
         }
 

@@ -146,12 +146,12 @@ internal sealed class SmallCluster
     public ClusterPlan Plan() => ClusterPlanner.Plan(Model);
 
     /// <summary>The plan without probes, a step a line: <c>start web s1</c>.</summary>
-    public string[] Steps() => [.. Plan().Steps.Where(step => step.Kind != ActionKind.Probe).Select(Words)];
+    public string[] Steps() => [.. Plan().Steps.Where(step => step.Kind != ActionKind.Probe).Select(Describe)];
 
     public string Place(string resource) =>
         string.Join(' ', Plan().EndState.Single(place => place.Resource == resource).Nodes.Order());
 
-    public static string Words(PlanStep step) =>
+    public static string Describe(PlanStep step) =>
         $"{step.Kind.ToString().ToLowerInvariant()} {step.Resource} {step.Node}"
             .Replace("  ", " ", StringComparison.Ordinal);
 

@@ -91,14 +91,14 @@ public sealed class TiedGroupsTests
     }
 
     [Fact]
-    public void WhatComesAfterAGroup_WaitsForWhoeverLooksForItAgain()
+    public void WhatComesAfterAGroup_WaitsForItsReprobe()
     {
         var graph = Plan(Node("s1", Runs("data"), Runs("database") with { Busy = OperationKind.Probe }), Node("s2"));
 
         Assert.True(Waits(graph, "start north on s2", "probe database on s1"), graph.ToString());
     }
     [Fact]
-    public void WhatOthersHaveAgainstANode_IsTold()
+    public void WhatOthersHaveAgainstANode_IsReported()
     {
         var text = Shop.Replace("\"orders\": [", """
             "colocations": [ { "id": "apart", "resource": "frontend", "with": "backend", "score": "-INFINITY" } ],

@@ -161,7 +161,7 @@ public sealed class ClientGuardTests(GuardedScene scene, ITestOutputHelper outpu
     });
 
     [Fact]
-    public Task StreamAfterTheLast_TooLongAndTooLarge_AreToldSo() => scene.HoldsAsync(output, async () =>
+    public Task StreamAfterTheLast_TooLongAndTooLarge_AreReported() => scene.HoldsAsync(output, async () =>
     {
         using var api = scene.S1.Node.ToApi(scene.S1, GuardedScene.Token);
         using var much = new StringContent(

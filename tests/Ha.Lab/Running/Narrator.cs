@@ -12,9 +12,9 @@ internal sealed class Narrator(Laboratory lab)
     /// <summary>
     /// Near a change of the owner every hole of this length is told; at other times only long ones are.
     /// </summary>
-    private const double WorthTellingMs = 40;
+    private const double MinOutageMs = 40;
 
-    private const double WorthTellingAloneMs = 250;
+    private const double MinUnexplainedOutageMs = 250;
     private const double NearMs = 2000;
 
     private int changesTold;
@@ -30,13 +30,13 @@ internal sealed class Narrator(Laboratory lab)
             var renewAt = LabClock.Now + (long)(ProbeLife.TotalMilliseconds * 0.9e6);
             while (LabClock.Now < renewAt && !stop.WaitHandle.WaitOne(TimeSpan.FromMilliseconds(100)))
             {
-                TellOwners();
-                TellOutages(probe);
+                PrintOwners();
+                PrintOutages(probe);
             }
         }
     }
 
-    private void TellOwners()
+    private void PrintOwners()
     {
         var ownership = lab.Vip.Ownership;
         foreach (var change in ownership.Changes.Skip(changesTold))
@@ -47,14 +47,14 @@ internal sealed class Narrator(Laboratory lab)
         changesTold = ownership.Changes.Count;
     }
 
-    private void TellOutages(Probe probe)
+    private void PrintOutages(Probe probe)
     {
         if (toldUntil == 0)
         {
             toldUntil = probe.LastAnswer;
         }
         // Only the tail is read: the answers since the last look.
-        foreach (var outage in probe.OutagesSince(toldUntil, WorthTellingMs).Where(IsWorthTelling))
+        foreach (var outage in probe.OutagesSince(toldUntil, MinOutageMs).Where(IsNotable))
         {
             Say(outage.To, $"service restored on {probe.LastNode}; "
                 + $"the client waited {outage.Milliseconds:0} ms");
@@ -62,7 +62,7 @@ internal sealed class Narrator(Laboratory lab)
         toldUntil = Math.Max(toldUntil, probe.LastAnswer);
     }
 
-    private bool IsWorthTelling(Outage outage) => outage.Milliseconds >= WorthTellingAloneMs
+    private bool IsNotable(Outage outage) => outage.Milliseconds >= MinUnexplainedOutageMs
         || lab.Vip.Ownership.Changes.Any(c => Math.Abs(LabClock.Milliseconds(c.At, outage.To)) < NearMs);
 
     private static void Say(long at, string what)

@@ -138,5 +138,5 @@ public sealed class ConfigurationRule(ClusterRecords cluster, HandsOffRule hands
     public bool IsWritten(ConfigurationDocument document) => contents.Contains(ContentOf(document));
 
     /// <summary>A node says that two configurations are in conflict.</summary>
-    public void ConflictTold(long now) => lastConflictAlarm = now;
+    public void ConflictReported(long now) => lastConflictAlarm = now;
 }

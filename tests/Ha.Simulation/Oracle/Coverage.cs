@@ -157,7 +157,7 @@ public enum CoverageMark
     ConfigurationAdopted = 48,
 
     /// <summary>Nodes that hear each other had one version with two contents, and told it.</summary>
-    ConflictTold = 49,
+    ConflictReported = 49,
 
     /// <summary>A node came back with an older configuration than it had run.</summary>
     OldDocumentAtBoot = 50,

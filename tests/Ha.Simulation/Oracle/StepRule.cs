@@ -138,8 +138,8 @@ public sealed class StepRule(ClusterRecords cluster, HandsOffRule handsOff, Conf
             books.DecidesAlone = happened.Data.ContainsKey(ServiceGuard.WithoutNodes);
         if (happened.Kind == EventKind.ConfigurationConflict)
         {
-            configuration.ConflictTold(now);
-            Coverage.Reach(CoverageMark.ConflictTold);
+            configuration.ConflictReported(now);
+            Coverage.Reach(CoverageMark.ConflictReported);
         }
 
         if (happened.Kind == EventKind.FencingNeedsAttention) confirmations.NoteAttention(now, node, happened);
