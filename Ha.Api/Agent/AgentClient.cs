@@ -153,7 +153,7 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
     private async Task FollowAsync(Action connected, CancellationToken cancel)
     {
         await using var connection = await ControlConnection.OpenAsync(path, cancel);
-        if (lastPushed is not null && await lastPushed.CompareAsync(this, cancel) is not MarkState.Holds)
+        if (lastPushed is not null && (await lastPushed.ReadNextAsync(this, limit: 0, cancel)).State != MarkState.Holds)
         {
             lastPushed = null;
             foreach (var listener in Listeners()) listener.PostGap();

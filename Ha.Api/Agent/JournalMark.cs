@@ -1,7 +1,7 @@
 namespace Ha.Api.Agent;
 
 /// <summary>A journal position with its event id, because positions restart when a journal is lost.</summary>
-/// <param name="Position">The position of the last consumed event; 0 if none.</param>
+/// <param name="Position">Of the last consumed event; 0 if none. A negative one counts from the end.</param>
 /// <param name="EventId">Id of that event; empty when none was.</param>
 internal sealed record JournalMark(long Position, string EventId)
 {
@@ -9,18 +9,23 @@ internal sealed record JournalMark(long Position, string EventId)
 
     public static JournalMark Of(JournalEntry entry) => new(entry.Position, entry.Event.Id);
 
-    /// <summary>Compares the mark with the journal as it is now.</summary>
-    public async Task<MarkState> CompareAsync(AgentClient agent, CancellationToken cancel)
+    /// <summary>
+    /// Reads the events after the mark, oldest first. The same request returns the marked event, because the journal
+    /// can be replaced between any two requests.
+    /// </summary>
+    public async Task<(MarkState State, ImmutableArray<JournalEntry> Entries)> ReadNextAsync(
+        AgentClient agent, int limit, CancellationToken cancel)
     {
-        if (Position == 0) return MarkState.Holds;
-        var page = await ReadAfterAsync(agent, Position - 1, 1, cancel);
-        if (page.IsEmpty || page[0].Position < Position) return MarkState.OtherJournal;
-        if (page[0].Position > Position) return MarkState.RotatedAway;
-        return page[0].Event.Id == EventId ? MarkState.Holds : MarkState.OtherJournal;
+        if (Position <= 0) return (MarkState.Holds, await ReadAfterAsync(agent, Position, limit, cancel));
+        return await ReadAfterAsync(agent, Position - 1, limit + 1, cancel) switch
+        {
+            [var first, .. var later] when Of(first) == this => (MarkState.Holds, later),
+            [var first, ..] page when first.Position > Position => (MarkState.RotatedAway, page),
+            _ => (MarkState.OtherJournal, []),
+        };
     }
 
-    /// <summary>Events after a position, oldest first.</summary>
-    public static async Task<ImmutableArray<JournalEntry>> ReadAfterAsync(
+    private static async Task<ImmutableArray<JournalEntry>> ReadAfterAsync(
         AgentClient agent, long position, int limit, CancellationToken cancel)
     {
         var request = new ControlRequest

@@ -52,31 +52,20 @@ internal sealed class JournalFollower(AgentClient agent, IJournalSink sink, Time
     private async Task CatchUpAsync(CancellationToken cancel)
     {
         var mark = sink.ReadMark();
-        var position = await mark.CompareAsync(agent, cancel) switch
-        {
-            MarkState.Holds => mark.Position,
-            MarkState.RotatedAway => Rotated(mark),
-            MarkState.OtherJournal => Restarted(mark),
-        };
         while (true)
         {
-            var page = await JournalMark.ReadAfterAsync(agent, position, PageSize, cancel);
+            var (state, page) = await mark.ReadNextAsync(agent, PageSize, cancel);
+            if (state == MarkState.OtherJournal)
+            {
+                log.JournalRestarted(sink.Name, mark.Position);
+                (_, page) = await JournalMark.Beginning.ReadNextAsync(agent, PageSize, cancel);
+            }
+            else if (state == MarkState.RotatedAway) log.JournalRotated(sink.Name, mark.Position);
+
             if (!page.IsEmpty) await sink.PrepareAsync(cancel);
             sink.Take(page);
             if (page.IsEmpty) return;
-            position = page[^1].Position;
+            mark = JournalMark.Of(page[^1]);
         }
-    }
-
-    private long Rotated(JournalMark mark)
-    {
-        log.JournalRotated(sink.Name, mark.Position);
-        return mark.Position;
-    }
-
-    private long Restarted(JournalMark mark)
-    {
-        log.JournalRestarted(sink.Name, mark.Position);
-        return JournalMark.Beginning.Position;
     }
 }

@@ -9,13 +9,13 @@ internal sealed class EventFeed(AgentClient agent, EventCounters counters, TimeP
     private const int PageSize = 200;
 
     // Enough for the events between the start of either process and their first connection.
-    private const int ReplayedEntries = 1000;
+    private static readonly JournalMark ReplayStart = new(-1000, "");
 
     // Keeps a burst of events from becoming a burst of requests to the agent.
     private static readonly TimeSpan ReadInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly NewEventFilter filter = new(clock.GetUtcNow());
-    private JournalMark? mark;
+    private JournalMark mark = ReplayStart;
     private bool isReplaying;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -48,11 +48,17 @@ internal sealed class EventFeed(AgentClient agent, EventCounters counters, TimeP
 
     private async Task CatchUpAsync(string localNode, CancellationToken cancel)
     {
-        if (mark is null || await mark.CompareAsync(agent, cancel) == MarkState.OtherJournal)
-            (mark, isReplaying) = (null, true);
-        while (await JournalMark.ReadAfterAsync(agent, mark?.Position ?? -ReplayedEntries, PageSize, cancel)
-            is { IsEmpty: false } page)
+        while (true)
         {
+            isReplaying |= mark == ReplayStart;
+            var (state, page) = await mark.ReadNextAsync(agent, PageSize, cancel);
+            if (state == MarkState.OtherJournal)
+            {
+                mark = ReplayStart;
+                continue;
+            }
+
+            if (page.IsEmpty) break;
             foreach (var entry in page.Where(static entry => EventCounters.Uses(entry.Event.Kind)))
             {
                 if (filter.Accept(entry.Event, isReplaying || entry.WasMissed, clock.GetUtcNow()))

@@ -167,6 +167,15 @@ internal sealed class FakeAgent : IAsyncDisposable
         lock (gate) Push(new ControlPush { Message = told });
     });
 
+    public void ReplaceJournal(params ReadOnlySpan<ClusterEvent> events)
+    {
+        lock (gate)
+        {
+            journal = [];
+            Append(events);
+        }
+    }
+
     public void SignalAlive(long lastLoopMs = 1)
     {
         lock (gate) Push(new ControlPush { Alive = new AliveSign(Sample.Noon, snapshot.Version, lastLoopMs, 0.5) });
