@@ -138,7 +138,7 @@ internal sealed class VrrpBridge : IDisposable
         }
 
         ReportOwner(id, group, cluster, now);
-        if (!group.HasPendingStops || group.Has(RouterState.HandingOver)) return;
+        if (!group.HasPendingStops || group.Links.Exists(static link => link.Router.IsResigning)) return;
         if (group.Has(RouterState.Master))
         {
             view.Report(

@@ -14,6 +14,12 @@ public enum RouterState
 
     /// <summary>This node has sent priority 0, and keeps the addresses until the peer advertises.</summary>
     HandingOver,
+
+    /// <summary>
+    /// keepalived advertises before it adds the addresses. This node sends priority 0, to which a master responds at
+    /// once, and keeps the addresses until that second advertisement.
+    /// </summary>
+    Yielding,
 }
 
 /// <summary>What the rest of the node contributes to an election.</summary>
@@ -30,7 +36,7 @@ public readonly record struct RouterFacts(bool Holds, bool MayClaim, int Priorit
 
 /// <summary>
 /// The election for one virtual router, as a pure state machine. Unlike RFC 9568, a node advertises only while it holds
-/// the addresses and releases them only when its successor has advertised, so a planned move leaves no gap.
+/// the addresses and releases them only when its successor has them, so a planned move leaves no gap.
 /// </summary>
 public sealed class VirtualRouter(VrrpInstance instance, bool holds, MonotonicTime startedAt)
 {
@@ -40,6 +46,9 @@ public sealed class VirtualRouter(VrrpInstance instance, bool holds, MonotonicTi
     private static readonly TimeSpan MinResponseGap = TimeSpan.FromMilliseconds(10);
 
     private static readonly TimeSpan HandoverMargin = TimeSpan.FromSeconds(1);
+
+    /// <summary>Bounds the time with two owners if a packet is lost.</summary>
+    private static readonly TimeSpan YieldTimeout = TimeSpan.FromMilliseconds(500);
 
     private Advertisement own = Advertisement.Of(instance);
     private RouterFacts facts = new(holds, MayClaim: false, instance.Priority);
@@ -59,6 +68,8 @@ public sealed class VirtualRouter(VrrpInstance instance, bool holds, MonotonicTi
 
     public MonotonicTime NextDeadline => State == RouterState.Claiming ? MonotonicTime.Never : deadline;
 
+    public bool IsResigning => State is RouterState.HandingOver or RouterState.Yielding;
+
     private TimeSpan Skew =>
         (own.Version == 2 ? TimeSpan.FromSeconds(1) : masterInterval) * (256 - facts.Priority) / 256;
 
@@ -73,12 +84,13 @@ public sealed class VirtualRouter(VrrpInstance instance, bool holds, MonotonicTi
         var hasReleased = facts.Holds && !current.Holds;
         facts = current;
         if (now >= mismatchExpiresAt) Mismatch = null;
+        if (State == RouterState.Yielding && now >= deadline) (State, deadline) = (RouterState.Backup, peerExpiresAt);
         var next = NextState(now);
         if (next != State) (State, preemptAt, deadline) = (next, null, next == RouterState.Master ? now : deadline);
         if (State == RouterState.Backup && (!facts.MayClaim || facts.IsCutOff))
             (deadline, preemptAt) = (now + MasterDownInterval, null);
 
-        if (State == RouterState.HandingOver && mustResign) return Send(0, now);
+        if (IsResigning && mustResign) return Send(0, now);
         // The last gratuitous ARP may have been this node's. A master responds to a lower priority with its own.
         if (hasReleased && OwnerAt(now) == VrrpOwner.Peer) return Send(1, now);
         if (State != RouterState.Master || now < deadline) return null;
@@ -118,8 +130,11 @@ public sealed class VirtualRouter(VrrpInstance instance, bool holds, MonotonicTi
         if (received.Priority == 0)
         {
             // The skew only orders several backups, and a pair has one.
-            if (State == RouterState.Backup) deadline = now;
+            if (State == RouterState.Yielding) State = RouterState.Master;
+            if (State != RouterState.HandingOver) deadline = now;
         }
+        else if (State is RouterState.Master or RouterState.HandingOver)
+            (State, mustResign, deadline) = (RouterState.Yielding, true, now + YieldTimeout);
         else if (Accepts(received.Priority, now)) (State, deadline) = (RouterState.Backup, peerExpiresAt);
         return false;
     }
@@ -130,6 +145,7 @@ public sealed class VirtualRouter(VrrpInstance instance, bool holds, MonotonicTi
         _ when facts.IsCutOff => RouterState.Backup,
         RouterState.Backup => facts.MayClaim && now >= deadline ? RouterState.Claiming : State,
         RouterState.HandingOver when facts.Holds && now < deadline => State,
+        RouterState.Yielding => State,
         _ when facts.Holds => RouterState.Master,
         _ => facts.MayClaim ? RouterState.Claiming : RouterState.Backup,
     };
@@ -139,7 +155,7 @@ public sealed class VirtualRouter(VrrpInstance instance, bool holds, MonotonicTi
 
     private bool Accepts(int priority, MonotonicTime now)
     {
-        if (priority < facts.Priority && instance.Preempt != false && State != RouterState.HandingOver)
+        if (priority < facts.Priority && instance.Preempt != false && State != RouterState.Yielding)
             return State == RouterState.Backup && now < (preemptAt ??= now + (instance.PreemptDelay ?? default));
         preemptAt = null;
         return true;

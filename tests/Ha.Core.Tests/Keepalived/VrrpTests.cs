@@ -60,8 +60,8 @@ public sealed class VrrpTests
     }
 
     [Theory]
-    [InlineData(101, "10.0.0.4", RouterState.Backup)]
-    [InlineData(100, "10.0.0.6", RouterState.Backup)]
+    [InlineData(101, "10.0.0.4", RouterState.Yielding)]
+    [InlineData(100, "10.0.0.6", RouterState.Yielding)]
     [InlineData(100, "10.0.0.4", RouterState.Master)]
     [InlineData(0, "10.0.0.6", RouterState.Master)]
     public void Master_YieldsOrRespondsAndAnnounces(int priority, string source, RouterState state)
@@ -72,7 +72,7 @@ public sealed class VrrpTests
             Peer with { Priority = priority }, FromPeer with { Source = IPAddress.Parse(source) }, Local, now);
 
         Assert.Equal((state, state == RouterState.Master), (After(10), announces));
-        Assert.Equal(announces ? [100] : [], sent);
+        Assert.Equal(announces ? [100] : [0], sent);
     }
 
     [Theory]
@@ -88,7 +88,28 @@ public sealed class VrrpTests
         After(1500);
 
         Assert.Equal(owner, router.OwnerAt(now));
-        Assert.Equal(responds ? [0] : [0, 100], sent);
+        Assert.Equal(responds ? [0, 0] : [0, 100], sent);
+    }
+
+    [Theory]
+    [InlineData(true, 50, 50, VrrpOwner.Peer)]
+    [InlineData(false, 150, 150, VrrpOwner.Peer)]
+    [InlineData(false, 150, 0, VrrpOwner.Local)]
+    public void Master_KeepsTheAddresses_UntilThePeersSecondAdvertisement(
+        bool handsOver, int first, int second, VrrpOwner owner)
+    {
+        BecomeMaster();
+        if (handsOver) router.HandOver(now);
+
+        Receive(first);
+        After(400);
+        Assert.Equal(VrrpOwner.Local, router.OwnerAt(now));
+        Assert.Equal([0], sent);
+        Receive(second);
+
+        Assert.Equal(owner, router.OwnerAt(now));
+        After(1000);
+        Assert.Equal(owner, router.OwnerAt(now));
     }
 
     [Theory]
