@@ -1,12 +1,10 @@
 using System.Text.Encodings.Web;
-using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Api.AlertSettings;
 using Ha.Api.CheckIns;
 using Ha.Api.Haproxy;
 using Ha.Api.Incidents;
-using Ha.Api.Sharing;
 using Ha.Api.SignIn;
 using Ha.Api.Tokens;
 using Ha.Api.Users;

@@ -18,7 +18,6 @@ using Ha.Api.Masking;
 using Ha.Api.Metrics;
 using Ha.Api.Nodes;
 using Ha.Api.Operations;
-using Ha.Api.Requests;
 using Ha.Api.Resources;
 using Ha.Api.Security;
 using Ha.Api.SignIn;

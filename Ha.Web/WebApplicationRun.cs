@@ -1,6 +1,5 @@
 using System.Net.Sockets;
 using Ha.Hosting;
-using Ha.Web.Client;
 using Ha.Web.Components;
 using Ha.Web.Security;
 using Microsoft.AspNetCore.Antiforgery;

@@ -1,5 +1,3 @@
-using Ha.Agent.Loop;
-using Ha.Core.Model.Safety;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Arbiter;
@@ -52,8 +50,7 @@ internal sealed class ArbiterCalls : IDisposable
         this.place = place;
         this.program = program;
         this.post = post;
-        thread = new Thread(Run) { IsBackground = true, Name = "arbiter" };
-        thread.Start();
+        thread = BackgroundThread.Start("arbiter", Run);
     }
 
     /// <summary>Applies a configuration without blocking.</summary>

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using System.Text.Json.Serialization.Metadata;
 
 namespace Ha.Agent.Arbiter;
@@ -44,14 +43,7 @@ internal sealed unsafe class ArbiterChannel(int descriptor) : IDisposable
         while (errno == Errno.Interrupted);
 
         if (length <= 0) return null;
-        try
-        {
-            return JsonSerializer.Deserialize(new ReadOnlySpan<byte>(buffer, (int)length), shape);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
+        return shape.ParseOrDefault(new ReadOnlySpan<byte>(buffer, (int)length));
     }
 
     public void Dispose()

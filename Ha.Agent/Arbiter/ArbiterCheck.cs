@@ -1,7 +1,3 @@
-using Ha.Agent.Loop;
-using Ha.Core.Configuration.Reading;
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Arbiter;
 
 /// <summary>

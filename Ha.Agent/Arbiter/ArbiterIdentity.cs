@@ -1,5 +1,3 @@
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Arbiter;
 
 /// <param name="Machine">Distinguishes machines with the same node name.</param>

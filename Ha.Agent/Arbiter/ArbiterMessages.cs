@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ha.Agent.Arbiter;
 
 /// <summary>Passed to the arbiter client at its start. Contains file names but no secrets.</summary>

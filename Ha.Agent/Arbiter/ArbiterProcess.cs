@@ -1,6 +1,3 @@
-using System.Runtime.InteropServices;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Arbiter;
 
 internal sealed record ArbiterProgram(string Path, params string[] Arguments)

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Arbiter;
 
 internal static unsafe partial class ArbiterSystem

@@ -1,10 +1,7 @@
 using System.Net.Security;
-using System.Net.Sockets;
 using System.Security.Authentication;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Serialization.Metadata;
-using Ha.Agent.Loop;
 
 namespace Ha.Agent.Arbiter;
 

@@ -1,5 +1,3 @@
-using Ha.Agent.Loop;
-
 namespace Ha.Agent.Arbiter;
 
 /// <summary>

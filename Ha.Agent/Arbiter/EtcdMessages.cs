@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ha.Agent.Arbiter;
 
 /// <summary>Keys from <c>Key</c> up to <c>RangeEnd</c>; without that, one key.</summary>

@@ -33,15 +33,8 @@ internal static class EtcdRefusal
 
     private static string? ErrorIn(byte[] body)
     {
-        try
-        {
-            var error = JsonSerializer.Deserialize(body, EtcdJson.Default.EtcdError);
-            return error?.Message ?? error?.Error;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
+        var error = EtcdJson.Default.EtcdError.ParseOrDefault(body);
+        return error?.Message ?? error?.Error;
     }
 
     private static string OneLine(string text)

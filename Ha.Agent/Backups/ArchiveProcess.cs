@@ -1,5 +1,4 @@
 using Ha.Agent.Control;
-using Ha.Agent.Programs;
 
 namespace Ha.Agent.Backups;
 

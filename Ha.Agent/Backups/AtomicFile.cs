@@ -11,10 +11,7 @@ internal static class AtomicFile
         var temporary = Path.Combine(directory, $".ha-agent-{Guid.NewGuid():N}");
         try
         {
-            using (var file = new FileStream(temporary, new FileStreamOptions
-            {
-                Mode = FileMode.CreateNew, Access = FileAccess.Write, UnixCreateMode = Staging.OwnerOnly,
-            }))
+            using (var file = PrivateFile.Create(temporary))
             {
                 write(file);
                 file.Flush(flushToDisk: true);

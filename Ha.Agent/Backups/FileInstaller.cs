@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Ha.Agent.Backups;
 
 /// <summary>Puts the files of a backup in place, and keeps every file that it replaces.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ha.Agent.Backups;
 
 /// <summary>The first entry of every archive (docs/backup.md).</summary>

@@ -2,8 +2,6 @@ using System.Text.Json.Nodes;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.Provisioning;
-using Ha.Agent.State;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Backups;
 
@@ -109,10 +107,8 @@ internal sealed class NodeDiagnostics
 
     private string Query(ControlMethod method)
     {
-        using var agent = ControlClient.Connect(layout.Paths.RuntimeDirectory);
-        var reply = agent.Request(new ControlRequest
+        var reply = ControlClient.Request(layout.Paths, new(method)
         {
-            Id = 0, Method = method,
             Files = method == ControlMethod.Files ? new() { Action = FileAction.List } : null,
             Certificates = method == ControlMethod.Certificates ? new() { Action = CertificateAction.List } : null,
         });

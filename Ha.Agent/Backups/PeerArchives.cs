@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ha.Agent.Control;
 
 namespace Ha.Agent.Backups;
@@ -69,12 +68,12 @@ internal static class PeerArchives
         if (peer?.State is not (NodeState.Online or NodeState.Joining or NodeState.Leaving))
             throw new BackupException("it is unreachable");
         using var replies = ControlClient.Connect(paths.RuntimeDirectory);
-        replies.Request(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe });
+        replies.Request(new(ControlMethod.Subscribe));
         return Pull(kind, request =>
         {
             var text = JsonSerializer.Serialize(request, BackupJson.Default.ChunkRequest);
             var question = new PeerMessage(PeerArchiveServer.Topic, text) { Node = node };
-            requests.Request(new ControlRequest { Id = 0, Method = ControlMethod.Tell, Message = question });
+            requests.Request(new(ControlMethod.Tell) { Message = question });
             for (var clock = Stopwatch.StartNew(); ReplyTimeout - clock.Elapsed is { Ticks: > 0 } left;)
             {
                 if (replies.Next(left)?.Message is { Topic: PeerArchiveServer.ReplyTopic } message

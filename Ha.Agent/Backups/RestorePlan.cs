@@ -1,5 +1,4 @@
 using Ha.Agent.Provisioning;
-using Ha.Agent.State;
 
 namespace Ha.Agent.Backups;
 

@@ -1,6 +1,5 @@
 using Ha.Agent.Haproxy;
 using Ha.Agent.Provisioning;
-using Ha.Core.Configuration;
 
 namespace Ha.Agent.Backups;
 

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Backups;
 
 /// <summary>The permissions and owners of a file or directory in an archive.</summary>

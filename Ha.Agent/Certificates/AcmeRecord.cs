@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ha.Agent.Certificates;
 
 /// <summary>

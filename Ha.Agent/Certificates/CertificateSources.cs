@@ -1,5 +1,4 @@
 using Ha.Agent.Files;
-using Ha.Agent.Programs;
 using Ha.Agent.Rollouts;
 
 namespace Ha.Agent.Certificates;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Ha.Agent.Files;
 
 namespace Ha.Agent.Certificates;

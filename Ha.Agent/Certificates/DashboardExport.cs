@@ -37,11 +37,7 @@ internal sealed class DashboardExport(string runtimeDirectory, BlobStore blobs)
         File.SetUnixFileMode(directory, Traversable); // regardless of the umask
         var temporary = path + ".new";
         File.Delete(temporary);
-        var options = new FileStreamOptions
-        {
-            Mode = FileMode.CreateNew, Access = FileAccess.Write, UnixCreateMode = UnixFileMode.UserRead,
-        };
-        using (var file = new FileStream(temporary, options)) file.Write(content);
+        using (var file = PrivateFile.Create(temporary, UnixFileMode.UserRead)) file.Write(content);
         if (Environment.IsPrivilegedProcess && Accounts.UserId(user) is { } id)
             Accounts.SetAccess(temporary, id, 0, UnixFileMode.UserRead);
         File.Move(temporary, path, overwrite: true);

@@ -1,5 +1,3 @@
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Certificates;
 
 /// <summary>Runs the ACME client lego, and waits for it on a thread of its own.</summary>
@@ -120,13 +118,8 @@ internal sealed class Lego : IAcmeClient, IDisposable
 
     private void DeleteDirectory()
     {
-        try
-        {
-            if (Directory.Exists(directory)) Directory.Delete(directory, recursive: true);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
+        if (Directory.Exists(directory)
+            && FileErrors.Catch(() => Directory.Delete(directory, recursive: true)) is { } error)
             sources.Warn($"Cannot delete {directory}: {error.Message}");
-        }
     }
 }

@@ -1,5 +1,3 @@
-using Ha.Agent.Loop;
-
 namespace Ha.Agent.Certificates;
 
 /// <summary>The entry point to managed certificates. Its thread renews, exports and checks them. Thread-safe.</summary>

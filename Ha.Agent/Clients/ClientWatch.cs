@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
 using Ha.Agent.Vips;
 
 namespace Ha.Agent.Clients;
@@ -76,8 +73,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     public void Start(Func<IReadOnlyList<ManagedAddress>> managed)
     {
         addresses = managed;
-        thread = new Thread(Work) { IsBackground = true, Name = "clients" };
-        thread.Start();
+        thread = BackgroundThread.Start("clients", Work);
     }
 
     /// <summary>Called by the loop with a peer's connection update.</summary>

@@ -1,5 +1,4 @@
 using System.Buffers.Text;
-using Ha.Agent.Netlink;
 
 namespace Ha.Agent.Clients;
 

@@ -1,5 +1,3 @@
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Clients;
 
 /// <param name="TickleCount">Tickle ACKs that each client gets.</param>

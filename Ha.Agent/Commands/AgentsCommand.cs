@@ -1,8 +1,5 @@
-using System.Text.Json.Serialization;
-using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Agent.Validation;
-using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Commands;
 

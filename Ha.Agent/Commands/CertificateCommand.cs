@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ha.Agent.Control;
 
 namespace Ha.Agent.Commands;

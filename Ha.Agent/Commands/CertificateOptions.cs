@@ -1,74 +1,43 @@
 using System.CommandLine;
+using static Ha.Agent.Commands.Symbols;
 
 namespace Ha.Agent.Commands;
 
 /// <summary>The options of <c>certificate add</c>. No secret is an argument, which other users could read.</summary>
 internal sealed class CertificateOptions
 {
-    private readonly Option<string[]> files = new("--file")
-    {
-        Description = "Upload PEM files in any order, or one PKCS#12 file; repeatable", HelpName = "FILE",
-    };
+    private readonly Option<string[]> files =
+        Valued<string[]>("--file", "FILE", "Upload PEM files in any order, or one PKCS#12 file; repeatable");
 
-    private readonly Option<string?> passwordFile = new("--password-file")
-    {
-        Description = "Read the upload's password from this file. Default: prompt if needed", HelpName = "FILE",
-    };
+    private readonly Option<string?> passwordFile =
+        Valued("--password-file", "FILE", "Read the upload's password from this file. Default: prompt if needed");
 
-    private readonly Option<bool> selfSigned = new("--self-signed")
-    {
-        Description = "Create a self-signed certificate",
-    };
+    private readonly Option<bool> selfSigned = Flag("--self-signed", "Create a self-signed certificate");
+    private readonly Option<bool> acme = Flag("--acme", "Order the certificate by ACME, and renew it automatically");
+    private readonly Option<string[]> domains = Valued<string[]>("--domain", "NAME", "Cover this name; repeatable");
 
-    private readonly Option<bool> acme = new("--acme")
-    {
-        Description = "Order the certificate by ACME, and renew it automatically",
-    };
+    private readonly Option<string?> email =
+        Valued("--email", "ADDRESS", "Give the ACME authority this contact address");
 
-    private readonly Option<string[]> domains = new("--domain")
-    {
-        Description = "Cover this name; repeatable", HelpName = "NAME",
-    };
+    private readonly Option<bool> acceptTerms = Flag("--accept-terms", "Accept the ACME authority's terms of service");
 
-    private readonly Option<string?> email = new("--email")
-    {
-        Description = "Give the ACME authority this contact address", HelpName = "ADDRESS",
-    };
+    private readonly Option<string?> url =
+        Valued("--acme-url", "URL", "Use this ACME directory. Default: Let's Encrypt");
 
-    private readonly Option<bool> acceptTerms = new("--accept-terms")
-    {
-        Description = "Accept the ACME authority's terms of service",
-    };
+    private readonly Option<string?> authority =
+        Valued("--acme-ca", "FILE", "Trust the ACME directory's URL by this PEM certificate");
 
-    private readonly Option<string?> url = new("--acme-url")
-    {
-        Description = "Use this ACME directory. Default: Let's Encrypt", HelpName = "URL",
-    };
+    private readonly Option<string?> dns =
+        Valued("--dns", "PROVIDER", "Use DNS-01 with this provider of lego. Default: HTTP-01");
 
-    private readonly Option<string?> authority = new("--acme-ca")
-    {
-        Description = "Trust the ACME directory's URL by this PEM certificate", HelpName = "FILE",
-    };
+    private readonly Option<string?> credentials =
+        Valued("--dns-credentials", "FILE", "Read the provider's NAME=VALUE lines from this file. Default: prompt");
 
-    private readonly Option<string?> dns = new("--dns")
-    {
-        Description = "Use DNS-01 with this provider of lego. Default: HTTP-01", HelpName = "PROVIDER",
-    };
+    private readonly Option<string[]> resolvers =
+        Valued<string[]>("--dns-resolver", "HOST:PORT", "Query this name server for DNS-01; repeatable");
 
-    private readonly Option<string?> credentials = new("--dns-credentials")
-    {
-        Description = "Read the provider's NAME=VALUE lines from this file. Default: prompt", HelpName = "FILE",
-    };
-
-    private readonly Option<string[]> resolvers = new("--dns-resolver")
-    {
-        Description = "Query this name server for DNS-01; repeatable", HelpName = "HOST:PORT",
-    };
-
-    private readonly Option<bool> skipPropagation = new("--skip-propagation-check")
-    {
-        Description = "Do not wait for the zone's authoritative servers",
-    };
+    private readonly Option<bool> skipPropagation =
+        Flag("--skip-propagation-check", "Do not wait for the zone's authoritative servers");
 
     public Option[] All => [files, passwordFile, selfSigned, acme, domains, .. OfAcme, .. OfDns];
 
@@ -162,6 +131,4 @@ internal sealed class CertificateOptions
 
     private static bool Has(ParseResult line, Option option) =>
         option is Option<bool> flag ? line.GetValue(flag) : line.GetResult(option) is { Tokens.Count: > 0 };
-
-    private static CommandException UsageError(string message) => new(message, ExitCode.Usage);
 }

@@ -37,8 +37,7 @@ internal sealed class ClStatus(AgentPaths paths)
         get
         {
             if (cluster is not null) return cluster;
-            using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-            return cluster = agent.ReadSnapshot();
+            return cluster = ControlClient.ReadSnapshot(paths);
         }
     }
 

@@ -2,13 +2,8 @@ using Ha.Agent.Arbiter;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.Fencing;
-using Ha.Agent.Programs;
 using Ha.Agent.Resources;
-using Ha.Agent.State;
 using Ha.Agent.Validation;
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands;
 
@@ -39,9 +34,8 @@ internal static class ConfigurationCommands
 
     public static int History(AgentPaths paths, bool json)
     {
-        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         var history =
-            agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.ConfigurationHistory }).History ??
+            ControlClient.Request(paths, new(ControlMethod.ConfigurationHistory)).History ??
             throw new RequestFailedException("the agent's response has no history");
         if (json)
         {
@@ -58,11 +52,8 @@ internal static class ConfigurationCommands
 
     public static int Diff(AgentPaths paths, string from, string? to, bool json)
     {
-        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var reply = agent.Request(new ControlRequest
-        {
-            Id = 0, Method = ControlMethod.ConfigurationDifferences, Version = from, ToVersion = to,
-        });
+        var reply = ControlClient.Request(paths,
+            new(ControlMethod.ConfigurationDifferences) { Version = from, ToVersion = to });
         var changes = reply.Differences ??
             throw new RequestFailedException("the agent's response has no differences");
         if (json)
@@ -187,7 +178,7 @@ internal static class ConfigurationCommands
 
     /// <summary>One version with its text; null selects the active one.</summary>
     public static ConfigurationView ReadVersion(ControlClient agent, string? version) =>
-        agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Configuration, Version = version })
+        agent.Request(new(ControlMethod.Configuration) { Version = version })
             .Configuration ?? throw new RequestFailedException("the agent's response has no configuration");
 
     private static byte[]? ReadFile(string file, TextWriter errors)

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ha.Agent.Control;
 
 namespace Ha.Agent.Commands;
@@ -19,7 +18,7 @@ internal static class DrillCommand
         using (var agent = ControlClient.Connect(paths.RuntimeDirectory))
         {
             newest = ReportCommands.Newest(agent);
-            var reply = agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Drill, Drill = request });
+            var reply = agent.Request(new(ControlMethod.Drill) { Drill = request });
             if (reply.Answer?.Rejection is { } rejection)
             {
                 Console.Error.WriteLine($"rejected ({ValueText.Of(rejection.Code)}): {rejection.Detail}");

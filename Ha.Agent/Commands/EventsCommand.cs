@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ha.Agent.Control;
 
 namespace Ha.Agent.Commands;
@@ -24,7 +23,7 @@ internal sealed class EventsCommand(bool json, bool verbose)
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         var last = PrintRecent(agent, limit);
         if (!follow) return ExitCode.Done;
-        agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe, After = last });
+        agent.Request(new(ControlMethod.Subscribe) { After = last });
         while (true)
         {
             // The agent sends a keepalive each second: ten missing ones mean that it hangs.

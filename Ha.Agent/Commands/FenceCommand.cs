@@ -9,8 +9,7 @@ internal static class FenceCommand
     /// <returns>0 if all devices respond.</returns>
     public static int Status(AgentPaths paths, string node, bool json)
     {
-        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var reply = agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Power, Node = node });
+        var reply = ControlClient.Request(paths, new(ControlMethod.Power) { Node = node });
         if (reply.Power is not { } devices)
             throw new RequestFailedException("the agent's response has no fence devices");
         if (json)
@@ -36,9 +35,7 @@ internal static class FenceCommand
     /// <returns>The confirmed generation; null without confirmation.</returns>
     public static uint? ConfirmPoweredOff(AgentPaths paths, string node)
     {
-        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var snapshot = agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Snapshot }).Snapshot
-            ?? throw new RequestFailedException("the agent's response has no snapshot");
+        var snapshot = ControlClient.ReadSnapshot(paths);
         if (snapshot.Nodes.FirstOrDefault(one => one.Name == node) is not { } lost)
         {
             Console.Error.WriteLine($"there is no node {node}; the nodes are "

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ha.Agent.Control;
 using Ha.Agent.Logging;
 
@@ -18,7 +17,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset a
 
     public int Run(ControlClient agent, TimeSpan limit)
     {
-        agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe, After = newest });
+        agent.Request(new(ControlMethod.Subscribe) { After = newest });
         var clock = Stopwatch.StartNew();
         while (limit - clock.Elapsed is { Ticks: > 0 } left)
         {

@@ -22,7 +22,7 @@ internal static class HaproxyCommand
             return ExitCode.Usage;
         }
 
-        var live = agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Haproxy }).Haproxy ??
+        var live = agent.Request(new(ControlMethod.Haproxy)).Haproxy ??
             throw new RequestFailedException("the agent's response has no HAProxy status");
         var overview = new HaproxyOverview(
             [.. live.Where(one => wanted.Exists(it => it.Id == one.Resource))], [.. wanted]);
@@ -36,7 +36,7 @@ internal static class HaproxyCommand
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         if (resource is null)
         {
-            var all = agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Haproxy }).Haproxy ?? [];
+            var all = agent.Request(new(ControlMethod.Haproxy)).Haproxy ?? [];
             if (all is not [var only])
             {
                 Console.Error.WriteLine(all.IsEmpty ? $"ha-agent: no resource of type {Type} is configured"
@@ -50,7 +50,7 @@ internal static class HaproxyCommand
 
         try
         {
-            agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.HaproxyReload, Resource = resource });
+            agent.Request(new(ControlMethod.HaproxyReload) { Resource = resource });
         }
         catch (RequestFailedException refused)
         {

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ha.Agent.Control;
 
 namespace Ha.Agent.Commands;
@@ -16,7 +15,7 @@ internal static class HeartbeatNames
     {
         if (arguments is ["--runtime-dir", var directory, .. var rest])
             (arguments, paths) = (rest, paths with { RuntimeDirectory = directory });
-        else if (FindReal(name) is { } real && !IsRunning(paths)) return HandOn(real, arguments);
+        else if (FindReal(name) is { } real && !ControlClient.IsAgentRunning(paths)) return HandOn(real, arguments);
         return name switch
         {
             "hb_standby" => Move(name, CommandKind.Standby, arguments, paths),
@@ -39,19 +38,6 @@ internal static class HeartbeatNames
         return File.Exists(path)
             && File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName != Environment.ProcessPath
             ? path : null;
-    }
-
-    private static bool IsRunning(AgentPaths paths)
-    {
-        try
-        {
-            using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-            return true;
-        }
-        catch (NotRunningException)
-        {
-            return false;
-        }
     }
 
     private static int HandOn(string program, string[] arguments)

@@ -1,8 +1,6 @@
 using Ha.Agent.Fencing;
 using Ha.Core.Compatibility.Pacemaker;
 using Ha.Core.Compatibility.Pacemaker.Import;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands;
 
@@ -64,7 +62,7 @@ internal static class ImportCib
         return ExitCode.Configuration;
     }
 
-    private static string? ReadFile(string file, TextWriter errors)
+    public static string? ReadFile(string file, TextWriter errors)
     {
         try
         {
@@ -84,11 +82,7 @@ internal static class ImportCib
     {
         try
         {
-            using var stream = new FileStream(target, new FileStreamOptions
-            {
-                Mode = FileMode.CreateNew, Access = FileAccess.Write,
-                UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-            });
+            using var stream = PrivateFile.Create(target);
             stream.Write(text);
             return true;
         }

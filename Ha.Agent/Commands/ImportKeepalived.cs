@@ -1,7 +1,5 @@
 using Ha.Agent.Provisioning;
 using Ha.Core.Compatibility.Keepalived;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands;
 

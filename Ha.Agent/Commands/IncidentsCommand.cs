@@ -41,7 +41,7 @@ internal static class IncidentsCommand
         var mayBeOlder = agent.ReadSnapshot().IncidentsVersion == 0;
         try
         {
-            return agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Incidents }).Incidents?.Incidents
+            return agent.Request(new(ControlMethod.Incidents)).Incidents?.Incidents
                 ?? throw new RequestFailedException("the agent's response has no incidents");
         }
         catch (RequestFailedException) when (mayBeOlder)

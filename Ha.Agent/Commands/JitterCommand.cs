@@ -7,8 +7,7 @@ internal static class JitterCommand
 {
     public static int Run(AgentPaths paths, bool json)
     {
-        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var report = agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Jitter }).Jitter
+        var report = ControlClient.Request(paths, new(ControlMethod.Jitter)).Jitter
             ?? throw new RequestFailedException("the agent's response has no measurements");
         if (json) Console.Out.WriteLine(JsonSerializer.Serialize(report, HaJson.Default.JitterReport));
         else Console.Out.Write(JitterText.Of(report));

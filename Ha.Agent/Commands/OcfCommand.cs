@@ -1,5 +1,4 @@
 using Ha.Agent.Ocf;
-using Ha.Agent.Programs;
 
 namespace Ha.Agent.Commands;
 

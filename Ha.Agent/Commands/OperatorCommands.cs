@@ -14,7 +14,7 @@ internal static class OperatorCommands
         var (newest, asked) = (wait is null ? 0 : ReportCommands.Newest(agent), DateTimeOffset.UtcNow);
         var before = wait is not null && command.Kind is CommandKind.Configure or CommandKind.RollBack
             ? agent.ReadSnapshot() : null;
-        var reply = agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Command, Command = command });
+        var reply = agent.Request(new(ControlMethod.Command) { Command = command });
         switch (reply.Answer)
         {
             case { Rejection: { } rejection }:

@@ -1,7 +1,4 @@
-using System.Diagnostics;
 using Ha.Agent.Control;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands;
 
@@ -39,11 +36,11 @@ internal sealed class OtherNodes(Action<string> tell)
     {
         var (hash, clock) = (ConfigurationText.Hash(text), Stopwatch.StartNew());
         var findings = ImmutableArray.CreateBuilder<(string, DocumentFinding)>();
-        agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe });
+        agent.Request(new(ControlMethod.Subscribe));
         using (var asking = ControlClient.Connect(paths.RuntimeDirectory))
         {
             var question = new PeerMessage(PeerValidationResponder.Topic, Encoding.UTF8.GetString(text));
-            asking.Request(new ControlRequest { Id = 0, Method = ControlMethod.Tell, Message = question });
+            asking.Request(new(ControlMethod.Tell) { Message = question });
         }
 
         while (nodes.Count > 0 && WaitTimeout - clock.Elapsed is { Ticks: > 0 } left)

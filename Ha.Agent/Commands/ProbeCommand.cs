@@ -1,6 +1,4 @@
-using System.Net.Sockets;
 using Ha.Agent.Health;
-using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands;
 

@@ -21,8 +21,7 @@ internal static class ReportCommands
 
     public static int Nodes(AgentPaths paths, bool json)
     {
-        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var snapshot = agent.ReadSnapshot();
+        var snapshot = ControlClient.ReadSnapshot(paths);
         if (json) return Json(snapshot);
         TerminalText.Write(StatusText.Nodes(snapshot, DateTimeOffset.UtcNow));
         return ExitCode.Done;
@@ -30,8 +29,7 @@ internal static class ReportCommands
 
     public static int Resources(AgentPaths paths, bool json)
     {
-        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var snapshot = agent.ReadSnapshot();
+        var snapshot = ControlClient.ReadSnapshot(paths);
         if (json) return Json(snapshot);
         TerminalText.Write(StatusText.Groups(snapshot, DateTimeOffset.UtcNow));
         return ExitCode.Done;
@@ -39,8 +37,7 @@ internal static class ReportCommands
 
     public static int Checks(AgentPaths paths, bool json)
     {
-        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var checks = agent.ReadSnapshot().Checks;
+        var checks = ControlClient.ReadSnapshot(paths).Checks;
         if (json) Console.Out.WriteLine(JsonSerializer.Serialize(checks, HaJson.Default.ImmutableArrayCheckSnapshot));
         else Console.Out.Write(ChecksText.Of(checks, DateTimeOffset.UtcNow));
         return ExitCode.Done;
@@ -51,7 +48,7 @@ internal static class ReportCommands
 
     /// <summary>Events after a position, oldest first.</summary>
     public static IReadOnlyList<JournalEntry> Events(ControlClient agent, long after, int limit) =>
-        agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Events, After = after, Limit = limit })
+        agent.Request(new(ControlMethod.Events) { After = after, Limit = limit })
             .Entries ??
         throw new RequestFailedException("the agent's response has no events");
 

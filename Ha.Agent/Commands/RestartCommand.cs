@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.Provisioning;
@@ -47,7 +46,7 @@ internal static class RestartCommand
             if (!IsPossible)
                 throw new NotRunningException($"{Unit} is not running; start it with: systemctl start ha-agent");
             var began = Stopwatch.GetTimestamp();
-            var before = ReadSnapshot(paths);
+            var before = ControlClient.TryReadSnapshot(paths);
             if (before?.Nodes.Any(static one => !one.IsLocal && one.State == NodeState.Online) == true
                 && ActiveMediaFile.Refusal(paths.RuntimeDirectory, configuration) is { } alone)
             {
@@ -80,7 +79,7 @@ internal static class RestartCommand
 
             void Await(Func<ClusterSnapshot?, bool> condition, string otherwise)
             {
-                while (!condition(ReadSnapshot(paths)))
+                while (!condition(ControlClient.TryReadSnapshot(paths)))
                 {
                     if (Stopwatch.GetElapsedTime(began) > WaitTimeout + configuration.HaCf.Initdead)
                         throw new SetupException(otherwise);
@@ -99,8 +98,7 @@ internal static class RestartCommand
     {
         try
         {
-            using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-            agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.PrepareRestart });
+            ControlClient.Request(paths, new(ControlMethod.PrepareRestart));
         }
         catch (Exception e) when (e is NotRunningException or RequestFailedException)
         {
@@ -114,17 +112,4 @@ internal static class RestartCommand
     private static bool IsWithTheOthers(ClusterSnapshot now, ClusterSnapshot? before) => now.Nodes.All(node =>
         node.State == NodeState.Online
         || (!node.IsLocal && before?.Nodes.Any(one => one.Name == node.Name && one.State == NodeState.Online) != true));
-
-    private static ClusterSnapshot? ReadSnapshot(AgentPaths paths)
-    {
-        try
-        {
-            using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-            return agent.ReadSnapshot();
-        }
-        catch (Exception e) when (e is NotRunningException or RequestFailedException)
-        {
-            return null;
-        }
-    }
 }

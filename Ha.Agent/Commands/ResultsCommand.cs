@@ -11,7 +11,7 @@ internal static class ResultsCommand
     public static int Run(AgentPaths paths, string? resource, bool json)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var results = agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Results, Resource = resource })
+        var results = agent.Request(new(ControlMethod.Results) { Resource = resource })
             .Results ?? throw new RequestFailedException("the agent's response has no results");
         if (results.IsEmpty && resource is not null && !IsConfigured(agent, resource))
         {

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Agent.Control;
 
@@ -19,20 +18,14 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
 
     public bool Json { get; init; }
 
-    public ControlReply Send(FileRequest request) => Send(new ControlRequest
-    {
-        Id = 0, Method = ControlMethod.Files, Files = request with { Reason = Reason },
-    });
+    public ControlReply Send(FileRequest request) =>
+        Send(new ControlRequest(ControlMethod.Files) { Files = request with { Reason = Reason } });
 
-    public ControlReply Send(ServiceRequest request) => Send(new ControlRequest
-    {
-        Id = 0, Method = ControlMethod.Services, Services = request with { Reason = Reason },
-    });
+    public ControlReply Send(ServiceRequest request) =>
+        Send(new ControlRequest(ControlMethod.Services) { Services = request with { Reason = Reason } });
 
-    public ControlReply Send(CertificateRequestMessage request) => Send(new ControlRequest
-    {
-        Id = 0, Method = ControlMethod.Certificates, Certificates = request with { Reason = Reason },
-    });
+    public ControlReply Send(CertificateRequestMessage request) =>
+        Send(new ControlRequest(ControlMethod.Certificates) { Certificates = request with { Reason = Reason } });
 
     public int Print<T>(T value, JsonTypeInfo<T> type, Func<T, string> text)
     {
@@ -91,7 +84,7 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
         try
         {
             var request = new FileRequest { Action = FileAction.Rollout, RolloutId = rollout.Id };
-            var reply = Exchange(new ControlRequest { Id = 0, Method = ControlMethod.Files, Files = request });
+            var reply = Exchange(new ControlRequest(ControlMethod.Files) { Files = request });
             return reply.Rejection?.Kind == ChangeRejectionKind.Unavailable ? rollout : reply.Rollout
                 ?? throw new RequestFailedException(reply.Rejection?.Detail ?? "the agent's response has no rollout");
         }

@@ -1,9 +1,6 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.Daemon;
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
-using Ha.Agent.State;
 using Ha.Agent.Validation;
 
 namespace Ha.Agent.Commands;
@@ -63,16 +60,7 @@ internal static class RunCommand
         return ExitCode.Failed;
     }
 
-    private static string? Problem(string directory, ControlAccess access)
-    {
-        try
-        {
-            access.CreateDirectory(directory);
-            return null;
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            return $"{directory} cannot be created: {refused.Message}";
-        }
-    }
+    private static string? Problem(string directory, ControlAccess access) =>
+        FileErrors.Catch(() => access.CreateDirectory(directory)) is not { } refused ? null
+            : $"{directory} cannot be created: {refused.Message}";
 }

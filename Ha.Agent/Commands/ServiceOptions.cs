@@ -1,4 +1,5 @@
 using System.CommandLine;
+using static Ha.Agent.Commands.Symbols;
 
 namespace Ha.Agent.Commands;
 
@@ -46,7 +47,8 @@ internal sealed class ServiceOptions
             part.Split('=', 2) switch
             {
                 ["name", var name] => server with { Name = name },
-                ["weight", var number] when Number(number) is { } weight => server with { Weight = weight },
+                ["weight", var number] when Unsigned.Parse<int>(number) is { } weight =>
+                    server with { Weight = weight },
                 ["backup"] => server with { Backup = true },
                 ["tls", "verified"] => server with { Tls = ServerTls.Verified },
                 ["tls", "unverified"] => server with { Tls = ServerTls.Unverified },
@@ -108,12 +110,12 @@ internal sealed class ServiceOptions
 
     private void AddList(string name, string value, string description,
         Func<ServiceDefinition, ImmutableArray<string>, ServiceDefinition> set) => settings.Add(new(
-        name, new Option<string[]>($"--{name}") { HelpName = value, Description = $"{description}; repeatable" }, set));
+        name, Valued<string[]>($"--{name}", value, $"{description}; repeatable"), set));
 
     private Option<string> AddValue(
         string name, string value, string description, Func<ServiceDefinition, string?, ServiceDefinition> set)
     {
-        var option = new Option<string>($"--{name}") { HelpName = value, Description = description };
+        var option = Valued<string>($"--{name}", value, description);
         settings.Add(new(name, option, (service, values) => set(service, values.FirstOrDefault())));
         return option;
     }
@@ -145,12 +147,9 @@ internal sealed class ServiceOptions
         : check with { Type = type, Path = null, Host = null, Status = null, User = null };
 
     private static ServiceRateLimit ParseRateLimit(string text) =>
-        text.Split('/', 2) is var parts && Number(parts[0]) is { } limit
+        text.Split('/', 2) is var parts && Unsigned.Parse<int>(parts[0]) is { } limit
             ? new() { Limit = limit, Period = parts.ElementAtOrDefault(1) }
             : throw new CommandException($"'{text}' is not a rate limit: use the form 100/10s", ExitCode.Usage);
-
-    private static int? Number(string text) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private static ImmutableArray<string> Values(ParseResult line, Option option) =>
         [.. line.GetResult(option)?.Tokens.Select(static token => token.Value) ?? []];

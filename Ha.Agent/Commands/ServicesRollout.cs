@@ -1,6 +1,5 @@
 using Ha.Agent.Control;
 using Ha.Agent.Rollouts;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands;
 
@@ -27,8 +26,7 @@ internal static class ServicesRollout
     {
         using var agent = ControlClient.Connect(runtimeDirectory);
         // The newest version may already be the one that reverts a failed rollout.
-        var history =
-            agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.ConfigurationHistory }).History ?? [];
+        var history = agent.Request(new(ControlMethod.ConfigurationHistory)).History ?? [];
         var index = history.Select(static entry => entry.Version).ToList().IndexOf(before);
         if (index < 1) return null;
         var (previous, next) = (Read(before), Read(history[index - 1].Version));

@@ -1,6 +1,4 @@
 using Ha.Agent.Control;
-using Ha.Core.Configuration;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Agent.Commands;
@@ -76,8 +74,7 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
     private ClusterSituation? Begin(AgentPaths paths)
     {
         if (options.State is { } file) return ReadState(file);
-        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        return agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Situation }).Situation ??
+        return ControlClient.Request(paths, new(ControlMethod.Situation)).Situation ??
             throw new RequestFailedException("the agent's response has no state; it may be too old");
     }
 

@@ -1,44 +1,42 @@
 using System.CommandLine;
+using static Ha.Agent.Commands.Symbols;
+using static Ha.Agent.Commands.Verbs;
 
 namespace Ha.Agent.Commands;
 
 internal static class SimulateVerb
 {
-    private static readonly Option<string[]> FailNode = Many("--fail-node", "NODE", "Simulate a node failure");
+    private static readonly Option<string[]> FailNode =
+        Many("--fail-node", "NODE", "Simulate a node failure; repeatable");
 
     private static readonly Option<string[]> FailResource = Many("--fail-resource", "ID[@NODE]",
-        "Simulate one monitor that finds the resource not running");
+        "Simulate one monitor that finds the resource not running; repeatable");
 
     private static readonly Option<string[]> Standby =
-        Many("--standby", "NODE", "Simulate putting a node in standby");
+        Many("--standby", "NODE", "Simulate putting a node in standby; repeatable");
 
     private static readonly Option<string[]> Online =
-        Many("--online", "NODE", "Simulate taking a node out of standby");
+        Many("--online", "NODE", "Simulate taking a node out of standby; repeatable");
 
-    private static readonly Option<string?> Configuration = File("--config",
+    private static readonly Option<string?> Configuration = Valued("--config", "FILE",
         "Simulate applying this cluster configuration");
 
-    private static readonly Option<string?> State = File("--state",
+    private static readonly Option<string?> State = Valued("--state", "FILE",
         "Start from a file written by --save-state; needs no agent");
 
-    private static readonly Option<string?> SaveState = File("--save-state",
+    private static readonly Option<string?> SaveState = Valued("--save-state", "FILE",
         "Save the initial state to a file");
 
-    private static readonly Option<bool> Json = new("--json") { Description = "Print JSON" };
+    private static readonly Option<bool> Scores = Flag("--scores", "Explain the score of every resource on every node");
 
-    private static readonly Option<bool> Scores = new("--scores")
-    {
-        Description = "Explain the score of every resource on every node",
-    };
-
-    private static readonly Option<string?> Cib = File("--cib",
+    private static readonly Option<string?> Cib = Valued("--cib", "FILE",
         "Plan for a Pacemaker CIB with status (from cibadmin --query); excludes other options");
 
-    public static Command Make()
+    public static Command Build()
     {
         Option[] suppositions =
-            [FailNode, FailResource, Standby, Online, Configuration, State, SaveState, Json, Scores];
-        var command = CommandLine.Verb("simulate",
+            [FailNode, FailResource, Standby, Online, Configuration, State, SaveState, AsJson, Scores];
+        var command = Verb("simulate",
             "Predict and explain the response to a failure or change; change nothing",
             static (paths, line) => line.GetValue(Cib) is { } cib
                 ? SimulateCib.Run(cib, DateTimeOffset.UtcNow, Console.Out, Console.Error)
@@ -62,17 +60,7 @@ internal static class SimulateVerb
         Configuration = line.GetValue(Configuration),
         State = line.GetValue(State),
         SaveState = line.GetValue(SaveState),
-        Json = line.GetValue(Json),
+        Json = line.GetValue(AsJson),
         Scores = line.GetValue(Scores),
-    };
-
-    private static Option<string[]> Many(string name, string value, string description) => new(name)
-    {
-        Description = description + "; repeatable", HelpName = value, DefaultValueFactory = static _ => [],
-    };
-
-    private static Option<string?> File(string name, string description) => new(name)
-    {
-        Description = description, HelpName = "FILE",
     };
 }

@@ -1,5 +1,5 @@
 using System.Text.Encodings.Web;
-using Ha.Core.Configuration;
+using System.Text.Json.Nodes;
 using Ha.Core.Policy.Plan;
 using Ha.Core.Scheduling.WhatIf;
 
@@ -8,118 +8,61 @@ namespace Ha.Agent.Commands;
 /// <summary>A simulation result as JSON (docs/commands.md).</summary>
 internal static class SimulationJson
 {
-    private static readonly JsonWriterOptions Layout = new()
+    private static readonly JsonSerializerOptions Layout = new()
     {
-        Indented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
     public static void Write(ActiveConfiguration configuration, SimulatedWalk walk, IReadOnlyList<string> suppositions,
-        ClusterSituation from, TextWriter output)
+        ClusterSituation from, TextWriter output) => output.WriteLine(new JsonObject
     {
-        using var buffer = new MemoryStream();
-        using (var json = new Utf8JsonWriter(buffer, Layout))
-        {
-            json.WriteStartObject();
-            json.WriteStartObject("from");
-            json.WriteString("node", from.Node);
-            json.WriteString("coordinator", from.Coordinator);
-            json.WriteString("at", from.State.At);
-            json.WriteEndObject();
-            Names(json, "suppositions", suppositions);
-            json.WriteStartArray("groups");
-            foreach (var group in walk.Groups) WriteGroup(json, configuration, walk.Transitions[0], group);
-            json.WriteEndArray();
-            json.WriteStartArray("transitions");
-            foreach (var transition in walk.Transitions) WriteTransition(json, transition);
-            json.WriteEndArray();
-            json.WriteStartObject("endState");
-            foreach (var resource in configuration.Groups.SelectMany(static group => group.Resources))
-                Names(json, resource.Id, StartedOn(walk.End, resource.Id));
-            json.WriteEndObject();
-            WriteScores(json, walk.Transitions[0].Decided.Plan);
-            Names(json, "remarks", walk.Transitions[0].Decided.Plan.Remarks);
-            json.WriteBoolean("settles", walk.Settles);
-            json.WriteEndObject();
-        }
+        ["from"] = new JsonObject { ["node"] = from.Node, ["coordinator"] = from.Coordinator, ["at"] = from.State.At },
+        ["suppositions"] = suppositions.ToJsonArray(),
+        ["groups"] = walk.Groups.ToJsonArray(group => Group(configuration, walk.Transitions[0], group)),
+        ["transitions"] = walk.Transitions.ToJsonArray(Actions),
+        ["endState"] = configuration.Groups.SelectMany(static group => group.Resources)
+            .ToJsonObject(static resource => resource.Id, resource => StartedOn(walk.End, resource.Id).ToJsonArray()),
+        ["scores"] = Scores(walk.Transitions[0].Decided.Plan),
+        ["remarks"] = walk.Transitions[0].Decided.Plan.Remarks.ToJsonArray(),
+        ["settles"] = walk.Settles,
+    }.ToJsonString(Layout));
 
-        output.WriteLine(Encoding.UTF8.GetString(buffer.ToArray()));
-    }
-
-    private static void WriteGroup(Utf8JsonWriter json, ActiveConfiguration configuration, SimulatedTransition first,
-        SimulatedGroup group)
+    private static JsonObject Group(ActiveConfiguration configuration, SimulatedTransition first, SimulatedGroup group)
     {
         var placement = first.Placements.First(one => one.Group == group.Group);
-        json.WriteStartObject();
-        json.WriteString("group", group.Group);
-        json.WriteString("service", ValueText.Of(group.Effect));
-        Names(json, "before", group.Before);
-        Names(json, "after", group.After);
-        Names(json, "chosen", placement.Nodes);
-        json.WriteBoolean("blocked", placement.Blocked);
-        json.WriteString("why", placement.Reason);
-        json.WriteStartArray("nodes");
-        foreach (var verdict in NodeVerdicts.Of(configuration.Groups.First(one => one.Id == group.Group),
-            first.Decided.Plan))
+        var verdicts = NodeVerdicts.Of(configuration.Groups.First(one => one.Id == group.Group), first.Decided.Plan);
+        return new()
         {
-            json.WriteStartObject();
-            json.WriteString("node", verdict.Node);
-            json.WriteBoolean("canRun", verdict.CanRun);
-            Names(json, "reasons", verdict.Reasons);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        json.WriteEndObject();
+            ["group"] = group.Group, ["service"] = ValueText.Of(group.Effect),
+            ["before"] = group.Before.ToJsonArray(), ["after"] = group.After.ToJsonArray(),
+            ["chosen"] = placement.Nodes.ToJsonArray(), ["blocked"] = placement.Blocked, ["why"] = placement.Reason,
+            ["nodes"] = verdicts.ToJsonArray(static verdict => new JsonObject
+            {
+                ["node"] = verdict.Node, ["canRun"] = verdict.CanRun, ["reasons"] = verdict.Reasons.ToJsonArray(),
+            }),
+        };
     }
 
-    private static void WriteTransition(Utf8JsonWriter json, SimulatedTransition transition)
+    private static JsonArray Actions(SimulatedTransition transition)
     {
         var prerequisites = transition.Decided.Graph.ExpandPrerequisites();
-        json.WriteStartArray();
-        foreach (var action in transition.Decided.Graph.Actions)
+        return transition.Decided.Graph.Actions.ToJsonArray(action => new JsonObject
         {
-            json.WriteStartObject();
-            json.WriteNumber("number", action.Number);
-            json.WriteString("operation", ValueText.Of(action.Kind));
-            json.WriteString("resource", action.Resource);
-            json.WriteString("node", action.Node);
-            json.WriteNumber("intervalMs", action.IntervalMs);
-            json.WriteStartArray("after");
-            foreach (var number in prerequisites[action.Number]) json.WriteNumberValue(number);
-            json.WriteEndArray();
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
+            ["number"] = action.Number, ["operation"] = ValueText.Of(action.Kind), ["resource"] = action.Resource,
+            ["node"] = action.Node, ["intervalMs"] = action.IntervalMs,
+            ["after"] = prerequisites[action.Number].ToJsonArray(static number => number),
+        });
     }
 
-    private static void WriteScores(Utf8JsonWriter json, ClusterPlan plan)
-    {
-        json.WriteStartArray("scores");
-        foreach (var placement in plan.Placements)
+    private static JsonArray Scores(ClusterPlan plan) => plan.Placements
+        .SelectMany(static placement => placement.Candidates, static (placement, on) => (placement.Group, On: on))
+        .ToJsonArray(static score => new JsonObject
         {
-            foreach (var candidate in placement.Candidates)
-            {
-                json.WriteStartObject();
-                json.WriteString("resource", placement.Group);
-                json.WriteString("node", candidate.Node);
-                json.WriteNumber("score", candidate.Score);
-                Names(json, "reasons", candidate.Reasons);
-                json.WriteEndObject();
-            }
-        }
-
-        json.WriteEndArray();
-    }
+            ["resource"] = score.Group, ["node"] = score.On.Node, ["score"] = score.On.Score,
+            ["reasons"] = score.On.Reasons.ToJsonArray(),
+        });
 
     private static ImmutableArray<string> StartedOn(ClusterState state, string resource) =>
         [.. state.Nodes.Where(node => node.Presence == NodePresence.Member
             && state.Find(node.Name, resource)?.State == ResourceState.Started).Select(static node => node.Name)];
-
-    private static void Names(Utf8JsonWriter json, string property, IEnumerable<string> names)
-    {
-        json.WriteStartArray(property);
-        foreach (var name in names) json.WriteStringValue(name);
-        json.WriteEndArray();
-    }
 }

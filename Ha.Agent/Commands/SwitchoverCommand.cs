@@ -1,5 +1,4 @@
 using Ha.Agent.Control;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands;
 
@@ -9,7 +8,7 @@ internal static class SwitchoverCommand
     /// <param name="timeout">How long to wait for each command of the plan.</param>
     public static int Run(AgentPaths paths, SwitchoverRequest request, TimeSpan timeout)
     {
-        var plan = SwitchoverPlan.Of(Snapshot(paths), Clones(paths), request);
+        var plan = SwitchoverPlan.Of(ControlClient.ReadSnapshot(paths), Clones(paths), request);
         if (plan.Rejection is { } rejection)
         {
             Console.Error.WriteLine($"ha-agent: switchover rejected: {rejection}");
@@ -28,7 +27,8 @@ internal static class SwitchoverCommand
         {
             var code = OperatorCommands.Run(paths, command, timeout);
             if (code == ExitCode.Done) continue;
-            var places = Snapshot(paths).Groups.Where(group => plan.Groups.Contains(group.Id)).Select(Place);
+            var places = ControlClient.ReadSnapshot(paths).Groups.Where(group => plan.Groups.Contains(group.Id))
+                .Select(Place);
             Console.Error.WriteLine($"Switchover not completed: {string.Join("; ", places)}");
             return code;
         }
@@ -40,16 +40,9 @@ internal static class SwitchoverCommand
     private static string Place(GroupSnapshot group) => group.ActiveOn.IsEmpty ? $"{group.Id} is not running"
         : $"{group.Id} is {ValueText.Of(group.State)} on {string.Join(" and ", group.ActiveOn)}";
 
-    private static ClusterSnapshot Snapshot(AgentPaths paths)
-    {
-        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        return agent.ReadSnapshot();
-    }
-
     private static List<string> Clones(AgentPaths paths)
     {
-        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var situation = agent.Request(new ControlRequest { Id = 0, Method = ControlMethod.Situation }).Situation
+        var situation = ControlClient.Request(paths, new(ControlMethod.Situation)).Situation
             ?? throw new RequestFailedException("the agent's response has no state");
         var configuration = ConfigurationText.Read(Encoding.UTF8.GetBytes(situation.Configuration.GetRawText()));
         return [.. configuration.Clones.Select(static clone => clone.Id)];

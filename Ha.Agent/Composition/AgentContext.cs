@@ -1,8 +1,4 @@
 using Ha.Agent.Logging;
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
-using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Composition;
 

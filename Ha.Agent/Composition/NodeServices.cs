@@ -5,15 +5,11 @@ using Ha.Agent.Health;
 using Ha.Agent.Hooks;
 using Ha.Agent.Ipvs;
 using Ha.Agent.LocalInstall;
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Agent.Service;
 using Ha.Agent.Systemd;
 using Ha.Agent.Vips;
 using Ha.Agent.Vrrp;
-using Ha.Core.Configuration;
 
 namespace Ha.Agent.Composition;
 

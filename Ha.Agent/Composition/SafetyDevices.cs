@@ -1,8 +1,6 @@
 using Ha.Agent.Arbiter;
 using Ha.Agent.Fencing;
 using Ha.Agent.Logging;
-using Ha.Agent.Loop;
-using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Composition;
 

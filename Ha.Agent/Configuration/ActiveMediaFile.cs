@@ -1,5 +1,3 @@
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.Configuration;
 
 /// <summary>
@@ -10,7 +8,6 @@ internal static class ActiveMediaFile
 {
     private const string FileName = "heard-by";
     private const string UnknownPeer = "medium to a name that does not resolve";
-    private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>Called at startup. Without the record, the check is skipped.</summary>
     public static void Record(string runtimeDirectory, BootstrapConfiguration files)
@@ -19,10 +16,7 @@ internal static class ActiveMediaFile
         try
         {
             File.Delete(path);
-            using var stream = new FileStream(path, new FileStreamOptions
-            {
-                Mode = FileMode.CreateNew, Access = FileAccess.Write, UnixCreateMode = Mode,
-            });
+            using var stream = PrivateFile.Create(path);
             using var writer = new StreamWriter(stream);
             foreach (var line in Media(files).Concat(files.Keys.All.Select(static key => key.Fingerprint)))
                 writer.WriteLine(line);
@@ -50,17 +44,7 @@ internal static class ActiveMediaFile
             + "unreachable; add the new media on every node before removing the old ones";
     }
 
-    private static string[] Read(string path)
-    {
-        try
-        {
-            return File.ReadAllLines(path);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return [];
-        }
-    }
+    private static string[] Read(string path) => FileErrors.OrDefault(() => File.ReadAllLines(path)) ?? [];
 
     private static IEnumerable<string> Media(BootstrapConfiguration files) => files.HaCf.Media.Select(
         static one => one switch

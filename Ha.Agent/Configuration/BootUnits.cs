@@ -1,5 +1,3 @@
-using Ha.Core.Configuration;
-
 namespace Ha.Agent.Configuration;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using Ha.Agent.State;
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.Configuration;
 
 /// <param name="LocalNode">Name of this node, lower case.</param>

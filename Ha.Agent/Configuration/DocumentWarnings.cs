@@ -1,7 +1,3 @@
-using Ha.Agent.State;
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Configuration.Documents;
-
 namespace Ha.Agent.Configuration;
 
 /// <summary>

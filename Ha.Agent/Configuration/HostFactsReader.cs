@@ -1,8 +1,3 @@
-using System.Net.Sockets;
-using System.Runtime.InteropServices;
-using Ha.Agent.Netlink;
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.Configuration;
 
 /// <summary>Supplies host facts for validating the configuration. Used only at startup, before any heartbeat.</summary>
@@ -48,7 +43,7 @@ internal static partial class HostFactsReader
             var words = line.Split('#', 2)[0].Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
             if (words.Length < 2 || !words.Where((_, i) => i != 1).Contains(service)) continue;
             if (words[1].Split('/') is [var port, "udp"]
-                && int.TryParse(port, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                && Unsigned.TryParse(port, out int number)
                 && number is > 0 and <= ushort.MaxValue) return number;
         }
 
@@ -87,17 +82,7 @@ internal static partial class HostFactsReader
         Lines(PasswordFile).Any(l => l.StartsWith(name + ":", StringComparison.Ordinal));
 
     // A missing file means no users or services; validation then reports the unknown names.
-    private static string[] Lines(string path)
-    {
-        try
-        {
-            return File.ReadAllLines(path);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return [];
-        }
-    }
+    private static string[] Lines(string path) => FileErrors.OrDefault(() => File.ReadAllLines(path)) ?? [];
 
     private static string? Resolve(string name, AddressFamily family, TimeSpan limit)
     {

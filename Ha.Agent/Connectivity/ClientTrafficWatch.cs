@@ -1,6 +1,3 @@
-using System.Net.Sockets;
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Connectivity;
 
 /// <summary>
@@ -24,8 +21,7 @@ internal sealed class ClientTrafficWatch : IDisposable
         Func<ClusterInput, bool> post, Action<string> warn)
     {
         (this.watched, this.post, this.warn) = (watched, post, warn);
-        thread = new Thread(Work) { IsBackground = true, Name = "client traffic" };
-        thread.Start();
+        thread = BackgroundThread.Start("client traffic", Work);
     }
 
     public void Dispose()

@@ -1,6 +1,3 @@
-using System.Buffers.Binary;
-using System.Runtime.InteropServices;
-using System.Security.Cryptography;
 using static Ha.Agent.Netlink.IcmpEcho;
 
 namespace Ha.Agent.Connectivity;

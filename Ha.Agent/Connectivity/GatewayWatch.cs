@@ -1,7 +1,4 @@
-using System.Net.Sockets;
 using Ha.Agent.Health;
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
 
 namespace Ha.Agent.Connectivity;
 

@@ -1,7 +1,3 @@
-using System.Net.Sockets;
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
-using Ha.Core.Compatibility.HeartbeatFiles;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Connectivity;
@@ -54,8 +50,7 @@ internal sealed class PingNodes : IDisposable
         names = new PeerNames([.. targets.SelectMany(static target => target.Places)
             .Where(static place => place.Name is not null).Select(static place => place.Name!)]);
         if (targets.IsEmpty) return;
-        thread = new Thread(Work) { IsBackground = true, Name = "ha-ping" };
-        thread.Start();
+        thread = BackgroundThread.Start("ha-ping", Work);
     }
 
     /// <summary>

@@ -1,7 +1,3 @@
-using System.Buffers.Binary;
-using System.Runtime.InteropServices;
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Connectivity;
 
 /// <summary>

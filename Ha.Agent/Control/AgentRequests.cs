@@ -1,6 +1,5 @@
 using Ha.Agent.Fencing;
 using Ha.Agent.Resources;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Control;
 

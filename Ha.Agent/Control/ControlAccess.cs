@@ -1,6 +1,3 @@
-using System.Net.Sockets;
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Control;
 
 /// <summary>The kernel's credentials for the peer of a control connection.</summary>

@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-
 namespace Ha.Agent.Control;
 
 /// <summary>A connection to the agent, for the command line: blocking, every wait bounded.</summary>
@@ -59,13 +57,52 @@ internal sealed class ControlClient : IDisposable
         return reply;
     }
 
-    public ClusterSnapshot ReadSnapshot() => Request(new() { Id = 0, Method = ControlMethod.Snapshot }).Snapshot
+    public ClusterSnapshot ReadSnapshot() => Request(new(ControlMethod.Snapshot)).Snapshot
         ?? throw new RequestFailedException("the agent's response has no snapshot");
 
     /// <summary>The next push of a subscription; null when none came within the limit.</summary>
     public ControlPush? Next(TimeSpan limit) => ReadLine(limit) is { } line
         ? JsonSerializer.Deserialize(line.Span, HaJson.Default.ControlPush)
         : null;
+
+    /// <summary>Sends one request on a connection of its own.</summary>
+    public static ControlReply Request(AgentPaths paths, ControlRequest request)
+    {
+        using var agent = Connect(paths.RuntimeDirectory);
+        return agent.Request(request);
+    }
+
+    public static ClusterSnapshot ReadSnapshot(AgentPaths paths)
+    {
+        using var agent = Connect(paths.RuntimeDirectory);
+        return agent.ReadSnapshot();
+    }
+
+    /// <summary>Null while the agent is stopped or starting.</summary>
+    public static ClusterSnapshot? TryReadSnapshot(AgentPaths paths)
+    {
+        try
+        {
+            return ReadSnapshot(paths);
+        }
+        catch (Exception e) when (e is NotRunningException or RequestFailedException)
+        {
+            return null;
+        }
+    }
+
+    public static bool IsAgentRunning(AgentPaths paths)
+    {
+        try
+        {
+            Connect(paths.RuntimeDirectory).Dispose();
+            return true;
+        }
+        catch (NotRunningException)
+        {
+            return false;
+        }
+    }
 
     public void Dispose() => socket.Dispose();
 

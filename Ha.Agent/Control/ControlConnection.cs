@@ -1,6 +1,3 @@
-using System.Net.Sockets;
-using Ha.Agent.State;
-
 namespace Ha.Agent.Control;
 
 /// <summary>A client of the control socket. Requests are served in order; its subscription runs concurrently.</summary>
@@ -162,14 +159,8 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
 
     private void DeleteArchive()
     {
-        try
-        {
-            if (archiveFile is not null) File.Delete(archiveFile);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            sources.Node.Log($"the downloaded archive {archiveFile} cannot be deleted: {e.Message}");
-        }
+        if (archiveFile is not null && FileErrors.Catch(() => File.Delete(archiveFile)) is { } e)
+            sources.Log($"the downloaded archive {archiveFile} cannot be deleted: {e.Message}");
 
         archiveFile = null;
     }
@@ -224,16 +215,16 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
             ? await sources.Documents.ReadAsync(text, cancellation) : null;
         if (proposed?.Refusal is { } mistaken) return Refused(request, mistaken);
         var document = proposed?.Reading.Document;
-        var findings = document is null ? [] : await sources.Node.CheckAsync(document);
+        var findings = document is null ? [] : await sources.Validate(document);
         if (!command.Force && DocumentReplies.Refusal(findings) is { } refusal) return Refused(request, refusal);
-        if (await sources.Node.RefuseStopAsync(command, document, cancellation) is { } stop)
-            return Refused(request, stop);
+        var guard = new ResourceStopGuard(sources.Publication, () => sources.Node.Configurations);
+        if (await guard.RefuseAsync(command, document, cancellation) is { } stop) return Refused(request, stop);
         try
         {
             // The kernel identifies the actor; the name that the client supplies (the API's user) is appended.
             var answer = await sources.Commands.SubmitAsync(
                 command with { Actor = Actor(command.Actor) }, proposed, cancellation);
-            if (answer.Rejection is null) DocumentReplies.Warn(findings, sources.Node.WarnOfDocument);
+            if (answer.Rejection is null) DocumentReplies.Warn(findings, sources.WarnOfDocument);
             return new ControlReply { Id = request.Id, Answer = answer };
         }
         catch (TimeoutException)

@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-
 namespace Ha.Agent.Control;
 
 /// <summary>The control socket (<see cref="ControlProtocol"/>): who may connect, and how many at a time.</summary>
@@ -10,8 +8,7 @@ internal sealed class ControlServer : IAsyncDisposable
 
     private const int MaxPathLength = 107;
     private static readonly TimeSpan ListenPause = TimeSpan.FromSeconds(2);
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private const UnixFileMode OwnerAndGroup = OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.GroupWrite;
+    private const UnixFileMode OwnerAndGroup = PrivateFile.Mode | UnixFileMode.GroupRead | UnixFileMode.GroupWrite;
 
     private readonly string path;
     private readonly ControlAccess access;
@@ -29,7 +26,7 @@ internal sealed class ControlServer : IAsyncDisposable
         this.access = access;
         this.sources = sources;
         listener = TryListen(out var problem);
-        if (problem is not null) sources.Node.Log($"{problem}; retrying, and commands cannot connect until then");
+        if (problem is not null) sources.Log($"{problem}; retrying, and commands cannot connect until then");
         accepting = AcceptAsync();
     }
 
@@ -52,7 +49,7 @@ internal sealed class ControlServer : IAsyncDisposable
             socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
             socket.Bind(new UnixDomainSocketEndPoint(path));
             // No client can connect before listen, so the wider mode is never exposed.
-            access.Protect(path, OwnerAndGroup, OwnerOnly);
+            access.Protect(path, OwnerAndGroup, PrivateFile.Mode);
             socket.Listen(ControlConnectionLimiter.MaxConnections);
             problem = null;
             return socket;
@@ -79,14 +76,8 @@ internal sealed class ControlServer : IAsyncDisposable
         await Task.WhenAll(open);
         listener?.Dispose();
         ending.Dispose();
-        try
-        {
-            File.Delete(path);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            // The next agent replaces it.
-        }
+        // The next agent replaces it.
+        FileErrors.Ignore(() => File.Delete(path));
     }
 
     private async Task AcceptAsync()
@@ -118,7 +109,7 @@ internal sealed class ControlServer : IAsyncDisposable
             {
                 // Out of descriptors, or the client aborted; the next accept may succeed.
                 if (Shortage.Of(e) == Shortage.OfDescriptors && DescriptorReserve.Release()) continue;
-                sources.Node.Log($"control socket: cannot accept a connection: {e.Message}");
+                sources.Log($"control socket: cannot accept a connection: {e.Message}");
                 await Task.Delay(TimeSpan.FromSeconds(1), CancellationToken.None);
             }
         }
@@ -134,7 +125,7 @@ internal sealed class ControlServer : IAsyncDisposable
             using var connection = new ControlConnection(client, peer, sources);
             if (!access.Allows(client, peer))
             {
-                sources.Node.Log($"control socket: denied access to user {peer.Name}");
+                sources.Log($"control socket: denied access to user {peer.Name}");
                 await RefuseAsync(client, $"user {peer.Name} may not use the control socket; " +
                     $"run as root or as a member of group {ControlAccess.GroupName}");
             }
@@ -162,7 +153,7 @@ internal sealed class ControlServer : IAsyncDisposable
         catch (Exception e)
         {
             // A bug in one connection must not crash the agent.
-            sources.Node.Log($"control connection closed after an internal error: {e}");
+            sources.Log($"control connection closed after an internal error: {e}");
             client.Dispose();
         }
     }

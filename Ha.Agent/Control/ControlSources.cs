@@ -1,5 +1,3 @@
-using Ha.Agent.Loop;
-
 namespace Ha.Agent.Control;
 
 /// <summary>The dependencies that all control connections share.</summary>
@@ -16,6 +14,14 @@ internal sealed class ControlSources
     public required Lateness Lateness { get; init; }
 
     public required DocumentReader Documents { get; init; }
+
+    /// <summary>Validates a proposed configuration against this node.</summary>
+    public Func<ConfigurationDocument, Task<ImmutableArray<DocumentFinding>>> Validate { get; init; } =
+        static _ => Task.FromResult<ImmutableArray<DocumentFinding>>([]);
+
+    public Action<Message> WarnOfDocument { get; init; } = static _ => { };
+
+    public Action<string> Log { get; init; } = static _ => { };
 
     /// <summary>Writes a backup that is encrypted with a passphrase; blocks until it is done.</summary>
     public required Func<string, BackupResult> Backup { get; init; }
@@ -75,8 +81,7 @@ internal sealed class ControlSources
     public void ConnectionEnded(ControlPeer peer, Exception why)
     {
         // Disconnects are routine; only dropped clients are logged.
-        if (why is TimeoutException or State.StateException)
-            Node.Log($"control connection of {peer.Name}: {why.Message}");
+        if (why is TimeoutException or State.StateException) Log($"control connection of {peer.Name}: {why.Message}");
     }
 
     private static ControlReply Unsupported(ControlRequest request, string actor) =>

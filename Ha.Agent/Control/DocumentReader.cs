@@ -1,6 +1,3 @@
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
-
 namespace Ha.Agent.Control;
 
 /// <summary>Parses cluster configurations off the heartbeat thread, one at a time to bound memory use.</summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Configuration.Reading;
-
 namespace Ha.Agent.Control;
 
 /// <summary>Responses about a configuration that the resource agents have validated.</summary>

@@ -1,6 +1,3 @@
-using Ha.Agent.Loop;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Control;
@@ -37,17 +34,6 @@ internal interface INodeQueries
 
     DrillReport? BeginDrill(DrillRequest request, string actor, out CommandRejection? refusal);
 
-    /// <summary>Validates a proposed configuration against this node.</summary>
-    Task<ImmutableArray<DocumentFinding>> CheckAsync(ConfigurationDocument document);
-
-    /// <summary>Rejects a configuration change that would stop running resources; otherwise null.</summary>
-    Task<CommandRejection?> RefuseStopAsync(
-        OperatorCommand command, ConfigurationDocument? document, CancellationToken cancellation);
-
     /// <summary>Sends a message to other nodes. Returns the error, or null.</summary>
     string? SendToPeers(PeerMessage message);
-
-    void WarnOfDocument(Message message);
-
-    void Log(string line);
 }

@@ -1,7 +1,4 @@
-using System.Text.Json.Serialization;
 using Ha.Agent.Resources;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Control;
 

@@ -1,7 +1,3 @@
-using System.Collections.Concurrent;
-using Ha.Agent.Loop;
-using Ha.Core.Configuration.Reading;
-
 namespace Ha.Agent.Control;
 
 /// <summary>Passes operator commands to the engine, and matches its responses to the callers.</summary>

@@ -1,6 +1,3 @@
-using Ha.Agent.Loop;
-using Ha.Core.Configuration;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Scheduling.WhatIf;
 

@@ -1,4 +1,3 @@
-using Ha.Agent.Loop;
 using Ha.Agent.Vips;
 
 namespace Ha.Agent.Control;

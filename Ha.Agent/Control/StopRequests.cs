@@ -1,6 +1,4 @@
-using System.Runtime.InteropServices;
 using Ha.Agent.Logging;
-using Ha.Agent.Loop;
 using Ha.Agent.Validation;
 
 namespace Ha.Agent.Control;

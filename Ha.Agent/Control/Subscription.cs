@@ -1,5 +1,4 @@
 using System.Buffers;
-using Ha.Agent.Loop;
 
 namespace Ha.Agent.Control;
 

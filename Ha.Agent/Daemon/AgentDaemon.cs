@@ -1,6 +1,6 @@
-using System.Runtime.InteropServices;
 using Ha.Agent.Arbiter;
 using Ha.Agent.Backups;
+using Ha.Agent.Clients;
 using Ha.Agent.Composition;
 using Ha.Agent.Configuration;
 using Ha.Agent.Connectivity;
@@ -10,18 +10,13 @@ using Ha.Agent.Fencing;
 using Ha.Agent.Hooks;
 using Ha.Agent.Incidents;
 using Ha.Agent.Journal;
+using Ha.Agent.LoadBalancer;
 using Ha.Agent.Logging;
-using Ha.Agent.Loop;
 using Ha.Agent.Media;
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
 using Ha.Agent.Resources;
 using Ha.Agent.Respawn;
 using Ha.Agent.Rollouts;
-using Ha.Agent.State;
 using Ha.Agent.Vips;
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Engine;
 using Ha.Core.Monitoring.Jitter;
 using Ha.Core.Protocol.Packets;
@@ -55,7 +50,6 @@ internal sealed class AgentDaemon : IDisposable
     private readonly SafetyDevices safety;
     private readonly DocumentCheck documents;
     private readonly DocumentReader reader;
-    private readonly PeerValidationResponder questions;
     private readonly AgentRequests agents;
     private readonly ArchiveProcess archives;
     private readonly PingNodes pings;
@@ -139,7 +133,6 @@ internal sealed class AgentDaemon : IDisposable
             Node = node,
             Arbiter = new ArbiterCheck(place, ArbiterProgram.Own),
         };
-        questions = new PeerValidationResponder(reader, documents, inputs.SendToPeers);
         archives = new ArchiveProcess(paths with { Node = node });
         commands = new PendingCommands(inputs);
         publication.WakeLoop = inputs.Wake;
@@ -156,12 +149,11 @@ internal sealed class AgentDaemon : IDisposable
         services.Bridge.SwitchOff = managed.SwitchOffBridge;
         services.Watch.AddSource(managed.FindProblems);
         var engine = new ClusterEngine(options);
-        loop = new ClusterLoop(LoopEngine.Of(engine), LoopClocks.System, media, inputs,
-            new EffectDispatcher(
-                services, safety, surroundings.Authority, inputs, store, warnings, documents, questions,
-                journal, missed, hooks, messages, commands, reports, publication, drills,
-                new PeerArchiveServer(archives.Part, inputs.SendToPeers), roles, incidents, managed),
-            publication, lateness, settings.Keepalive, settings.Deadtime);
+        var effects = new EffectDispatcher(services, safety, surroundings.Authority, commands,
+            new ConfigurationEffects(store, services, safety, documents, warnings, reports, inputs),
+            new EventRecorder(journal, missed, reports, roles, incidents, hooks, publication), RoutePeerMessages());
+        loop = new ClusterLoop(LoopEngine.Of(engine), LoopClocks.System, media, inputs, effects, publication, lateness,
+            new StallWatch(settings.Keepalive, settings.Deadtime, () => engine.IsExcused));
         jitter = new JitterReader(options, engine.Gaps, loop.Pauses, LoopClocks.Monotonic);
         pings = new PingNodes(settings.PingNodes, settings.Keepalive, settings.Deadping, inputs.TryPost, reports.Warn);
         traffic = new ClientTrafficWatch(HeldDuringPartition, inputs.TryPost, reports.Warn);
@@ -223,6 +215,18 @@ internal sealed class AgentDaemon : IDisposable
         inputs.Dispose();
     }
 
+    private PeerMessageRouter RoutePeerMessages() => new(services, messages, publication, new()
+    {
+        [MissedEvents.Topic] = missed.Receive,
+        [PeerValidationResponder.Topic] = new PeerValidationResponder(reader, documents, inputs.SendToPeers).Receive,
+        [ConnectionUpdate.Topic] = services.Clients.Receive,
+        [NodeDrills.Topic] = drills.Receive,
+        [PeerArchiveServer.Topic] = new PeerArchiveServer(archives.Part, inputs.SendToPeers).Receive,
+        [IncidentWatch.Topic] = incidents.Receive,
+        [FileSets.Topic] = managed.Files.Receive,
+        [PeerDirectory.Topic] = managed.Peers.Receive,
+    });
+
     private int Live(ControlAccess access)
     {
         reports.Log(LogLevel.Info, $"Configuration validated. Starting HaAppliance {Version} on {options.LocalNode}, " +
@@ -240,8 +244,8 @@ internal sealed class AgentDaemon : IDisposable
         using var load = new LoadSampler(inputs, reports.Warn);
         var server = ControlServer.Start(paths.RuntimeDirectory, access, new ControlSources
         {
-            Node = new NodeQueries(options, services, safety, store, documents, journal, inputs, reports, publication,
-                jitter, drills),
+            Node = new NodeQueries(options, services, safety, store, journal, inputs, jitter, drills),
+            Validate = documents.FindAsync, WarnOfDocument = reports.OfDocument, Log = reports.Warn,
             Publication = publication, Commands = commands, Lateness = lateness,
             ReportAlertSender = services.Observations.LocalSender.Report,
             Documents = reader, Messages = messages, Backup = archives.Backup, PrepareRestart = PrepareRestart,

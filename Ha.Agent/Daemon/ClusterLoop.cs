@@ -1,4 +1,3 @@
-using Ha.Agent.Loop;
 using Ha.Core.Monitoring.Jitter;
 
 namespace Ha.Agent.Daemon;
@@ -7,7 +6,9 @@ namespace Ha.Agent.Daemon;
 /// The heartbeat loop: one thread that owns the engine, waits for packets, posted inputs and the engine's next
 /// deadline, and carries out what each step asks for, in order. In steady state nothing is allocated.
 /// </summary>
-internal sealed partial class ClusterLoop
+/// <remarks>All arguments belong to the thread that calls <see cref="Run"/>.</remarks>
+internal sealed class ClusterLoop(LoopEngine engine, LoopClocks clocks, LoopMedia media, InputQueue inputs,
+    IEffectSink sink, Publication publication, Lateness lateness, StallWatch stall)
 {
     /// <summary>How many packets of one medium are taken before time and posted inputs get their turn.</summary>
     private const int PacketsPerRound = 64;
@@ -26,18 +27,9 @@ internal sealed partial class ClusterLoop
     /// <summary>Keeps a deadline in the past from causing a busy loop.</summary>
     private static readonly TimeSpan MinSleep = TimeSpan.FromMilliseconds(1);
 
-    private readonly LoopEngine engine;
-    private readonly LoopClocks clocks;
-    private readonly LoopMedia media;
-    private readonly InputQueue inputs;
-    private readonly IEffectSink outlets;
-    private readonly SnapshotScheduler snapshots;
-    private readonly Lateness lateness;
-    private readonly StallWatch stall;
+    private readonly SnapshotScheduler snapshots = new(engine, clocks, publication);
     private readonly CollectionScheduler garbage = new();
-    private readonly bool announcesPauses;
-    private readonly TimeSpan maxSleep;
-    private readonly PollEntry[] waits;
+    private readonly PollEntry[] waits = new PollEntry[media.Count + 1];
     private readonly EffectList effects = new();
     private readonly Queue<OperationCompleted> followUps = new(16);
     private readonly List<OperationCompleted> results = new(ResultsPerStep);
@@ -46,25 +38,6 @@ internal sealed partial class ClusterLoop
     private int postponed;
     private Halt? halt;
     private int thread = Environment.CurrentManagedThreadId;
-
-    /// <summary>From here on, all arguments belong to the thread that calls <see cref="Run"/>.</summary>
-    public ClusterLoop(
-        LoopEngine engine, LoopClocks clocks, LoopMedia media, InputQueue inputs, IEffectSink outlets,
-        Publication publication, Lateness lateness, TimeSpan keepalive, TimeSpan deadtime)
-    {
-        this.engine = engine;
-        this.clocks = clocks;
-        this.media = media;
-        this.inputs = inputs;
-        this.outlets = outlets;
-        snapshots = new SnapshotScheduler(engine, clocks, publication);
-        this.lateness = lateness;
-        stall = new StallWatch(keepalive, deadtime, engine.IsExcused);
-        announcesPauses = deadtime < StallExpected.MaxDuration;
-        // Waking four times per heartbeat times a stall precisely enough (docs/architecture.md).
-        maxSleep = TimeSpan.FromTicks(Math.Max(keepalive.Ticks / 4, TimeSpan.FromMilliseconds(10).Ticks));
-        waits = new PollEntry[media.Count + 1];
-    }
 
     /// <summary>Pauses of this loop. May be read on any thread.</summary>
     public DelayRecord Pauses => stall.Pauses;
@@ -111,7 +84,7 @@ internal sealed partial class ClusterLoop
     private void CollectGarbage()
     {
         if (!garbage.IsDue(clocks.Now().Monotonic, engine.NextDeadline(), engine.SnapshotVersion())) return;
-        if (announcesPauses) Step(Ready(), StallExpected.Instance);
+        if (stall.AnnouncesPauses) Step(Ready(), StallExpected.Instance);
         garbage.Collect();
     }
 
@@ -127,7 +100,7 @@ internal sealed partial class ClusterLoop
     {
         var now = Ready().Monotonic;
         var planned = MonotonicTime.Max(engine.NextDeadline(), lastAdvance + MinSleep);
-        planned = MonotonicTime.Min(planned, MonotonicTime.Min(media.NextDue, now + maxSleep));
+        planned = MonotonicTime.Min(planned, MonotonicTime.Min(media.NextDue, now + stall.MaxSleep));
         planned = MonotonicTime.Min(planned, snapshots.NextDue);
         if (followUps.Count > 0 || halt is not null) planned = now;
         stall.SleepUntil(MonotonicTime.Max(planned, now));
@@ -255,5 +228,35 @@ internal sealed partial class ClusterLoop
             followUps.Clear();
             StepOnce(clocks.Now(), together);
         }
+    }
+
+    private void StepOnce(ClusterTime now, ClusterInput input)
+    {
+        if (halt is not null) return;
+        effects.Clear();
+        engine.Step(now, input, effects);
+        foreach (var effect in effects.Items)
+        {
+            if (effect is RunOperation operation)
+            {
+                operations.Add(operation);
+                continue;
+            }
+
+            RunOperations();
+            if (effect is SendDatagram datagram) media.Send(datagram, now.Monotonic);
+            else if (effect is Halt last) halt = last;
+            else sink.Execute(effect);
+        }
+
+        RunOperations();
+    }
+
+    // Batches consecutive operations, so that several addresses take one system call.
+    private void RunOperations()
+    {
+        if (operations.Count == 0) return;
+        sink.Run(operations);
+        operations.Clear();
     }
 }

@@ -4,12 +4,9 @@ using Ha.Agent.Control;
 using Ha.Agent.Files;
 using Ha.Agent.LoadBalancer;
 using Ha.Agent.LocalInstall;
-using Ha.Agent.Netlink;
 using Ha.Agent.Rollouts;
 using Ha.Agent.Service;
-using Ha.Agent.State;
 using Ha.Core.Configuration.LoadBalancer;
-using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Daemon;
 
@@ -120,7 +117,7 @@ internal sealed class ManagedServices : IDisposable
             return new(local.Node, name, new HostPort(address.ToString(), topology.PeerPortOf(resource)).ToString());
         }
         catch (Exception error) when (error is NetlinkException || Shortage.Of(error) is not null
-            || LocalFiles.IsDiskError(error))
+            || RevisionStore.IsFailure(error))
         {
             return null;
         }

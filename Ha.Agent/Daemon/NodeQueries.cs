@@ -2,13 +2,7 @@ using Ha.Agent.Composition;
 using Ha.Agent.Control;
 using Ha.Agent.Drills;
 using Ha.Agent.Journal;
-using Ha.Agent.Logging;
-using Ha.Agent.Loop;
-using Ha.Agent.Resources;
 using Ha.Agent.Rollouts;
-using Ha.Agent.State;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Monitoring.Jitter;
 
@@ -16,12 +10,10 @@ namespace Ha.Agent.Daemon;
 
 /// <summary>Serves control requests from this node's components.</summary>
 internal sealed class NodeQueries(EngineOptions options, NodeServices services, SafetyDevices safety,
-    ConfigurationStore store, DocumentCheck documents, EventJournal journal, InputQueue inputs, AgentReports reports,
-    Publication publication, JitterReader jitter, NodeDrills drills) : INodeQueries
+    ConfigurationStore store, EventJournal journal, InputQueue inputs, JitterReader jitter, NodeDrills drills)
+    : INodeQueries
 {
     private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(4);
-
-    private readonly ResourceStopGuard stopping = new(publication, () => store.Current);
 
     public long NewestEvent => journal.LastPosition;
 
@@ -60,20 +52,9 @@ internal sealed class NodeQueries(EngineOptions options, NodeServices services, 
     public DrillReport? BeginDrill(DrillRequest request, string actor, out CommandRejection? refusal) =>
         drills.Begin(request, actor, out refusal);
 
-    public Task<ImmutableArray<DocumentFinding>> CheckAsync(ConfigurationDocument document) =>
-        documents.FindAsync(document);
-
-    public Task<CommandRejection?> RefuseStopAsync(
-        OperatorCommand command, ConfigurationDocument? document, CancellationToken cancellation) =>
-        stopping.RefuseAsync(command, document, cancellation);
-
     public string? SendToPeers(PeerMessage message) =>
         message.Topic == FileSets.Topic ? $"the topic {message.Topic} is reserved for agents"
             : inputs.SendToPeers(message);
-
-    public void WarnOfDocument(Message message) => reports.OfDocument(message);
-
-    public void Log(string line) => reports.Warn(line);
 
     private static JsonElement Parse(byte[] text)
     {

@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using System.Net.Sockets;
-
 namespace Ha.Agent.Drills;
 
 /// <param name="Failed">Connections that were refused or took more than a second.</param>

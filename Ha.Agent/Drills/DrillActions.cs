@@ -1,6 +1,4 @@
 using Ha.Agent.Composition;
-using Ha.Agent.Loop;
-using Ha.Agent.Programs;
 
 namespace Ha.Agent.Drills;
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ha.Core.Monitoring.Drills;
 
 namespace Ha.Agent.Drills;

@@ -1,6 +1,3 @@
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Drills;
 
 /// <summary>

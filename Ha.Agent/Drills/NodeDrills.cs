@@ -100,16 +100,7 @@ internal sealed class NodeDrills : IDisposable
 
     private void Take(SideMessageReceived told)
     {
-        DrillMessage? message;
-        try
-        {
-            message = JsonSerializer.Deserialize(told.Text, HaJson.Default.DrillMessage);
-        }
-        catch (JsonException)
-        {
-            return; // from a newer version, which reports the missing response
-        }
-
+        var message = HaJson.Default.DrillMessage.ParseOrDefault(told.Text);
         if (message?.Request is null) return;
         switch (message.Step)
         {

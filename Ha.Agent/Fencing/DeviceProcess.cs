@@ -1,5 +1,3 @@
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Fencing;
 
 /// <param name="Failure">Why there is no exit code; null when there is one.</param>

@@ -1,6 +1,3 @@
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Fencing;
 
 /// <summary>Selects the program for a device: a fence agent, or cluster-glue's <c>stonith</c>.</summary>

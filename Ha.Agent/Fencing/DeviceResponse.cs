@@ -1,5 +1,3 @@
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Fencing;
 
 /// <summary>An action of a fence device for one node.</summary>

@@ -1,8 +1,3 @@
-using System.Diagnostics;
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Fencing;
 
 /// <summary>Tests a fence device that need not be configured. It sends only <c>status</c> or <c>monitor</c>.</summary>

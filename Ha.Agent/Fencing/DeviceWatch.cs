@@ -1,7 +1,3 @@
-using System.Diagnostics;
-using Ha.Agent.Programs;
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Fencing;
 
 /// <summary>

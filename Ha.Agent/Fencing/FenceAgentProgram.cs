@@ -1,6 +1,3 @@
-using Ha.Agent.Programs;
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Fencing;
 
 /// <summary>

@@ -1,7 +1,3 @@
-using System.Collections.Concurrent;
-using Ha.Agent.Programs;
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Fencing;
 
 /// <summary>This node's fence agents and their metadata, which is cached until an agent's file changes.</summary>

@@ -1,8 +1,3 @@
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Fencing;
 
 /// <summary>

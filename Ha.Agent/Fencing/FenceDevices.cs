@@ -1,6 +1,3 @@
-using Ha.Agent.Programs;
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Fencing;
 
 /// <summary>The fence devices of the cluster, as this node uses them.</summary>

@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Fencing;
 
 /// <summary>Powers a node off and confirms it with a status query, because a device may report false success.</summary>

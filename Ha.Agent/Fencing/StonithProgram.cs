@@ -1,8 +1,3 @@
-using System.Diagnostics;
-using Ha.Agent.Programs;
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Fencing;
 
 /// <summary>

@@ -1,8 +1,3 @@
-using Ha.Agent.Loop;
-using Ha.Agent.State;
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Fencing;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-using Ha.Agent.State;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Fencing;
@@ -142,22 +140,9 @@ internal sealed record WatchdogHolder(int Process, string Name)
     {
         // The first watchdog has two names.
         string[] names = path is "/dev/watchdog" or "/dev/watchdog0" ? ["/dev/watchdog", "/dev/watchdog0"] : [path];
-        foreach (var folder in Directory.EnumerateDirectories("/proc"))
-        {
-            if (!int.TryParse(System.IO.Path.GetFileName(folder), CultureInfo.InvariantCulture, out var process)
-                || process == Environment.ProcessId) continue;
-            try
-            {
-                if (Directory.EnumerateFileSystemEntries($"{folder}/fd")
-                    .Any(file => names.Contains(File.ResolveLinkTarget(file, returnFinalTarget: false)?.FullName)))
-                    return new WatchdogHolder(process, File.ReadAllText($"{folder}/comm").Trim());
-            }
-            catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
-            {
-                // The process has exited or belongs to another user.
-            }
-        }
-
-        return null;
+        return ProcessTable.Ids().Where(static process => process != Environment.ProcessId)
+            .Select(process => FileErrors.OrDefault(() => ProcessTable.OpenFiles(process).Intersect(names).Any()
+                ? new WatchdogHolder(process, File.ReadAllText($"/proc/{process}/comm").Trim()) : null))
+            .FirstOrDefault(static holder => holder is not null);
     }
 }

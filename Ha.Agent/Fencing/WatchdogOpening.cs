@@ -1,7 +1,3 @@
-using Ha.Agent.State;
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Model.Safety;
-
 namespace Ha.Agent.Fencing;
 
 /// <summary>The result of opening the watchdog at startup.</summary>

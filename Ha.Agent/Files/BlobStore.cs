@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Ha.Agent.Files;
 
 /// <summary>
@@ -12,8 +10,6 @@ internal sealed class BlobStore(string directory, TimeProvider? clock = null)
 {
     /// <summary>How long a blob is kept without a version that names it: its change may still be queued.</summary>
     public static readonly TimeSpan GracePeriod = TimeSpan.FromMinutes(15);
-
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     // A blob gets its final name only once it is durable, so a power cut cannot leave a torn one.
     private const string UnflushedSuffix = ".new";
@@ -36,12 +32,12 @@ internal sealed class BlobStore(string directory, TimeProvider? clock = null)
         {
             if (!File.Exists(PathOf(hash)))
             {
-                Directory.CreateDirectory(directory, OwnerOnly | UnixFileMode.UserExecute);
+                Directory.CreateDirectory(directory, PrivateFile.DirectoryMode);
                 _unflushed.Remove(hash);
                 using var file = new FileStream(PathOf(hash) + UnflushedSuffix, new FileStreamOptions
                 {
                     Mode = FileMode.Create, Access = FileAccess.Write, Share = FileShare.ReadWrite,
-                    UnixCreateMode = OwnerOnly, BufferSize = 0,
+                    UnixCreateMode = PrivateFile.Mode, BufferSize = 0,
                 });
                 file.Write(content);
                 _unflushed.Add(hash);

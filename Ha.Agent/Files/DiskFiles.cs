@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using System.Security.Cryptography;
-
 namespace Ha.Agent.Files;
 
 /// <summary>The new state of a path on disk.</summary>

@@ -1,6 +1,3 @@
-using System.Text.Json.Serialization;
-using Ha.Agent.State;
-
 namespace Ha.Agent.Files;
 
 /// <summary>What undoes an installation.</summary>
@@ -17,8 +14,6 @@ internal sealed partial class UndoJson : JsonSerializerContext;
 /// <param name="directory">The journal of one set. It exists only during an installation.</param>
 internal sealed class UndoJournal(string directory)
 {
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-
     private string RecordPath => Path.Join(directory, "undo.json");
 
     /// <summary>The journal of a set, whose name need not be a valid file name.</summary>
@@ -31,7 +26,7 @@ internal sealed class UndoJournal(string directory)
         var kept = Read() is { } earlier && earlier.Target == id ? earlier.Originals : [];
         if (kept.IsEmpty) Discard();
         if (writes.Count == 0) return;
-        Directory.CreateDirectory(directory, OwnerOnly | UnixFileMode.UserExecute);
+        Directory.CreateDirectory(directory, PrivateFile.DirectoryMode);
         var blobs = new BlobStore(directory);
         var copies = new DiskFiles(blobs);
         var added = writes.Select(static write => write.Path).Except(kept.Select(static write => write.Path))
@@ -84,5 +79,5 @@ internal sealed class UndoJournal(string directory)
         : JsonSerializer.Deserialize(File.ReadAllBytes(RecordPath), UndoJson.Default.UndoRecord);
 
     private void Save(UndoRecord record) => DurableFile.Replace(
-        RecordPath, JsonSerializer.SerializeToUtf8Bytes(record, UndoJson.Default.UndoRecord), OwnerOnly);
+        RecordPath, JsonSerializer.SerializeToUtf8Bytes(record, UndoJson.Default.UndoRecord), PrivateFile.Mode);
 }

@@ -11,8 +11,8 @@ internal sealed record BindAddress(IPAddress Address, int Port, int LastPort)
         var colon = text.LastIndexOf(':');
         if (family is not ("ipv4" or "ipv6" or "tcp" or "tcp4" or "tcp6") || colon < 0) return null;
         var ports = text[(colon + 1)..].Split('-');
-        if (!ushort.TryParse(ports[0], NumberStyles.None, CultureInfo.InvariantCulture, out var first)
-            || !ushort.TryParse(ports[^1], NumberStyles.None, CultureInfo.InvariantCulture, out var last)) return null;
+        if (!Unsigned.TryParse(ports[0], out ushort first)
+            || !Unsigned.TryParse(ports[^1], out ushort last)) return null;
         var host = text[..colon].Trim('[', ']');
         if (host is "" or "*") host = family.EndsWith('6') ? "::" : "0.0.0.0";
         return IPAddress.TryParse(host, out var address) ? new(address, first, last) : null;

@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>A request through HAProxy. A stopped or hung process accepts connections but does not respond.</summary>
@@ -29,7 +27,7 @@ internal static class CheckRequest
     public static int? StatusOf(string response) =>
         response.Split('\n', 2)[0].Trim().Split(' ', 3) is [var version, var code, ..]
         && version.StartsWith("HTTP/1.", StringComparison.Ordinal)
-        && int.TryParse(code, NumberStyles.None, CultureInfo.InvariantCulture, out var status) ? status : null;
+        && Unsigned.TryParse(code, out int status) ? status : null;
 
     private static string? Evaluate(string name, string response) => StatusOf(response) switch
     {

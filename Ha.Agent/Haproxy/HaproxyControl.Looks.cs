@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>The result of probing an HAProxy.</summary>

@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>
@@ -224,13 +221,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
 
     private void RemoveSocket()
     {
-        try
-        {
-            File.Delete(settings.Socket);
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            // A socket without a listener is harmless: the next start replaces it.
-        }
+        // A socket without a listener is harmless: the next start replaces it.
+        FileErrors.Ignore(() => File.Delete(settings.Socket));
     }
 }

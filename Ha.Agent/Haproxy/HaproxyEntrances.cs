@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>A port on which HAProxy serves clients. A port that expects the PROXY protocol counts as plain TCP.

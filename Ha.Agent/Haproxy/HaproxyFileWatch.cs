@@ -1,5 +1,4 @@
 using Ha.Agent.Logging;
-using Ha.Agent.Loop;
 
 namespace Ha.Agent.Haproxy;
 

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>A file or directory, with its status at the time of the search.</summary>

@@ -1,5 +1,3 @@
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>The result of <c>haproxy -c</c>.</summary>

@@ -20,8 +20,7 @@ internal sealed class HaproxyInstance : IDisposable
         Rollout = new(host, State, Operations, Status);
         files = new(host, State, Operations);
         monitor = new(host, State, Operations, Overrides, files);
-        thread = new Thread(monitor.Watch) { IsBackground = true, Name = $"haproxy {id}" };
-        thread.Start();
+        thread = BackgroundThread.Start($"haproxy {id}", monitor.Watch);
     }
 
     public HaproxyState State { get; }

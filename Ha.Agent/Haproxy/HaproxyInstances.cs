@@ -1,5 +1,3 @@
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>The resource class of all configured HAProxies of this node, running or not.</summary>

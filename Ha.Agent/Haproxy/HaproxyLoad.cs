@@ -13,8 +13,7 @@ internal static class HaproxyLoad
     };
 
     /// <summary>A number of <c>show info</c>; 0 when it is not there.</summary>
-    public static long Number(string info, string name) =>
-        long.TryParse(Field(info, name), NumberStyles.None, CultureInfo.InvariantCulture, out var value) ? value : 0;
+    public static long Number(string info, string name) => Unsigned.Parse<long>(Field(info, name)) ?? 0;
 
     /// <summary>A field of <c>show info</c>; empty when it is not there.</summary>
     public static ReadOnlySpan<char> Field(string info, string name)

@@ -1,6 +1,3 @@
-using Ha.Agent.Loop;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>Starts, stops, monitors and reloads one HAProxy, one operation at a time.</summary>

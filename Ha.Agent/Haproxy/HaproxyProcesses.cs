@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>
@@ -30,10 +28,8 @@ internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int s
     {
         var all = ImmutableArray.CreateBuilder<RunningProcess>();
         var strangers = new List<int>();
-        foreach (var directory in Directory.EnumerateDirectories("/proc"))
+        foreach (var id in ProcessTable.Ids())
         {
-            if (!int.TryParse(Path.GetFileName(directory.AsSpan()), NumberStyles.None, CultureInfo.InvariantCulture,
-                out var id)) continue;
             var arguments = RunningProcess.CommandLine(id);
             if (RunningProcess.Belongs(id, arguments, settings))
             {

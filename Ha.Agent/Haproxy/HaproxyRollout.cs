@@ -1,5 +1,4 @@
 using Ha.Agent.Files;
-using Ha.Agent.Programs;
 
 namespace Ha.Agent.Haproxy;
 

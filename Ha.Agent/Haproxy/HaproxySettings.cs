@@ -111,8 +111,7 @@ internal sealed record HaproxySettings
         int Number(WholeNumber number, ref string wrong)
         {
             if (Text(number.Name) is not { } text) return number.Preset;
-            if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
-                && value >= number.Min && value <= number.Max) return value;
+            if (Unsigned.TryParse(text, out int value) && value >= number.Min && value <= number.Max) return value;
             wrong = $"{number.Name} '{text}' is not an integer from {number.Min} to {number.Max}";
             return number.Preset;
         }

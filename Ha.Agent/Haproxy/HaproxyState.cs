@@ -1,5 +1,3 @@
-using Ha.Agent.Loop;
-using Ha.Agent.Programs;
 using Ha.Agent.Systemd;
 
 namespace Ha.Agent.Haproxy;

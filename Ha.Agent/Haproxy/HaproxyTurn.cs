@@ -1,5 +1,3 @@
-using Ha.Core.Configuration;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>Whether clients come through the HAProxy of this node.</summary>

@@ -1,4 +1,3 @@
-using Ha.Agent.Programs;
 using Ha.Agent.Systemd;
 
 namespace Ha.Agent.Haproxy;

@@ -4,7 +4,6 @@ namespace Ha.Agent.Haproxy;
 internal static class Listeners
 {
     private const string Listening = "0A";
-    private const int MaxDescriptors = 65_536;
     private static readonly string[] Tables = ["/proc/thread-self/net/tcp", "/proc/thread-self/net/tcp6"];
 
     /// <summary>Its listeners; all listeners of this network if its descriptors cannot be read.</summary>
@@ -25,23 +24,8 @@ internal static class Listeners
             .TakeWhile(static fields => fields[3] == Listening))
         .Select(static fields => (Parse(fields[1].Split(':')), fields[9]));
 
-    private static HashSet<string>? Sockets(int process)
-    {
-        try
-        {
-            HashSet<string> links =
-            [
-                .. new DirectoryInfo($"/proc/{process}/fd").EnumerateFileSystemInfos().Take(MaxDescriptors)
-                    .Select(static descriptor => descriptor.LinkTarget).OfType<string>(),
-            ];
-            return links.Count > 0 ? links : null;
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            // In a container without CAP_SYS_PTRACE.
-            return null;
-        }
-    }
+    private static HashSet<string>? Sockets(int process) =>
+        FileErrors.OrDefault(() => ProcessTable.OpenFiles(process).ToHashSet()) is { Count: > 0 } links ? links : null;
 
     // The address is written as 32-bit numbers in the byte order of this machine.
     private static IPEndPoint Parse(string[] place) => new(

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Ha.Agent.Haproxy;
 
 /// <summary>
@@ -15,14 +13,9 @@ internal static class LoadedContent
 
     public static void Keep(HaproxySettings settings, int worker, string hash)
     {
-        try
-        {
-            File.WriteAllText(PathOf(settings), $"{worker} {RunningProcess.BeginOf(worker)} {hash}\n");
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            // The next generation of the agent then uses the file times.
-        }
+        // The next generation of the agent then uses the file times.
+        FileErrors.Ignore(() =>
+            File.WriteAllText(PathOf(settings), $"{worker} {RunningProcess.BeginOf(worker)} {hash}\n"));
     }
 
     /// <summary>If the files are newer than the worker, its content is unknown, and the hash equals no other.</summary>
@@ -51,7 +44,7 @@ internal static class LoadedContent
         {
             return File.ReadAllText(PathOf(settings)).Split(' ', '\n')
                     is [var worker, var since, { Length: > 0 } hash, ..]
-                && int.TryParse(worker, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
+                && Unsigned.TryParse(worker, out int id)
                 && RunningProcess.BeginOf(id) is > 0 and var begin
                 && since == begin.ToString(CultureInfo.InvariantCulture) ? (id, hash) : null;
         }
@@ -63,14 +56,8 @@ internal static class LoadedContent
 
     public static void Forget(HaproxySettings settings)
     {
-        try
-        {
-            File.Delete(PathOf(settings));
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            // It names a worker that will not come again.
-        }
+        // It names a worker that will not come again.
+        FileErrors.Ignore(() => File.Delete(PathOf(settings)));
     }
 
     private static string PathOf(HaproxySettings settings) => settings.Socket + ".loaded";

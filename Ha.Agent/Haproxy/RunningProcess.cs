@@ -1,5 +1,4 @@
 using System.Buffers.Text;
-using System.Runtime.InteropServices;
 
 namespace Ha.Agent.Haproxy;
 
@@ -93,17 +92,7 @@ internal sealed unsafe class RunningProcess : IDisposable
         Link($"/proc/{id}/exe")?.EndsWith(" (deleted)", StringComparison.Ordinal) == true;
 
     /// <summary>The target of a link below /proc; null if it cannot be read.</summary>
-    public static string? Link(string path)
-    {
-        try
-        {
-            return new FileInfo(path).LinkTarget;
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            return null;
-        }
-    }
+    public static string? Link(string path) => FileErrors.OrDefault(() => new FileInfo(path).LinkTarget);
 
     private static string ReadText(string path)
     {

@@ -1,6 +1,4 @@
 using System.Buffers;
-using System.Diagnostics;
-using System.Net.Sockets;
 
 namespace Ha.Agent.Haproxy;
 

@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Health;
 
 /// <param name="Text">The result for operators; equal results have equal texts.</param>

@@ -1,7 +1,3 @@
-using System.Buffers.Binary;
-using System.Net.Sockets;
-using System.Security.Cryptography;
-
 namespace Ha.Agent.Health;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using System.Buffers.Binary;
-
 namespace Ha.Agent.Health;
 
 internal sealed record DnsRecord(ushort Type, byte[] Data);

@@ -1,5 +1,3 @@
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Health;
 
 /// <summary>Whether a program exits with 0; what it prints is the evidence.</summary>

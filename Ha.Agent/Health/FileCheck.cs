@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-
 namespace Ha.Agent.Health;
 
 /// <summary>

@@ -1,8 +1,3 @@
-using System.Collections.Concurrent;
-using System.Diagnostics;
-using System.Net.Sockets;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Health;
 
 /// <summary>

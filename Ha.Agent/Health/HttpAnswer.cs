@@ -64,7 +64,7 @@ internal sealed class HttpAnswer
         // "HTTP/1.1 200 OK"
         if (line.Length < 12 || !line.StartsWith("HTTP/1.", StringComparison.Ordinal) || !char.IsAsciiDigit(line[7])
             || line[8] != ' ' || (line.Length > 12 && line[12] != ' ')
-            || !int.TryParse(line.AsSpan(9, 3), NumberStyles.None, CultureInfo.InvariantCulture, out var status)
+            || !Unsigned.TryParse(line.AsSpan(9, 3), out int status)
             || status < 100) return null;
         return (status, line.Length > 13 ? Printable(line[13..]) : "");
     }
@@ -78,7 +78,7 @@ internal sealed class HttpAnswer
         if (Field(head, "transfer-encoding") is { } coding)
             return coding.Equals("chunked", StringComparison.OrdinalIgnoreCase) ? ReadChunks(source) : null;
         if (Field(head, "content-length") is not { } text) return source.Read(MaxBodyLength, exactly: false);
-        if (!long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var length)) return null;
+        if (!Unsigned.TryParse(text, out long length)) return null;
         return length > MaxBodyLength ? source.Read(MaxBodyLength, exactly: false)
             : source.Read((int)length, exactly: true);
     }

@@ -1,6 +1,3 @@
-using System.Net.Sockets;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Health;
 
 /// <summary>

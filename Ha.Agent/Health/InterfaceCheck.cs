@@ -1,5 +1,3 @@
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Health;
 
 /// <summary>Whether a network interface is up and has a carrier.</summary>

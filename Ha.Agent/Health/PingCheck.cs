@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-using System.Security.Cryptography;
 using static Ha.Agent.Netlink.IcmpEcho;
 
 namespace Ha.Agent.Health;

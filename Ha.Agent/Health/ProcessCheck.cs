@@ -16,8 +16,7 @@ internal sealed class ProcessCheck : ICheckKind
         using var file = File.OpenRead(path);
         Span<byte> text = stackalloc byte[MaxPidFileLength];
         var length = file.ReadAtLeast(text, MaxPidFileLength, throwOnEndOfStream: false);
-        if (!int.TryParse(Encoding.ASCII.GetString(text[..length]).Trim(), NumberStyles.None,
-            CultureInfo.InvariantCulture, out var process) || process <= 0)
+        if (!Unsigned.TryParse(Encoding.ASCII.GetString(text[..length]).Trim(), out int process) || process <= 0)
             return CheckFinding.Bad(CheckResultMessages.ProcessCheckPidFileInvalid(path));
         return StateOf(process) switch
         {
@@ -34,10 +33,9 @@ internal sealed class ProcessCheck : ICheckKind
         var least = int.Parse(attempt.Parameter(CheckParameters.MinProcesses, "1"), CultureInfo.InvariantCulture);
         var found = 0;
         var zombies = 0;
-        foreach (var directory in Directory.EnumerateDirectories("/proc"))
+        foreach (var process in ProcessTable.Ids())
         {
             if (attempt.Left == TimeSpan.Zero) throw new TimeoutException();
-            if (!int.TryParse(Path.GetFileName(directory), CultureInfo.InvariantCulture, out var process)) continue;
             if (StateOf(process) is not { } state || !IsNamed(process, state.Name, name)) continue;
             if (state.State is 'Z' or 'X') zombies++;
             else found++;

@@ -1,4 +1,3 @@
-using Ha.Agent.Loop;
 using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Health;

@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-
 namespace Ha.Agent.Health;
 
 /// <summary>Whether a TCP port accepts a connection.</summary>

@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Hooks;
 
 internal sealed record HookLimits
@@ -53,8 +50,7 @@ internal sealed class EventHooks : IDisposable
         this.limits = limits;
         this.report = report;
         workers = new WorkerThreads("hooks", limits.Subjects, RunNext);
-        dispatcher = new Thread(Dispatch) { IsBackground = true, Name = "hooks" };
-        dispatcher.Start();
+        dispatcher = BackgroundThread.Start("hooks", Dispatch);
     }
 
     /// <summary>Does not block, so the heartbeat thread may call it.</summary>

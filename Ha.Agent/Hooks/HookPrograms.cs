@@ -1,5 +1,3 @@
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Hooks;
 
 /// <summary>Which programs an event calls, and their environment.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using Ha.Agent.Loop;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Hooks;

@@ -1,6 +1,3 @@
-using Ha.Agent.Loop;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Hooks;
 
 /// <summary>Runs the hooks of the cluster configuration, and reports each result as an event.</summary>

@@ -1,7 +1,3 @@
-using System.Collections.Concurrent;
-using Ha.Agent.Loop;
-using Ha.Agent.Programs;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Monitoring.Roles;
 
 namespace Ha.Agent.Hooks;

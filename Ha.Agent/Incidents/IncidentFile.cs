@@ -1,4 +1,3 @@
-using Ha.Agent.State;
 using Ha.Core.Monitoring.Incidents;
 
 namespace Ha.Agent.Incidents;
@@ -11,7 +10,6 @@ internal sealed class IncidentFile : IDisposable
 {
     public const string Name = "incidents.json";
 
-    private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     private const int MaxBytes = 16 << 20;
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
@@ -28,8 +26,7 @@ internal sealed class IncidentFile : IDisposable
         bootMark = Path.Combine(runtimeDirectory, "observed");
         HasRebooted = !File.Exists(bootMark);
         path = Path.Combine(stateDirectory, Name);
-        thread = new Thread(Work) { IsBackground = true, Name = "incident file" };
-        thread.Start();
+        thread = BackgroundThread.Start("incident file", Work);
     }
 
     /// <summary>Whether the machine has restarted since the state was stored.</summary>
@@ -76,7 +73,8 @@ internal sealed class IncidentFile : IDisposable
                 {
                     if (!File.Exists(bootMark)) File.WriteAllBytes(bootMark, []);
                     DurableFile.Replace(
-                        path, JsonSerializer.SerializeToUtf8Bytes(stored, IncidentJson.Default.StoredIncidents), Mode);
+                        path, JsonSerializer.SerializeToUtf8Bytes(stored, IncidentJson.Default.StoredIncidents),
+                        PrivateFile.Mode);
                 }
                 else if (isObserving)
                 {

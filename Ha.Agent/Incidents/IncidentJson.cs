@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Ha.Core.Monitoring.Incidents;
 
 namespace Ha.Agent.Incidents;

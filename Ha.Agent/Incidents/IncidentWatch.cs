@@ -1,6 +1,4 @@
-using System.Collections.Concurrent;
 using Ha.Agent.Connectivity;
-using Ha.Agent.Loop;
 using Ha.Core.Monitoring.Incidents;
 
 namespace Ha.Agent.Incidents;
@@ -47,8 +45,7 @@ internal sealed class IncidentWatch : IDisposable
         var complete = publication.Complete;
         publication.Complete = snapshot => Complete(complete(snapshot));
         publication.Published += Enqueue;
-        thread = new Thread(Work) { IsBackground = true, Name = "incidents" };
-        thread.Start();
+        thread = BackgroundThread.Start("incidents", Work);
     }
 
     public RecentIncidents Recent => published.Recent;
@@ -133,17 +130,7 @@ internal sealed class IncidentWatch : IDisposable
         }
     }
 
-    private static IncidentState? Parse(string text)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(text, IncidentJson.Default.IncidentState);
-        }
-        catch (JsonException)
-        {
-            return null; // the format of a later version
-        }
-    }
+    private static IncidentState? Parse(string text) => IncidentJson.Default.IncidentState.ParseOrDefault(text);
 
     private bool Publish()
     {

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Interop;
 
 /// <summary>Users and groups by name: system accounts have different ids on different hosts.</summary>
@@ -26,11 +24,13 @@ internal static unsafe partial class Accounts
 
     /// <summary>The id for a result of <see cref="UserName"/>; null if this host has no user of that name.</summary>
     public static uint? UserId(string name) =>
-        Find((record, buffer, found) => getpwnam_r(name, record, buffer, BufferBytes, found))?.Id ?? Number(name);
+        Find((record, buffer, found) => getpwnam_r(name, record, buffer, BufferBytes, found))?.Id
+            ?? Unsigned.Parse<uint>(name);
 
     /// <summary>The id for a result of <see cref="GroupName"/>; null if this host has no group of that name.</summary>
     public static uint? GroupId(string name) =>
-        Find((record, buffer, found) => getgrnam_r(name, record, buffer, BufferBytes, found))?.Id ?? Number(name);
+        Find((record, buffer, found) => getgrnam_r(name, record, buffer, BufferBytes, found))?.Id
+            ?? Unsigned.Parse<uint>(name);
 
     /// <summary>A user's id, primary group and home directory; null if this host has no such user.</summary>
     public static (uint Id, uint Group, string Home)? FindLogin(string name)
@@ -55,9 +55,6 @@ internal static unsafe partial class Accounts
         Find((record, buffer, found) => getpwuid_r(id, record, buffer, BufferBytes, found))?.Name;
 
     private static string Text(uint id) => id.ToString(CultureInfo.InvariantCulture);
-
-    private static uint? Number(string name) =>
-        uint.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var id) ? id : null;
 
     private static (string Name, uint Id)? Find(Lookup lookup)
     {

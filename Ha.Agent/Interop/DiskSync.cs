@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Interop;
 
 /// <summary>Makes any number of files and directories durable.</summary>

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Interop;
 
 /// <summary>The Linux error numbers that the agent handles, and their messages.</summary>
@@ -34,4 +32,9 @@ internal static class Errno
 
     /// <summary><c>No such device (errno 19)</c>.</summary>
     public static string Text(int errno) => $"{Marshal.GetPInvokeErrorMessage(errno)} (errno {errno})";
+
+    public static void Check(int errno)
+    {
+        if (errno != None) throw new IOException(Text(errno));
+    }
 }

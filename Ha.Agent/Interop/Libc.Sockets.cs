@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Interop;
 
 internal static unsafe partial class Libc
@@ -69,6 +67,22 @@ internal static unsafe partial class Libc
 
     [LibraryImport(Library, EntryPoint = "recvmsg", SetLastError = true)]
     public static partial nint ReceiveMessage(int descriptor, MessageHeader* message, int flags);
+
+    /// <summary>Receives from a packet socket without waiting. Returns the length, or -1.</summary>
+    public static int ReceiveFrame(int descriptor, Span<byte> frame, out int interfaceIndex, out bool isOutgoing)
+    {
+        const int addressLength = 20, outgoing = 4; // struct sockaddr_ll, PACKET_OUTGOING
+        var from = stackalloc byte[addressLength];
+        fixed (byte* data = frame)
+        {
+            var vector = new IoVector { Base = data, Length = (nuint)frame.Length };
+            var header = new MessageHeader { Name = from, NameLength = addressLength, Vectors = &vector,
+                VectorCount = 1 };
+            var length = descriptor < 0 ? -1 : (int)ReceiveMessage(descriptor, &header, MessageDontWait);
+            (interfaceIndex, isOutgoing) = (*(int*)(from + 4), from[10] == outgoing);
+            return length;
+        }
+    }
 
     /// <summary>Sets an integer option; 0 or the error number.</summary>
     public static int SetOption(int descriptor, int level, int name, int value) =>

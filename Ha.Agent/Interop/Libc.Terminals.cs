@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Interop;
 
 /// <summary>Serial lines. The structure is the kernel's own, the same on all architectures that .NET runs on.</summary>

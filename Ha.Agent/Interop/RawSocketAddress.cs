@@ -1,7 +1,3 @@
-using System.Buffers.Binary;
-using System.Net.Sockets;
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Interop;
 
 /// <summary><c>struct sockaddr_in</c>, <c>sockaddr_in6</c> and <c>sockaddr_ll</c> as bytes.</summary>

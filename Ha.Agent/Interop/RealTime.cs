@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Interop;
 
 /// <summary>
@@ -53,19 +51,10 @@ internal static unsafe class RealTime
     }
 
     /// <summary>Asks the kernel to end any other process first when memory runs out.</summary>
-    public static string? ShieldFromOutOfMemory()
-    {
-        try
-        {
-            File.WriteAllText(ScorePath, "-1000");
-            return null;
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            return $"{ScorePath} could not be set to -1000: {refused.Message}. The kernel may kill the agent when "
-                + "memory runs out; run as root or with CAP_SYS_RESOURCE.";
-        }
-    }
+    public static string? ShieldFromOutOfMemory() =>
+        FileErrors.Catch(() => File.WriteAllText(ScorePath, "-1000")) is not { } refused ? null
+            : $"{ScorePath} could not be set to -1000: {refused.Message}. The kernel may kill the agent when "
+            + "memory runs out; run as root or with CAP_SYS_RESOURCE.";
 
     /// <summary>
     /// Removes the OOM protection and priority that a child has inherited, so that a resource cannot starve the host.
@@ -74,13 +63,8 @@ internal static unsafe class RealTime
     public static void RemoveShield(int process)
     {
         _ = Libc.SetNice(Libc.OneThread, process, 0);
-        try
-        {
-            File.WriteAllText(string.Create(CultureInfo.InvariantCulture, $"/proc/{process}/oom_score_adj"), "0");
-        }
-        catch (Exception ended) when (ended is IOException or UnauthorizedAccessException)
-        {
-            // The child keeps the agent's OOM score, which is better than failing its start.
-        }
+        // The child keeps the agent's OOM score, which is better than failing its start.
+        FileErrors.Ignore(() =>
+            File.WriteAllText(string.Create(CultureInfo.InvariantCulture, $"/proc/{process}/oom_score_adj"), "0"));
     }
 }

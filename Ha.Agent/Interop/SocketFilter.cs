@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Interop;
 
 /// <summary>Builds classic BPF socket filters.</summary>

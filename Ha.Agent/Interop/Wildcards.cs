@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Interop;
 
 /// <summary>glob(3), which keepalived also uses for <c>include</c>.</summary>

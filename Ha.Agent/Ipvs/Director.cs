@@ -1,8 +1,5 @@
-using System.Collections.Concurrent;
 using Ha.Agent.Health;
 using Ha.Agent.Hooks;
-using Ha.Agent.Loop;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Ipvs;
 

@@ -1,4 +1,3 @@
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.Ipvs;

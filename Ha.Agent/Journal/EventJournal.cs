@@ -1,5 +1,3 @@
-using Ha.Agent.State;
-
 namespace Ha.Agent.Journal;
 
 /// <summary>
@@ -8,7 +6,6 @@ namespace Ha.Agent.Journal;
 /// </summary>
 internal sealed class EventJournal : IDisposable
 {
-    private const int MaxSubscriptions = 64;
     private const int MaxBatch = 256;
 
     private readonly Lock gate = new();
@@ -18,7 +15,6 @@ internal sealed class EventJournal : IDisposable
     private readonly Action<StorageReport> report;
     private readonly AutoResetEvent work = new(initialState: false);
     private readonly Thread writer;
-    private ImmutableArray<JournalSubscription> subscriptions = [];
     private long firstInMemory;
     private long last;
     private long written;
@@ -37,8 +33,7 @@ internal sealed class EventJournal : IDisposable
         files = new JournalFiles(options);
         last = written = Recover();
         firstInMemory = last + 1;
-        writer = new Thread(Write) { IsBackground = true, Name = "journal" };
-        writer.Start();
+        writer = BackgroundThread.Start("journal", Write);
     }
 
     /// <summary>Position of the newest entry; 0 when there has never been one.</summary>
@@ -59,7 +54,6 @@ internal sealed class EventJournal : IDisposable
             last++;
             ring[last % ring.Length] = new JournalEntry(last, happened) { WasMissed = wasMissed };
             firstInMemory = Math.Max(firstInMemory, last - ring.Length + 1);
-            foreach (var subscription in subscriptions) subscription.Notify(last);
         }
 
         if (!closed) work.Set();
@@ -99,31 +93,12 @@ internal sealed class EventJournal : IDisposable
         }
     }
 
-    /// <exception cref="InvalidOperationException">There are too many subscribers.</exception>
-    public JournalSubscription Subscribe()
-    {
-        var subscription = new JournalSubscription(this);
-        lock (gate)
-        {
-            if (subscriptions.Length == MaxSubscriptions)
-                throw new InvalidOperationException($"the journal already has {MaxSubscriptions} subscribers");
-            subscriptions = subscriptions.Add(subscription);
-        }
-
-        return subscription;
-    }
-
     public void Dispose()
     {
         if (closed) return;
         closed = true;
         work.Set();
         var ended = writer.Join(options.FlushAtEnd);
-        lock (gate)
-        {
-            foreach (var subscription in subscriptions) subscription.End();
-            subscriptions = [];
-        }
 
         // The writer is stuck on a hung disk; its descriptors close with the process.
         if (!ended) return;
@@ -146,12 +121,6 @@ internal sealed class EventJournal : IDisposable
                 StorageMessages.StorageJournalUnreadable(ring.Length, unreadable.Message)));
             return DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
         }
-    }
-
-    internal void Remove(JournalSubscription subscription)
-    {
-        lock (gate) subscriptions = subscriptions.Remove(subscription);
-        subscription.End();
     }
 
     private ImmutableArray<JournalEntry> FromMemory_NeedsLock(long after, int limit)

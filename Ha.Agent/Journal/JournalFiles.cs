@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Buffers.Text;
-using Ha.Agent.State;
 
 namespace Ha.Agent.Journal;
 
@@ -98,11 +97,7 @@ internal sealed class JournalFiles : IDisposable
     public void Dispose() => current?.Dispose();
 
     private static long FirstPosition(string path) =>
-        long.TryParse(
-            Path.GetFileNameWithoutExtension(path).AsSpan("events-".Length), NumberStyles.None,
-            CultureInfo.InvariantCulture, out var position)
-            ? position
-            : long.MaxValue;
+        Unsigned.Parse<long>(Path.GetFileNameWithoutExtension(path).AsSpan("events-".Length)) ?? long.MaxValue;
 
     private string[] Paths() =>
         [.. Directory.GetFiles(options.Directory, Pattern)
@@ -222,16 +217,5 @@ internal sealed class JournalFiles : IDisposable
             : null;
     }
 
-    private static JournalEntry? Parse(ReadOnlySpan<byte> line)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(line, HaJson.Default.JournalEntry);
-        }
-        catch (JsonException)
-        {
-            // A line damaged on disk: the others are worth reading.
-            return null;
-        }
-    }
+    private static JournalEntry? Parse(ReadOnlySpan<byte> line) => HaJson.Default.JournalEntry.ParseOrDefault(line);
 }

@@ -59,8 +59,6 @@ internal sealed class KnownEvents
         var slash = id.LastIndexOf('/');
         life = slash > 0 ? id[..slash] : "";
         number = 0;
-        return slash > 0
-            && long.TryParse(id.AsSpan(slash + 1), NumberStyles.None, CultureInfo.InvariantCulture, out number)
-            && number > 0;
+        return slash > 0 && Unsigned.TryParse(id.AsSpan(slash + 1), out number) && number > 0;
     }
 }

@@ -1,7 +1,3 @@
-using System.Collections.Concurrent;
-using System.Text.Json.Serialization;
-using Ha.Agent.State;
-
 namespace Ha.Agent.Journal;
 
 /// <summary>
@@ -39,11 +35,7 @@ internal sealed class MissedEvents(
     private volatile bool wanted;
     private volatile bool closed;
 
-    public void Start()
-    {
-        thread = new Thread(Work) { IsBackground = true, Name = "missed events" };
-        thread.Start();
-    }
+    public void Start() => thread = BackgroundThread.Start("missed events", Work);
 
     /// <summary>Called by the loop for a live event; false if it has just been fetched.</summary>
     public bool IsNew(ClusterEvent happened)
@@ -99,17 +91,7 @@ internal sealed class MissedEvents(
 
     private void Take(SideMessageReceived told)
     {
-        MissedEventsMessage? message;
-        try
-        {
-            message = JsonSerializer.Deserialize(told.Text, MissedEventsJson.Default.MissedEventsMessage);
-        }
-        catch (JsonException)
-        {
-            // The format of an unknown version.
-            return;
-        }
-
+        var message = MissedEventsJson.Default.MissedEventsMessage.ParseOrDefault(told.Text);
         if (message?.Known is { } known) Answer(told.Peer, known, message.Since);
         else if (message?.Events is { IsDefault: false } events) Keep(told.Peer, events);
     }

@@ -1,6 +1,3 @@
-using Ha.Agent.Netlink;
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.LoadBalancer;
 
 /// <summary>Queries the kernel about this node's addresses and subnets.</summary>

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using System.Text.Json.Serialization;
 using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.LoadBalancer;

@@ -1,8 +1,6 @@
 using Ha.Agent.Files;
 using Ha.Agent.Rollouts;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
-using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.LoadBalancer;
 

@@ -1,6 +1,5 @@
 using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.LoadBalancer;
 

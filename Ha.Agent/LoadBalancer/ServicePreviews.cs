@@ -1,5 +1,4 @@
 using Ha.Agent.Files;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.LoadBalancer;

@@ -1,5 +1,3 @@
-using Ha.Agent.Netlink;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.LoadBalancer;

@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
 using Ha.Core.Configuration.LoadBalancer;

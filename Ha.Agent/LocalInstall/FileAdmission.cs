@@ -1,6 +1,6 @@
 using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
-using Ha.Core.Configuration;
+using Ha.Agent.Rollouts;
 
 namespace Ha.Agent.LocalInstall;
 
@@ -46,7 +46,7 @@ internal sealed class FileAdmission(FileSetDefinition definition, HaproxyInstanc
                 return Invalid($"{generated!.Directory} is reserved for generated files; choose another directory");
             return Confinement.Contains(path) || IsOwnLoadedFile(path) ? null : Outside(path);
         }
-        catch (Exception error) when (LocalFiles.IsDiskError(error))
+        catch (Exception error) when (RevisionStore.IsFailure(error))
         {
             return Invalid(error.Message);
         }
@@ -70,7 +70,7 @@ internal sealed class FileAdmission(FileSetDefinition definition, HaproxyInstanc
             if (!isComparison && Check(path) is { } rejection) return new([], rejection);
             return Read(path, withLoaded && path == haproxy?.Settings.MainPath ? Addable : [path], disk);
         }
-        catch (Exception error) when (LocalFiles.IsDiskError(error))
+        catch (Exception error) when (RevisionStore.IsFailure(error))
         {
             return new([], Invalid(error.Message));
         }

@@ -1,6 +1,6 @@
 using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
-using Ha.Agent.State;
+using Ha.Agent.Rollouts;
 
 namespace Ha.Agent.LocalInstall;
 
@@ -9,9 +9,6 @@ namespace Ha.Agent.LocalInstall;
 internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string journals) : ILocalFiles
 {
     private readonly DiskFiles disk = new(blobs);
-
-    public static bool IsDiskError(Exception error) =>
-        error is IOException or UnauthorizedAccessException or StateException or JsonException;
 
     public ImmutableArray<FileError> Validate(FileSetContent? previous, FileSetContent proposed) => Guarded(() =>
     {
@@ -112,7 +109,7 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
         {
             return operation();
         }
-        catch (Exception error) when (IsDiskError(error))
+        catch (Exception error) when (RevisionStore.IsFailure(error))
         {
             return [new() { Node = host.Node, Message = error.Message }];
         }

@@ -1,6 +1,4 @@
 using Ha.Agent.Haproxy;
-using Ha.Agent.Programs;
-using Ha.Core.Configuration;
 
 namespace Ha.Agent.LocalInstall;
 

@@ -1,7 +1,3 @@
-using Ha.Agent.Loop;
-using Ha.Agent.State;
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.Logging;
 
 /// <summary>

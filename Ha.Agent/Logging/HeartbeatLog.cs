@@ -1,7 +1,3 @@
-using System.Diagnostics;
-using Ha.Agent.State;
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.Logging;
 
 /// <param name="Node">Name of this node, in each line of a file.</param>
@@ -62,8 +58,7 @@ internal sealed class HeartbeatLog : IDisposable
         this.report = report;
         facility = options.Facility is { } name ? LogFormat.Facility(name) : null;
         syslog = new SyslogSocket(options.SyslogPath);
-        writer = new Thread(Work) { IsBackground = true, Name = "log" };
-        writer.Start();
+        writer = BackgroundThread.Start("log", Work);
     }
 
     public void Write(LogLevel level, string text) =>

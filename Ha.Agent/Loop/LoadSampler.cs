@@ -20,8 +20,7 @@ internal sealed class LoadSampler : IDisposable
         this.inputs = inputs;
         this.log = log;
         Sample();
-        thread = new Thread(Work) { Name = "ha-load", IsBackground = true };
-        thread.Start();
+        thread = BackgroundThread.Start("ha-load", Work);
     }
 
     public void Dispose()

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Ha.Agent.Loop;
 
 /// <param name="Now">Monotonic and wall clock.</param>

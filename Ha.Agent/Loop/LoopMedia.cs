@@ -1,6 +1,4 @@
 using Ha.Agent.Media;
-using Ha.Agent.Netlink;
-using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Loop;
 

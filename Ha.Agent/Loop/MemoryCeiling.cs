@@ -33,7 +33,7 @@ internal static unsafe class MemoryCeiling
         };
 
         // A heap full of small objects has no room left to raise that event, and collects without a pause before.
-        new Thread(() => Monitor(limit / 4 * 3, message)) { IsBackground = true, Name = "memory ceiling" }.Start();
+        BackgroundThread.Start("memory ceiling", () => Monitor(limit / 4 * 3, message));
     }
 
     private static void Monitor(long threshold, byte[] message)

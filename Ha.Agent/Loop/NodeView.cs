@@ -1,5 +1,3 @@
-using Ha.Core.Configuration;
-
 namespace Ha.Agent.Loop;
 
 /// <summary>The current configuration and snapshot, for a feature on its own thread. No member blocks.</summary>

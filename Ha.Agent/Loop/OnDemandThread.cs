@@ -50,9 +50,7 @@ internal sealed class OnDemandThread(string name, Func<TimeSpan> turn, Action<st
     {
         try
         {
-            var started = new Thread(Run) { IsBackground = true, Name = name };
-            started.Start();
-            thread = started;
+            thread = BackgroundThread.Start(name, Run);
         }
         catch (Exception refused) when (Shortage.Of(refused) is not null)
         {

@@ -1,7 +1,3 @@
-using System.Collections.Concurrent;
-using System.Net.Sockets;
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.Loop;
 
 /// <summary>
@@ -27,7 +23,7 @@ internal sealed class PeerNames : IDisposable
         this.pause = pause ?? DefaultPause;
         wanted = [.. media.OfType<NamedPeerMedium>()];
         if (wanted.IsEmpty) return;
-        new Thread(Work) { IsBackground = true, Name = "ha-names" }.Start();
+        BackgroundThread.Start("ha-names", Work);
     }
 
     /// <summary>The medium with the peer's address; null while that is unknown. Never waits.</summary>

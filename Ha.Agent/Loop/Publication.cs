@@ -26,8 +26,7 @@ internal sealed class Publication : IDisposable
     public Publication(TimeSpan? freshLimit = null)
     {
         this.freshLimit = freshLimit ?? DefaultFreshLimit;
-        thread = new Thread(WakeSubscribers) { Name = "ha-publish", IsBackground = true };
-        thread.Start();
+        thread = BackgroundThread.Start("ha-publish", WakeSubscribers);
     }
 
     /// <summary>Called by the control socket when it wants the loop to take a new snapshot; wakes the loop.</summary>

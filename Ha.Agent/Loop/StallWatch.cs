@@ -15,6 +15,12 @@ internal sealed class StallWatch(TimeSpan keepalive, TimeSpan deadtime, Func<boo
     private MonotonicTime expected = MonotonicTime.Never;
     private long suspended = long.MaxValue;
 
+    /// <summary>Waking four times per heartbeat times a stall precisely enough (docs/architecture.md).</summary>
+    public TimeSpan MaxSleep { get; } = TimeSpan.FromTicks(Math.Max(keepalive.Ticks / 4, 10 * MinDuration.Ticks));
+
+    /// <summary>Whether the deadtime is so short that the peers must be warned of a garbage collection.</summary>
+    public bool AnnouncesPauses { get; } = deadtime < StallExpected.MaxDuration;
+
     /// <summary>Pauses of 1 ms and more, stalls among them.</summary>
     public DelayRecord Pauses { get; } = new(JitterReader.OutageFrom(deadtime));
 

@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-
 namespace Ha.Agent.Loop;
 
 /// <summary>Implements sd_notify: one datagram to <c>$NOTIFY_SOCKET</c>.</summary>

@@ -1,6 +1,3 @@
-using System.Buffers.Binary;
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Media;
 
 /// <summary>Finds the IPv4 broadcast address of an interface, without allocating.</summary>

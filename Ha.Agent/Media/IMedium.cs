@@ -1,5 +1,3 @@
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.Media;
 
 /// <summary>A medium of ha.cf. Never blocks or allocates per message. Belongs to the loop thread.</summary>

@@ -4,9 +4,8 @@ namespace Ha.Agent.Media;
 /// cref="ReceiveStatus.Datagram"/>.</param>
 /// <param name="Source">The sender's address, IPv4 mapped into IPv6.</param>
 /// <param name="ToAll">True when it was sent to a broadcast or multicast address.</param>
-/// <param name="ErrorNumber">The errno, for <see cref="ReceiveStatus.Failed"/>.</param>
 internal readonly record struct Reception(
-    ReceiveStatus Status, int Length = 0, UInt128 Source = default, bool ToAll = false, int ErrorNumber = 0);
+    ReceiveStatus Status, int Length = 0, UInt128 Source = default, bool ToAll = false);
 
 internal enum ReceiveStatus
 {

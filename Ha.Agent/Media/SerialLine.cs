@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Protocol.Packets;
 
 namespace Ha.Agent.Media;

@@ -52,14 +52,8 @@ internal sealed class SerialLock : IDisposable
 
     public void Dispose()
     {
-        try
-        {
-            if (path is not null) File.Delete(path);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            // The next user detects the stale lock.
-        }
+        // The next user detects the stale lock.
+        if (path is not null) FileErrors.Ignore(() => File.Delete(path));
     }
 
     /// <summary>The living process, other than this one, that a lock file names; null when there is none.</summary>

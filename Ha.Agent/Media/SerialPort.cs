@@ -1,6 +1,3 @@
-using System.Runtime.InteropServices;
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.Media;
 
 /// <summary>

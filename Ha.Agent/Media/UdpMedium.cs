@@ -1,7 +1,3 @@
-using System.Buffers.Binary;
-using System.Runtime.InteropServices;
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.Media;
 
 /// <summary>
@@ -88,7 +84,7 @@ internal sealed unsafe class UdpMedium : IMedium
                 var errno = Marshal.GetLastPInvokeError();
                 return errno is Errno.TryAgain or Errno.Interrupted
                     ? new(ReceiveStatus.Nothing)
-                    : new(ReceiveStatus.Failed, ErrorNumber: errno);
+                    : new(ReceiveStatus.Failed);
             }
 
             var from = RawSocketAddress.AddressOf(source[..(int)Math.Min(header.NameLength, (uint)source.Length)]);

@@ -1,7 +1,3 @@
-using System.Net.Sockets;
-using System.Runtime.InteropServices;
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.Media;
 
 /// <summary>The two sockets of an open medium, and where it sends.</summary>

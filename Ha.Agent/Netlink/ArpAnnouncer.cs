@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Ha.Agent.Netlink;
 
 /// <summary>
@@ -23,8 +21,7 @@ internal sealed class ArpAnnouncer : IDisposable
     public ArpAnnouncer(Func<bool>? mayRepeat = null)
     {
         this.mayRepeat = mayRepeat ?? (static () => true);
-        repeater = new Thread(Repeat) { IsBackground = true, Name = "announcer" };
-        repeater.Start();
+        repeater = BackgroundThread.Start("announcer", Repeat);
     }
 
     /// <summary>Announces immediately and schedules the repeats.</summary>

@@ -1,5 +1,3 @@
-using System.Buffers.Binary;
-
 namespace Ha.Agent.Netlink;
 
 /// <summary>A client's TCP connection to an address of a node. Addresses are numbers, IPv4 mapped into IPv6.</summary>

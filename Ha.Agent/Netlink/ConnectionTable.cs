@@ -1,6 +1,3 @@
-using System.Buffers.Binary;
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Netlink;
 
 /// <summary>Queries open TCP connections through NETLINK_SOCK_DIAG. Not thread-safe.</summary>

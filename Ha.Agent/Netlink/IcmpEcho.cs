@@ -1,5 +1,3 @@
-using System.Buffers.Binary;
-
 namespace Ha.Agent.Netlink;
 
 /// <summary>The format of ICMP echo messages (RFC 792, RFC 4443).</summary>
@@ -18,7 +16,7 @@ internal static class IcmpEcho
     {
         request[..4].Clear();
         request[0] = RequestType(isV4);
-        if (isV4) BinaryPrimitives.WriteUInt16BigEndian(request[2..], Checksum(request));
+        if (isV4) BinaryPrimitives.WriteUInt16BigEndian(request[2..], InternetChecksum.Of(request));
     }
 
     /// <summary>A raw IPv4 socket delivers the IP header too.</summary>
@@ -29,13 +27,5 @@ internal static class IcmpEcho
         if (length < 20 || datagram.Length < length) return false;
         datagram = datagram[length..];
         return true;
-    }
-
-    private static ushort Checksum(ReadOnlySpan<byte> message)
-    {
-        var sum = 0u;
-        for (var i = 0; i < message.Length; i += 2) sum += BinaryPrimitives.ReadUInt16BigEndian(message[i..]);
-        while (sum >> 16 != 0) sum = (sum & 0xFFFF) + (sum >> 16);
-        return (ushort)~sum;
     }
 }

@@ -1,5 +1,3 @@
-using System.Buffers.Binary;
-
 namespace Ha.Agent.Netlink;
 
 /// <summary>One direction of a tracked TCP connection.</summary>

@@ -1,6 +1,3 @@
-using System.Buffers.Binary;
-using System.Net.Sockets;
-
 namespace Ha.Agent.Netlink;
 
 /// <summary>Builds Ethernet frames for ARP (RFC 826, RFC 5227) and IPv6 neighbour discovery (RFC 4861).</summary>
@@ -60,17 +57,8 @@ internal static class NeighbourFrames
         Announcement(link.HardwareAddress.Span, address,
             address.AddressFamily == AddressFamily.InterNetworkV6 && Forwards(link.Name));
 
-    private static bool Forwards(string name)
-    {
-        try
-        {
-            return File.ReadAllText($"/proc/sys/net/ipv6/conf/{name}/forwarding").StartsWith('1');
-        }
-        catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
-        {
-            return false;
-        }
-    }
+    private static bool Forwards(string name) =>
+        FileErrors.OrDefault(() => File.ReadAllText($"/proc/sys/net/ipv6/conf/{name}/forwarding").StartsWith('1'));
 
     public static string Text(ReadOnlySpan<byte> mac) => string.Create(mac.Length * 3 - 1, mac, static (text, mac) =>
     {
@@ -152,12 +140,6 @@ internal static class NeighbourFrames
     }
 
     /// <summary>ICMPv6 checksum over pseudo header and message (RFC 4443 section 2.3).</summary>
-    private static ushort Checksum(ReadOnlySpan<byte> addresses, ReadOnlySpan<byte> message)
-    {
-        var sum = (uint)message.Length + Icmp6;
-        for (var i = 0; i < addresses.Length; i += 2) sum += BinaryPrimitives.ReadUInt16BigEndian(addresses[i..]);
-        for (var i = 0; i < message.Length; i += 2) sum += BinaryPrimitives.ReadUInt16BigEndian(message[i..]);
-        while (sum >> 16 != 0) sum = (sum & 0xFFFF) + (sum >> 16);
-        return (ushort)~sum;
-    }
+    private static ushort Checksum(ReadOnlySpan<byte> addresses, ReadOnlySpan<byte> message) =>
+        InternetChecksum.Of(message, InternetChecksum.Sum(addresses) + message.Length + Icmp6);
 }

@@ -1,6 +1,3 @@
-using System.Buffers.Binary;
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Netlink;
 
 /// <summary>The kind of frame in which a host claims an address.</summary>
@@ -25,7 +22,7 @@ internal sealed record NeighbourClaim(int InterfaceIndex, IPAddress Address, byt
 }
 
 /// <summary>Captures other hosts' claims: ARP senders and neighbour advertisement targets.</summary>
-internal sealed unsafe class NeighbourWatch : IDisposable
+internal sealed class NeighbourWatch : IDisposable
 {
     private const int PacketLevel = 263;
     private const int IgnoreOutgoing = 23;
@@ -100,23 +97,8 @@ internal sealed unsafe class NeighbourWatch : IDisposable
             ? ClaimKind.Response : ClaimKind.Traffic;
     }
 
-    private bool Take(int descriptor, out int length, out int link)
-    {
-        length = link = 0;
-        if (descriptor < 0) return false;
-        Span<byte> from = stackalloc byte[20];
-        fixed (byte* data = buffer, name = from)
-        {
-            var vector = new IoVector { Base = data, Length = BufferBytes };
-            var header = new MessageHeader { Name = name, NameLength = 20, Vectors = &vector, VectorCount = 1 };
-            var got = Libc.ReceiveMessage(descriptor, &header, Libc.MessageDontWait);
-            if (got < 0) return false;
-            length = (int)got;
-        }
-
-        link = MemoryMarshal.Read<int>(from[4..]);
-        return true;
-    }
+    private bool Take(int descriptor, out int length, out int link) =>
+        (length = Libc.ReceiveFrame(descriptor, buffer, out link, out _)) >= 0;
 
     private int Open(ushort protocol)
     {

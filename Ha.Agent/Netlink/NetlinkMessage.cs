@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Netlink;
 
 /// <summary>Writes one netlink request: header, fixed part, attributes padded to four bytes.</summary>
@@ -44,6 +42,15 @@ internal ref struct NetlinkMessage
     }
 
     public static int Padded(int bytes) => (bytes + 3) & ~3;
+
+    /// <summary>Takes the first message, with its header, off a datagram. False if no complete one remains.</summary>
+    public static bool TryTake(scoped ref ReadOnlySpan<byte> datagram, out ReadOnlySpan<byte> message)
+    {
+        var size = datagram.Length >= HeaderLength ? MemoryMarshal.Read<int>(datagram) : 0;
+        message = size >= HeaderLength && size <= datagram.Length ? datagram[..size] : default;
+        datagram = datagram[Math.Min(Padded(message.Length), datagram.Length)..];
+        return !message.IsEmpty;
+    }
 
     /// <summary>The value of an attribute; empty when it is not there.</summary>
     /// <param name="attributes">The attributes, after the fixed part of a message.</param>

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Netlink;
 
 internal delegate void NetlinkReader(ReadOnlySpan<byte> body);
@@ -19,11 +17,12 @@ internal sealed unsafe class NetlinkSocket : IDisposable
 
     private const ushort Error = 2;
     private const ushort Done = 3;
+    private const ushort DumpInterrupted = 0x10;
+    private const int Pending = int.MinValue;
 
     private readonly byte[] request = new byte[4096];
     private readonly byte[] responses;
     private readonly int descriptor;
-    private readonly int openError;
     private uint sequence;
 
     /// <summary>Opens the socket in the calling thread's network namespace. A failure is returned by each request.
@@ -32,42 +31,41 @@ internal sealed unsafe class NetlinkSocket : IDisposable
     {
         responses = new byte[responseBytes];
         descriptor = Libc.Socket(Libc.Netlink, Libc.Raw | Libc.SocketCloseOnExec, protocol);
-        if (descriptor < 0)
-        {
-            openError = Marshal.GetLastPInvokeError();
-            return;
-        }
-
         // The kernel responds within the call; the timeout only bounds a fault (struct timeval).
-        Span<byte> timeout = stackalloc byte[16];
-        timeout.Clear();
-        MemoryMarshal.Write(timeout[8..], 200_000L);
-        _ = Libc.SetOption(descriptor, Libc.SocketLevel, Libc.ReceiveTimeout, timeout);
+        OpenError = descriptor < 0 ? Marshal.GetLastPInvokeError()
+            : Libc.SetOption(descriptor, Libc.SocketLevel, Libc.ReceiveTimeout, MemoryMarshal.AsBytes([0L, 200_000L]));
     }
 
-    /// <summary>Starts the next request, for <see cref="Exchange"/>.</summary>
+    public int OpenError { get; }
+
+    /// <summary>Whether the table changed during the last dump, which may then lack entries.</summary>
+    public bool WasDumpInterrupted { get; private set; }
+
+    /// <summary>Numbers a request that is built in the caller's buffer.</summary>
+    public uint NextSequence() => ++sequence;
+
     public NetlinkMessage Begin(ushort type, ushort flags, scoped ReadOnlySpan<byte> fixedPart) =>
         new(request, type, flags, ++sequence, fixedPart);
 
     /// <summary>Sends a request and reads until its acknowledgement or the end of its dump.</summary>
     /// <returns>0, or the error number.</returns>
-    public int Exchange(NetlinkMessage message, NetlinkReader? read = null)
-    {
-        if (descriptor < 0) return openError;
-        var bytes = message.Finish();
-        fixed (byte* data = bytes)
-        {
-            if (Libc.SendTo(descriptor, data, (nuint)bytes.Length, 0, null, 0) < 0)
-                return Marshal.GetLastPInvokeError();
-        }
+    public int Exchange(NetlinkMessage message, NetlinkReader? read = null) => Exchange(message.Finish(), read);
 
-        while (true)
-        {
-            nint length;
-            fixed (byte* into = responses) length = Libc.Receive(descriptor, into, (nuint)responses.Length, 0);
-            if (length >= 0 && Read(responses.AsSpan(0, (int)length), read) is { } end) return end;
-            if (length < 0 && Marshal.GetLastPInvokeError() is not Errno.Interrupted and var errno) return errno;
-        }
+    public int Exchange(ReadOnlySpan<byte> message, NetlinkReader? read = null)
+    {
+        Span<int> errors = stackalloc int[1];
+        Exchange(message, errors, read);
+        return errors[0];
+    }
+
+    /// <summary>Sends the most recently numbered requests in one system call, and returns an errno for each.</summary>
+    public void Exchange(ReadOnlySpan<byte> requests, Span<int> errors, NetlinkReader? read = null)
+    {
+        WasDumpInterrupted = false;
+        errors.Fill(Pending);
+        var errno = OpenError != Errno.None ? OpenError : Send(requests);
+        while (errno == Errno.None && errors.Contains(Pending)) errno = Receive(errors, read);
+        errors.Replace(Pending, errno);
     }
 
     public void Dispose()
@@ -75,22 +73,31 @@ internal sealed unsafe class NetlinkSocket : IDisposable
         if (descriptor >= 0) _ = Libc.Close(descriptor);
     }
 
-    private int? Read(ReadOnlySpan<byte> datagram, NetlinkReader? read)
+    private int Send(ReadOnlySpan<byte> requests)
     {
-        while (datagram.Length >= NetlinkMessage.HeaderLength)
+        nint sent;
+        fixed (byte* data = requests) sent = Libc.SendTo(descriptor, data, (nuint)requests.Length, 0, null, 0);
+        return sent < 0 ? Marshal.GetLastPInvokeError() : Errno.None;
+    }
+
+    private int Receive(Span<int> errors, NetlinkReader? read)
+    {
+        nint length;
+        fixed (byte* into = responses) length = Libc.Receive(descriptor, into, (nuint)responses.Length, 0);
+        if (length < 0 && Marshal.GetLastPInvokeError() is var errno)
+            return errno switch { Errno.Interrupted => Errno.None, Errno.TryAgain => Errno.TimedOut, _ => errno };
+        ReadOnlySpan<byte> datagram = responses.AsSpan(0, (int)length);
+        while (NetlinkMessage.TryTake(ref datagram, out var message))
         {
-            var size = MemoryMarshal.Read<int>(datagram);
-            if (size < NetlinkMessage.HeaderLength || size > datagram.Length) return Errno.InvalidArgument;
-            var message = datagram[..size];
-            datagram = datagram[Math.Min(NetlinkMessage.Padded(size), datagram.Length)..];
-            // A response to an earlier request that timed out.
-            if (MemoryMarshal.Read<uint>(message[8..]) != sequence) continue;
+            // An older number belongs to a request that timed out.
+            var age = sequence - MemoryMarshal.Read<uint>(message[8..]);
+            if (age >= errors.Length) continue;
+            WasDumpInterrupted |= (MemoryMarshal.Read<ushort>(message[6..]) & DumpInterrupted) != 0;
             var body = message[NetlinkMessage.HeaderLength..];
-            if (MemoryMarshal.Read<ushort>(message[4..]) is Error or Done)
-                return body.Length >= 4 ? -MemoryMarshal.Read<int>(body) : Errno.None;
-            read?.Invoke(body);
+            if (MemoryMarshal.Read<ushort>(message[4..]) is not (Error or Done)) read?.Invoke(body);
+            else errors[^((int)age + 1)] = body.Length >= 4 ? -MemoryMarshal.Read<int>(body) : Errno.None;
         }
 
-        return null;
+        return datagram.IsEmpty ? Errno.None : Errno.InvalidArgument;
     }
 }

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Netlink;
 
 internal enum NetworkChangeKind
@@ -94,13 +92,10 @@ internal sealed unsafe class NetworkWatch : IDisposable
 
     private static void Read(ReadOnlySpan<byte> datagram, List<NetworkChange> changes)
     {
-        while (datagram.Length >= NetlinkMessage.HeaderLength)
+        while (NetlinkMessage.TryTake(ref datagram, out var message))
         {
-            var size = MemoryMarshal.Read<int>(datagram);
-            if (size < NetlinkMessage.HeaderLength || size > datagram.Length) return;
-            var type = MemoryMarshal.Read<ushort>(datagram[4..]);
-            if (Understand(type, datagram[NetlinkMessage.HeaderLength..size]) is { } change) changes.Add(change);
-            datagram = datagram[Math.Min(NetlinkMessage.Padded(size), datagram.Length)..];
+            var type = MemoryMarshal.Read<ushort>(message[4..]);
+            if (Understand(type, message[NetlinkMessage.HeaderLength..]) is { } change) changes.Add(change);
         }
     }
 

@@ -1,13 +1,10 @@
-using System.Buffers.Binary;
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Netlink;
 
 /// <summary>
 /// Captures some tickled connections outside this host's firewall. If clients reply but no reset leaves, they cannot
 /// learn that their connections have ended.
 /// </summary>
-internal sealed unsafe class ResetWitness : IDisposable
+internal sealed class ResetWitness : IDisposable
 {
     public const int MaxConnections = 8;
 
@@ -15,7 +12,6 @@ internal sealed unsafe class ResetWitness : IDisposable
     private const int SeenBytes = 96;
     private const int MaxPackets = 256;
     private const int SixHeaderBytes = 40;
-    private const byte Outgoing = 4;
     private const byte Tcp = 6;
     private const byte Synchronize = 0x02;
     private const byte Reset = 0x04;
@@ -95,23 +91,6 @@ internal sealed unsafe class ResetWitness : IDisposable
             && connections.TryGetValue(new(target, targetPort, source, sourcePort), out var one)) answered.Add(one);
     }
 
-    private bool TryTake(Span<byte> packet, out int length, out bool isOutgoing)
-    {
-        length = 0;
-        isOutgoing = false;
-        if (descriptor < 0) return false;
-        // struct sockaddr_ll
-        Span<byte> from = stackalloc byte[20];
-        fixed (byte* data = packet, name = from)
-        {
-            var vector = new IoVector { Base = data, Length = (nuint)packet.Length };
-            var header = new MessageHeader { Name = name, NameLength = 20, Vectors = &vector, VectorCount = 1 };
-            var got = Libc.ReceiveMessage(descriptor, &header, Libc.MessageDontWait);
-            if (got < 0) return false;
-            length = (int)got;
-        }
-
-        isOutgoing = from[10] == Outgoing;
-        return true;
-    }
+    private bool TryTake(Span<byte> packet, out int length, out bool isOutgoing) =>
+        (length = Libc.ReceiveFrame(descriptor, packet, out _, out isOutgoing)) >= 0;
 }

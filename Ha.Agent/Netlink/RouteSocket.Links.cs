@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Netlink;
 
 /// <summary>The macvlan interfaces of virtual MAC addresses. Each change returns 0 or the error number.</summary>
@@ -25,7 +23,7 @@ internal sealed partial class RouteSocket
     /// <summary>Sets the mode of an interface that keepalived may have created.</summary>
     public int AdoptMacvlan(int index) => FinishMacvlan(BeginLinkChange(index, 0));
 
-    public int SetLink(int index, bool isUp) => Exchange(BeginLinkChange(index, 0, isUp).Finish(), 0, NoBodies, out _);
+    public int SetLink(int index, bool isUp) => socket.Exchange(BeginLinkChange(index, 0, isUp));
 
     // The value's length must be a multiple of four.
     private static byte[] Nested(ushort type, ReadOnlySpan<byte> value) =>
@@ -35,7 +33,7 @@ internal sealed partial class RouteSocket
     {
         // struct ifinfomsg: family, index, flags, and the mask of the flags to change.
         ReadOnlySpan<uint> fixedPart = [0, (uint)index, isUp == true ? LinkUp : 0, isUp is null ? 0 : LinkUp];
-        return new(new byte[RequestBytes], NewLink, (ushort)(Request | Acknowledge | flags), ++sequence,
+        return new(new byte[RequestBytes], NewLink, (ushort)(Request | Acknowledge | flags), socket.NextSequence(),
             MemoryMarshal.AsBytes(fixedPart));
     }
 
@@ -44,6 +42,6 @@ internal sealed partial class RouteSocket
         request.Add(LinkInformation,
             [.. Nested(LinkKind, "macvlan\0"u8),
                 .. Nested(LinkData, Nested(MacvlanMode, BitConverter.GetBytes(BridgeMode)))]);
-        return Exchange(request.Finish(), 0, NoBodies, out _);
+        return socket.Exchange(request);
     }
 }

@@ -1,8 +1,6 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Netlink;
 
-internal sealed unsafe partial class RouteSocket
+internal sealed partial class RouteSocket
 {
     private const ushort NewNeighbour = 28;
     private const ushort GetNeighbour = 30;
@@ -20,9 +18,9 @@ internal sealed unsafe partial class RouteSocket
         MemoryMarshal.Write(fixedPart[4..], interfaceIndex);
         fixedPart[10] = InUse;
         var request = new NetlinkMessage(stackalloc byte[RequestBytes], NewNeighbour,
-            Request | Acknowledge | Create | Exclusive, ++sequence, fixedPart);
+            Request | Acknowledge | Create | Exclusive, socket.NextSequence(), fixedPart);
         request.Add(NeighbourAddress, neighbour.GetAddressBytes());
-        if (Exchange(request.Finish(), 0, NoBodies, out _) is var errno and not (Errno.None or Errno.Exists))
+        if (socket.Exchange(request) is var errno and not (Errno.None or Errno.Exists))
             throw new NetlinkException($"cannot resolve neighbor {neighbour}: {Errno.Text(errno)}");
     }
 
@@ -37,11 +35,8 @@ internal sealed unsafe partial class RouteSocket
 
     private List<IPAddress> ListNeighbours(int interfaceIndex, Func<byte[], bool> isWanted)
     {
-        Span<byte> fixedPart = stackalloc byte[12];
-        fixedPart.Clear();
         var found = new List<IPAddress>();
-        const ushort flags = Request | Acknowledge | Dump;
-        foreach (var body in Query(GetNeighbour, flags, fixedPart, 0, default, NewNeighbour, "list neighbors"))
+        foreach (var body in List(GetNeighbour, 12, "list neighbors"))
         {
             if (MemoryMarshal.Read<int>(body.AsSpan(4)) != interfaceIndex || !isWanted(body)) continue;
             var address = NetlinkMessage.Find(body.AsSpan(12), NeighbourAddress);

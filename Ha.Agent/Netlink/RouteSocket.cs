@@ -1,32 +1,24 @@
-using System.Net.Sockets;
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Netlink;
 
 /// <summary>
 /// A synchronous rtnetlink client (about 20 us per address). Not thread-safe. Changes return 0 or errno; queries throw
 /// on failure.
 /// </summary>
-internal sealed unsafe partial class RouteSocket : IDisposable
+internal sealed partial class RouteSocket : IDisposable
 {
-    private const int RouteProtocol = 0;
     private const int ResponseBytes = 64 * 1024;
     private const int RequestBytes = 256;
     private const int DumpAttempts = 3;
 
-    private const ushort Error = 2;
-    private const ushort Done = 3;
     private const ushort NewLink = 16;
     public const ushort GetLink = 18;
     private const ushort NewAddress = 20;
     private const ushort DeleteAddress = 21;
     private const ushort GetAddress = 22;
-    private const ushort NewRoute = 24;
     private const ushort GetRoute = 26;
 
     private const ushort Request = 0x01;
     private const ushort Acknowledge = 0x04;
-    private const ushort DumpInterrupted = 0x10;
     private const ushort Replace = 0x100;
     private const ushort Exclusive = 0x200;
     private const ushort Dump = 0x300;
@@ -61,29 +53,12 @@ internal sealed unsafe partial class RouteSocket : IDisposable
     private const uint RouteFibMatch = 0x2000;
     private const byte RouteUnicast = 1;
 
-    // Stays empty: acknowledgements have no body.
-    private static readonly List<byte[]> NoBodies = [];
-
-    private readonly byte[] answers = new byte[ResponseBytes];
-    private readonly int descriptor;
-    private uint sequence;
+    private readonly NetlinkSocket socket = new(NetlinkSocket.Routing, ResponseBytes);
 
     public RouteSocket()
     {
-        descriptor = Libc.Socket(Libc.Netlink, Libc.Raw | Libc.SocketCloseOnExec, RouteProtocol);
-        if (descriptor < 0)
-        {
-            var errno = Marshal.GetLastPInvokeError();
-            throw new NetlinkException($"cannot open an rtnetlink socket: {Errno.Text(errno)}");
-        }
-
-        // The kernel responds within the call; the timeout only bounds a fault (struct timeval).
-        Span<byte> limit = stackalloc byte[16];
-        limit.Clear();
-        MemoryMarshal.Write(limit[8..], 200_000L);
-        var refused = Libc.SetOption(descriptor, Libc.SocketLevel, Libc.ReceiveTimeout, limit);
-        if (refused != Errno.None)
-            throw new NetlinkException($"cannot set the timeout of an rtnetlink socket: {Errno.Text(refused)}");
+        if (socket.OpenError != Errno.None)
+            throw new NetlinkException($"cannot open an rtnetlink socket: {Errno.Text(socket.OpenError)}");
     }
 
     /// <summary>Prebuilds the request for <see cref="Renew"/>.</summary>
@@ -97,34 +72,15 @@ internal sealed unsafe partial class RouteSocket : IDisposable
     /// <param name="renewal">From <see cref="BuildRenewal"/>.</param>
     public int Renew(byte[] renewal)
     {
-        MemoryMarshal.Write(renewal.AsSpan(8), ++sequence);
-        return Exchange(renewal, 0, NoBodies, out _);
+        MemoryMarshal.Write(renewal.AsSpan(8), socket.NextSequence());
+        return socket.Exchange(renewal);
     }
 
-    public List<InterfaceAddress> ListAddresses()
-    {
-        Span<byte> fixedPart = stackalloc byte[8];
-        fixedPart.Clear();
-        var found = new List<InterfaceAddress>();
-        const ushort flags = Request | Acknowledge | Dump;
-        foreach (var body in Query(GetAddress, flags, fixedPart, 0, default, NewAddress, "list addresses"))
-        {
-            if (ReadAddress(body) is { } address) found.Add(address);
-        }
+    public List<InterfaceAddress> ListAddresses() =>
+        [.. List(GetAddress, 8, "list addresses").Select(static body => ReadAddress(body)).OfType<InterfaceAddress>()];
 
-        return found;
-    }
-
-    public List<NetworkInterface> ListInterfaces()
-    {
-        Span<byte> fixedPart = stackalloc byte[16];
-        fixedPart.Clear();
-        var found = new List<NetworkInterface>();
-        const ushort flags = Request | Acknowledge | Dump;
-        foreach (var body in Query(GetLink, flags, fixedPart, 0, default, NewLink, "list interfaces"))
-            found.Add(ReadLink(body));
-        return found;
-    }
+    public List<NetworkInterface> ListInterfaces() =>
+        List(GetLink, 16, "list interfaces").ConvertAll(static body => ReadLink(body));
 
     public NetworkInterface? FindInterface(string name)
     {
@@ -153,7 +109,7 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         fixedPart[1] = (byte)(bytes.Length * 8);
         MemoryMarshal.Write(fixedPart[8..], RouteFibMatch);
         var body =
-            Query(GetRoute, Request | Acknowledge, fixedPart, RouteDestination, bytes, NewRoute, "look up a route")
+            Query(GetRoute, Request | Acknowledge, fixedPart, RouteDestination, bytes, "look up a route")
             .FirstOrDefault();
         if (body is null) return null;
         var attributes = body.AsSpan(12);
@@ -174,7 +130,7 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         Span<byte> index = stackalloc byte[4];
         MemoryMarshal.Write(index, interfaceIndex);
         var body =
-            Query(GetRoute, Request | Acknowledge, fixedPart, RouteDestination, bytes, NewRoute, "look up a route",
+            Query(GetRoute, Request | Acknowledge, fixedPart, RouteDestination, bytes, "look up a route",
             RouteInterface, index).FirstOrDefault();
         if (body is null || body[7] != RouteUnicast) return null;
         var attributes = body.AsSpan(12);
@@ -184,7 +140,7 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         return new NextHop(gateway.Length == bytes.Length ? new IPAddress(gateway) : address, new IPAddress(source));
     }
 
-    public void Dispose() => _ = Libc.Close(descriptor);
+    public void Dispose() => socket.Dispose();
 
     private static byte Family(IPAddress address) =>
         address.AddressFamily == AddressFamily.InterNetwork ? (byte)Libc.InterNetwork : (byte)Libc.InterNetwork6;
@@ -202,7 +158,7 @@ internal sealed unsafe partial class RouteSocket : IDisposable
         if (six) fixedPart[2] = NoDuplicateDetection;
         MemoryMarshal.Write(fixedPart[4..], claim.InterfaceIndex);
 
-        var request = new NetlinkMessage(buffer, type, flags, ++sequence, fixedPart);
+        var request = new NetlinkMessage(buffer, type, flags, socket.NextSequence(), fixedPart);
         var address = claim.Address.GetAddressBytes();
         request.Add(AttributeLocal, address);
         request.Add(AttributeAddress, address);
@@ -232,7 +188,7 @@ internal sealed unsafe partial class RouteSocket : IDisposable
 
     private NetworkInterface? Interface(ReadOnlySpan<byte> fixedPart, ushort attribute, ReadOnlySpan<byte> value)
     {
-        var body = Query(GetLink, Request | Acknowledge, fixedPart, attribute, value, NewLink, "look up an interface")
+        var body = Query(GetLink, Request | Acknowledge, fixedPart, attribute, value, "look up an interface")
             .FirstOrDefault();
         return body is null ? null : ReadLink(body);
     }
@@ -273,5 +229,28 @@ internal sealed unsafe partial class RouteSocket : IDisposable
             (flags & LinkUp) != 0, (flags & LinkLowerUp) != 0, (flags & LinkLoopback) != 0,
             hardware.Length == 6 ? hardware.ToArray() : default(ReadOnlyMemory<byte>), Text(kind),
             (flags & LinkNoArp) == 0, !NetlinkMessage.Find(attributes, LinkMaster).IsEmpty);
+    }
+
+    private List<byte[]> List(ushort type, int fixedBytes, string purpose) =>
+        Query(type, Request | Acknowledge | Dump, new byte[fixedBytes], 0, default, purpose);
+
+    /// <summary>Returns the response bodies; empty if the object does not exist.</summary>
+    private List<byte[]> Query(
+        ushort type, ushort flags, ReadOnlySpan<byte> fixedPart, ushort attribute, ReadOnlySpan<byte> value,
+        string purpose, ushort attribute2 = 0, ReadOnlySpan<byte> value2 = default)
+    {
+        Span<byte> buffer = stackalloc byte[RequestBytes];
+        for (var attempt = 1; ; attempt++)
+        {
+            var request = new NetlinkMessage(buffer, type, flags, socket.NextSequence(), fixedPart);
+            if (attribute != 0) request.Add(attribute, value);
+            if (attribute2 != 0) request.Add(attribute2, value2);
+            var bodies = new List<byte[]>();
+            var errno = socket.Exchange(request, body => bodies.Add(body.ToArray()));
+            if (errno is Errno.NoDevice or Errno.NetworkUnreachable or Errno.HostUnreachable or Errno.NoDeviceAddress)
+                return [];
+            if (errno != Errno.None) throw new NetlinkException($"cannot {purpose}: {Errno.Text(errno)}");
+            if (!socket.WasDumpInterrupted || attempt == DumpAttempts) return bodies;
+        }
     }
 }

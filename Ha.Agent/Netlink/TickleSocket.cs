@@ -1,6 +1,3 @@
-using System.Buffers.Binary;
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Netlink;
 
 /// <summary>
@@ -73,10 +70,7 @@ internal sealed unsafe class TickleSocket : IDisposable
         summed[35] = SegmentBytes;
         summed[39] = Tcp;
         segment.CopyTo(summed[PseudoHeaderBytes..]);
-        var sum = 0u;
-        for (var at = 0; at < summed.Length; at += 2) sum += BinaryPrimitives.ReadUInt16BigEndian(summed[at..]);
-        while (sum > 0xFFFF) sum = (sum & 0xFFFF) + (sum >> 16);
-        BinaryPrimitives.WriteUInt16BigEndian(segment[16..], (ushort)~sum);
+        BinaryPrimitives.WriteUInt16BigEndian(segment[16..], InternetChecksum.Of(summed));
     }
 
     // Failure is tolerated: a host without IPv6 has no IPv6 clients.

@@ -1,5 +1,4 @@
 using Ha.Agent.Haproxy;
-using Ha.Agent.Programs;
 
 namespace Ha.Agent.Ocf;
 
@@ -89,8 +88,8 @@ internal static class HaproxyAgent
         if (HaproxySettings.Read(definition, SocketDirectory, out var problem) is not { } settings)
             return new(OperationOutcome.NotConfigured, problem);
         var limit = TimeSpan.FromSeconds(60);
-        if (int.TryParse(variable("OCF_RESKEY_CRM_meta_timeout"), NumberStyles.None, CultureInfo.InvariantCulture,
-            out var milliseconds) && milliseconds > 0) limit = TimeSpan.FromMilliseconds(milliseconds);
+        if (Unsigned.TryParse(variable("OCF_RESKEY_CRM_meta_timeout"), out int milliseconds) && milliseconds > 0)
+            limit = TimeSpan.FromMilliseconds(milliseconds);
         var call = new ProgramCall(OperationKind.Monitor, limit, static _ => { });
         using var line = new WorkerLine();
         var control = new HaproxyControl(settings, new ProgramRun(null, null), Environment, line);

@@ -1,6 +1,3 @@
-using System.Net.Sockets;
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
 using Ha.Agent.Vips;
 
 namespace Ha.Agent.Ocf;
@@ -106,7 +103,7 @@ internal static class VipAgent
         int? prefix = null;
         if (mask.Length > 0)
         {
-            if (!int.TryParse(mask, NumberStyles.None, CultureInfo.InvariantCulture, out var bits)
+            if (!Unsigned.TryParse(mask, out int bits)
                 || bits < 1 || bits > (isV4 ? 32 : 128))
             {
                 return $"cidr_netmask '{mask}' is not a prefix length: use a number such as 24, not a dotted mask";

@@ -1,6 +1,4 @@
 using System.Buffers;
-using System.Diagnostics;
-using System.Runtime.InteropServices;
 
 namespace Ha.Agent.Programs;
 

@@ -1,4 +1,3 @@
-using Ha.Core.Configuration;
 using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.Programs;

@@ -107,18 +107,8 @@ internal sealed class ControlGroup
         }
     }
 
-    private static bool Write(string file, string text)
-    {
-        try
-        {
-            File.WriteAllText(file, text);
-            return true;
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            return false;
-        }
-    }
+    private static bool Write(string file, string text) =>
+        FileErrors.Catch(() => File.WriteAllText(file, text)) is null;
 
     /// <summary>Mount point of cgroup v2 and the path of this process in it, joined; null without cgroup v2.</summary>
     private static string? OwnDirectory()

@@ -29,26 +29,15 @@ internal readonly record struct OperationMark(long Value)
         var found = new List<ProcessStatus>();
         var entry = Encoding.ASCII.GetBytes(Entry + '\0');
         var limit = Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $" {Value} "));
-        foreach (var directory in Directory.EnumerateDirectories("/proc"))
+        foreach (var id in ProcessTable.Ids().Where(id => id > 1 && id >= lowest && id != Environment.ProcessId))
         {
-            if (!int.TryParse(Path.GetFileName(directory.AsSpan()), CultureInfo.InvariantCulture, out var id)
-                || id <= 1 || id < lowest || id == Environment.ProcessId) continue;
-            if ((Contains(directory + "/limits", limit) || Contains(directory + "/environ", entry))
+            if ((Contains($"/proc/{id}/limits", limit) || Contains($"/proc/{id}/environ", entry))
                 && ProcessStatus.Read(id) is { } process) found.Add(process);
         }
 
         return found;
     }
 
-    private static bool Contains(string file, byte[] text)
-    {
-        try
-        {
-            return File.ReadAllBytes(file).AsSpan().IndexOf(text) >= 0;
-        }
-        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
-        {
-            return false;
-        }
-    }
+    private static bool Contains(string file, byte[] text) =>
+        FileErrors.OrDefault(() => File.ReadAllBytes(file).AsSpan().IndexOf(text) >= 0);
 }

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Ha.Agent.Programs;
 
 /// <summary>The context in which programs run: a resource operation or a health check.</summary>

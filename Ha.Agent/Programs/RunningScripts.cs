@@ -65,29 +65,16 @@ internal sealed class RunningScripts(string path) : IDisposable
                 ended.Add(command);
         }
 
-        try
-        {
-            File.Delete(path);
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            // A stale line is harmless because it includes the process's start time.
-        }
+        // A stale line is harmless because it includes the process's start time.
+        FileErrors.Ignore(() => File.Delete(path));
 
         return ended.ToImmutable();
     }
 
     private string[] Lines()
     {
-        try
-        {
-            return File.Exists(path) ? File.ReadAllLines(path) : [];
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            // A broken runtime directory must not keep the node from serving.
-            return [];
-        }
+        // A broken runtime directory must not keep the node from serving.
+        return FileErrors.OrDefault(() => File.Exists(path) ? File.ReadAllLines(path) : []) ?? [];
     }
 
     public void Dispose() => file?.Dispose();

@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Configuration;
-
 namespace Ha.Agent.Programs;
 
 /// <summary>Where resource scripts are and what environment they get (docs/resources.md).</summary>

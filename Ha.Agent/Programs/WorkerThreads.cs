@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Ha.Agent.Programs;
 
 /// <summary>
@@ -86,8 +84,7 @@ internal sealed class WorkerThreads : IDisposable
 
     private void AddThread(int number)
     {
-        var thread = new Thread(Run) { IsBackground = true, Name = $"{name} {number}" };
-        thread.Start();
+        var thread = BackgroundThread.Start($"{name} {number}", Run);
         lock (gate) threads.Add(thread);
     }
 

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Ha.Agent.Configuration;
 
 namespace Ha.Agent.Provisioning;

@@ -1,7 +1,5 @@
-using System.Net.Sockets;
 using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Provisioning;
 

@@ -1,5 +1,5 @@
 using System.Net.NetworkInformation;
-using System.Net.Sockets;
+using NetworkInterface = System.Net.NetworkInformation.NetworkInterface;
 
 namespace Ha.Agent.Provisioning;
 

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Ha.Agent.Provisioning;
 
 /// <summary>The services of this host, by systemctl. Without systemd there is nothing to hand over.</summary>

@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Resources;
 
 /// <summary>Caches the meta-data of each OCF agent until its file changes.</summary>

@@ -1,5 +1,3 @@
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Resources;
 
 /// <summary>A process that a start left running, and whose parent is not from that start.</summary>
@@ -63,6 +61,5 @@ internal static class DaemonFile
         line.Split(' ').Select(Number).ToArray() is [> 0 and var mark, > 1 and var id, > 0 and var started, var group]
         && group > 1 ? new(new(mark), (int)id, started, (int)group) : null;
 
-    private static long Number(string text) =>
-        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+    private static long Number(string text) => Unsigned.Parse<long>(text) ?? 0;
 }

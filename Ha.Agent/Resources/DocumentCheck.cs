@@ -1,9 +1,5 @@
 using Ha.Agent.Arbiter;
 using Ha.Agent.Fencing;
-using Ha.Agent.Programs;
-using Ha.Core.Configuration;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Resources;
 

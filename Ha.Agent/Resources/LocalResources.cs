@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using System.Net.Sockets;
-using Ha.Agent.Programs;
 using Ha.Agent.Vips;
 
 namespace Ha.Agent.Resources;

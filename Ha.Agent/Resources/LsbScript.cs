@@ -1,5 +1,3 @@
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Resources;
 
 /// <summary><c>lsb:SCRIPT</c>: an init.d script with the exit codes of the Linux Standard Base.</summary>

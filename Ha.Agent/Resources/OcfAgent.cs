@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Resources;
 
 /// <summary><c>ocf:PROVIDER:TYPE</c>: a resource agent of the OCF API 1.1.</summary>
@@ -44,14 +41,8 @@ internal sealed class OcfAgent(
 
     private static void MakeReady(string directory)
     {
-        try
-        {
-            Directory.CreateDirectory(directory);
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            // A full or read-only disk: the agents that need the directory say so in their own result.
-        }
+        // A full or read-only disk: the agents that need the directory say so in their own result.
+        FileErrors.Ignore(() => Directory.CreateDirectory(directory));
     }
 
     public static IReadOnlyList<string> Variables(ScriptEnvironment environment, AgentCall call, string verb)

@@ -1,5 +1,3 @@
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Resources;
 
 /// <summary>Interprets the exit codes of the OCF resource agent API 1.1.</summary>

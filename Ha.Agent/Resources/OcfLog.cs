@@ -1,5 +1,3 @@
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Resources;
 
 /// <summary>
@@ -47,14 +45,8 @@ internal sealed class OcfLog : IDisposable
 
     public void Dispose()
     {
-        try
-        {
-            if (isTemporary) File.Delete(path!);
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            // The next operation truncates it.
-        }
+        // The next operation truncates it.
+        if (isTemporary) FileErrors.Ignore(() => File.Delete(path!));
     }
 
     private static string? Configured(ScriptEnvironment environment, string prefix) => environment.Variables

@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Resources;
 
 /// <summary>

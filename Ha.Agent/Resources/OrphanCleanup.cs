@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Resources;
 
 /// <summary>

@@ -1,6 +1,5 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Haproxy;
-using Ha.Agent.Programs;
 
 namespace Ha.Agent.Resources;
 

@@ -1,5 +1,4 @@
 using Ha.Agent.Configuration;
-using Ha.Agent.Programs;
 using Ha.Agent.Service;
 
 namespace Ha.Agent.Resources;

@@ -1,6 +1,3 @@
-using Ha.Agent.Programs;
-using Ha.Core.Configuration;
-
 namespace Ha.Agent.Resources;
 
 internal static class ResourcePrograms

@@ -1,7 +1,3 @@
-using System.Diagnostics;
-using System.Text.Json.Serialization;
-using Ha.Agent.State;
-
 namespace Ha.Agent.Resources;
 
 /// <summary>
@@ -17,7 +13,6 @@ namespace Ha.Agent.Resources;
 internal sealed class StartedScripts(string? path = null, string boot = "")
 {
     private const int MaxBytes = 1024 * 1024;
-    private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     private readonly Lock gate = new();
     private readonly Dictionary<string, ScriptService> services = Read(path, boot);
@@ -68,7 +63,8 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
             try
             {
                 DurableFile.Replace(
-                    path, JsonSerializer.SerializeToUtf8Bytes(content, StartedJson.Default.StartedScriptsFile), Mode);
+                    path, JsonSerializer.SerializeToUtf8Bytes(content, StartedJson.Default.StartedScriptsFile),
+                    PrivateFile.Mode);
             }
             catch (StateException)
             {

@@ -1,7 +1,5 @@
 using Ha.Agent.Configuration;
-using Ha.Agent.Programs;
 using Ha.Agent.Systemd;
-using Ha.Core.Configuration;
 
 namespace Ha.Agent.Resources;
 

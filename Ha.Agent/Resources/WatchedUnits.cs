@@ -1,6 +1,3 @@
-using System.Runtime.InteropServices;
-using Ha.Agent.Loop;
-using Ha.Agent.Programs;
 using Ha.Agent.Systemd;
 using Microsoft.Win32.SafeHandles;
 
@@ -34,8 +31,7 @@ internal sealed class WatchedUnits : IAgentClass, IDisposable
     public WatchedUnits(SystemdUnit systemd, Action<ResourceDisturbed> report)
     {
         (this.systemd, this.report) = (systemd, report);
-        thread = new Thread(Watch) { IsBackground = true, Name = "systemd units" };
-        thread.Start();
+        thread = BackgroundThread.Start("systemd units", Watch);
     }
 
     public OperationResult Run(AgentCall call)

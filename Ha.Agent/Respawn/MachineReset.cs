@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Ha.Agent.Respawn;
 
 /// <summary>Resets the machine without stopping or flushing anything. In a container, ends the container.</summary>

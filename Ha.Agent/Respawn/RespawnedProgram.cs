@@ -1,7 +1,3 @@
-using System.Diagnostics;
-using Ha.Agent.Programs;
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.Respawn;
 
 /// <summary>
@@ -26,8 +22,7 @@ internal sealed class RespawnedProgram : IDisposable
     {
         this.program = program;
         this.outlets = outlets;
-        thread = new Thread(Run) { Name = "ha-respawn", IsBackground = true };
-        thread.Start();
+        thread = BackgroundThread.Start("ha-respawn", Run);
     }
 
     /// <summary>Terminates the program; after the timeout, kills it and its descendants.</summary>

@@ -1,6 +1,3 @@
-using Ha.Agent.Programs;
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.Respawn;
 
 /// <summary>The agent's services for the programs of ha.cf.</summary>

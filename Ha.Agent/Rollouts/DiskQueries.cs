@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Ha.Agent.Files;
 
 namespace Ha.Agent.Rollouts;

@@ -1,6 +1,4 @@
 using Ha.Agent.Files;
-using Ha.Agent.Loop;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Rollouts;
 
@@ -225,15 +223,8 @@ internal sealed class FileSets : IDisposable
         while (packets.Count < MaxInbox && _inbox.TryTake(out var message))
         {
             Interlocked.Decrement(ref _inboxCount);
-            try
-            {
-                if (JsonSerializer.Deserialize(message.Text, RolloutJson.Default.Packet) is { } packet)
-                    packets.Add((message.Peer, packet));
-            }
-            catch (JsonException)
-            {
-                // The format of a later release.
-            }
+            if (RolloutJson.Default.Packet.ParseOrDefault(message.Text) is { } packet)
+                packets.Add((message.Peer, packet));
         }
 
         return packets;

@@ -1,5 +1,3 @@
-using Ha.Core.Configuration.Documents;
-
 namespace Ha.Agent.Rollouts;
 
 /// <summary>A side message about managed files (docs/wire-format.md). One of its parts is set.</summary>

@@ -1,5 +1,4 @@
 using Ha.Agent.Files;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Rollouts;
 

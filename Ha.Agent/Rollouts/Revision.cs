@@ -1,6 +1,3 @@
-using System.Text.Json.Serialization;
-using Ha.Core.Configuration.Documents;
-
 namespace Ha.Agent.Rollouts;
 
 internal enum VersionKind

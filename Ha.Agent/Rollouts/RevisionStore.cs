@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization.Metadata;
 using Ha.Agent.Files;
-using Ha.Agent.State;
 
 namespace Ha.Agent.Rollouts;
 

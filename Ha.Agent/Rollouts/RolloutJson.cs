@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Ha.Agent.Files;
 
 namespace Ha.Agent.Rollouts;

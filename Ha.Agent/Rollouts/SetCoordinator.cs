@@ -1,5 +1,3 @@
-using Ha.Core.Configuration.Documents;
-
 namespace Ha.Agent.Rollouts;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using Ha.Agent.Files;
-using Ha.Agent.State;
 
 namespace Ha.Agent.Rollouts;
 
@@ -16,7 +15,6 @@ internal sealed class StoreDisk(string stateDirectory, BlobStore blobs) : IStore
 
     private const string Extension = ".json";
     private const int MaxRecordBytes = 4096;
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     public string PreservedDirectory { get; } = Path.Join(stateDirectory, Folder, "local", "replaced");
 
@@ -47,7 +45,7 @@ internal sealed class StoreDisk(string stateDirectory, BlobStore blobs) : IStore
         blobs.Flush();
         var path = Path.Join(stateDirectory, RecordPath(folder, name));
         CreateParent(path);
-        DurableFile.Replace(path, content, OwnerOnly);
+        DurableFile.Replace(path, content, PrivateFile.Mode);
     }
 
     public bool Exists(string path) => File.Exists(path);
@@ -59,7 +57,7 @@ internal sealed class StoreDisk(string stateDirectory, BlobStore blobs) : IStore
         var copy = Path.Join(PreservedDirectory, Path.GetFullPath(path));
         CreateParent(copy);
         File.Copy(path, copy, overwrite: true);
-        File.SetUnixFileMode(copy, OwnerOnly);
+        File.SetUnixFileMode(copy, PrivateFile.Mode);
     }
 
     private static void CreateParent(string path)
@@ -67,7 +65,7 @@ internal sealed class StoreDisk(string stateDirectory, BlobStore blobs) : IStore
         var directory = Path.GetDirectoryName(Path.GetFullPath(path))!;
         if (Directory.Exists(directory)) return;
         CreateParent(directory);
-        Directory.CreateDirectory(directory, OwnerOnly | UnixFileMode.UserExecute);
+        Directory.CreateDirectory(directory, PrivateFile.DirectoryMode);
         DiskSync.Flush([Path.GetDirectoryName(directory)!]);
     }
 }

@@ -1,5 +1,4 @@
 using Ha.Agent.Haproxy;
-using Ha.Core.Configuration;
 
 namespace Ha.Agent.Service;
 

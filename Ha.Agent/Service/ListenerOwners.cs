@@ -25,9 +25,6 @@ internal sealed record Listener(IPEndPoint EndPoint, string Inode)
 /// <summary>Finds the processes of listeners. It searches <c>/proc</c> only when a new listener appears.</summary>
 internal sealed class ListenerOwners
 {
-    /// <summary>Servers open their listeners before their connections.</summary>
-    private const int MaxDescriptors = 1024;
-
     private Dictionary<string, ListenerOwner?> byLink = [];
 
     /// <summary>The owner of a listener; null if this process may not inspect it.</summary>
@@ -44,15 +41,11 @@ internal sealed class ListenerOwners
     {
         var owners = all.Select(LinkOf).Distinct().ToDictionary(static link => link, byLink.GetValueOrDefault);
         var wanted = owners.Keys.Where(link => !byLink.ContainsKey(link)).ToHashSet();
-        var processes = Directory.EnumerateDirectories("/proc").Select(static path =>
-            int.TryParse(Path.GetFileName(path), NumberStyles.None, CultureInfo.InvariantCulture, out var id) ? id : 0);
-        foreach (var process in processes.Where(static id => id > 1).Order().TakeWhile(_ => wanted.Count > 0))
+        foreach (var process in ProcessTable.Ids().Where(static id => id > 1).Order().TakeWhile(_ => wanted.Count > 0))
         {
             try
             {
-                var links = new DirectoryInfo($"/proc/{process}/fd").EnumerateFileSystemInfos().Take(MaxDescriptors)
-                    .Select(static descriptor => descriptor.LinkTarget).OfType<string>().Where(wanted.Contains);
-                foreach (var link in links)
+                foreach (var link in ProcessTable.OpenFiles(process).Where(wanted.Contains))
                 {
                     owners[link] = new ListenerOwner(process, File.ReadAllText($"/proc/{process}/comm").TrimEnd(),
                         File.ReadAllText($"/proc/{process}/cgroup").Split('/', '\n'));

@@ -1,7 +1,3 @@
-using System.Buffers.Binary;
-using System.Runtime.InteropServices;
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Service;
 
 /// <summary>Asks the kernel for the TCP listeners (NETLINK_SOCK_DIAG). Belongs to one thread.</summary>

@@ -1,5 +1,3 @@
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Service;
 
 /// <summary>This node's connection to the network of a virtual IP.</summary>

@@ -1,5 +1,4 @@
 using Ha.Agent.Haproxy;
-using Ha.Core.Configuration;
 
 namespace Ha.Agent.Service;
 
@@ -106,8 +105,7 @@ internal sealed class PortSearch(ClientRequests haproxies, Func<ResourceDefiniti
 
     private static (string? Host, int Port, string Protocol) TargetOf(CheckDefinition check)
     {
-        if (check.Kind == CheckKind.Tcp && ushort.TryParse(check.Parameter(CheckParameters.Port), NumberStyles.None,
-                CultureInfo.InvariantCulture, out var port))
+        if (check.Kind == CheckKind.Tcp && Unsigned.TryParse(check.Parameter(CheckParameters.Port), out ushort port))
             return (check.Parameter(CheckParameters.Address), port, GuessProtocol(port));
         return check.Kind == CheckKind.Http
             && Uri.TryCreate(check.Parameter(CheckParameters.Url), UriKind.Absolute, out var url)

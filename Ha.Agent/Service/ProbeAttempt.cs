@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using Ha.Agent.Haproxy;
 
 namespace Ha.Agent.Service;

@@ -1,5 +1,4 @@
 using Ha.Agent.Haproxy;
-using Ha.Core.Configuration;
 using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Service;

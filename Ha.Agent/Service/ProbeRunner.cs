@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Service;

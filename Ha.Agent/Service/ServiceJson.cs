@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ha.Agent.Service;
 
 /// <summary>The probe results of one node.</summary>

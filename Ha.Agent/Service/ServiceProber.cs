@@ -1,8 +1,3 @@
-using System.Collections.Concurrent;
-using System.Diagnostics;
-using Ha.Agent.Loop;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Service;
 
 /// <summary>
@@ -35,8 +30,7 @@ internal sealed class ServiceProber : IDisposable
         guard = new DefectGuard("Running the service probes failed, so their results may be outdated", warn);
         (this.publication, this.shortages) = (publication, shortages);
         exchange = new ProbeExchange(Now, post);
-        thread = new Thread(Work) { IsBackground = true, Name = "service probes" };
-        thread.Start();
+        thread = BackgroundThread.Start("service probes", Work);
     }
 
     /// <summary>The time at the start plus the time since, so that a step of the wall clock fails no attempt.</summary>

@@ -1,8 +1,5 @@
-using System.Collections.Concurrent;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Logging;
-using Ha.Agent.Loop;
-using Ha.Agent.Programs;
 
 namespace Ha.Agent.Service;
 
@@ -67,8 +64,7 @@ internal sealed class ServiceWatch : IDisposable
             DownServers, ServiceJson.Default.ImmutableArrayDownServer, static down => down.Node, post, MaxDownServers);
         guard = new DefectGuard("Observing the services failed, so their health may be outdated", warn);
         prober = new ServiceProber(publication, post, shortages, warn);
-        thread = new Thread(Work) { IsBackground = true, Name = "service watch" };
-        thread.Start();
+        thread = BackgroundThread.Start("service watch", Work);
     }
 
     /// <summary>Adds a source of this node's findings, while the agent starts. It must not block.</summary>

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization.Metadata;
-using Ha.Agent.Loop;
 
 namespace Ha.Agent.Service;
 
@@ -29,16 +28,9 @@ internal sealed class SharedList<T>(string topic, JsonTypeInfo<ImmutableArray<T>
     public void Receive(SideMessageReceived message)
     {
         if (message.Topic != topic) return;
-        try
-        {
-            var items = JsonSerializer.Deserialize(message.Text, json);
-            if (!items.IsDefault && items.Length <= maxItems
-                && items.All(item => item is not null && nodeOf(item) == message.Peer)) byNode[message.Peer] = items;
-        }
-        catch (JsonException)
-        {
-            // The format of an unknown version.
-        }
+        var items = json.ParseOrDefault(message.Text);
+        if (!items.IsDefault && items.Length <= maxItems
+            && items.All(item => item is not null && nodeOf(item) == message.Peer)) byNode[message.Peer] = items;
     }
 
     /// <summary>Stores this node's list, and sends it if it has changed or may have been lost.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using Ha.Agent.Loop;
 using Ha.Agent.Vips;
 
 namespace Ha.Agent.Service;

@@ -6,8 +6,6 @@ namespace Ha.Agent.State;
 /// </summary>
 internal sealed class BackgroundFileWriter : IDisposable
 {
-    private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-
     private static readonly TimeSpan MaxFlush = TimeSpan.FromSeconds(2);
 
     private readonly string directory;
@@ -30,8 +28,7 @@ internal sealed class BackgroundFileWriter : IDisposable
         this.report = report;
         this.prepare = prepare ?? (static () => { });
         this.retryPause = retryPause ?? TimeSpan.FromSeconds(5);
-        thread = new Thread(Work) { Name = "ha-state", IsBackground = true };
-        thread.Start();
+        thread = BackgroundThread.Start("ha-state", Work);
     }
 
     /// <summary>Queues the replacement of a file without blocking. The latest content wins.</summary>
@@ -80,7 +77,7 @@ internal sealed class BackgroundFileWriter : IDisposable
             prepare();
             foreach (var (name, content) in files)
             {
-                DurableFile.Replace(Path.Combine(directory, name), content, Mode);
+                DurableFile.Replace(Path.Combine(directory, name), content, PrivateFile.Mode);
                 lock (gate)
                     if (ReferenceEquals(unwritten.GetValueOrDefault(name), content)) unwritten.Remove(name);
             }

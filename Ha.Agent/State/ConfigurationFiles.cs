@@ -1,7 +1,3 @@
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Configuration;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.State;
@@ -21,7 +17,6 @@ internal static class ConfigurationFiles
 {
     private const int MaxBytes = ConfigurationReader.MaxBytes * 2;
     private const int MaxIntentBytes = 1024 * 1024;
-    private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     public static string DocumentPath(string directory) => Path.Combine(directory, "cluster.json");
 
@@ -104,11 +99,12 @@ internal static class ConfigurationFiles
             {
                 var file = Path.Combine(folder, FileName(record));
                 kept.Add(file);
-                if (!File.Exists(file)) DurableFile.Replace(file, StoredConfiguration.Write(record), Mode);
+                if (!File.Exists(file)) DurableFile.Replace(file, StoredConfiguration.Write(record), PrivateFile.Mode);
             }
 
             if (history.Current is { } current)
-                DurableFile.Replace(DocumentPath(directory), ConfigurationText.Write(current.Document), Mode);
+                DurableFile.Replace(DocumentPath(directory), ConfigurationText.Write(current.Document),
+                    PrivateFile.Mode);
             foreach (var file in Directory.GetFiles(folder, "*.json"))
                 if (!kept.Contains(file)) File.Delete(file);
         }
@@ -121,7 +117,7 @@ internal static class ConfigurationFiles
 
     /// <exception cref="StateException">It could not be made durable.</exception>
     public static void Write(string directory, ClusterIntents intents) => DurableFile.Replace(IntentsPath(directory),
-        JsonSerializer.SerializeToUtf8Bytes(intents, HaJson.Default.ClusterIntents), Mode);
+        JsonSerializer.SerializeToUtf8Bytes(intents, HaJson.Default.ClusterIntents), PrivateFile.Mode);
 
     // Two configurations can share a version number, so the name includes the hash.
     private static string FileName(ConfigurationRecord record) => $"{record.Version}-{record.Hash[..12]}.json";
@@ -162,14 +158,7 @@ internal static class ConfigurationFiles
     {
         var path = IntentsPath(directory);
         if (DurableFile.Read(path, MaxIntentBytes) is not { } content) return ClusterIntents.None;
-        try
-        {
-            if (JsonSerializer.Deserialize(content, HaJson.Default.ClusterIntents) is { } intents) return intents;
-        }
-        catch (JsonException)
-        {
-            // Reported below. Forgetting a standby is better than failing to start.
-        }
+        if (HaJson.Default.ClusterIntents.ParseOrDefault(content) is { } intents) return intents;
 
         findings.Add(new(FindingSeverity.Warning, path, 0, "", "the file cannot be read, so standby, maintenance mode "
             + "and manual moves are copied from the other nodes, or lost", "set them again if needed"));

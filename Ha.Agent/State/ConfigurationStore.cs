@@ -27,8 +27,7 @@ internal sealed class ConfigurationStore : IDisposable
         this.directory = directory;
         this.report = report;
         current = start;
-        thread = new Thread(Write) { Name = "ha-config", IsBackground = true };
-        thread.Start();
+        thread = BackgroundThread.Start("ha-config", Write);
     }
 
     /// <summary>The configurations that this node has adopted.</summary>

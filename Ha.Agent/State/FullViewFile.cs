@@ -7,7 +7,6 @@ namespace Ha.Agent.State;
 internal sealed class FullViewFile(string path, string bootId)
 {
     private const int MaxBytes = 64;
-    private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     public static FullViewFile Of(string runtimeDirectory) => new(Path.Combine(runtimeDirectory, "full-view"),
         Encoding.ASCII.GetString(DurableFile.Read("/proc/sys/kernel/random/boot_id", MaxBytes) ?? []).Trim());
@@ -28,6 +27,6 @@ internal sealed class FullViewFile(string path, string bootId)
 
     public void Write()
     {
-        if (bootId.Length > 0) DurableFile.Replace(path, Encoding.ASCII.GetBytes(bootId + "\n"), Mode);
+        if (bootId.Length > 0) DurableFile.Replace(path, Encoding.ASCII.GetBytes(bootId + "\n"), PrivateFile.Mode);
     }
 }

@@ -17,7 +17,6 @@ internal sealed class GenerationFile(string stateDirectory, string runtimeDirect
     private const string HeartbeatsFile = "heartbeat/hb_generation";
 
     private const int Digits = 15;
-    private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     private readonly List<string> warnings = [];
 
@@ -57,7 +56,7 @@ internal sealed class GenerationFile(string stateDirectory, string runtimeDirect
 
         try
         {
-            DurableFile.Replace(places[^1], Text((uint)next), Mode);
+            DurableFile.Replace(places[^1], Text((uint)next), PrivateFile.Mode);
         }
         catch (StateException refused)
         {
@@ -84,8 +83,8 @@ internal sealed class GenerationFile(string stateDirectory, string runtimeDirect
 
         if (content is null) return 0;
         if (content.Length == Digits + 1 && content[Digits] == '\n'
-            && uint.TryParse(Encoding.ASCII.GetString(content, 0, Digits).TrimStart(' '), NumberStyles.None,
-                CultureInfo.InvariantCulture, out var number) && number > 0) return number;
+            && Unsigned.TryParse(Encoding.ASCII.GetString(content, 0, Digits).TrimStart(' '), out uint number)
+            && number > 0) return number;
         warnings.Add($"{path} has no valid generation number; using the other copies and the clock.");
         return 0;
     }

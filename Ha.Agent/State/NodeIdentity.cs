@@ -1,5 +1,3 @@
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.State;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.State;

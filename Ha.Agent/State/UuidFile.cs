@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Ha.Agent.State;
 
 /// <summary>
@@ -12,7 +10,6 @@ internal sealed class UuidFile(string stateDirectory, string runtimeDirectory)
     public const string Name = "uuid";
 
     private const int Length = 16;
-    private const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     private readonly List<string> warnings = [];
 
@@ -47,7 +44,7 @@ internal sealed class UuidFile(string stateDirectory, string runtimeDirectory)
     {
         try
         {
-            DurableFile.Replace(Path.Combine(runtimeDirectory, Name), content, Mode);
+            DurableFile.Replace(Path.Combine(runtimeDirectory, Name), content, PrivateFile.Mode);
         }
         catch (StateException refused)
         {

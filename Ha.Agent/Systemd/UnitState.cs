@@ -1,5 +1,4 @@
 using Ha.Agent.Configuration;
-using Ha.Agent.Programs;
 
 namespace Ha.Agent.Systemd;
 

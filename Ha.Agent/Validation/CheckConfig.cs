@@ -1,11 +1,7 @@
-using System.Text.Json.Serialization;
 using Ha.Agent.Arbiter;
 using Ha.Agent.Configuration;
 using Ha.Agent.Haproxy;
-using Ha.Agent.Programs;
 using Ha.Agent.Resources;
-using Ha.Agent.State;
-using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Validation;
 

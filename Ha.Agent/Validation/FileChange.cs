@@ -1,5 +1,4 @@
 using Ha.Agent.Configuration;
-using Ha.Agent.State;
 
 namespace Ha.Agent.Validation;
 
@@ -10,7 +9,6 @@ namespace Ha.Agent.Validation;
 /// <param name="text">Its new text, one character per byte.</param>
 internal sealed class FileChange(AgentPaths paths, string node, string name, string text)
 {
-    private const UnixFileMode Secret = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     private static readonly ImmutableArray<string> Files = ["ha.cf", "authkeys", "haresources"];
 
     /// <summary>Validates the files and the cluster configuration as the agent would. Changes nothing.</summary>
@@ -20,7 +18,7 @@ internal sealed class FileChange(AgentPaths paths, string node, string name, str
         var staging = Path.Combine(paths.ConfigDirectory, $".change-{Environment.ProcessId}");
         try
         {
-            Directory.CreateDirectory(staging, Secret | UnixFileMode.UserExecute);
+            Directory.CreateDirectory(staging, PrivateFile.DirectoryMode);
             foreach (var file in Files)
             {
                 var present = Path.Combine(paths.ConfigDirectory, file);
@@ -60,5 +58,6 @@ internal sealed class FileChange(AgentPaths paths, string node, string name, str
         DurableFile.Replace(file, Encoding.Latin1.GetBytes(text), ModeOf(file));
     }
 
-    private static UnixFileMode ModeOf(string file) => File.Exists(file) ? File.GetUnixFileMode(file) : Secret;
+    private static UnixFileMode ModeOf(string file) =>
+        File.Exists(file) ? File.GetUnixFileMode(file) : PrivateFile.Mode;
 }

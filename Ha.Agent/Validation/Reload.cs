@@ -1,5 +1,4 @@
 using Ha.Agent.Configuration;
-using Ha.Agent.Loop;
 
 namespace Ha.Agent.Validation;
 

@@ -1,7 +1,3 @@
-using System.Net.Sockets;
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>Responds to other hosts' claims to this node's virtual IPs (RFC 5227 section 2.4).</summary>

@@ -1,7 +1,3 @@
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>

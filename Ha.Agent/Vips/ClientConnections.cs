@@ -1,5 +1,3 @@
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>Lists the connections to a virtual IP from the kernel's tables.</summary>

@@ -1,6 +1,3 @@
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>
@@ -104,14 +101,8 @@ internal sealed class ClientPaths(string marker, Func<string, string?>? nft = nu
 
     private static void TryWrite(string path, string text)
     {
-        try
-        {
-            File.WriteAllText(path, text);
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            // The interface is gone, and its setting with it; a marker that stays is harmless.
-        }
+        // The interface is gone, and its setting with it; a marker that stays is harmless.
+        FileErrors.Ignore(() => File.WriteAllText(path, text));
     }
 
     private string? Record(string line)

@@ -1,7 +1,3 @@
-using System.Collections.Concurrent;
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>

@@ -1,7 +1,3 @@
-using System.Net.Sockets;
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>

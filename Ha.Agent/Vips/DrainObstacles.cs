@@ -1,5 +1,3 @@
-using Ha.Agent.Loop;
-using Ha.Core.Configuration;
 using Ha.Core.Scheduling;
 
 namespace Ha.Agent.Vips;

@@ -1,5 +1,3 @@
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>The connections that this node still serves after their address has moved.</summary>

@@ -1,5 +1,3 @@
-using Ha.Agent.Loop;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>Allows one event per kind and subject in ten seconds, and counts the suppressed ones.</summary>

@@ -1,6 +1,3 @@
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using System.Net.Sockets;
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>

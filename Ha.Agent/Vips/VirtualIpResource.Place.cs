@@ -1,8 +1,3 @@
-using System.Buffers.Binary;
-using System.Net.Sockets;
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>Where an address belongs on this host, and what is in the way.</summary>

@@ -1,7 +1,3 @@
-using System.Net.Sockets;
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>Starts or stops several addresses with one read of the kernel's table and one batch of changes.</summary>

@@ -1,8 +1,3 @@
-using System.Net.Sockets;
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>
@@ -160,15 +155,8 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
     /// <returns>Whether the setting is on.</returns>
     private static bool KeepSecondaryAddresses(string interfaceName)
     {
-        try
-        {
-            File.WriteAllText($"/proc/sys/net/ipv4/conf/{interfaceName}/promote_secondaries", "1");
-            return true;
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            // Read-only /proc (containers): then the host's own setting stands, and the start is worth more.
-            return false;
-        }
+        // Read-only /proc (containers): then the host's own setting stands, and the start is worth more.
+        return FileErrors.Catch(
+            () => File.WriteAllText($"/proc/sys/net/ipv4/conf/{interfaceName}/promote_secondaries", "1")) is null;
     }
 }

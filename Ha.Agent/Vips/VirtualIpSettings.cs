@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-
 namespace Ha.Agent.Vips;
 
 /// <summary>A virtual IP as configured, with what its parameters say about lease, announcements and probes.</summary>
@@ -131,7 +129,7 @@ internal sealed record VirtualIpSettings
         public int? Prefix()
         {
             if (Text("prefix", "cidr_netmask") is not { } text) return null;
-            if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var length)) return length;
+            if (Unsigned.TryParse(text, out int length)) return length;
             if (IPAddress.TryParse(text, out var mask) && mask.AddressFamily == AddressFamily.InterNetwork)
             {
                 var bits = System.Buffers.Binary.BinaryPrimitives.ReadUInt32BigEndian(mask.GetAddressBytes());
@@ -149,8 +147,7 @@ internal sealed record VirtualIpSettings
             // Pacemaker's users write times with their unit.
             var digits = text.EndsWith("ms", StringComparison.Ordinal) ? text[..^2]
                 : text.EndsWith('s') ? text[..^1] : text;
-            if (int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
-                && value >= number.Min && value <= number.Max) return value;
+            if (Unsigned.TryParse(digits, out int value) && value >= number.Min && value <= number.Max) return value;
             Complain($"{number.Name} '{text}' must be an integer between {number.Min} and {number.Max}");
             return number.Preset;
         }

@@ -1,4 +1,3 @@
-using Ha.Agent.Programs;
 using Ha.Core.Scheduling;
 
 namespace Ha.Agent.Vips;

@@ -1,5 +1,3 @@
-using Ha.Agent.Netlink;
-
 namespace Ha.Agent.Vips;
 
 /// <param name="Interface">The name of the macvlan interface.</param>
@@ -20,7 +18,7 @@ internal sealed class VirtualMacs(RouteSocket routes)
     /// <exception cref="IOException">The kernel refuses it.</exception>
     public NetworkInterface Activate(VirtualMac mac, NetworkInterface parent)
     {
-        if (Find(mac) is null) Require(routes.AddMacvlan(mac.Interface, parent.Index, mac.Bytes));
+        if (Find(mac) is null) Errno.Check(routes.AddMacvlan(mac.Interface, parent.Index, mac.Bytes));
         var link = Find(mac) ?? throw new IOException("it has vanished");
         // By default, Linux answers and asks for any local address on any interface.
         Set("ipv4", parent, "arp_ignore", "1", onlyIfZero: true);
@@ -30,7 +28,7 @@ internal sealed class VirtualMacs(RouteSocket routes)
         Set("ipv4", link, "rp_filter", "2");
         Set("ipv6", link, "addr_gen_mode", "1");
         Set("ipv6", link, "accept_ra", "0");
-        Require(routes.SetLink(link.Index, isUp: true));
+        Errno.Check(routes.SetLink(link.Index, isUp: true));
         return Find(mac) ?? link;
     }
 
@@ -45,11 +43,6 @@ internal sealed class VirtualMacs(RouteSocket routes)
         if (Find(mac) is not { } link) return;
         if (!routes.ListAddresses().Exists(left => left.InterfaceIndex == link.Index && !left.Address.IsIPv6LinkLocal))
             routes.SetLink(link.Index, isUp: false);
-    }
-
-    private static void Require(int errno)
-    {
-        if (errno != Errno.None) throw new IOException(Errno.Text(errno));
     }
 
     private static void Set(string family, NetworkInterface link, string name, string value, bool onlyIfZero = false)

@@ -1,7 +1,4 @@
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
 using Ha.Core.Compatibility.Vrrp;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Vrrp;
 

@@ -1,10 +1,5 @@
-using System.Collections.Concurrent;
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
 using Ha.Agent.Vips;
 using Ha.Core.Compatibility.Vrrp;
-using Ha.Core.Configuration;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Monitoring.Roles;
 using Ha.Core.Scheduling;
 

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-using Ha.Agent.Loop;
 using Ha.Core.Compatibility.Vrrp;
 
 namespace Ha.Agent.Vrrp;

@@ -1,8 +1,4 @@
-using System.Net.Sockets;
-using System.Runtime.InteropServices;
-using Ha.Agent.Netlink;
 using Ha.Core.Compatibility.Vrrp;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Vrrp;
 
@@ -124,36 +120,31 @@ internal sealed unsafe class VrrpSocket : IDisposable
         return envelope;
     }
 
-    private static void Require(int errno)
-    {
-        if (errno != Errno.None) throw new IOException(Errno.Text(errno));
-    }
-
     private int Open()
     {
         var descriptor = Libc.Socket(isV6 ? Libc.InterNetwork6 : Libc.InterNetwork,
             Libc.Raw | Libc.NonBlocking | Libc.SocketCloseOnExec, Advertisement.IpProtocol);
-        if (descriptor < 0) Require(Marshal.GetLastPInvokeError());
+        if (descriptor < 0) Errno.Check(Marshal.GetLastPInvokeError());
         return descriptor;
     }
 
     private void Configure(byte[] device)
     {
         var level = isV6 ? Libc.Ip6 : Libc.Ip;
-        Require(Libc.SetOption(Descriptor, Libc.SocketLevel, Libc.BindToDevice, device));
-        Require(Libc.SetOption(sender, Libc.SocketLevel, Libc.BindToDevice, device));
-        Require(SocketFilter.Attach(sender, [SocketFilter.Refuse]));
-        Require(Libc.Bind(sender, RawSocketAddress.Of(Envelope.Source, 0, InterfaceIndex)));
-        Require(Libc.SetOption(sender, level, isV6 ? UnicastHops : TimeToLive, 255));
-        Require(Libc.SetOption(sender, level, isV6 ? Libc.Ip6MulticastHops : Libc.IpMulticastTtl, 255));
-        Require(Libc.SetOption(sender, level, isV6 ? Libc.Ip6MulticastLoop : Libc.IpMulticastLoop, 0));
-        Require(Libc.SetOption(sender, level, isV6 ? Libc.Ip6TrafficClass : Libc.IpTypeOfService, NetworkControl));
-        if (isV6) Require(Libc.SetOption(Descriptor, level, Libc.Ip6ReceivePacketInfo, 1));
-        if (isV6) Require(Libc.SetOption(Descriptor, level, ReceiveHopLimit, 1));
+        Errno.Check(Libc.SetOption(Descriptor, Libc.SocketLevel, Libc.BindToDevice, device));
+        Errno.Check(Libc.SetOption(sender, Libc.SocketLevel, Libc.BindToDevice, device));
+        Errno.Check(SocketFilter.Attach(sender, [SocketFilter.Refuse]));
+        Errno.Check(Libc.Bind(sender, RawSocketAddress.Of(Envelope.Source, 0, InterfaceIndex)));
+        Errno.Check(Libc.SetOption(sender, level, isV6 ? UnicastHops : TimeToLive, 255));
+        Errno.Check(Libc.SetOption(sender, level, isV6 ? Libc.Ip6MulticastHops : Libc.IpMulticastTtl, 255));
+        Errno.Check(Libc.SetOption(sender, level, isV6 ? Libc.Ip6MulticastLoop : Libc.IpMulticastLoop, 0));
+        Errno.Check(Libc.SetOption(sender, level, isV6 ? Libc.Ip6TrafficClass : Libc.IpTypeOfService, NetworkControl));
+        if (isV6) Errno.Check(Libc.SetOption(Descriptor, level, Libc.Ip6ReceivePacketInfo, 1));
+        if (isV6) Errno.Check(Libc.SetOption(Descriptor, level, ReceiveHopLimit, 1));
 
         // A unicast router joins too, to detect a peer that uses multicast.
         var group = Envelope.IsMulticast ? Envelope.Destination : Advertisement.DefaultGroup(isV6);
-        Require(Libc.SetOption(Descriptor, level, isV6 ? Libc.Ip6AddMembership : Libc.IpAddMembership,
+        Errno.Check(Libc.SetOption(Descriptor, level, isV6 ? Libc.Ip6AddMembership : Libc.IpAddMembership,
             [.. group.GetAddressBytes(), .. new byte[isV6 ? 0 : 4], .. BitConverter.GetBytes(InterfaceIndex)]));
     }
 }

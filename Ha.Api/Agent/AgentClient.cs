@@ -46,14 +46,44 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
     public Task<ControlReply> RequestAsync(ControlRequest request, TimeSpan timeout, CancellationToken cancel) =>
         RequestAsync(request, timeout, static reply => reply, cancel);
 
+    public Task SendToPeersAsync(PeerMessage message, CancellationToken cancel) =>
+        RequestAsync(new(ControlMethod.Tell) { Message = message }, cancel);
+
+    /// <summary>Handles the other nodes' messages of one topic until it is canceled.</summary>
+    /// <param name="poll">Runs before each batch of messages, and at least once a second.</param>
+    public async Task ServePeersAsync(
+        string topic, Func<PeerMessage, CancellationToken, Task> handle, Action? poll, CancellationToken cancel)
+    {
+        using var news = Listen(eventCapacity: 0);
+        while (!cancel.IsCancellationRequested)
+        {
+            poll?.Invoke();
+            foreach (var message in news.Take().Messages.Where(message => message.Topic == topic))
+            {
+                try
+                {
+                    await handle(message, cancel);
+                }
+                catch (Exception error)
+                    when (error is JsonException or InvalidDataException or AgentUnavailableException)
+                {
+                    // Another version's format, or the reply cannot be sent. The sender reports the missing reply.
+                }
+            }
+
+            await news.WaitAsync(poll is null ? Timeout.InfiniteTimeSpan : TimeSpan.FromSeconds(1), cancel)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
     /// <summary>Has the agent write an encrypted backup, and opens it.</summary>
     public Task<(Stream? Archive, string Failure)> OpenBackupAsync(BackupRequest backup, CancellationToken cancel) =>
-        RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Backup, Backup = backup },
+        RequestAsync(new(ControlMethod.Backup) { Backup = backup },
             BackupRequest.TimeLimit + CommandTimeout, static reply => Open(reply.Backup), cancel);
 
     /// <summary>Has the agent write a support bundle, and opens it.</summary>
     public Task<(Stream? Archive, string Failure)> OpenSupportBundleAsync(CancellationToken cancel) =>
-        RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.SupportBundle },
+        RequestAsync(new(ControlMethod.SupportBundle),
             BackupRequest.TimeLimit + CommandTimeout, static reply => Open(reply.Backup), cancel);
 
     private static (Stream? Archive, string Failure) Open(BackupResult? backup)
@@ -128,7 +158,6 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield(); // connecting must not delay the host's startup
         var retry = FirstRetry;
         while (!stoppingToken.IsCancellationRequested)
         {
@@ -158,7 +187,7 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
             lastPushed = null;
             foreach (var listener in Listeners()) listener.PostGap();
         }
-        var request = new ControlRequest { Id = 1, Method = ControlMethod.Subscribe, After = lastPushed?.Position };
+        var request = new ControlRequest(ControlMethod.Subscribe) { After = lastPushed?.Position };
         await connection.SendAsync(request, cancel);
         Checked(await connection.ReceiveAsync(HaJson.Default.ControlReply, cancel), request);
         connected();

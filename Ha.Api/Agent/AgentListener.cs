@@ -13,7 +13,6 @@ internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDis
     private readonly SemaphoreSlim signal = new(0, 1);
     private bool lostEntries;
     private bool closed;
-    private bool stateChanged = true;
 
     /// <summary>Returns when something is in the mailbox, or after <paramref name="limit"/>.</summary>
     public Task WaitAsync(TimeSpan limit, CancellationToken cancel) => signal.WaitAsync(limit, cancel);
@@ -23,21 +22,17 @@ internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDis
     {
         lock (gate)
         {
-            var news = new AgentUpdates(stateChanged, lostEntries, [.. entries]) { Messages = [.. messages] };
+            var news = new AgentUpdates(lostEntries, [.. entries], [.. messages]);
             entries.Clear();
             messages.Clear();
-            lostEntries = stateChanged = false;
+            lostEntries = false;
             return news;
         }
     }
 
     internal void PostState()
     {
-        lock (gate)
-        {
-            stateChanged = true;
-            Wake();
-        }
+        lock (gate) Wake();
     }
 
     internal void PostEntry(JournalEntry entry)
@@ -87,11 +82,8 @@ internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDis
     }
 }
 
-/// <param name="StateChanged">The state has changed since the mailbox was last emptied.</param>
 /// <param name="LostEntries">Events are missing after the last ones: read them from the history.</param>
 /// <param name="Entries">Events in journal order.</param>
-internal readonly record struct AgentUpdates(bool StateChanged, bool LostEntries, ImmutableArray<JournalEntry> Entries)
-{
-    /// <summary>Messages from the APIs on other nodes.</summary>
-    public required ImmutableArray<PeerMessage> Messages { get; init; }
-}
+/// <param name="Messages">Messages from the APIs on other nodes.</param>
+internal readonly record struct AgentUpdates(
+    bool LostEntries, ImmutableArray<JournalEntry> Entries, ImmutableArray<PeerMessage> Messages);

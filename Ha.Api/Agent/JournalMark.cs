@@ -28,10 +28,7 @@ internal sealed record JournalMark(long Position, string EventId)
     private static async Task<ImmutableArray<JournalEntry>> ReadAfterAsync(
         AgentClient agent, long position, int limit, CancellationToken cancel)
     {
-        var request = new ControlRequest
-        {
-            Id = 1, Method = ControlMethod.Events, After = position, Limit = limit,
-        };
+        var request = new ControlRequest(ControlMethod.Events) { After = position, Limit = limit };
         return (await agent.RequestAsync(request, cancel)).Entries ?? [];
     }
 }

@@ -1,4 +1,3 @@
-using System.Text;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
@@ -14,7 +13,7 @@ internal sealed record PresentCluster(ClusterSituation Situation, ClusterFacts F
 {
     public static async Task<PresentCluster> FetchAsync(AgentClient agent, CancellationToken cancel)
     {
-        var reply = await agent.RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Situation }, cancel);
+        var reply = await agent.RequestAsync(new(ControlMethod.Situation), cancel);
         var situation = reply.Situation
             ?? throw new AgentUnavailableException(AgentFault.Refused,
                 "The agent's response contains no cluster state.");

@@ -1,4 +1,3 @@
-using Ha.Api.Sharing;
 using static Ha.Api.AlertSettings.SettingRecord;
 
 namespace Ha.Api.AlertSettings;

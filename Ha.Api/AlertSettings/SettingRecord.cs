@@ -1,5 +1,3 @@
-using Ha.Api.Sharing;
-
 namespace Ha.Api.AlertSettings;
 
 /// <summary>One setting as it is stored and replicated. A removed setting stays as a record without a value.</summary>

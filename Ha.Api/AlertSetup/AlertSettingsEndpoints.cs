@@ -3,7 +3,6 @@ using Ha.Api.Audit;
 using Ha.Api.CheckIns;
 using Ha.Api.Users;
 using Ha.Api.Webhooks;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.AlertSetup;
 

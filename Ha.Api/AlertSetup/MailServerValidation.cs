@@ -1,8 +1,5 @@
 using System.Net.Mail;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
-using Ha.Api.Requests;
 using Ha.Api.Webhooks;
 
 namespace Ha.Api.AlertSetup;

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Ha.Api.Audit;
 
 /// <summary>The audit log of all nodes. The journal cannot rebuild it, so it has its own file.</summary>

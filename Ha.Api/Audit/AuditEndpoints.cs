@@ -1,8 +1,5 @@
-using System.Text;
 using Ha.Api.Masking;
-using Ha.Api.Requests;
 using Ha.Api.Users;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Audit;
 
@@ -87,7 +84,7 @@ internal static class AuditEndpoints
     private static List<AuditRow>? ByArrival(string? cursor, int limit, AuditFilter filter, AuditStore store)
     {
         var before = long.MaxValue;
-        return cursor is null || long.TryParse(cursor, NumberStyles.None, CultureInfo.InvariantCulture, out before)
+        return cursor is null || Unsigned.TryParse(cursor, out before)
             ? store.PageByArrival(before, limit, filter) : null;
     }
 

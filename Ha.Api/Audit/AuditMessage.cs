@@ -27,18 +27,9 @@ internal sealed record AuditMessage
     public ImmutableArray<AuditDigest>? Parts { get; init; }
 
     /// <summary>Null for another topic or a malformed message.</summary>
-    public static AuditMessage? Read(PeerMessage message)
-    {
-        try
-        {
-            return message.Topic == Topic
-                ? JsonSerializer.Deserialize(message.Text, AuditJson.Default.AuditMessage) : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    public static AuditMessage? Read(PeerMessage message) =>
+        message.Topic == Topic
+            ? AuditJson.Default.AuditMessage.ParseOrDefault(message.Text) : null;
 
     /// <summary>The first entries that fit into one message, and at least one.</summary>
     public static ImmutableArray<AuditEntry> Fit(IEnumerable<AuditRow> rows, string localNode)

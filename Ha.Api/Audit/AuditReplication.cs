@@ -1,5 +1,3 @@
-using Ha.Api.Sharing;
-
 namespace Ha.Api.Audit;
 
 /// <summary>Carries the messages of <see cref="AuditExchange"/> through the agent, apart from all requests.</summary>
@@ -29,7 +27,6 @@ internal sealed class AuditReplication(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         using var news = agent.Listen(eventCapacity: 0);
         var (arrival, publication) = (Task.CompletedTask, Task.CompletedTask);
         while (!stoppingToken.IsCancellationRequested)
@@ -54,7 +51,7 @@ internal sealed class AuditReplication(
             }
 
             if (exchange.Next(cluster.Node, $"{interruptions} {view.Id} {string.Join(' ', view.Members)}") is { } next)
-                await agent.RequestAsync(new() { Id = 1, Method = ControlMethod.Tell, Message = next }, cancel);
+                await agent.SendToPeersAsync(next, cancel);
             return exchange.HasWork;
         }
         catch (AgentUnavailableException)

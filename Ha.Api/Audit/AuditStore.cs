@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Ha.Api.Audit;
 
 /// <summary>Stores the audit log entries of all nodes in the order of their keys, and applies the retention.</summary>

@@ -1,4 +1,3 @@
-using Ha.Api.Requests;
 using Ha.Api.Users;
 
 namespace Ha.Api.Audit;

@@ -1,5 +1,4 @@
 using System.Net.Http.Headers;
-using System.Text;
 using Ha.Api.Webhooks;
 
 namespace Ha.Api.CheckIns;

@@ -1,5 +1,4 @@
 using Ha.Api.AlertSettings;
-using Ha.Api.Sharing;
 
 namespace Ha.Api.CheckIns;
 

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-
 namespace Ha.Api.Cluster;
 
 internal static class ClusterEndpoints

@@ -1,8 +1,6 @@
 using Ha.Api.Documentation;
 using Ha.Api.Operations;
-using Ha.Api.Requests;
 using Ha.Core.Monitoring.Health;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Cluster;
 

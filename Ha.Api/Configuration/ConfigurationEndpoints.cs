@@ -1,10 +1,7 @@
-using System.Security.Cryptography;
 using Ha.Api.Operations;
-using Ha.Api.Requests;
 using Ha.Api.Users;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Configuration;
 
@@ -88,10 +85,8 @@ internal static class ConfigurationEndpoints
         string? from, string? to, AgentClient agent, CancellationToken cancel)
     {
         if (await FindMissing(agent, [from, to], cancel) is { } missing) return missing;
-        var reply = await agent.RequestAsync(new ControlRequest
-        {
-            Id = 1, Method = ControlMethod.ConfigurationDifferences, Version = from, ToVersion = to,
-        }, cancel);
+        var reply = await agent.RequestAsync(
+            new(ControlMethod.ConfigurationDifferences) { Version = from, ToVersion = to }, cancel);
         return TypedResults.Ok(new Page<ConfigurationDifference>(reply.Differences ?? [], null));
     }
 
@@ -188,7 +183,7 @@ internal static class ConfigurationEndpoints
     private static async Task<ConfigurationView> FetchAsync(
         AgentClient agent, string? version, CancellationToken cancel)
     {
-        var request = new ControlRequest { Id = 1, Method = ControlMethod.Configuration, Version = version };
+        var request = new ControlRequest(ControlMethod.Configuration) { Version = version };
         return (await agent.RequestAsync(request, cancel)).Configuration
             ?? throw new AgentUnavailableException(AgentFault.Refused,
                 "The agent's response contains no configuration.");
@@ -197,7 +192,7 @@ internal static class ConfigurationEndpoints
     private static async Task<ImmutableArray<ConfigurationView>> HistoryAsync(
         AgentClient agent, CancellationToken cancel)
     {
-        var request = new ControlRequest { Id = 1, Method = ControlMethod.ConfigurationHistory };
+        var request = new ControlRequest(ControlMethod.ConfigurationHistory);
         return (await agent.RequestAsync(request, cancel)).History ?? [];
     }
 

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Ha.Api.Masking;
 
 namespace Ha.Api.Configuration;

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Microsoft.OpenApi;

@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
 using Ha.Api.Operations;
-using Ha.Api.Requests;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.OpenApi;
 using Swashbuckle.AspNetCore.SwaggerGen;

@@ -1,8 +1,5 @@
 using Ha.Api.Audit;
 using Ha.Api.History;
-using Ha.Api.Requests;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Drills;
 
@@ -51,10 +48,8 @@ internal static class DrillEndpoints
                 ? new ProblemError("/port", $"Must be a number from 1 to {HighestPort}.") : null);
         if (!errors.IsEmpty) return ProblemResult.Malformed(errors);
         AuditCommands.Record(context, request);
-        var reply = await agent.RequestAsync(new ControlRequest
-        {
-            Id = 1, Method = ControlMethod.Drill, Drill = request, Actor = context.User.Identity?.Name,
-        }, context.RequestAborted);
+        var reply = await agent.RequestAsync(
+            new(ControlMethod.Drill) { Drill = request, Actor = context.User.Identity?.Name }, context.RequestAborted);
         if (reply.Answer?.Rejection is { } rejection) return rejection.ToProblem();
         return reply.Drill is { } begun ? TypedResults.Created($"{Path}/{begun.Id}", begun)
             : new ProblemResult(ProblemType.AgentRefused, "The local agent did not confirm the start of the drill.");

@@ -1,7 +1,6 @@
 using Ha.Api.Audit;
 using Ha.Api.LoadBalancer;
 using Ha.Api.Users;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Fencing;
 
@@ -27,7 +26,7 @@ internal static class FenceDeviceTestEndpoint
         note.Target = new("device", device.Id);
         note.Set("agent", device.Agent);
         var reply = await agent.RequestAsync(
-            new ControlRequest { Id = 1, Method = ControlMethod.TestFenceDevice, Device = device },
+            new(ControlMethod.TestFenceDevice) { Device = device },
             FenceDeviceTest.TimeLimit + AgentClient.CommandTimeout, context.RequestAborted);
         if (reply.Power is { } results) return TypedResults.Ok(new Page<FenceDeviceState>(results, null));
         return reply.Rejection is { Kind: ChangeRejectionKind.Invalid } invalid

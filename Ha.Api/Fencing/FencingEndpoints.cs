@@ -1,8 +1,6 @@
 using Ha.Api.Cluster;
 using Ha.Api.Operations;
-using Ha.Api.Requests;
 using Ha.Api.Users;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Fencing;
 
@@ -65,8 +63,7 @@ internal static class FencingEndpoints
         string name, AgentClient agent, HttpContext context)
     {
         if (Refuse(name, null, agent) is { } refusal) return refusal;
-        var reply = await agent.RequestAsync(
-            new ControlRequest { Id = 1, Method = ControlMethod.Power, Node = name }, context.RequestAborted);
+        var reply = await agent.RequestAsync(new(ControlMethod.Power) { Node = name }, context.RequestAborted);
         return TypedResults.Ok(new Page<FenceDeviceState>(reply.Power ?? [], null));
     }
 

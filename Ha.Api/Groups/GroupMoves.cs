@@ -1,8 +1,5 @@
 using Ha.Api.Cluster;
 using Ha.Api.History;
-using Ha.Api.Requests;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Groups;
 

@@ -1,5 +1,4 @@
 using Ha.Api.Cluster;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Haproxy;
 

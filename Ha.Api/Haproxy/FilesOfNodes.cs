@@ -10,7 +10,6 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     private const int MaxPacked = 180_000; // in base64 it fits into one message
     private const int MaxUnpacked = 8 * 1024 * 1024;
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<string, PendingRequest> open = new(StringComparer.Ordinal);
 
@@ -38,29 +37,8 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
         return [.. question.Reported.Values.SelectMany(static one => one)];
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        await Task.Yield();
-        using var news = agent.Listen(eventCapacity: 0);
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            foreach (var message in news.Take().Messages.Where(static one => one.Topic == Topic))
-            {
-                try
-                {
-                    await ReceiveAsync(message, stoppingToken);
-                }
-                catch (Exception error) when (error is JsonException or InvalidDataException
-                    or InvalidOperationException or AgentUnavailableException)
-                {
-                    // Another version's format, or the reply cannot be sent. The requester reports this node as
-                    // missing.
-                }
-            }
-
-            await news.WaitAsync(PollInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        agent.ServePeersAsync(Topic, ReceiveAsync, poll: null, stoppingToken);
 
     private async Task ReceiveAsync(PeerMessage message, CancellationToken cancel)
     {
@@ -73,10 +51,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     private async Task SendAsync(string? node, FilesMessage message, CancellationToken cancel)
     {
         var text = JsonSerializer.Serialize(message, ApiJson.Shared.FilesMessage);
-        await agent.RequestAsync(new ControlRequest
-        {
-            Id = 1, Method = ControlMethod.Tell, Message = new PeerMessage(Topic, text) { Node = node },
-        }, cancel);
+        await agent.SendToPeersAsync(new PeerMessage(Topic, text) { Node = node }, cancel);
     }
 
     private static byte[] Pack(ImmutableArray<FilesOfNode> files)
@@ -99,11 +74,10 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
 
     private static ImmutableArray<FilesOfNode> Unpack(byte[] packed)
     {
-        using var stream = new BrotliStream(new MemoryStream(packed), CompressionMode.Decompress);
         var text = new byte[MaxUnpacked];
-        var length = stream.ReadAtLeast(text, text.Length, throwOnEndOfStream: false);
-        return length == text.Length ? throw new InvalidDataException("The message exceeds the size limit.")
-            : JsonSerializer.Deserialize(text.AsSpan(0, length), ApiJson.Shared.ImmutableArrayFilesOfNode);
+        return BrotliDecoder.TryDecompress(packed, text, out var length)
+            ? JsonSerializer.Deserialize(text.AsSpan(0, length), ApiJson.Shared.ImmutableArrayFilesOfNode)
+            : throw new InvalidDataException("The message is damaged, or exceeds the size limit.");
     }
 
     // Written only by the receive loop.
@@ -116,7 +90,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
 
         public void Receive(string node, ImmutableArray<FilesOfNode> files)
         {
-            if (!Awaited.Contains(node)) return;
+            if (!Awaited.Contains(node) || files.IsDefault) return;
             Reported[node] = [.. files.Select(one => one with { Node = node })];
             if (Reported.Count == Awaited.Count) Done.TrySetResult();
         }

@@ -1,8 +1,6 @@
 using Ha.Api.Audit;
 using Ha.Api.Cluster;
 using Ha.Api.Operations;
-using Ha.Api.Requests;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Ha.Api.Haproxy;
@@ -117,9 +115,9 @@ internal static class HaproxyEndpoints
         AuditNote.Of(context).Target = AuditTargets.Resource(status.Resource);
         try
         {
-            await agent.RequestAsync(new ControlRequest
+            await agent.RequestAsync(new(ControlMethod.HaproxyReload)
             {
-                Id = 1, Method = ControlMethod.HaproxyReload, Resource = status.Resource,
+                Resource = status.Resource,
                 Actor = context.User.Identity?.Name,
             }, context.RequestAborted);
         }
@@ -162,7 +160,7 @@ internal static class HaproxyEndpoints
         [.. snapshot.Groups.SelectMany(group => group.Resources).Where(one => one.Type == Type)];
 
     private static async Task<ImmutableArray<HaproxyStatus>> ReadAsync(AgentClient agent, CancellationToken cancel) =>
-        (await agent.RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Haproxy }, cancel)).Haproxy ?? [];
+        (await agent.RequestAsync(new(ControlMethod.Haproxy), cancel)).Haproxy ?? [];
 
     private static async Task<(HaproxyStatus? Status, ProblemResult? Problem)> FindAsync(
         string? resource, AgentClient agent, CancellationToken cancel)

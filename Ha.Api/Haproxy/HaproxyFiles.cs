@@ -10,7 +10,7 @@ internal sealed class HaproxyFiles(AgentClient agent, LoadedTexts loaded)
     /// <exception cref="AgentUnavailableException">The agent did not supply the list of HAProxies.</exception>
     public async Task<ImmutableArray<FilesOfNode>> ReadAsync(CancellationToken cancel)
     {
-        var reply = await agent.RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Haproxy }, cancel);
+        var reply = await agent.RequestAsync(new(ControlMethod.Haproxy), cancel);
         return [.. (reply.Haproxy ?? []).Select(Read)];
     }
 

@@ -21,7 +21,6 @@ internal sealed class LoadedTexts(AgentClient agent, TimeProvider clock) : Backg
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         using var news = agent.Listen(eventCapacity: 1);
         var looks = PollsAfterEvent;
         DateTimeOffset written = default;
@@ -40,7 +39,7 @@ internal sealed class LoadedTexts(AgentClient agent, TimeProvider clock) : Backg
     {
         try
         {
-            var reply = await agent.RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Haproxy }, cancel);
+            var reply = await agent.RequestAsync(new(ControlMethod.Haproxy), cancel);
             foreach (var status in reply.Haproxy ?? []) Note(status);
             return true;
         }

@@ -1,6 +1,3 @@
-using Ha.Api.Requests;
-using Microsoft.AspNetCore.Http.HttpResults;
-
 namespace Ha.Api.Health;
 
 /// <summary>

@@ -1,7 +1,4 @@
 using Ha.Api.Masking;
-using Ha.Api.Requests;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.History;
 

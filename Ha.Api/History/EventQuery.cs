@@ -1,6 +1,3 @@
-using Ha.Api.Requests;
-using Microsoft.EntityFrameworkCore;
-
 namespace Ha.Api.History;
 
 /// <summary>Query parameters of the event list as they come in. A repeated parameter means one or the other.</summary>
@@ -117,11 +114,11 @@ internal sealed record EventCursor(string Epoch, long RowId, long? At)
     {
         if (text is null) return null;
         if (text.Split('-') is [{ Length: 8 } epoch, var row]
-            && long.TryParse(row, NumberStyles.None, CultureInfo.InvariantCulture, out var rowId))
+            && Unsigned.TryParse(row, out long rowId))
             return new(epoch, rowId, null);
         if (text.Split('-') is [{ Length: 8 } life, var number, var time]
-            && long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
-            && long.TryParse(time, NumberStyles.None, CultureInfo.InvariantCulture, out var at))
+            && Unsigned.TryParse(number, out long id)
+            && Unsigned.TryParse(time, out long at))
             return new(life, id, at);
         errors.Add(new("?cursor", "Invalid cursor. Use the cursor from a page's 'nextLink'."));
         return null;

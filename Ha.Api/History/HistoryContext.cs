@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Ha.Api.History;
 
 /// <summary>The event history: a projection of the agent's journal that can be thrown away at any time.</summary>

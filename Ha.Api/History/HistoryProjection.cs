@@ -1,5 +1,4 @@
 using Ha.Api.Journal;
-using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.History;
 

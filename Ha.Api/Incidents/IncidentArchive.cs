@@ -1,5 +1,3 @@
-using Ha.Api.Sharing;
-
 namespace Ha.Api.Incidents;
 
 /// <summary>
@@ -60,7 +58,6 @@ internal sealed class IncidentArchive(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         feed.Changed += OnFeedChanged;
         try
         {

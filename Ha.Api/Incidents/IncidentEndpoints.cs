@@ -1,6 +1,4 @@
 using Ha.Api.Cluster;
-using Ha.Api.Requests;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Incidents;
 

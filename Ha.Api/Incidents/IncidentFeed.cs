@@ -24,7 +24,6 @@ internal sealed class IncidentFeed(AgentClient agent, TimeProvider clock) : Back
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         using var news = agent.Listen(eventCapacity: 0);
         while (!stoppingToken.IsCancellationRequested)
         {
@@ -55,8 +54,7 @@ internal sealed class IncidentFeed(AgentClient agent, TimeProvider clock) : Back
     {
         try
         {
-            var reply =
-                await agent.RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Incidents }, cancel);
+            var reply = await agent.RequestAsync(new(ControlMethod.Incidents), cancel);
             return reply.Incidents ?? None;
         }
         catch (AgentUnavailableException error) when (error.Fault == AgentFault.Refused

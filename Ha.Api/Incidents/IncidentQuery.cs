@@ -1,5 +1,3 @@
-using Ha.Api.Requests;
-
 namespace Ha.Api.Incidents;
 
 /// <summary>The query parameters of the incident list, before validation.</summary>
@@ -65,7 +63,7 @@ internal sealed record IncidentCursor(long StartedAtTicks, string Id)
     {
         if (text is null) return null;
         if (text.Split('-', 2) is [var time, { Length: > 0 } id]
-            && long.TryParse(time, NumberStyles.None, CultureInfo.InvariantCulture, out var ticks))
+            && Unsigned.TryParse(time, out long ticks))
             return new(ticks, id);
         errors.Add(new("?cursor", "Invalid cursor. Use the cursor from a page's 'nextLink'."));
         return null;

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Ha.Api.Sharing;
 
 namespace Ha.Api.Incidents;
 

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Ha.Api.Incidents;
 
 /// <summary>The stored copy of an <see cref="ArchiveContent"/>.</summary>
@@ -40,16 +38,7 @@ internal sealed class IncidentsContext(DbContextOptions<IncidentsContext> option
 internal sealed record IncidentRow(string Id, long SeenAt, string Json)
 {
     /// <summary>The record; null if a later version wrote it and this one cannot read it.</summary>
-    public IncidentRecord? ToRecord()
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(Json, HaJson.Default.Incident) is { } incident && incident.Id == Id
-                ? new(incident, SeenAt) : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    public IncidentRecord? ToRecord() =>
+        HaJson.Default.Incident.ParseOrDefault(Json) is { } incident && incident.Id == Id
+            ? new(incident, SeenAt) : null;
 }

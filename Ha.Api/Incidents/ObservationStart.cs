@@ -1,5 +1,3 @@
-using Ha.Api.Sharing;
-
 namespace Ha.Api.Incidents;
 
 /// <summary>When the records of a virtual IP, or of the whole cluster, begin. The earlier of two copies wins.</summary>

@@ -1,5 +1,3 @@
-using Ha.Api.Sharing;
-
 namespace Ha.Api.Incidents;
 
 /// <summary>

@@ -27,7 +27,6 @@ internal sealed class JournalFollower(AgentClient agent, IJournalSink sink, Time
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         using var news = agent.Listen(eventCapacity: 1); // only to be woken: the events are read by their positions
         while (!stoppingToken.IsCancellationRequested)
         {

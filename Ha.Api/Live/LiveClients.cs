@@ -72,7 +72,6 @@ internal sealed class LiveClients(
 
     private async Task RunAsync(LivePump pump, HubCallerContext connection, CancellationToken stop)
     {
-        await Task.Yield();
         var token = connection.User!.FindFirst(BearerAuthentication.TokenClaim)!.Value;
         try
         {

@@ -17,14 +17,13 @@ internal sealed class AgentQueues(AgentClient agent) : IDisposable
     private readonly ConcurrencyLimiter dryRuns =
         new(new() { PermitLimit = MaxDryRuns, QueueLimit = MaxQueuedDryRuns });
 
-    public static ControlRequest Request(FileRequest files) =>
-        new() { Id = 1, Method = ControlMethod.Files, Files = files };
+    public static ControlRequest Request(FileRequest files) => new(ControlMethod.Files) { Files = files };
 
     public static ControlRequest Request(ServiceRequest services) =>
-        new() { Id = 1, Method = ControlMethod.Services, Services = services };
+        new(ControlMethod.Services) { Services = services };
 
     public static ControlRequest Request(CertificateRequestMessage certificates) =>
-        new() { Id = 1, Method = ControlMethod.Certificates, Certificates = certificates };
+        new(ControlMethod.Certificates) { Certificates = certificates };
 
     /// <summary>The problem for a reply that lacks the expected part.</summary>
     public static ProblemResult ProblemOf(ControlReply reply) => reply.Rejection?.ToProblem()

@@ -1,6 +1,5 @@
 using Ha.Api.Audit;
 using Ha.Api.Configuration;
-using Ha.Api.Requests;
 using Ha.Api.Users;
 using Microsoft.Net.Http.Headers;
 

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Ha.Api.Audit;
 
 namespace Ha.Api.LoadBalancer;

@@ -1,5 +1,3 @@
-using Ha.Api.Requests;
-
 namespace Ha.Api.LoadBalancer;
 
 /// <summary>The query parameters of every request that starts a rollout.</summary>

@@ -1,8 +1,6 @@
-using System.Security.Cryptography;
 using Ha.Api.Audit;
 using Ha.Api.Masking;
 using Ha.Api.Operations;
-using Ha.Api.Requests;
 
 namespace Ha.Api.LoadBalancer;
 

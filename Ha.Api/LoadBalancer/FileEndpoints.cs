@@ -1,6 +1,5 @@
 using Ha.Api.Audit;
 using Ha.Api.Configuration;
-using Ha.Api.Requests;
 using Ha.Api.Users;
 using Microsoft.Net.Http.Headers;
 
@@ -104,7 +103,7 @@ internal static class FileEndpoints
         var reply = await agent.DryRunAsync(AgentQueues.Request(new FileRequest
         {
             Action = FileAction.Diff, Set = set, Path = path, Node = node,
-            Version = RequestValidation.Number(from), ToVersion = RequestValidation.Number(to),
+            Version = Unsigned.Parse<long>(from), ToVersion = Unsigned.Parse<long>(to),
         }), cancel);
         return reply.ToPage(reply.Files?.Differences);
     }
@@ -114,7 +113,7 @@ internal static class FileEndpoints
     {
         var reply = await agent.ReadAsync(AgentQueues.Request(new FileRequest
         {
-            Action = FileAction.Get, Set = set, Path = path, Version = RequestValidation.Number(version),
+            Action = FileAction.Get, Set = set, Path = path, Version = Unsigned.Parse<long>(version),
         }), cancel);
         return reply.Files switch
         {

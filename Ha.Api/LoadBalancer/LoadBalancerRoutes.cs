@@ -1,5 +1,4 @@
 using Ha.Api.Operations;
-using Ha.Api.Requests;
 
 namespace Ha.Api.LoadBalancer;
 

@@ -1,4 +1,3 @@
-using Ha.Api.Requests;
 using Microsoft.Extensions.Primitives;
 using Microsoft.Net.Http.Headers;
 
@@ -30,9 +29,6 @@ internal static class RequestValidation
     /// <summary>The If-Match header without its quotes.</summary>
     public static string? ExpectedTag(HttpRequest request) => ((string?)request.Headers.IfMatch)?.Trim('"');
 
-    public static long? Number(string? text) =>
-        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
-
     private static ProblemError? Check(KnownParameter parameter, StringValues values)
     {
         var pointer = $"?{parameter.Name}";
@@ -43,7 +39,7 @@ internal static class RequestValidation
             [var reason] when parameter.Name == ChangeQuery.ReasonName => Text.CheckReason(reason, pointer),
             // An unset shell variable must not select the default, which can be all files.
             [""] => new(pointer, "Must not be empty."),
-            [var number] when parameter.IsNumber && Number(number) is null =>
+            [var number] when parameter.IsNumber && Unsigned.Parse<long>(number) is null =>
                 new(pointer, "Must be a non-negative integer."),
             [{ } word] when !parameter.Choices.IsDefault && !parameter.Choices.Contains(word) =>
                 new(pointer, $"One of: {string.Join(", ", parameter.Choices)}."),

@@ -2,9 +2,7 @@ using Ha.Api.Audit;
 using Ha.Api.Cluster;
 using Ha.Api.Configuration;
 using Ha.Api.Documentation;
-using Ha.Api.Requests;
 using Ha.Api.Users;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Net.Http.Headers;
 
 namespace Ha.Api.LoadBalancer;

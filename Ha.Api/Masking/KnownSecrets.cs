@@ -1,6 +1,3 @@
-using System.Text;
-using System.Text.Json.Nodes;
-
 namespace Ha.Api.Masking;
 
 /// <summary>
@@ -73,7 +70,7 @@ internal sealed class KnownSecrets(AgentClient agent, TimeProvider clock)
     }
 
     private Task<ControlReply> RequestAsync(ControlMethod method, string? version = null) =>
-        agent.RequestAsync(new ControlRequest { Id = 1, Method = method, Version = version }, CancellationToken.None);
+        agent.RequestAsync(new(method) { Version = version }, CancellationToken.None);
 
     private sealed record Loaded(string? Revision, SecretMask Mask);
 

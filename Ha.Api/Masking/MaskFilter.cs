@@ -1,5 +1,4 @@
 using Ha.Api.Users;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Masking;
 

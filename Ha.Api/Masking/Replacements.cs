@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Api.Masking;
 
 /// <summary>Replaces many strings in a text in one pass. At each position the longest match wins.</summary>

@@ -86,8 +86,7 @@ internal sealed class EventCounters
     private static long PacketsOf(ClusterEvent lost) =>
         Math.Max(1, NumberOf(lost, "count")) + NumberOf(lost, "repeats");
 
-    private static long NumberOf(ClusterEvent happened, string fact) =>
-        int.TryParse(happened.Fact(fact), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+    private static long NumberOf(ClusterEvent happened, string fact) => Unsigned.Parse<int>(happened.Fact(fact)) ?? 0;
 
     private static string OperationOf(ClusterEvent failed) =>
         Array.Find(Operations, operation => operation == failed.Fact("operation")) ?? UnknownOperation;

@@ -20,7 +20,6 @@ internal sealed class EventFeed(AgentClient agent, EventCounters counters, TimeP
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         using var news = agent.Listen(eventCapacity: 1); // only a signal: the events are read by position
         while (!stoppingToken.IsCancellationRequested)
         {

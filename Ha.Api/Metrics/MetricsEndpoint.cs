@@ -1,6 +1,5 @@
 using Ha.Api.Cluster;
 using Ha.Api.Masking;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Metrics;
 

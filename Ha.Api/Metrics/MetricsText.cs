@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Api.Metrics;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-
 namespace Ha.Api.Nodes;
 
 internal static class JitterEndpoint
@@ -16,7 +14,7 @@ internal static class JitterEndpoint
     private static async Task<Results<Ok<JitterReport>, ProblemResult>> Read(
         AgentClient agent, CancellationToken cancel)
     {
-        var reply = await agent.RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Jitter }, cancel);
+        var reply = await agent.RequestAsync(new(ControlMethod.Jitter), cancel);
         return reply.Jitter is { } report ? TypedResults.Ok(report)
             : new ProblemResult(ProblemType.AgentRefused, "The local agent returned no jitter measurements.");
     }

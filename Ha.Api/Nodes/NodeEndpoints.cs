@@ -1,7 +1,5 @@
 using Ha.Api.Cluster;
 using Ha.Api.Operations;
-using Ha.Api.Requests;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Nodes;
 

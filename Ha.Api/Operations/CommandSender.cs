@@ -1,7 +1,6 @@
 using System.Reflection;
 using Ha.Api.Audit;
 using Ha.Api.Masking;
-using Ha.Api.Requests;
 using Microsoft.AspNetCore.Http.Metadata;
 
 namespace Ha.Api.Operations;
@@ -42,8 +41,7 @@ internal sealed class CommandSender(
             if (earlier.ResultId is not null && operations.Find(earlier.ResultId) is { } made)
                 return new(new AcceptedOperation(made), null);
         }
-        var reply = await agent.RequestAsync(
-            new ControlRequest { Id = 1, Method = ControlMethod.Command, Command = command }, context.RequestAborted);
+        var reply = await agent.RequestAsync(new(ControlMethod.Command) { Command = command }, context.RequestAborted);
         var answer = reply.Answer ?? throw new AgentUnavailableException(
             AgentFault.Refused, "The agent neither accepted nor rejected the command.");
         if (answer.Rejection is { } rejection)

@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
-using Microsoft.EntityFrameworkCore;
-
 namespace Ha.Api.Operations;
 
 /// <summary>Endpoint metadata: the Idempotency-Key header is supported, and shown in OpenAPI.</summary>
@@ -83,10 +79,7 @@ internal readonly record struct KeyReading(string? Hash, string? Fingerprint, Pr
     {
         if (!request.Headers.TryGetValue(Header, out var values)) return None;
         return values is [{ Length: >= 1 and <= MaxLength } key] && key.All(c => c is > ' ' and <= '~')
-            ? new(Hashed($"{actor}\n{key}"), Hashed(content), null)
+            ? new(Secrets.HashOf($"{actor}\n{key}"), Secrets.HashOf(content), null)
             : new(null, null, new(Header, $"Must be one key of 1 to {MaxLength} visible ASCII characters."));
     }
-
-    private static string Hashed(string text) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }

@@ -1,6 +1,3 @@
-using Ha.Api.Requests;
-using Microsoft.AspNetCore.Http.HttpResults;
-
 namespace Ha.Api.Operations;
 
 internal static class OperationEndpoints
@@ -54,7 +51,7 @@ internal static class OperationEndpoints
     {
         if (text is null) return null;
         if (text.Split('-', 2) is [var time, { Length: > 0 } id]
-            && long.TryParse(time, NumberStyles.None, CultureInfo.InvariantCulture, out var requestedAt))
+            && Unsigned.TryParse(time, out long requestedAt))
             return new(requestedAt, id);
         errors.Add(new("?cursor", "Invalid cursor. Use the cursor from a page's 'nextLink'."));
         return null;

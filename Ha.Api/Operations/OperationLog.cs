@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Ha.Api.Operations;
 
 /// <summary>
@@ -92,7 +90,6 @@ internal sealed class OperationLog(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         using var news = agent.Listen(eventCapacity: 1);
         var loaded = false;
         while (!stoppingToken.IsCancellationRequested)

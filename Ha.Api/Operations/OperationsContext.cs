@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Ha.Api.Operations;
 
 /// <summary>

@@ -23,9 +23,7 @@ internal static class QueryValues
     public static int Limit(string? text, int usual, int most, ImmutableArray<ProblemError>.Builder errors)
     {
         if (text is null) return usual;
-        if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var limit)
-            && limit >= 1 && limit <= most)
-            return limit;
+        if (Unsigned.TryParse(text, out int limit) && limit >= 1 && limit <= most) return limit;
         errors.Add(new("?limit", $"Must be a number from 1 to {most}."));
         return usual;
     }

@@ -1,7 +1,5 @@
 using Ha.Api.LoadBalancer;
-using Ha.Api.Requests;
 using Ha.Api.Users;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Resources;
 
@@ -38,7 +36,7 @@ internal static class InstalledAgentEndpoints
     private static async Task<Results<Ok<Page<InstalledAgent>>, ProblemResult>> ListAsync(
         ControlMethod method, AgentClient agent, CancellationToken cancel)
     {
-        var reply = await agent.RequestAsync(new ControlRequest { Id = 1, Method = method }, cancel);
+        var reply = await agent.RequestAsync(new(method), cancel);
         return reply.Agents is { } agents
             ? TypedResults.Ok(new Page<InstalledAgent>(agents, null)) : AgentQueues.ProblemOf(reply);
     }
@@ -47,8 +45,7 @@ internal static class InstalledAgentEndpoints
         ControlMethod method, string id, AgentClient agent, CancellationToken cancel)
     {
         if (Text.CheckId(id, "id") is { } error) return ProblemResult.Malformed(error);
-        var reply =
-            await agent.RequestAsync(new ControlRequest { Id = 1, Method = method, Agent = id }, Timeout, cancel);
+        var reply = await agent.RequestAsync(new(method) { Agent = id }, Timeout, cancel);
         return reply.Agent is { } description ? TypedResults.Ok(description) : AgentQueues.ProblemOf(reply);
     }
 }

@@ -1,6 +1,4 @@
 using Ha.Api.Cluster;
-using Ha.Api.Requests;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Resources;
 
@@ -27,8 +25,7 @@ internal static class ResourceEndpoints
         var resource = PathId.Decode(id);
         if (Text.CheckId(resource, "id") is { } error) return ProblemResult.Malformed([error]);
         if (agent.State.Snapshot is not { } snapshot) return StateReading.NoState;
-        var reply = await agent.RequestAsync(
-            new ControlRequest { Id = 1, Method = ControlMethod.Results, Resource = resource }, cancel);
+        var reply = await agent.RequestAsync(new(ControlMethod.Results) { Resource = resource }, cancel);
         if (reply.Results is [var known]) return TypedResults.Ok(new Page<ResourceResult>(known.Results, null));
         // A configured resource exists even if no operation has run on it yet.
         return snapshot.Groups.Any(group => group.Resources.Any(one => one.Id == resource))

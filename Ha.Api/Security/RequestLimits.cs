@@ -1,5 +1,4 @@
 using System.Threading.RateLimiting;
-using Ha.Api.Requests;
 using Microsoft.AspNetCore.Authorization;
 
 namespace Ha.Api.Security;

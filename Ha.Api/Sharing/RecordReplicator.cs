@@ -71,7 +71,6 @@ internal abstract class RecordReplicator<T>(AgentClient agent, string topic, Tim
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         using var news = agent.Listen(eventCapacity: 0);
         var waitsForNews = news.WaitAsync(PollInterval, stoppingToken);
         var waitsForChange = changed.WaitAsync(PollInterval, stoppingToken);
@@ -128,8 +127,7 @@ internal abstract class RecordReplicator<T>(AgentClient agent, string topic, Tim
         {
             foreach (var message in messages())
             {
-                await agent.RequestAsync(
-                    new ControlRequest { Id = 1, Method = ControlMethod.Tell, Message = message }, cancel);
+                await agent.SendToPeersAsync(message, cancel);
             }
 
             return true;

@@ -11,26 +11,16 @@ internal sealed class AccountChangeListener(
     AccountStore accounts, AuditLog audit, AgentClient agent, ApiOptions options, ILogger<AccountChangeListener> log)
     : BackgroundService
 {
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
-
     private readonly HashSet<string> audited = [];
     private bool faultLogged;
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        agent.ServePeersAsync(AccountChange.RequestTopic, ConfirmAsync, ApplyPending, stoppingToken);
+
+    private void ApplyPending() => Try(() =>
     {
-        await Task.Yield();
-        using var news = agent.Listen(eventCapacity: 0);
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            Try(() =>
-            {
-                foreach (var file in AccountChange.Pending(options)) Try(() => Apply(file));
-            });
-            foreach (var message in news.Take().Messages.Where(static one => one.Topic == AccountChange.RequestTopic))
-                await ConfirmAsync(message, stoppingToken);
-            await news.WaitAsync(PollInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
+        foreach (var file in AccountChange.Pending(options)) Try(() => Apply(file));
+    });
 
     // On a full disk the file stays, so that the change survives a restart.
     private void Apply(string file)
@@ -65,17 +55,7 @@ internal sealed class AccountChangeListener(
 
     private async Task ConfirmAsync(PeerMessage request, CancellationToken cancel)
     {
-        try
-        {
-            accounts.Apply(new([AccountChange.Parse(request.Text).Account], []));
-            await agent.RequestAsync(new ControlRequest
-            {
-                Id = 1, Method = ControlMethod.Tell, Message = request with { Topic = AccountChange.ConfirmationTopic },
-            }, cancel);
-        }
-        catch (Exception error) when (error is JsonException or AgentUnavailableException)
-        {
-            // The command repeats its request, and then names this node as unconfirmed.
-        }
+        accounts.Apply(new([AccountChange.Parse(request.Text).Account], []));
+        await agent.SendToPeersAsync(request with { Topic = AccountChange.ConfirmationTopic }, cancel);
     }
 }

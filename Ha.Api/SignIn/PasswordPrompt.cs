@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Api.SignIn;
 
 /// <summary>Reads a new password: twice and without echo from a terminal, otherwise as one line.</summary>

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net.Http.Headers;
-using System.Text;
 using System.Threading.RateLimiting;
 using Ha.Api.Users;
 using Microsoft.IdentityModel.JsonWebTokens;

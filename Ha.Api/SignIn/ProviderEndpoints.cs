@@ -1,8 +1,5 @@
 using Ha.Api.Audit;
-using Ha.Api.Requests;
-using Ha.Api.Sharing;
 using Ha.Api.Users;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.SignIn;
 

@@ -1,8 +1,6 @@
 using Ha.Api.Audit;
-using Ha.Api.Requests;
 using Ha.Api.Security;
 using Ha.Api.Users;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.SignIn;
 

@@ -1,6 +1,4 @@
-using Ha.Api.Requests;
 using Ha.Api.Users;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.SignIn;
 

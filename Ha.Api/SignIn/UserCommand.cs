@@ -1,6 +1,4 @@
-using System.Text;
 using Ha.Api.Audit;
-using Ha.Api.Sharing;
 using Ha.Api.Tokens;
 using Ha.Api.Users;
 using Microsoft.Extensions.Logging.Abstractions;

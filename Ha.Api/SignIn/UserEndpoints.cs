@@ -1,6 +1,5 @@
 using Ha.Api.Documentation;
 using Ha.Api.Users;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.SignIn;
 

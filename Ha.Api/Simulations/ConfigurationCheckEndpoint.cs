@@ -4,7 +4,6 @@ using Ha.Api.Users;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Simulations;
 

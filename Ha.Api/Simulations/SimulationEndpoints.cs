@@ -1,8 +1,6 @@
 using Ha.Api.Configuration;
-using Ha.Api.Requests;
 using Ha.Api.Users;
 using Ha.Core.Scheduling.WhatIf;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ha.Api.Simulations;
 

@@ -20,7 +20,6 @@ internal sealed class FrameReplication(AgentClient agent, FrameExchange exchange
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         using var news = agent.Listen(eventCapacity: 0);
         long lastRound = 0;
         while (!stoppingToken.IsCancellationRequested)
@@ -53,15 +52,13 @@ internal sealed class FrameReplication(AgentClient agent, FrameExchange exchange
         {
             if (message is not { Topic: FrameExchange.Topic, Node: { } peer }) continue;
             var (response, hasProgressed) = exchange.Receive(cluster.Node, peer, message.Text);
-            if (response is not null) await SendAsync(response, cancel);
+            if (response is not null) await agent.SendToPeersAsync(response, cancel);
             if (hasProgressed) due.Add(peer);
         }
 
         if (due.Count == 0) return;
-        foreach (var peer in Sources(cluster).Where(due.Contains)) await SendAsync(exchange.Request(peer), cancel);
+        foreach (var peer in Sources(cluster).Where(due.Contains))
+            await agent.SendToPeersAsync(exchange.Request(peer), cancel);
         await Task.Delay(Pause, clock, cancel);
     }
-
-    private Task<ControlReply> SendAsync(PeerMessage message, CancellationToken cancel) =>
-        agent.RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Tell, Message = message }, cancel);
 }

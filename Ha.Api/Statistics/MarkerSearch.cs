@@ -1,7 +1,6 @@
 using Ha.Api.History;
 using Ha.Api.Incidents;
 using Microsoft.Data.Sqlite;
-using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Statistics;
 

@@ -1,6 +1,3 @@
-using Ha.Api.Requests;
-using Microsoft.AspNetCore.Http.HttpResults;
-
 namespace Ha.Api.Statistics;
 
 /// <summary>Time series of traffic, heartbeats and the owners of virtual IPs.</summary>

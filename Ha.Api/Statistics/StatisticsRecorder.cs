@@ -39,7 +39,7 @@ internal sealed class StatisticsRecorder(
     {
         if (end == lastEnd) return; // the timer fired early
         lastEnd = end;
-        var reply = await agent.RequestAsync(new ControlRequest { Id = 1, Method = ControlMethod.Counters }, cancel);
+        var reply = await agent.RequestAsync(new(ControlMethod.Counters), cancel);
         if (reply.Counters is not { } counters || agent.State.Snapshot is not { } cluster) return;
         isRecording = true;
         if (sampler.Next(counters, cluster) is { Count: > 0 } table)

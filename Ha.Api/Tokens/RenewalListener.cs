@@ -8,35 +8,14 @@ internal sealed class RenewalListener(TokenStore tokens, AgentClient agent) : Ba
 {
     public const string RequestTopic = "token-renewal";
     public const string ConfirmationTopic = "token-renewed";
-    private static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(1);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        await Task.Yield();
-        using var news = agent.Listen(eventCapacity: 0);
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            tokens.Refresh();
-            foreach (var message in news.Take().Messages.Where(static message => message.Topic == RequestTopic))
-                await ConfirmAsync(message, stoppingToken);
-            await news.WaitAsync(RefreshInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        agent.ServePeersAsync(RequestTopic, ConfirmAsync, tokens.Refresh, stoppingToken);
 
     private async Task ConfirmAsync(PeerMessage request, CancellationToken cancel)
     {
-        try
-        {
-            if (JsonSerializer.Deserialize(request.Text, ApiJson.Shared.TokenRecord)
-                is not { Id: not null, Sha256: not null } renewal || !tokens.Apply(renewal)) return;
-            await agent.RequestAsync(new ControlRequest
-            {
-                Id = 1, Method = ControlMethod.Tell, Message = request with { Topic = ConfirmationTopic },
-            }, cancel);
-        }
-        catch (Exception error) when (error is JsonException or AgentUnavailableException)
-        {
-            // The command repeats its request, and then names this node as unconfirmed.
-        }
+        if (JsonSerializer.Deserialize(request.Text, ApiJson.Shared.TokenRecord)
+            is not { Id: not null, Sha256: not null } renewal || !tokens.Apply(renewal)) return;
+        await agent.SendToPeersAsync(request with { Topic = ConfirmationTopic }, cancel);
     }
 }

@@ -21,7 +21,7 @@ internal static class RenewalRollout
         ApiOptions options, PeerMessage request, string confirmationTopic, Func<bool> isAppliedHere)
     {
         using var agent = new AgentClient(options, TimeProvider.System, NullLogger<AgentClient>.Instance);
-        var reply = await agent.RequestAsync(new() { Id = 1, Method = ControlMethod.Snapshot }, CancellationToken.None);
+        var reply = await agent.RequestAsync(new(ControlMethod.Snapshot), CancellationToken.None);
         var nodes = reply.Snapshot!.Nodes.RemoveAll(
             static node => node.Product is NodeProduct.Heartbeat or NodeProduct.Keepalived);
         var confirmed = new HashSet<string?>(StringComparer.Ordinal);
@@ -35,8 +35,7 @@ internal static class RenewalRollout
             {
                 if (agent.State.Connected && waiting.Elapsed >= nextSend)
                 {
-                    await agent.RequestAsync(
-                        new() { Id = 1, Method = ControlMethod.Tell, Message = request }, CancellationToken.None);
+                    await agent.SendToPeersAsync(request, CancellationToken.None);
                     nextSend = waiting.Elapsed + ResendInterval;
                 }
 

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
-
 namespace Ha.Api.Tokens;
 
 /// <summary>Reads and writes the files that hold this node's tokens and their hashes.</summary>

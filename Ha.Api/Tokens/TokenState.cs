@@ -1,5 +1,3 @@
-using Ha.Api.Sharing;
-
 namespace Ha.Api.Tokens;
 
 /// <summary>The token of one scope after a renewal.</summary>

@@ -1,6 +1,4 @@
 using System.Runtime.InteropServices;
-using System.Security.Cryptography;
-using Ha.Api.Sharing;
 
 namespace Ha.Api.Tokens;
 

@@ -1,6 +1,4 @@
-using System.Security.Cryptography;
 using System.Text.Json.Serialization;
-using Ha.Api.Sharing;
 
 namespace Ha.Api.Users;
 

@@ -1,5 +1,3 @@
-using Ha.Api.Sharing;
-
 namespace Ha.Api.Users;
 
 /// <summary>The users with passwords. Older releases know neither this file nor this topic.</summary>

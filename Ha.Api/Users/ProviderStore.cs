@@ -1,5 +1,3 @@
-using Ha.Api.Sharing;
-
 namespace Ha.Api.Users;
 
 /// <summary>The cluster's OpenID Connect provider.</summary>

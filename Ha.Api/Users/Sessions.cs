@@ -1,7 +1,4 @@
 using System.Buffers.Text;
-using System.Security.Cryptography;
-using System.Text;
-using Ha.Api.Sharing;
 
 namespace Ha.Api.Users;
 
@@ -71,7 +68,7 @@ internal sealed class Sessions(
 
     private static (string Id, long Stamp)? OwnerOf(string token) =>
         IsSessionToken(token) && token[Prefix.Length..].Split('.', 5) is [var id, var stamp, _, _]
-        && long.TryParse(stamp, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? (id, number) : null;
+        && Unsigned.TryParse(stamp, out long number) ? (id, number) : null;
 
     private SessionClaims NewClaims(TimeSpan lifetime) => new(
         RandomNumberGenerator.GetHexString(32, lowercase: true), (clock.GetUtcNow() + lifetime).ToUnixTimeSeconds());

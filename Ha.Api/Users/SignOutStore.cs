@@ -1,5 +1,3 @@
-using Ha.Api.Sharing;
-
 namespace Ha.Api.Users;
 
 /// <summary>A dashboard session that its user has ended.</summary>

@@ -1,5 +1,3 @@
-using Ha.Api.Sharing;
-
 namespace Ha.Api.Users;
 
 /// <summary>Users belong to the cluster: a token that one node issues is valid on all.</summary>

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Ha.Api.Sharing;
-
 namespace Ha.Api.Users;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using Ha.Api.Audit;
-using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Webhooks;
 

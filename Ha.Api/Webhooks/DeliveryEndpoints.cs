@@ -1,7 +1,4 @@
-using Ha.Api.Requests;
 using Ha.Api.Users;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Webhooks;
 
@@ -38,7 +35,7 @@ internal static class DeliveryEndpoints
         var states = QueryValues.Parse<DeliveryState>(state, "?state", errors);
         var most = QueryValues.Limit(limit, DefaultLimit, MaxLimit, errors);
         var before = long.MaxValue;
-        if (cursor is not null && !long.TryParse(cursor, NumberStyles.None, CultureInfo.InvariantCulture, out before))
+        if (cursor is not null && !Unsigned.TryParse(cursor, out before))
             errors.Add(new("?cursor", "Invalid cursor. Use the cursor from a page's 'nextLink'."));
         if (errors.Count > 0) return ProblemResult.Malformed(errors.ToImmutable());
         var rows = file.Use(outbox =>

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using Ha.Api.Sharing;
 
 namespace Ha.Api.Webhooks;
 
@@ -58,7 +57,6 @@ internal sealed class DeliveryLedger : RecordReplicator<LedgerEntry>
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         if (!File.Exists(path)) Save(); // KeptSince must outlast a restart
         await base.ExecuteAsync(stoppingToken);
     }

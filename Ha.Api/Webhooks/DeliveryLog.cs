@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Ha.Api.Webhooks;
 
 /// <summary>Records messages and their attempts in the database, for the list of deliveries and the status.</summary>

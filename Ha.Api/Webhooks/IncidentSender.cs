@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using Ha.Api.Incidents;
-using Ha.Api.Sharing;
-using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Webhooks;
 
@@ -37,7 +35,6 @@ internal sealed class IncidentSender(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         var poll = TimeSpan.FromMilliseconds(Math.Clamp(options.FirstRetryMs, MinPollMs, MaxPollMs));
         feed.Changed += changed.Raise;
         sync.Started += OnContactGained;

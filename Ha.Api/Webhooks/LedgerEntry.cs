@@ -1,5 +1,3 @@
-using Ha.Api.Sharing;
-
 namespace Ha.Api.Webhooks;
 
 /// <summary>What one receiver has been sent about one subject.</summary>

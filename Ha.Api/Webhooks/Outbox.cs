@@ -1,7 +1,5 @@
 using Ha.Api.Journal;
 using Ha.Api.Masking;
-using Ha.Api.Sharing;
-using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Webhooks;
 

@@ -7,7 +7,6 @@ internal sealed class PeerOutboxes(
 {
     private const string Topic = "webhook-status";
     private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
 
     private readonly Lock gate = new();
     private Round? round;
@@ -33,31 +32,8 @@ internal sealed class PeerOutboxes(
         lock (gate) return new(current.Replies);
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        await Task.Yield();
-        using var news = agent.Listen(eventCapacity: 0);
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            foreach (var message in news.Take().Messages.Where(static message => message.Topic == Topic))
-            {
-                try
-                {
-                    await ReceiveAsync(message, stoppingToken);
-                }
-                catch (Exception error) when (error is JsonException or AgentUnavailableException)
-                {
-                    // The requesting node shows that a reply is missing.
-                }
-                catch (Exception error) when (SqliteFault.IsStorageFault(error))
-                {
-                    log.WebhooksHeldUp(error.GetBaseException().Message);
-                }
-            }
-
-            await news.WaitAsync(PollInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        agent.ServePeersAsync(Topic, ReceiveAsync, poll: null, stoppingToken);
 
     private async Task RequestAsync(Round request)
     {
@@ -79,7 +55,15 @@ internal sealed class PeerOutboxes(
             || JsonSerializer.Deserialize(message.Text, ApiJson.Shared.OutboxMessage) is not { } received) return;
         if (received.Summaries is not { } summaries)
         {
-            await SendAsync(peer, received with { Summaries = file.Use(OutboxSummary.Read) }, cancel);
+            try
+            {
+                await SendAsync(peer, received with { Summaries = file.Use(OutboxSummary.Read) }, cancel);
+            }
+            catch (Exception error) when (SqliteFault.IsStorageFault(error))
+            {
+                log.WebhooksHeldUp(error.GetBaseException().Message);
+            }
+
             return;
         }
 
@@ -94,10 +78,7 @@ internal sealed class PeerOutboxes(
     private async Task SendAsync(string? node, OutboxMessage message, CancellationToken cancel)
     {
         var text = JsonSerializer.Serialize(message, ApiJson.Shared.OutboxMessage);
-        await agent.RequestAsync(new ControlRequest
-        {
-            Id = 1, Method = ControlMethod.Tell, Message = new PeerMessage(Topic, text) { Node = node },
-        }, cancel);
+        await agent.SendToPeersAsync(new PeerMessage(Topic, text) { Node = node }, cancel);
     }
 
     private sealed class Round(ImmutableHashSet<string> peers)

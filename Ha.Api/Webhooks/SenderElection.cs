@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Api.Webhooks;
 
 /// <summary>Chooses the node that sends. Every node derives the same result from its own snapshot.</summary>

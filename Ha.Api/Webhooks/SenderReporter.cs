@@ -17,7 +17,6 @@ internal sealed class SenderReporter(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         while (!stoppingToken.IsCancellationRequested)
         {
             var report = Report();
@@ -25,10 +24,7 @@ internal sealed class SenderReporter(
             {
                 if (report is not null)
                 {
-                    await agent.RequestAsync(new ControlRequest
-                    {
-                        Id = 1, Method = ControlMethod.AlertSender, AlertSender = report,
-                    }, stoppingToken);
+                    await agent.RequestAsync(new(ControlMethod.AlertSender) { AlertSender = report }, stoppingToken);
                 }
             }
             catch (AgentUnavailableException)

@@ -1,6 +1,4 @@
-using Ha.Api.Sharing;
 using Ha.Api.Webhooks.Services;
-using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Webhooks;
 

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-
 namespace Ha.Api.Webhooks;
 
 /// <summary>Combines the outboxes of all nodes into one status for each webhook.</summary>

@@ -55,7 +55,6 @@ internal sealed class SyncWait(AgentClient agent, WebhookOptions options, TimePr
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         using var news = agent.Listen(eventCapacity: 0);
         while (!stoppingToken.IsCancellationRequested)
         {

@@ -1,8 +1,6 @@
 using Ha.Api.Operations;
 using Ha.Api.Users;
 using Ha.Api.Webhooks.Services;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Webhooks;
 

@@ -1,4 +1,3 @@
-using Ha.Api.Sharing;
 using Ha.Api.Webhooks.Services;
 
 namespace Ha.Api.Webhooks;

@@ -1,6 +1,4 @@
 using System.Net.Http.Headers;
-using System.Security.Cryptography;
-using System.Text;
 using Ha.Api.Webhooks.Services;
 
 namespace Ha.Api.Webhooks;

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Polly;
 using Polly.Retry;
 
@@ -33,7 +32,6 @@ internal sealed class WebhookSender(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
         while (!stoppingToken.IsCancellationRequested)
         {
             try

@@ -1,4 +1,3 @@
-using Ha.Api.Requests;
 using Ha.Api.Webhooks.Services;
 
 namespace Ha.Api.Webhooks;

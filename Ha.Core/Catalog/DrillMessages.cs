@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Ha.Core.Catalog;
 
 public static class DrillMessages

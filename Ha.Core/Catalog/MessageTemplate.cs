@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
-using System.Text;
 
 namespace Ha.Core.Catalog;
 
@@ -48,7 +46,8 @@ internal readonly ref struct MessageTemplate(int literalLength, int formattedCou
         [CallerArgumentExpression(nameof(value))] string name = "")
     {
         for (var i = 0; i < value.Count; i++)
-            text.Append(i == 0 ? "" : i == value.Count - 1 && format is not null ? $" {format} " : ", ").Append(value[i]);
+            text.Append(i == 0 ? "" : i == value.Count - 1 && format is not null ? $" {format} " : ", ")
+                .Append(value[i]);
         AddFact(name, string.Join(',', value));
     }
 

@@ -1,7 +1,4 @@
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
 using Ha.Core.Model.Safety;
-using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Configuration;
 

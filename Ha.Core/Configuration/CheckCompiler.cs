@@ -1,5 +1,3 @@
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
 using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Configuration;

@@ -1,6 +1,3 @@
-using System.Globalization;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Configuration;
@@ -110,7 +107,7 @@ internal static class ConstraintCompiler
     }
 
     private static int? Bound(string text) =>
-        text.Length <= 4 && int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        text.Length <= 4 && Unsigned.TryParse(text, out int number)
             ? number : null;
 
     private static void WithinSet(ColocationSet set, int score, Action<string, string, int> together)

@@ -1,7 +1,3 @@
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
-using Ha.Core.Policy.Model;
-
 namespace Ha.Core.Configuration;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Configuration.Documents;
-
 namespace Ha.Core.Configuration;
 
 /// <summary>Indexes a validated configuration, to avoid a linear search for each of thousands of resources.</summary>

@@ -1,8 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
-using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Configuration;
 

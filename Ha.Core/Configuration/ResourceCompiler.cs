@@ -1,7 +1,3 @@
-using System.Globalization;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Configuration;

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ha.Core.Contracts;
 
 /// <summary>A TLS certificate that the cluster keeps on all nodes. Its private key is never returned.</summary>

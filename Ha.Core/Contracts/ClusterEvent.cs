@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ha.Core.Contracts;
 
 /// <summary>A cluster event. Events are journaled, replicated to peers and pushed to clients.</summary>

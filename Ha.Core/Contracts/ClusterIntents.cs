@@ -1,4 +1,3 @@
-
 namespace Ha.Core.Contracts;
 
 /// <summary>

@@ -1,4 +1,3 @@
-
 namespace Ha.Core.Contracts;
 
 /// <summary>The reachability of ping nodes, as a node that has any reports it to its peers.</summary>

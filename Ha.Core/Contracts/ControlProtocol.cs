@@ -1,3 +1,5 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace Ha.Core.Contracts;
 
 /// <summary>
@@ -24,8 +26,12 @@ public static class ControlProtocol
 }
 
 /// <summary>One request on the control socket.</summary>
-public sealed record ControlRequest
+public sealed record ControlRequest()
 {
+    /// <summary>The first request of a connection.</summary>
+    [SetsRequiredMembers]
+    public ControlRequest(ControlMethod method) : this() => (Id, Method) = (1, method);
+
     /// <summary>Chosen by the client, returned in the reply.</summary>
     public required long Id { get; init; }
 

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Core.Contracts;
 
 /// <summary>The switchover or failure that a drill causes on the active node.</summary>

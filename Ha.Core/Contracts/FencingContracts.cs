@@ -1,4 +1,3 @@
-
 namespace Ha.Core.Contracts;
 
 /// <summary>The result of one node's status query to a fence device.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ha.Core.Contracts;
 
 /// <summary>The files of one service, which the cluster versions and keeps identical on all nodes.</summary>

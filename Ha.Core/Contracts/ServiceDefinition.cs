@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ha.Core.Contracts;
 
 /// <summary>A load-balanced service: an entry of the cluster configuration's <c>services</c> section.</summary>

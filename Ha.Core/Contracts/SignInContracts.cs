@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ha.Core.Contracts;
 
 /// <summary>A user's role. Each role includes the permissions of those before it.</summary>

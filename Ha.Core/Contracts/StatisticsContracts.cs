@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ha.Core.Contracts;
 
 /// <summary>The time series of one subject, combined from all nodes.</summary>

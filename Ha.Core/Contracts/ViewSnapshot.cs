@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ha.Core.Contracts;
 
 /// <summary>An agreed cluster membership.</summary>

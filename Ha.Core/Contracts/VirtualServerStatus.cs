@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ha.Core.Contracts;
 
 /// <summary>A layer-4 service in one node's IPVS table. Every node checks the real servers itself.</summary>

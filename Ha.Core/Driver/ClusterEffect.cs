@@ -1,8 +1,6 @@
 using Ha.Core.Configuration;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
-using Ha.Core.Model;
 using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Driver;

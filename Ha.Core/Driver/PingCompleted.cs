@@ -1,4 +1,3 @@
-
 namespace Ha.Core.Driver;
 
 /// <summary>The result of one ping. Immutable, so the driver reuses one instance per ping node and result.</summary>

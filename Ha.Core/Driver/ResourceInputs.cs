@@ -1,5 +1,3 @@
-using Ha.Core.Model;
-
 namespace Ha.Core.Driver;
 
 /// <summary>Exactly one follows each <see cref="Driver.RunOperation"/>.</summary>

@@ -5,7 +5,6 @@ using Ha.Core.Engine.Fencing;
 using Ha.Core.Engine.Membership;
 using Ha.Core.Engine.Transport;
 using Ha.Core.Monitoring.Jitter;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine;
 

@@ -3,7 +3,6 @@ using Ha.Core.Engine.Configuration;
 using Ha.Core.Engine.Controller;
 using Ha.Core.Engine.Fencing;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Protocol.Packets;
 using static Ha.Core.Primitives.TimeText;
 
 namespace Ha.Core.Engine;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.IO;
 using System.Xml;
 using System.Xml.Linq;
@@ -128,8 +127,7 @@ public static class AgentMetaDataReader
     {
         if (text is null) return null;
         var digits = text.Length - text.AsSpan().TrimStart("0123456789").Length;
-        if (!int.TryParse(text.AsSpan(0, digits), NumberStyles.None, CultureInfo.InvariantCulture, out var number))
-            return null;
+        if (!Unsigned.TryParse(text.AsSpan(0, digits), out int number)) return null;
         TimeSpan? unit = text.AsSpan(digits).Trim() switch
         {
             "" or "s" or "sec" => TimeSpan.FromSeconds(1),

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Core.Model;
 
 /// <summary>An error or warning about the parameters of a resource.</summary>

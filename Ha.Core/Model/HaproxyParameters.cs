@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Core.Model;
 
 /// <summary>The parameters of <c>builtin:haproxy</c>, shared by configuration validation and the agent.</summary>
@@ -85,7 +83,7 @@ public static class HaproxyParameters
 
         if (port.Length == 0) return new HaproxyCheckUrl(host, 80, path);
         return port.Length is > 1 and <= 6 && port[0] == ':'
-            && ushort.TryParse(port.AsSpan(1), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            && Unsigned.TryParse(port.AsSpan(1), out ushort number)
             && number > 0 ? new HaproxyCheckUrl(host, number, path) : null;
     }
 }

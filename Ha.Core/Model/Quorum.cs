@@ -13,7 +13,6 @@ public sealed class Quorum
 {
     private readonly ImmutableArray<string> nodes;
     private readonly ImmutableArray<int> votes;
-    private readonly bool waitForAll;
     private MembershipView? view;
     private Tally tally;
 
@@ -30,7 +29,6 @@ public sealed class Quorum
                     + $"each must be 0 to {MaxVotes}, and at least one must be positive", nameof(votes));
         this.nodes = nodes;
         this.votes = votes;
-        this.waitForAll = waitForAll;
         Expected = votes.Sum();
         SeenFullView = seenFullView || !waitForAll || nodes.Length == 1;
         Evaluate();

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Core.Model;
 
 /// <summary>Accepted HTTP status codes: <c>200</c>, <c>200-399</c>, <c>200,204,300-308</c>.</summary>
@@ -36,6 +34,6 @@ public sealed record StatusRanges(ImmutableArray<(int First, int Last)> Ranges)
     }
 
     private static bool TryParseCode(string text, out int code) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out code)
+        Unsigned.TryParse(text, out code)
             && code is >= MinStatus and <= MaxStatus;
 }

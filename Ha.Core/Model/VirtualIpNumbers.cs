@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Core.Model;
 
 /// <param name="Preset">The default.</param>
@@ -54,6 +52,5 @@ public static class VirtualIpNumbers
         parameters.ContainsKey("mac") ? 0 : ValueOf(Drain, parameters);
 
     private static int ValueOf(WholeNumber parameter, ImmutableSortedDictionary<string, string> parameters) =>
-        int.TryParse(parameters.GetValueOrDefault(parameter.Name, "").Trim().TrimEnd('s'), NumberStyles.None,
-            CultureInfo.InvariantCulture, out var seconds) ? seconds : parameter.Preset;
+        Unsigned.Parse<int>(parameters.GetValueOrDefault(parameter.Name, "").Trim().TrimEnd('s')) ?? parameter.Preset;
 }

@@ -1,7 +1,6 @@
 using Ha.Core.Policy.Actions;
 using Ha.Core.Policy.Allocation;
 using Ha.Core.Policy.History;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Plan;
 using Ha.Core.Policy.Working;
 

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Core.Primitives;
 
 /// <summary>A command on one line. Quotes and backslashes work as in a shell; nothing is expanded.</summary>

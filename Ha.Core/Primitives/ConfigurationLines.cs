@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Core.Primitives;
 
 /// <summary>Line rules that ha.cf, authkeys and haresources have in common.</summary>

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Core.Primitives;
 
 /// <summary>Durations in the configuration: an integer and <c>ms</c>, <c>s</c>, <c>min</c> or <c>h</c>.</summary>

@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Text;
-
 namespace Ha.Core.Primitives;
 
 /// <summary>The findings of one file while it is parsed: bounded in number, each short and printable.</summary>

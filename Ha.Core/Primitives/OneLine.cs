@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Core.Primitives;
 
 /// <summary>

@@ -1,7 +1,4 @@
-using System.Text.Json.Serialization;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
-using Ha.Core.Model;
 
 namespace Ha.Core.Protocol;
 

@@ -1,6 +1,4 @@
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
-using Ha.Core.Model;
 using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Protocol;

@@ -1,5 +1,3 @@
-using Ha.Core.Model;
-
 namespace Ha.Core.Protocol;
 
 /// <summary>

@@ -1,4 +1,3 @@
-
 namespace Ha.Core.Protocol;
 
 /// <summary>The values of Heartbeat's status field, <c>st</c>.</summary>

@@ -1,6 +1,4 @@
 using Ha.Core.Configuration;
-using Ha.Core.Model;
-using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Scheduling;
 

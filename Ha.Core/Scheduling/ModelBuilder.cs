@@ -1,7 +1,5 @@
 using Ha.Core.Configuration;
 using Ha.Core.Driver;
-using Ha.Core.Model;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Scheduling;
@@ -181,7 +179,7 @@ internal static class ModelBuilder
         {
             records.Add(new OperationRecord
             {
-                Name = "start", IntervalMs = 0, Status = OperationStatus.Pending, ExitCode = 0, CallId = -1,
+                Name = "start", IntervalMs = 0, Status = ExecutionStatus.Pending, ExitCode = 0, CallId = -1,
                 Digest = digest,
             });
         }
@@ -210,19 +208,19 @@ internal static class ModelBuilder
             Digest = operation.Digest,
         };
 
-    private static OperationStatus StatusOf(OperationOutcome outcome) => outcome switch
+    private static ExecutionStatus StatusOf(OperationOutcome outcome) => outcome switch
     {
-        OperationOutcome.TimedOut => OperationStatus.TimedOut,
-        OperationOutcome.Cancelled => OperationStatus.Cancelled,
-        OperationOutcome.NotInstalled => OperationStatus.NotInstalled,
+        OperationOutcome.TimedOut => ExecutionStatus.TimedOut,
+        OperationOutcome.Cancelled => ExecutionStatus.Cancelled,
+        OperationOutcome.NotInstalled => ExecutionStatus.NotInstalled,
         OperationOutcome.Succeeded or OperationOutcome.NotRunning or OperationOutcome.Failed
             or OperationOutcome.InvalidParameters or OperationOutcome.NotImplemented or OperationOutcome.NotPermitted
-            or OperationOutcome.NotConfigured => OperationStatus.Done,
+            or OperationOutcome.NotConfigured => ExecutionStatus.Done,
     };
 
     private static OperationRecord Stopped(DateTimeOffset at) => new()
     {
-        Name = "stop", IntervalMs = 0, Status = OperationStatus.Done, ExitCode = 0, ExpectedExitCode = 0, CallId = 1,
+        Name = "stop", IntervalMs = 0, Status = ExecutionStatus.Done, ExitCode = 0, ExpectedExitCode = 0, CallId = 1,
         LastChange = at,
     };
 

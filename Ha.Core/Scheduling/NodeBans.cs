@@ -1,6 +1,4 @@
 using Ha.Core.Configuration;
-using Ha.Core.Model;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Plan;
 
 namespace Ha.Core.Scheduling;

@@ -1,5 +1,4 @@
 using Ha.Core.Configuration;
-using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Scheduling;
 

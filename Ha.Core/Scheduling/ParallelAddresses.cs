@@ -1,6 +1,5 @@
 using Ha.Core.Configuration;
 using Ha.Core.Driver;
-using Ha.Core.Model;
 using Ha.Core.Policy.Plan;
 using Ha.Core.Policy.Working;
 

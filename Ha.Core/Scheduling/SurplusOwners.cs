@@ -1,5 +1,4 @@
 using Ha.Core.Configuration;
-using Ha.Core.Model;
 using Ha.Core.Policy.Plan;
 using Ha.Core.Policy.Working;
 

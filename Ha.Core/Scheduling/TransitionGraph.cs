@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Core.Scheduling;
 
 public sealed record TransitionAction

@@ -1,6 +1,3 @@
-using System.Net;
-using System.Text.Json;
-
 namespace Ha.Web.Client;
 
 internal sealed partial record ApiSession

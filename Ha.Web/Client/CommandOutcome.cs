@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Ha.Web.Client;
 
 public abstract record CommandOutcome

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Ha.Web.Client;
 
 /// <summary>The newest configuration that one node stores. In a conflict, the cluster may use another.</summary>

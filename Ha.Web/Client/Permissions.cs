@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Ha.Web.Client;
 
 /// <summary>The permissions of the signed-in user, as far as they are known.</summary>

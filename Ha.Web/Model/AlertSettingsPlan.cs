@@ -1,6 +1,3 @@
-using System.Text.Json;
-using Ha.Web.Client;
-
 namespace Ha.Web.Model;
 
 public static class AlertSettingsPlan

@@ -1,5 +1,3 @@
-using Ha.Web.Client;
-
 namespace Ha.Web.Model;
 
 /// <summary>A change that the user reviews before it is rolled out.</summary>

@@ -1,6 +1,4 @@
-using System.Text.Json;
 using Ha.Core.Monitoring.Health;
-using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 

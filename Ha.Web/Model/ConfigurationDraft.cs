@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace Ha.Web.Model;
 
 /// <summary>The input of a form that edits a part of the cluster configuration.</summary>

@@ -1,5 +1,4 @@
 using System.Text;
-using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 

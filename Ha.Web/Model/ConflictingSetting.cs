@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Ha.Web.Model;
 
 /// <summary>A setting that differs between configurations.</summary>

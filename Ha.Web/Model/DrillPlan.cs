@@ -1,6 +1,5 @@
 using System.Globalization;
 using Ha.Core.Monitoring.Drills;
-using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 

@@ -1,5 +1,4 @@
 using Ha.Core.Catalog;
-using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace Ha.Web.Model;
 
 /// <param name="original">The device; null adds one.</param>

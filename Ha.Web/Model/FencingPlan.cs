@@ -1,5 +1,4 @@
 using Ha.Core.Monitoring.Health;
-using Ha.Web.Client;
 
 namespace Ha.Web.Model;
 

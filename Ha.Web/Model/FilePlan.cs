@@ -1,5 +1,3 @@
-using Ha.Web.Client;
-
 namespace Ha.Web.Model;
 
 public static class FilePlan

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Ha.Web.Model;
 
 /// <summary>Converts between the text of form fields and the values of the API.</summary>

@@ -1,5 +1,3 @@
-using Ha.Web.Client;
-
 namespace Ha.Web.Model;
 
 /// <param name="Age">Time since the agent last proved its liveness; null if it never has.</param>

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Ha.Core.Model;
 
 namespace Ha.Web.Model;

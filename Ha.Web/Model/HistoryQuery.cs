@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 using Ha.Core.Catalog;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Primitives;

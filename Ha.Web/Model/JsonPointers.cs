@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace Ha.Web.Model;
 
 /// <summary>Reads and writes the members of nested JSON objects by pointer, such as <c>/options/failback</c>.</summary>

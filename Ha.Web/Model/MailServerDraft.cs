@@ -24,18 +24,16 @@ public sealed class MailServerDraft(MailStatus current)
     public bool KeepsPassword => current is { Source: SettingSource.Cluster, Server: { User: not null } stored }
         && (stored.Host, stored.Port, stored.User) == (Host.Trim(), Port ?? DefaultPort, User.Trim());
 
-    public bool NeedsPassword => Optional(User) is not null && !KeepsPassword;
+    public bool NeedsPassword => FormText.Optional(User) is not null && !KeepsPassword;
 
     public MailServerSettings ToSettings() => new()
     {
         Host = Host.Trim(),
         Port = Port ?? DefaultPort,
         Tls = Tls,
-        From = Optional(From),
-        User = Optional(User),
+        From = FormText.Optional(From),
+        User = FormText.Optional(User),
         Password = Password.Length == 0 ? null : Password,
-        CaCertificates = Optional(CaCertificates),
+        CaCertificates = FormText.Optional(CaCertificates),
     };
-
-    private static string? Optional(string text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 }

@@ -37,12 +37,6 @@ public static class NodeAppearance
         LinkState.OneWay => new(Tone.Warning, Shape.Triangle, "One-way", "The peer receives nothing on this link."),
     };
 
-    public static Appearance Of(NodeMode mode) => mode switch
-    {
-        NodeMode.Active => new(Tone.Good, Shape.Disc, "Active", "The node can run resources."),
-        NodeMode.Standby => new(Tone.Neutral, Shape.Ring, "Standby", "The node runs no resources."),
-    };
-
     public static string Product(NodeProduct product) => product switch
     {
         NodeProduct.Unknown => "unknown",

@@ -1,5 +1,3 @@
-using Ha.Web.Client;
-
 namespace Ha.Web.Model;
 
 /// <summary>How long the next move of a group can be expected to take.</summary>

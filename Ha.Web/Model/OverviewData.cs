@@ -1,5 +1,3 @@
-using Ha.Web.Client;
-
 namespace Ha.Web.Model;
 
 /// <summary>The overview's data beyond the snapshot. Each response is null until it has arrived.</summary>

@@ -1,5 +1,3 @@
-using System.Net;
-using Ha.Web.Client;
 using static Ha.Core.Contracts.StatisticsMetric;
 
 namespace Ha.Web.Model;

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using static Ha.Web.Model.ConfigurationTree;
 
 namespace Ha.Web.Model;

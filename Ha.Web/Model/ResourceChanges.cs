@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Ha.Web.Model;
 
 /// <summary>The resources that another configuration would remove from the cluster or add to it.</summary>

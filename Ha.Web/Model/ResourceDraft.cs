@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Ha.Core.Primitives;
 using static Ha.Web.Model.ConfigurationTree;
 

@@ -1,5 +1,3 @@
-using Ha.Web.Client;
-
 namespace Ha.Web.Model;
 
 public sealed record StatisticsQuery(StatisticsSubject Subject, StatisticsRange Range)

@@ -1,5 +1,3 @@
-using Ha.Web.Client;
-
 namespace Ha.Web.Model;
 
 /// <summary>The actions on named API tokens, with their effects.</summary>

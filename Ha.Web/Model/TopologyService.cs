@@ -1,5 +1,3 @@
-using Ha.Web.Client;
-
 namespace Ha.Web.Model;
 
 /// <summary>Where a node sends traffic: a service, a section of haproxy.cfg, or another resource.</summary>

@@ -1,6 +1,4 @@
-using System.Net;
 using System.Threading.RateLimiting;
-using Ha.Web.Client;
 
 namespace Ha.Web.Security;
 

@@ -1,4 +1,3 @@
-using Ha.Web.Client;
 using Microsoft.AspNetCore.Antiforgery;
 
 namespace Ha.Web.Security;

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Security.Claims;
 using System.Security.Cryptography;
-using Ha.Web.Client;
 using Microsoft.AspNetCore.DataProtection;
 
 namespace Ha.Web.Security;

@@ -1,6 +1,4 @@
-using System.Net;
 using System.Net.Http.Headers;
-using Ha.Web.Client;
 
 namespace Ha.Web.Security;
 

@@ -1,5 +1,4 @@
 using System.Threading.RateLimiting;
-using Ha.Web.Client;
 
 namespace Ha.Web.Security;
 

@@ -1,5 +1,3 @@
-using System.Net;
-using Ha.Web.Client;
 using Microsoft.AspNetCore.Authentication;
 
 namespace Ha.Web.Security;

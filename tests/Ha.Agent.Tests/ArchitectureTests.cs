@@ -20,10 +20,4 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ag
         // The daemon, and the command line that starts it
         "Composition", "Drills", "Daemon", "Commands",
     ];
-
-    protected override IReadOnlyList<string> WideConstructors =>
-    [
-        // These connect the loop and the control socket to every feature.
-        "ClusterLoop", "EffectDispatcher", "NodeQueries",
-    ];
 }

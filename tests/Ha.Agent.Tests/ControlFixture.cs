@@ -5,8 +5,6 @@ using System.Text.Json;
 using Ha.Agent.Control;
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
-using Ha.Core.Catalog;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
@@ -51,6 +49,9 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
             Publication = Publication,
             Commands = commands,
             Lateness = new Lateness(),
+            Log = AddToLog,
+            Validate = _ => Task.FromResult(DocumentFindings),
+            WarnOfDocument = message => AddToLog(message.Text),
             SendLimit = sendLimit ?? ControlSources.DefaultSendLimit,
             FirstRequestLimit = firstRequestLimit ?? TimeSpan.FromMinutes(10),
             Documents = Documents(),
@@ -68,7 +69,6 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
     public Publication Publication { get; }
 
     public ClusterSnapshot Snapshot { get; set; } = ExampleCluster.Snapshot();
-
 
     /// <summary>What the agents of this node say about a configuration.</summary>
     public ImmutableArray<DocumentFinding> DocumentFindings { get; set; } = [];
@@ -185,18 +185,9 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
         return Drill;
     }
 
-    Task<ImmutableArray<DocumentFinding>> INodeQueries.CheckAsync(ConfigurationDocument document) =>
-        Task.FromResult(DocumentFindings);
-
-    Task<CommandRejection?> INodeQueries.RefuseStopAsync(
-        OperatorCommand command, ConfigurationDocument? document, CancellationToken cancellation) =>
-        Task.FromResult<CommandRejection?>(null);
-
     string? INodeQueries.SendToPeers(PeerMessage message) => "this agent has no other nodes";
 
-    void INodeQueries.WarnOfDocument(Message message) => ((INodeQueries)this).Log(message.Text);
-
-    void INodeQueries.Log(string line)
+    private void AddToLog(string line)
     {
         lock (gate) log.Add(line);
     }

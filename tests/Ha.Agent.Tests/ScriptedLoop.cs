@@ -38,7 +38,7 @@ internal sealed class ScriptedLoop : IDisposable, IEffectSink
         Loop = new ClusterLoop(
             new LoopEngine(Step, () => deadline, () => SnapshotVersion, Snapshot, static _ => ExampleCluster.State()),
             new LoopClocks(() => new ClusterTime(now, 0), () => (long)Suspended.TotalMicroseconds),
-            media, inputs, this, Publication, Lateness, Keepalive, Keepalive * 4);
+            media, inputs, this, Publication, Lateness, new(Keepalive, Keepalive * 4, static () => false));
     }
 
     public ClusterLoop Loop { get; }
@@ -120,37 +120,16 @@ internal sealed class ScriptedLoop : IDisposable, IEffectSink
         }
     }
 
-    void IEffectSink.Append(ClusterEvent happened) => Inputs.Add($"event {happened.Sentence}");
-
-    void IEffectSink.Answer(AnswerCommand answer) => Inputs.Add($"answer {answer.Ticket}");
-
-    void IEffectSink.Extend(MonotonicTime until)
+    void IEffectSink.Execute(ClusterEffect effect)
     {
+        if (effect is RenewAuthority or GuardAddresses or RememberFullView) return;
+        Inputs.Add(effect switch
+        {
+            AppendEvent append => $"event {append.Event.Sentence}",
+            AnswerCommand response => $"answer {response.Ticket}",
+            _ => effect.GetType().Name,
+        });
     }
-
-    void IEffectSink.Store(StoreConfiguration adopted) => Inputs.Add("store configuration");
-
-    void IEffectSink.Store(ClusterIntents intents) => Inputs.Add("store intents");
-
-    void IEffectSink.Read(ReadDocument asked) => Inputs.Add("read document");
-
-    void IEffectSink.Receive(SideMessageReceived told) => Inputs.Add($"heard {told.Text}");
-
-    void IEffectSink.Guard(ImmutableArray<string> resources)
-    {
-    }
-
-    void IEffectSink.RememberFullView()
-    {
-    }
-
-    void IEffectSink.Probe(RunCheck check) => Inputs.Add("look");
-
-    void IEffectSink.Fence(FenceNode fence) => Inputs.Add("fence");
-
-    void IEffectSink.Ask(QueryArbiter question) => Inputs.Add("ask");
-
-    void IEffectSink.Apply(ApplyServerIntents wanted) => Inputs.Add("apply");
 
     private static string Describe(ClusterInput input) => input switch
     {

@@ -87,7 +87,7 @@ public class PolicyBenchmarks
 
     private static OperationRecord Record(string name, long interval, int code, string digest) => new()
     {
-        Name = name, IntervalMs = interval, Status = OperationStatus.Done, ExitCode = code, ExpectedExitCode = code,
+        Name = name, IntervalMs = interval, Status = ExecutionStatus.Done, ExitCode = code, ExpectedExitCode = code,
         CallId = 1, LastChange = Now.AddMinutes(-10), Digest = digest,
     };
 }

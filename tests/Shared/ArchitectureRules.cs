@@ -15,9 +15,6 @@ public abstract class ArchitectureRules(Assembly assembly, string root)
     /// <summary>Types that every folder may use.</summary>
     protected virtual IReadOnlyList<string> SharedTypes => [];
 
-    /// <summary>The types that exceed the limit of collaborators. An outdated entry fails the test too.</summary>
-    protected virtual IReadOnlyList<string> WideConstructors => [];
-
     protected IEnumerable<(Type From, Type To)> References => TypeReferences.In(assembly)
         .Where(use => IsOwn(use.From) && IsOwn(use.To) && !SharedTypes.Contains(use.To.Name));
 
@@ -55,8 +52,7 @@ public abstract class ArchitectureRules(Assembly assembly, string root)
             && type.GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
                 .Any(static constructor => constructor.GetParameters().Length > MaxCollaborators));
 
-        Assert.Equal(WideConstructors.Order(StringComparer.Ordinal),
-            wide.Select(static type => type.Name).Order(StringComparer.Ordinal));
+        Assert.Empty(wide);
     }
 
     private bool IsOwn(Type type) => $"{type.Namespace}.".StartsWith($"{root}.", StringComparison.Ordinal);

@@ -1,8 +1,6 @@
 using Ha.Agent.Backups;
 using Ha.Agent.Configuration;
 using Ha.Agent.Provisioning;
-using Ha.Agent.State;
-using Ha.Core.Configuration;
 
 namespace Ha.Agent.Commands.Backups;
 

@@ -1,11 +1,8 @@
-using System.Diagnostics;
 using Ha.Agent.Backups;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.Provisioning;
-using Ha.Agent.State;
-using Ha.Core.Configuration;
 
 namespace Ha.Agent.Commands.Backups;
 
@@ -93,7 +90,7 @@ internal static class RestoreCommand
     {
         foreach (var unit in Enumerable.Reverse(HostServices.Own).Where(HostServices.IsActive))
             HostServices.Control("stop", unit);
-        if (IsAgentRunning(paths))
+        if (ControlClient.IsAgentRunning(paths))
         {
             throw new BackupException("nothing was restored, because an agent runs here that systemd does not "
                 + "control; stop it first", ExitCode.Refused);
@@ -129,7 +126,7 @@ internal static class RestoreCommand
         foreach (var finding in reading.Findings) Console.Out.WriteLine($"  {finding}");
         NodeStart.HandOver(reading, paths, runsOn: false);
         if (!NodeStart.Start(paths)) return;
-        for (var clock = Stopwatch.StartNew(); !IsAgentRunning(paths); Thread.Sleep(PollInterval))
+        for (var clock = Stopwatch.StartNew(); !ControlClient.IsAgentRunning(paths); Thread.Sleep(PollInterval))
         {
             if (clock.Elapsed > StartTimeout)
                 throw new BackupException("the files are restored, but ha-agent does not run: journalctl -u ha-agent");
@@ -146,19 +143,6 @@ internal static class RestoreCommand
     // A unit that fails and is restarted again and again is "activating".
     private static bool IsRunning(string unit) =>
         HostServices.Run("/usr/bin/systemctl", ["is-active", "--quiet", unit]).Code == 0;
-
-    private static bool IsAgentRunning(AgentPaths paths)
-    {
-        try
-        {
-            ControlClient.Connect(paths.RuntimeDirectory).Dispose();
-            return true;
-        }
-        catch (NotRunningException)
-        {
-            return false;
-        }
-    }
 
     private static bool IsOwn(string host) => RestorePlan.Resolve(host) is { } address && HostNetwork.IsOwn(address);
 

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Ha.Agent.Commands.Keys;
 
 /// <summary>
@@ -44,5 +42,5 @@ internal sealed record AuthKeysText(string Known, string Used, string Alone)
         line.Split([' ', '\t', '\r', '\f', '\v'], StringSplitOptions.RemoveEmptyEntries);
 
     private static int? IdOf(string[] words) => words is [var first, _, ..]
-        && int.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out var id) ? id : null;
+        && Unsigned.TryParse(first, out int id) ? id : null;
 }

@@ -1,11 +1,8 @@
 using System.Net.Security;
-using System.Net.Sockets;
 using System.Security.Authentication;
-using System.Security.Cryptography;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Control;
 using Ha.Agent.Provisioning;
-using Ha.Agent.State;
 using Ha.Agent.Validation;
 
 namespace Ha.Agent.Commands.Keys;
@@ -73,8 +70,7 @@ internal sealed class KeyCommand(AgentPaths paths)
 
     private List<string> Others()
     {
-        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var nodes = agent.ReadSnapshot().Nodes;
+        var nodes = ControlClient.ReadSnapshot(paths).Nodes;
         if (nodes.FirstOrDefault(static one => one.State != NodeState.Online) is { } away)
         {
             throw new SetupException($"{away.Name} is not online and would be locked out by the new key. "

@@ -1,8 +1,5 @@
-using System.Diagnostics;
 using System.Net.Security;
-using System.Net.Sockets;
 using System.Security.Authentication;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Provisioning;

@@ -1,5 +1,4 @@
 using System.Net.Security;
-using System.Security.Cryptography;
 using Ha.Agent.Commands.Setup;
 using Ha.Agent.Provisioning;
 

@@ -1,6 +1,4 @@
 using Ha.Agent.Provisioning;
-using Ha.Agent.State;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Policy.Model;
 
 namespace Ha.Agent.Commands.Nodes;

@@ -3,7 +3,6 @@ using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.Provisioning;
 using Ha.Agent.Validation;
-using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Commands.Nodes;
 
@@ -75,8 +74,7 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
     {
         if (BootstrapFiles.Read(paths.ConfigDirectory, paths.Node).Configuration is not { } configuration)
             throw new SetupException("this node's configuration already has errors; see `ha-agent check-config`");
-        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        return (configuration.HaCf, agent.ReadSnapshot());
+        return (configuration.HaCf, ControlClient.ReadSnapshot(paths));
     }
 
     private string Known(HaCf cluster, string name)

@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Policy.Model;
 
 namespace Ha.Agent.Commands.Setup;

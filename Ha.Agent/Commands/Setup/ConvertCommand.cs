@@ -1,6 +1,5 @@
 using Ha.Agent.Control;
 using Ha.Agent.Provisioning;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands.Setup;
 
@@ -23,8 +22,7 @@ internal static class ConvertCommand
             return ExitCode.Done;
         }
 
-        ClusterSnapshot snapshot;
-        using (var agent = ControlClient.Connect(paths.RuntimeDirectory)) snapshot = agent.ReadSnapshot();
+        var snapshot = ControlClient.ReadSnapshot(paths);
         RequireStable(snapshot);
         var deadtime = TimeSpan.FromMilliseconds(snapshot.Nodes.Min(static node => node.DeadtimeMs));
         var converted = HaproxyConversion.Convert(present, deadtime);

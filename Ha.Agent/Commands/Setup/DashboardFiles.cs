@@ -1,9 +1,7 @@
 using System.Net.Mail;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
 using Ha.Agent.Provisioning;
-using Ha.Agent.State;
 using Ha.Core.Compatibility.Keepalived;
 
 namespace Ha.Agent.Commands.Setup;
@@ -27,8 +25,6 @@ internal sealed partial class DashboardFiles(
     private const int SecretBytes = 32;
     private const int SessionKeyBytes = 64;
     private const int Years = 50;
-    private const UnixFileMode Owner = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private const UnixFileMode OwnerFolder = Owner | UnixFileMode.UserExecute;
 
     public string TokenFile => Path.Combine(folder, "api-token");
 
@@ -98,9 +94,9 @@ internal sealed partial class DashboardFiles(
         ImmutableArray<string> apis =
             [.. keys.Apis.OrderByDescending(api => api == ApiOf(own))];
         foreach (var one in (string[])[folder, webFolder, Path.Combine(webFolder, "keys")])
-            Directory.CreateDirectory(one, OwnerFolder);
+            Directory.CreateDirectory(one, PrivateFile.DirectoryMode);
         Write(TokenFile, keys.Token + "\n");
-        DurableFile.Replace(CertificateFile, keys.Certificate, Owner);
+        DurableFile.Replace(CertificateFile, keys.Certificate, PrivateFile.Mode);
         Write(ApiSettings, $"""
             {ClusterTexts.Mark}; settings in /etc/default/ha-api take precedence.
             HA_API_TOKEN_FILE={TokenFile}
@@ -108,7 +104,7 @@ internal sealed partial class DashboardFiles(
 
             """);
         var webCertificate = Path.Combine(webFolder, "tls.pfx");
-        DurableFile.Replace(webCertificate, keys.Certificate, Owner);
+        DurableFile.Replace(webCertificate, keys.Certificate, PrivateFile.Mode);
         var id = KeyId().Match(keys.SessionKey).Groups["id"].Value;
         Write(Path.Combine(webFolder, "keys", $"key-{id}.xml"), keys.SessionKey);
         Write(WebSettings, $"""
@@ -135,7 +131,7 @@ internal sealed partial class DashboardFiles(
     }
 
     private static void Write(string path, string text) =>
-        DurableFile.Replace(path, Encoding.UTF8.GetBytes(text), Owner);
+        DurableFile.Replace(path, Encoding.UTF8.GetBytes(text), PrivateFile.Mode);
 
     // ASP.NET's format (IXmlRepository). It creates its own key only when no valid one is left.
     private static string SessionKey(DateTimeOffset now) => $"""

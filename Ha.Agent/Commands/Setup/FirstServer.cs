@@ -2,7 +2,6 @@ using System.Net.NetworkInformation;
 using Ha.Agent.Configuration;
 using Ha.Agent.Provisioning;
 using Ha.Core.Compatibility.Keepalived;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Versions;
 

@@ -1,11 +1,7 @@
-using System.Diagnostics;
 using System.Net.Security;
-using System.Net.Sockets;
 using System.Security.Authentication;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Ha.Agent.Provisioning;
-using Ha.Agent.State;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -1,11 +1,7 @@
-using System.Net.Sockets;
 using Ha.Agent.Configuration;
 using Ha.Agent.Files;
 using Ha.Agent.Provisioning;
 using Ha.Agent.Rollouts;
-using Ha.Agent.State;
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -1,6 +1,3 @@
-using System.Buffers.Binary;
-using System.Text.Json.Serialization;
-
 namespace Ha.Agent.Commands.Setup;
 
 /// <summary>The first message: the joining node's name and its proof of the code.</summary>

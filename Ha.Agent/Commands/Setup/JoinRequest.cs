@@ -1,7 +1,5 @@
 using System.Net.Security;
-using System.Net.Sockets;
 using System.Security.Authentication;
-using System.Security.Cryptography;
 using Ha.Agent.Provisioning;
 
 namespace Ha.Agent.Commands.Setup;

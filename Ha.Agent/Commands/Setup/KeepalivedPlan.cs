@@ -1,11 +1,7 @@
-using Ha.Agent.Programs;
 using Ha.Agent.Provisioning;
-using Ha.Agent.State;
 using Ha.Agent.Vrrp;
 using Ha.Core.Compatibility.Keepalived;
 using Ha.Core.Compatibility.Vrrp;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands.Setup;
 

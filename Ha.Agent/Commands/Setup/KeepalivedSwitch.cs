@@ -2,7 +2,6 @@ using Ha.Agent.Control;
 using Ha.Agent.Hooks;
 using Ha.Agent.Provisioning;
 using Ha.Core.Compatibility.Keepalived;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands.Setup;
 

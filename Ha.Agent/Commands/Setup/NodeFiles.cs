@@ -1,9 +1,6 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.Provisioning;
-using Ha.Agent.State;
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Commands.Setup;
@@ -11,14 +8,13 @@ namespace Ha.Agent.Commands.Setup;
 /// <summary>Validates and writes ha.cf, authkeys and haresources together. Never overwrites existing files.</summary>
 internal sealed class NodeFiles(AgentPaths paths)
 {
-    private const UnixFileMode Secret = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private const UnixFileMode Public = Secret | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
+    private const UnixFileMode Public = PrivateFile.Mode | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
     private const UnixFileMode Folder =
         Public | UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
     // ha.cf comes last: while it is missing, nothing is configured.
     private static readonly ImmutableArray<(string Name, UnixFileMode Mode)> Files =
-        [("haresources", Public), ("authkeys", Secret), ("ha.cf", Public)];
+        [("haresources", Public), ("authkeys", PrivateFile.Mode), ("ha.cf", Public)];
 
     public string Node { get; } = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node).LocalNode;
 
@@ -53,7 +49,7 @@ internal sealed class NodeFiles(AgentPaths paths)
         try
         {
             Directory.CreateDirectory(paths.ConfigDirectory, Folder);
-            Directory.CreateDirectory(staging, Secret | UnixFileMode.UserExecute);
+            Directory.CreateDirectory(staging, PrivateFile.DirectoryMode);
             foreach (var ((name, mode), text) in Files.Zip([haResources, authKeys, haCf]))
                 DurableFile.Replace(Path.Combine(staging, name), Encoding.Latin1.GetBytes(text), mode);
             var reading = BootstrapFiles.Read(staging, Node, HostFactsReader.Read(paths.ConfigDirectory));
@@ -80,7 +76,7 @@ internal sealed class NodeFiles(AgentPaths paths)
     /// <summary>Makes this host unconfigured, and keeps the files.</summary>
     public void MoveToBackup()
     {
-        Directory.CreateDirectory(BackupDirectory, Secret | UnixFileMode.UserExecute);
+        Directory.CreateDirectory(BackupDirectory, PrivateFile.DirectoryMode);
         foreach (var name in Existing)
             File.Move(Path.Combine(paths.ConfigDirectory, name), Path.Combine(BackupDirectory, name));
     }
@@ -97,7 +93,7 @@ internal sealed class NodeFiles(AgentPaths paths)
         string[] earlier = [document, ConfigurationFiles.HistoryPath(state), ConfigurationFiles.IntentsPath(state)];
         foreach (var stale in earlier.Where(Path.Exists))
         {
-            Directory.CreateDirectory(BackupDirectory, Secret | UnixFileMode.UserExecute);
+            Directory.CreateDirectory(BackupDirectory, PrivateFile.DirectoryMode);
             Directory.Move(stale, Path.Combine(BackupDirectory, Path.GetFileName(stale)));
         }
 

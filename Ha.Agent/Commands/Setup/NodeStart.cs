@@ -1,8 +1,6 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.Provisioning;
-using Ha.Agent.State;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands.Setup;
 
@@ -101,7 +99,7 @@ internal static class NodeStart
         ClusterSnapshot? snapshot = null;
         for (var left = timeout; left > TimeSpan.Zero; left -= PollInterval)
         {
-            snapshot = Snapshot(paths) ?? snapshot;
+            snapshot = ControlClient.TryReadSnapshot(paths) ?? snapshot;
             if (snapshot is not null && condition(snapshot)) break;
             Thread.Sleep(PollInterval);
         }
@@ -119,17 +117,4 @@ internal static class NodeStart
         ?? (resource.IsHaproxy && HaproxyParameters.ConfigPaths(resource.Parameters.GetValueOrDefault(
             HaproxyParameters.Config, HaproxyParameters.DefaultConfig))[0] == HaproxyParameters.DefaultConfig
             ? HaproxyParameters.DistributionUnit : null);
-
-    private static ClusterSnapshot? Snapshot(AgentPaths paths)
-    {
-        try
-        {
-            using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-            return agent.ReadSnapshot();
-        }
-        catch (Exception e) when (e is NotRunningException or RequestFailedException)
-        {
-            return null; // the agent is still starting
-        }
-    }
 }

@@ -1,8 +1,5 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Provisioning;
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Configuration;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -1,6 +1,5 @@
 using Ha.Agent.Configuration;
 using Ha.Agent.Provisioning;
-using Ha.Agent.State;
 using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Commands.Setup;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Ha.Agent.Haproxy;
 using Ha.Agent.Provisioning;
 

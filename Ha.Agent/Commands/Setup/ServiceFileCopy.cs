@@ -1,4 +1,4 @@
-using System.Security.Cryptography;
+using Ha.Agent.Files;
 
 namespace Ha.Agent.Commands.Setup;
 
@@ -13,7 +13,6 @@ internal sealed record DifferingFile(string Path, string Reason);
 internal sealed class ServiceFileCopy(string backupDirectory, bool keepFiles, string root = "/")
 {
     private const string HaproxyDirectory = "/etc/haproxy";
-    private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     private static readonly string[] Writable =
         ["/etc", "/opt", "/srv", "/usr/local", "/usr/share", "/var/lib/haproxy", "/var/www"];
@@ -47,11 +46,9 @@ internal sealed class ServiceFileCopy(string backupDirectory, bool keepFiles, st
         path.StartsWith('/') && !path.Any(char.IsControl)
         && path.Split('/').Skip(1).All(static part => part is not ("" or "." or ".."));
 
-    private static bool IsBelow(string path, string directory) =>
-        (path + "/").StartsWith(directory + "/", StringComparison.Ordinal);
-
     private static bool IsWritable(string path) =>
-        Writable.Any(directory => IsBelow(path, directory)) && !Protected.Any(directory => IsBelow(path, directory));
+        Writable.Any(directory => Confinement.IsWithin(path, directory))
+            && !Protected.Any(directory => Confinement.IsWithin(path, directory));
 
     private string? ApplyDirectory(ServiceFile directory)
     {
@@ -63,10 +60,10 @@ internal sealed class ServiceFileCopy(string backupDirectory, bool keepFiles, st
         }
 
         var exists = Directory.Exists(local);
-        if (exists && (keepFiles || !IsBelow(directory.Path, HaproxyDirectory))) return null;
+        if (exists && (keepFiles || !Confinement.IsWithin(directory.Path, HaproxyDirectory))) return null;
         // The files below it are listed themselves.
         if (keepFiles || !IsWritable(directory.Path)) return directory.Entries is [] ? "it is missing" : null;
-        if (!exists) Directory.CreateDirectory(local, Private | UnixFileMode.UserExecute);
+        if (!exists) Directory.CreateDirectory(local, PrivateFile.DirectoryMode);
         SetAccess(local, directory);
         return null;
     }
@@ -81,7 +78,7 @@ internal sealed class ServiceFileCopy(string backupDirectory, bool keepFiles, st
         if (present is { IsFile: false }) return "it is not a regular file on this node";
         if (!IsWritable(file.Path)) return "a join does not write to this directory";
         // Such as the system's certificate authorities, or /etc/hosts as a list.
-        if (present is not null && !file.BelongsToService && !IsBelow(file.Path, HaproxyDirectory))
+        if (present is not null && !file.BelongsToService && !Confinement.IsWithin(file.Path, HaproxyDirectory))
             return "its content differs, and other programs on this host may use it";
         if (file.Content is null) return $"a join copies at most {ServiceFile.MaxTotalBytes >> 20} MiB";
         if (present is not null) BackUp(local, file.Path);
@@ -99,7 +96,7 @@ internal sealed class ServiceFileCopy(string backupDirectory, bool keepFiles, st
     private void BackUp(string local, string path)
     {
         var copy = Path.Join(backupDirectory, path);
-        Directory.CreateDirectory(backupDirectory, Private | UnixFileMode.UserExecute);
+        Directory.CreateDirectory(backupDirectory, PrivateFile.DirectoryMode);
         Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
         File.Copy(local, copy);
     }
@@ -110,11 +107,7 @@ internal sealed class ServiceFileCopy(string backupDirectory, bool keepFiles, st
         var temporary = Path.Join(Path.GetDirectoryName(local), $".ha-join-{Guid.NewGuid():N}");
         try
         {
-            var options = new FileStreamOptions
-            {
-                Mode = FileMode.CreateNew, Access = FileAccess.Write, UnixCreateMode = Private,
-            };
-            using (var stream = new FileStream(temporary, options))
+            using (var stream = PrivateFile.Create(temporary))
             {
                 stream.Write(file.Content);
                 stream.Flush(flushToDisk: true);

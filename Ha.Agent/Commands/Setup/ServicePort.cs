@@ -22,16 +22,5 @@ internal static class ServicePort
         .Min(static listener => (int?)listener.Port);
 
     // Without access to its descriptors, the listeners of all processes would be returned.
-    private static bool MayInspect(int process)
-    {
-        try
-        {
-            return new DirectoryInfo($"/proc/{process}/fd").EnumerateFileSystemInfos()
-                .FirstOrDefault()?.LinkTarget is not null;
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return false;
-        }
-    }
+    private static bool MayInspect(int process) => FileErrors.OrDefault(() => ProcessTable.OpenFiles(process).Any());
 }

@@ -1,8 +1,5 @@
 using Ha.Agent.Provisioning;
-using Ha.Agent.State;
 using Ha.Agent.Validation;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands.Setup;
 

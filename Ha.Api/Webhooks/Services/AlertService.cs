@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Api.Webhooks.Services;
 
 /// <summary>A messaging service with its own protocol. A credential in its URL is never shown.</summary>

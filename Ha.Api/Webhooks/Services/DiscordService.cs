@@ -1,6 +1,3 @@
-using System.Text;
-using System.Text.Json.Nodes;
-
 namespace Ha.Api.Webhooks.Services;
 
 /// <summary>Discord's endpoint "Execute Webhook".</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace Ha.Api.Webhooks.Services;
 
 /// <summary>PagerDuty's Events API v2. The secret is the routing key, and the URL contains no credential.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace Ha.Api.Webhooks.Services;
 
 /// <summary>The method <c>sendMessage</c> of the Telegram Bot API.</summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
@@ -252,7 +251,7 @@ public static class AuthKeysParser
         private static string Name(AuthenticationMethod method) => method.ToString().ToLowerInvariant();
 
         private static int? ReadId(string text) =>
-            text.Length <= 9 && int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
+            text.Length <= 9 && Unsigned.TryParse(text, out int id)
                 && id <= HighestId ? id : null;
     }
 }

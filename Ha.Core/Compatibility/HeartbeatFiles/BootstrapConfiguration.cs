@@ -1,7 +1,5 @@
 using Ha.Core.Configuration;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Driver;
-using Ha.Core.Model;
 using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;

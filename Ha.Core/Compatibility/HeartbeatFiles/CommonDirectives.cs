@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
 /// <summary>

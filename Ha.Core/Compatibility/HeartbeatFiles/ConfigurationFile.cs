@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
 /// <summary>A configuration file as the driver found it.</summary>

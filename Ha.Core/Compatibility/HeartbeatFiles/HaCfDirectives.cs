@@ -119,28 +119,9 @@ internal static class HaCfDirectives
     {
         if (name.Length > 40) return null;
         var lower = name.ToLowerInvariant();
-        var (directive, distance) = All.Select(d => (d.Name, Distance: Distance(lower, d.Name))).MinBy(d => d.Distance);
+        var (directive, distance) =
+            All.Select(d => (d.Name, Distance: NearestName.Distance(lower, d.Name))).MinBy(d => d.Distance);
         return distance <= (directive.Length <= 4 ? 1 : 2) ? directive : null;
-    }
-
-    // Levenshtein distance.
-    private static int Distance(string a, string b)
-    {
-        var row = new int[b.Length + 1];
-        for (var j = 0; j <= b.Length; j++) row[j] = j;
-        for (var i = 1; i <= a.Length; i++)
-        {
-            var diagonal = row[0];
-            row[0] = i;
-            for (var j = 1; j <= b.Length; j++)
-            {
-                var replaced = diagonal + (a[i - 1] == b[j - 1] ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.Min(replaced, Math.Min(row[j], row[j - 1]) + 1);
-            }
-        }
-
-        return row[b.Length];
     }
 
     private static HaCfDirective Acted(

@@ -15,12 +15,8 @@ public static class HaCfParser
 
     /// <summary>Reads ha.cf. Never throws; every error is a finding.</summary>
     /// <param name="text">Content, one character per byte.</param>
+    /// <param name="nodes">Returned despite unrelated errors; empty if they are unknown.</param>
     /// <returns>The configuration; null when an error makes it unusable.</returns>
-    public static HaCf? Parse(
-        string file, string text, string localNode, HostFacts host, ICollection<ConfigurationFinding> findings) =>
-        Parse(file, text, localNode, host, findings, out _);
-
-    /// <summary>Also returns the nodes despite unrelated errors; empty if they are unknown.</summary>
     internal static HaCf? Parse(
         string file, string text, string localNode, HostFacts host, ICollection<ConfigurationFinding> findings,
         out ImmutableArray<string> nodes)

@@ -1,4 +1,3 @@
-using System.Globalization;
 using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;

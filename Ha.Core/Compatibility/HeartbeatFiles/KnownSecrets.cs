@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
 /// <summary>Secrets that many clusters share, because a command or an example put them in authkeys.</summary>

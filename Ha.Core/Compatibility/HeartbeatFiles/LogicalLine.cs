@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
 /// <summary>A word of haresources and the line that it begins in.</summary>

@@ -1,4 +1,3 @@
-using Ha.Core.Model;
 using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;

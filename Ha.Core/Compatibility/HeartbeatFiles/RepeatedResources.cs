@@ -1,5 +1,3 @@
-using System.Globalization;
-using Ha.Core.Model;
 using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;

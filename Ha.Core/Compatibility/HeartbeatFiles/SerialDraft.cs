@@ -1,4 +1,3 @@
-using System.Globalization;
 using static Ha.Core.Compatibility.HeartbeatFiles.HeartbeatTime;
 using static Ha.Core.Primitives.FileFindings;
 
@@ -36,7 +35,7 @@ internal sealed class SerialDraft(HostFacts host, MediaDraft media, ValueCheck c
 
     public void SetBaud(DirectiveValue value)
     {
-        if (!int.TryParse(value.Text, NumberStyles.None, CultureInfo.InvariantCulture, out var rate)
+        if (!Unsigned.TryParse(value.Text, out int rate)
             || !BaudRates.Contains(rate))
         {
             check.Error(value, $"{Quote(value.Text)} is not a supported baud rate",

@@ -1,5 +1,3 @@
-using Ha.Core.Configuration.Documents;
-
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
 /// <summary>A <c>stonith</c> or <c>stonith_host</c> line of ha.cf.</summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
@@ -82,8 +81,7 @@ internal sealed class ValueCheck(FileFindings findings)
 
     public int? Number(DirectiveValue value, int least, int most, string what = "value")
     {
-        if (int.TryParse(value.Text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            && number >= least && number <= most) return number;
+        if (Unsigned.TryParse(value.Text, out int number) && number >= least && number <= most) return number;
         Error(value, $"the {what} {Quote(value.Text)} is not an integer from {least} to {most}",
             $"use digits only, in the range {least} to {most}");
         return null;

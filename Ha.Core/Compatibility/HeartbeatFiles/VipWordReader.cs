@@ -1,5 +1,3 @@
-using System.Globalization;
-using Ha.Core.Model;
 using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
@@ -111,7 +109,7 @@ internal sealed class VipWordReader(HostFacts host, FileFindings findings)
             : Prefix(text, 32);
 
     private static int? Prefix(string text, int most) =>
-        text.Length <= 3 && int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var length)
+        text.Length <= 3 && Unsigned.TryParse(text, out int length)
             && length >= 1 && length <= most
             ? length : null;
 

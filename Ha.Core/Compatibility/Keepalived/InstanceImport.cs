@@ -1,6 +1,4 @@
 using Ha.Core.Configuration;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
 
 namespace Ha.Core.Compatibility.Keepalived;
 

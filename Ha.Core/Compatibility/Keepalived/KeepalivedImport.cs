@@ -1,6 +1,4 @@
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
-using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Compatibility.Keepalived;
 

@@ -1,8 +1,5 @@
 using Ha.Core.Configuration;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
-using Ha.Core.Model;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Compatibility.Keepalived;

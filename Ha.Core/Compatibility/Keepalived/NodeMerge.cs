@@ -1,7 +1,6 @@
 using System.Net;
 using Ha.Core.Compatibility.Vrrp;
 using Ha.Core.Configuration;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Core.Compatibility.Keepalived;
 

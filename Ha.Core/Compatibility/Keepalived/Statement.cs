@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Core.Compatibility.Keepalived;
 
 /// <summary>A line of keepalived.conf with its block. Reading a setting records its outcome in the report.</summary>

@@ -1,7 +1,5 @@
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;
-using Ha.Core.Model;
 
 namespace Ha.Core.Compatibility.Keepalived;
 

@@ -1,6 +1,3 @@
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Policy.Model;
-
 namespace Ha.Core.Compatibility.Keepalived;
 
 /// <summary>Finds weighted checks whose failure on the preferred node moves nothing.</summary>

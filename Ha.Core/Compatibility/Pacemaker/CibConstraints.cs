@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Compatibility.Pacemaker;
 

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Compatibility.Pacemaker;

@@ -1,7 +1,6 @@
 using System.IO;
 using System.Xml;
 using System.Xml.Linq;
-using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Compatibility.Pacemaker;
 

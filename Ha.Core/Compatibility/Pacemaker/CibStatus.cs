@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.Xml.Linq;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Compatibility.Pacemaker;
@@ -110,17 +108,17 @@ internal static class CibStatus
         _ => code,
     };
 
-    private static OperationStatus? Status(long? code) => code switch
+    private static ExecutionStatus? Status(long? code) => code switch
     {
-        -1 => OperationStatus.Pending,
-        0 => OperationStatus.Done,
-        1 => OperationStatus.Cancelled,
-        2 => OperationStatus.TimedOut,
-        3 => OperationStatus.NotSupported,
-        4 or 8 or 9 or 10 or 11 or 12 or 13 => OperationStatus.Error,
-        5 => OperationStatus.HardError,
-        6 => OperationStatus.FatalError,
-        7 => OperationStatus.NotInstalled,
+        -1 => ExecutionStatus.Pending,
+        0 => ExecutionStatus.Done,
+        1 => ExecutionStatus.Cancelled,
+        2 => ExecutionStatus.TimedOut,
+        3 => ExecutionStatus.NotSupported,
+        4 or 8 or 9 or 10 or 11 or 12 or 13 => ExecutionStatus.Error,
+        5 => ExecutionStatus.HardError,
+        6 => ExecutionStatus.FatalError,
+        7 => ExecutionStatus.NotInstalled,
         _ => null,
     };
 

@@ -1,7 +1,5 @@
 using System.Buffers.Binary;
 using System.Net;
-using System.Text;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Core.Compatibility.Vrrp;
 
@@ -99,21 +97,9 @@ public sealed record Advertisement
     {
         var source = envelope.Source.GetAddressBytes();
         if (source.Length == 16) kind = VrrpChecksum.PseudoHeader;
-        var sum = Add(message);
-        if (message[0] >> 4 == 3 && kind != VrrpChecksum.MessageOnly)
-        {
-            var destination = kind == VrrpChecksum.PseudoHeader ? envelope.Destination : DefaultGroup(isV6: false);
-            sum += Add(source) + Add(destination.GetAddressBytes()) + IpProtocol + message.Length;
-        }
-
-        while (sum > ushort.MaxValue) sum = (sum & ushort.MaxValue) + (sum >> 16);
-        return (ushort)(ushort.MaxValue - sum);
-    }
-
-    private static int Add(ReadOnlySpan<byte> bytes)
-    {
-        var sum = 0;
-        for (var i = 0; i < bytes.Length; i += 2) sum += BinaryPrimitives.ReadUInt16BigEndian(bytes[i..]);
-        return sum;
+        if (message[0] >> 4 != 3 || kind == VrrpChecksum.MessageOnly) return InternetChecksum.Of(message);
+        var destination = kind == VrrpChecksum.PseudoHeader ? envelope.Destination : DefaultGroup(isV6: false);
+        var addresses = InternetChecksum.Sum([.. source, .. destination.GetAddressBytes()]);
+        return InternetChecksum.Of(message, addresses + IpProtocol + message.Length);
     }
 }

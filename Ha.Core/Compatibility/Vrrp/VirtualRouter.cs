@@ -1,5 +1,4 @@
 using System.Net;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Driver;
 
 namespace Ha.Core.Compatibility.Vrrp;

@@ -1,5 +1,3 @@
-using Ha.Core.Policy.Model;
-
 namespace Ha.Core.Configuration.Documents;
 
 /// <summary>

@@ -1,11 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Encodings.Web;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
-using Ha.Core.Model;
 using Ha.Core.Model.Safety;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Configuration.Documents;

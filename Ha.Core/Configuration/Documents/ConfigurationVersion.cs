@@ -25,15 +25,11 @@ public readonly record struct ConfigurationVersion(long Epoch, long Update) : IC
     {
         version = None;
         var dot = text.IndexOf('.', StringComparison.Ordinal);
-        if (dot < 0 || !TryParseNumber(text.AsSpan(0, dot), out var epoch)
-            || !TryParseNumber(text.AsSpan(dot + 1), out var update)) return false;
+        if (dot < 0 || !Unsigned.TryParse(text.AsSpan(0, dot), out long epoch)
+            || !Unsigned.TryParse(text.AsSpan(dot + 1), out long update)) return false;
         version = new ConfigurationVersion(epoch, update);
         return true;
     }
-
-    private static bool TryParseNumber(ReadOnlySpan<char> text, out long number) =>
-        long.TryParse(text, System.Globalization.NumberStyles.None, System.Globalization.CultureInfo.InvariantCulture,
-            out number);
 
     public override string ToString() => $"{Epoch}.{Update}";
 }

@@ -1,5 +1,3 @@
-using Ha.Core.Model;
-
 namespace Ha.Core.Configuration.Documents;
 
 /// <summary>Omitted fields have the defaults of <see cref="CheckDefinition"/>.</summary>

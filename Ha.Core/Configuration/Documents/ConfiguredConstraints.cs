@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Configuration.Documents;

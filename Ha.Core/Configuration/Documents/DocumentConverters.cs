@@ -1,7 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
-using Ha.Core.Policy.Model;
-
 namespace Ha.Core.Configuration.Documents;
 
 /// <summary>Scores as the document writes them: whole numbers, <c>"INFINITY"</c> and <c>"-INFINITY"</c>.</summary>

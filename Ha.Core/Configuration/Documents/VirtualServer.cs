@@ -1,5 +1,3 @@
-using Ha.Core.Model;
-
 namespace Ha.Core.Configuration.Documents;
 
 /// <summary>A layer-4 service that the kernel's IPVS balances (docs/director.md).</summary>

@@ -1,4 +1,3 @@
-using System.Text;
 using static Ha.Core.Configuration.LoadBalancer.HaproxyWriter;
 
 namespace Ha.Core.Configuration.LoadBalancer;

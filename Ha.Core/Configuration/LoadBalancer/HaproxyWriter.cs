@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Core.Configuration.LoadBalancer;
 
 /// <summary>Collects sections and files, and quotes values for HAProxy's parser.</summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net;
 
 namespace Ha.Core.Configuration.LoadBalancer;
@@ -19,9 +18,7 @@ public sealed record HostPort(string Host, int Port, bool IsName = false)
     public static HostPort? TryParse(string text)
     {
         var colon = text.LastIndexOf(':');
-        if (colon < 1
-            || !ushort.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
-            || port == 0) return null;
+        if (colon < 1 || !Unsigned.TryParse(text.AsSpan(colon + 1), out ushort port) || port == 0) return null;
         var host = text[..colon];
         if (host is ['[', .. var inner, ']'])
         {

@@ -1,6 +1,3 @@
-using System.Text;
-using Ha.Core.Configuration.Documents;
-
 namespace Ha.Core.Configuration.LoadBalancer;
 
 /// <summary>

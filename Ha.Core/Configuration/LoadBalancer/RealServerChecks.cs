@@ -1,6 +1,3 @@
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
-
 namespace Ha.Core.Configuration.LoadBalancer;
 
 /// <summary>Points the health checks of a virtual server at each of its real servers.</summary>

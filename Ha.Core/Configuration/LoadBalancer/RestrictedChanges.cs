@@ -1,5 +1,3 @@
-using Ha.Core.Model;
-
 namespace Ha.Core.Configuration.LoadBalancer;
 
 /// <summary>

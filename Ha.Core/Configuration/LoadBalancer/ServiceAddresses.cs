@@ -1,7 +1,3 @@
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
-using Ha.Core.Policy.Model;
-
 namespace Ha.Core.Configuration.LoadBalancer;
 
 /// <summary>Adds and removes the virtual IPs that are created for services.</summary>

@@ -1,6 +1,3 @@
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
-
 namespace Ha.Core.Configuration.LoadBalancer;
 
 /// <summary>The HAProxies and virtual IPs of a configuration, and how they belong together.</summary>

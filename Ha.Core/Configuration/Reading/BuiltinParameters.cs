@@ -1,5 +1,3 @@
-using System.Globalization;
-using Ha.Core.Model;
 using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Configuration.Reading;
@@ -20,8 +18,7 @@ internal sealed class BuiltinParameters(string type, ImmutableArray<string> know
         foreach (var number in numbers)
         {
             if (!values.TryGetValue(number.Name, out var text)) continue;
-            if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
-                && value >= number.Min && value <= number.Max) continue;
+            if (Unsigned.TryParse(text, out int value) && value >= number.Min && value <= number.Max) continue;
             findings.Error(Pointer.To(pointer, number.Name),
                 $"{Quote(text)} is not a whole number of {number.Unit} from {number.Min} to {number.Max}",
                 $"use a value such as `\"{number.Preset}\"`");

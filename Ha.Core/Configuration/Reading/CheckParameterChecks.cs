@@ -1,7 +1,4 @@
-using System.Globalization;
 using System.Net;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
 using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Configuration.Reading;
@@ -87,7 +84,7 @@ internal sealed class CheckParameterChecks(DocumentFindings findings)
             CheckValue.Text => (value.Length > 0, "a non-empty string"),
             CheckValue.Address => (IsAddress(value), "an IP address in canonical form"),
             CheckValue.Interface => (VipChecks.IsInterface(value), "a valid interface name"),
-            CheckValue.Number => (long.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            CheckValue.Number => (Unsigned.TryParse(value, out long number)
                 && number >= parameter.Min && number <= parameter.Max,
                 $"an integer from {parameter.Min} to {parameter.Max}"),
             CheckValue.Path => (value.StartsWith('/') && value.Length > 1, "an absolute path"),

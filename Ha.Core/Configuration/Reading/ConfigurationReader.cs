@@ -1,7 +1,5 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Unicode;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Configuration.Reading;

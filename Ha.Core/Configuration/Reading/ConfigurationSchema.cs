@@ -1,8 +1,6 @@
-using System.Buffers;
 using System.Text.Encodings.Web;
-using System.Text.Json;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Policy.Model;
+using System.Text.Json.Nodes;
+using Keyword = (string Name, System.Text.Json.Nodes.JsonNode? Value);
 
 namespace Ha.Core.Configuration.Reading;
 
@@ -15,33 +13,20 @@ public static class ConfigurationSchema
     private const string MomentPattern =
         @"^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}(:[0-9]{2}(\.[0-9]+)?)?(Z|[+-][0-9]{2}:[0-9]{2})$";
 
+    private static readonly JsonSerializerOptions Layout =
+        new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
     /// <summary>Writes the schema as UTF-8; always the same text.</summary>
     public static byte[] Write()
     {
-        var buffer = new ArrayBufferWriter<byte>();
-        using (var json = new Utf8JsonWriter(buffer, new JsonWriterOptions
-        {
-            Indented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        }))
-        {
-            json.WriteStartObject();
-            json.WriteString("$schema", "https://json-schema.org/draft/2020-12/schema");
-            json.WriteString("$id", "urn:ha-appliance:cluster-configuration");
-            json.WriteString("title", "HaAppliance cluster configuration");
-            Members(DocumentShapes.Document, json);
-            json.WriteStartObject("$defs");
-            foreach (var shape in Objects(DocumentShapes.Document))
-            {
-                json.WriteStartObject(shape.Name);
-                Members(shape, json);
-                json.WriteEndObject();
-            }
-
-            json.WriteEndObject();
-            json.WriteEndObject();
-        }
-
-        return [.. buffer.WrittenSpan, (byte)'\n'];
+        var schema = Object(
+        [
+            ("$schema", "https://json-schema.org/draft/2020-12/schema"),
+            ("$id", "urn:ha-appliance:cluster-configuration"), ("title", "HaAppliance cluster configuration"),
+            .. Members(DocumentShapes.Document),
+            ("$defs", Objects(DocumentShapes.Document).ToJsonObject(of => of.Name, of => Object(Members(of)))),
+        ]);
+        return Encoding.UTF8.GetBytes(schema.ToJsonString(Layout) + "\n");
     }
 
     /// <summary>The distinct nested objects, sorted by name.</summary>
@@ -61,125 +46,50 @@ public static class ConfigurationSchema
         return [.. found.Values];
     }
 
-    private static void Members(ObjectShape shape, Utf8JsonWriter json)
-    {
-        json.WriteString("description", shape.Meaning + ".");
-        json.WriteString("type", "object");
-        json.WriteBoolean("additionalProperties", false);
-        json.WriteStartObject("properties");
-        foreach (var member in shape.Members)
-        {
-            json.WriteStartObject(member.Name);
-            json.WriteString("description", Describe(member));
-            Value(member.Value, json);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndObject();
-        if (!shape.Members.Any(member => member.Required)) return;
-        json.WriteStartArray("required");
-        foreach (var member in shape.Members.Where(member => member.Required)) json.WriteStringValue(member.Name);
-        json.WriteEndArray();
-    }
-
     // JSON Schema has no keyword for the bounds of a duration.
     private static string Describe(MemberShape member) => $"{member.Meaning}."
         + (member.Value is DurationShape duration ? $" Range: {duration.Range}." : "")
         + (member.Default is { } preset ? $" Default: {preset}." : "");
 
-    private static void Value(Shape shape, Utf8JsonWriter json)
-    {
-        switch (shape)
-        {
-            case ObjectShape known:
-                json.WriteString("$ref", $"#/$defs/{known.Name}");
-                break;
-            case ReferenceShape reference:
-                json.WriteString("$ref", $"#/$defs/{reference.Name}");
-                break;
-            case ListShape list:
-                List(list, json);
-                break;
-            case MapShape names:
-                Names(names, json);
-                break;
-            case TextShape text:
-                Text(text.Pattern, text.MaxLength, json);
-                break;
-            case EnumShape words:
-                json.WriteStartArray("enum");
-                foreach (var word in words.Choices) json.WriteStringValue(word);
-                json.WriteEndArray();
-                break;
-            case FlagShape:
-                json.WriteString("type", "boolean");
-                break;
-            case NumberShape number:
-                Number(number.Min, number.Max, json);
-                break;
-            case ScoreShape score:
-                ScoreOf(score, json);
-                break;
-            case DurationShape:
-                Text(DurationText.Pattern, null, json);
-                break;
-            case TimestampShape:
-                Text(MomentPattern, null, json);
-                break;
-            default:
-                throw new InvalidOperationException($"No schema for {shape.GetType().Name}.");
-        }
-    }
+    private static Keyword[] Members(ObjectShape shape) =>
+    [
+        ("description", shape.Meaning + "."), ("type", "object"), ("additionalProperties", false),
+        ("properties", shape.Members.ToJsonObject(
+            member => member.Name, member => Object([("description", Describe(member)), .. Value(member.Value)]))),
+        ("required", shape.Members.Any(member => member.Required)
+            ? shape.Members.Where(member => member.Required).ToJsonArray(member => member.Name) : null),
+    ];
 
-    private static void List(ListShape list, Utf8JsonWriter json)
+    private static Keyword[] Value(Shape shape) => shape switch
     {
-        json.WriteString("type", "array");
-        if (list.Min > 0) json.WriteNumber("minItems", list.Min);
-        json.WriteNumber("maxItems", list.Max);
-        json.WriteStartObject("items");
-        Value(list.Item, json);
-        json.WriteEndObject();
-    }
+        ObjectShape known => [("$ref", $"#/$defs/{known.Name}")],
+        ReferenceShape reference => [("$ref", $"#/$defs/{reference.Name}")],
+        ListShape list =>
+        [
+            ("type", "array"), ("minItems", list.Min > 0 ? list.Min : null), ("maxItems", list.Max),
+            ("items", Object(Value(list.Item))),
+        ],
+        MapShape map =>
+        [
+            ("type", "object"), ("minProperties", map.Min > 0 ? map.Min : null), ("maxProperties", map.Max),
+            ("propertyNames", Object(Value(map.Key))), ("additionalProperties", Object(Value(map.Value))),
+        ],
+        TextShape text => [("type", "string"), ("pattern", text.Pattern), ("maxLength", text.MaxLength)],
+        EnumShape choice => [("enum", choice.Choices.ToJsonArray())],
+        FlagShape => [("type", "boolean")],
+        NumberShape number => Number(number.Min, number.Max),
+        ScoreShape { CanBeNegative: true } => Scores(1 - Score.Infinity, ScoreText.Infinity, ScoreText.MinusInfinity),
+        ScoreShape => Scores(0, ScoreText.Infinity),
+        DurationShape => [("type", "string"), ("pattern", DurationText.Pattern)],
+        TimestampShape => [("type", "string"), ("pattern", MomentPattern)],
+        _ => throw new InvalidOperationException($"No schema for {shape.GetType().Name}."),
+    };
 
-    private static void Names(MapShape names, Utf8JsonWriter json)
-    {
-        json.WriteString("type", "object");
-        if (names.Min > 0) json.WriteNumber("minProperties", names.Min);
-        json.WriteNumber("maxProperties", names.Max);
-        json.WriteStartObject("propertyNames");
-        Text(names.Key.Pattern, names.Key.MaxLength, json);
-        json.WriteEndObject();
-        json.WriteStartObject("additionalProperties");
-        Text(names.Value.Pattern, names.Value.MaxLength, json);
-        json.WriteEndObject();
-    }
+    private static Keyword[] Number(long min, long max) => [("type", "integer"), ("minimum", min), ("maximum", max)];
 
-    private static void Text(string pattern, int? maxLength, Utf8JsonWriter json)
-    {
-        json.WriteString("type", "string");
-        json.WriteString("pattern", pattern);
-        if (maxLength is { } max) json.WriteNumber("maxLength", max);
-    }
+    private static Keyword[] Scores(int min, params string[] infinite) =>
+        [("anyOf", new JsonArray(Object(Number(min, Score.Infinity - 1)), Object([("enum", infinite.ToJsonArray())])))];
 
-    private static void Number(long min, long max, Utf8JsonWriter json)
-    {
-        json.WriteString("type", "integer");
-        json.WriteNumber("minimum", min);
-        json.WriteNumber("maximum", max);
-    }
-
-    private static void ScoreOf(ScoreShape score, Utf8JsonWriter json)
-    {
-        json.WriteStartArray("anyOf");
-        json.WriteStartObject();
-        Number(score.CanBeNegative ? 1 - Score.Infinity : 0, Score.Infinity - 1, json);
-        json.WriteEndObject();
-        json.WriteStartObject();
-        json.WriteStartArray("enum");
-        json.WriteStringValue(ScoreText.Infinity);
-        if (score.CanBeNegative) json.WriteStringValue(ScoreText.MinusInfinity);
-        json.WriteEndArray();
-        json.WriteEndObject();
-        json.WriteEndArray();
-    }
+    private static JsonObject Object(Keyword[] keywords) => keywords.Where(keyword => keyword.Value is not null)
+        .ToJsonObject(keyword => keyword.Name, keyword => keyword.Value);
 }

@@ -1,4 +1,3 @@
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 using static Ha.Core.Configuration.Reading.CommonShapes;
 

@@ -1,4 +1,3 @@
-using Ha.Core.Configuration.Documents;
 using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Configuration.Reading;

@@ -1,6 +1,3 @@
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
-using Ha.Core.Policy.Model;
 using static Ha.Core.Configuration.Reading.CommonShapes;
 
 namespace Ha.Core.Configuration.Reading;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Ha.Core.Configuration.Reading;
 
 /// <summary>Counts values before parsing, so that an oversized configuration costs one pass and no memory.</summary>

@@ -1,4 +1,3 @@
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Configuration.Reading;

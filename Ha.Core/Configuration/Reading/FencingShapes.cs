@@ -1,5 +1,3 @@
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
 using Ha.Core.Model.Safety;
 using static Ha.Core.Configuration.Reading.CommonShapes;
 

@@ -1,6 +1,4 @@
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
-using Ha.Core.Model;
 
 namespace Ha.Core.Configuration.Reading;
 

@@ -1,5 +1,3 @@
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Policy.Model;
 using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Configuration.Reading;

@@ -1,5 +1,3 @@
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
 using static Ha.Core.Configuration.Reading.CommonShapes;
 
 namespace Ha.Core.Configuration.Reading;

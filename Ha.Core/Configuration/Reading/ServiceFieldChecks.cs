@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text;
 using Ha.Core.Configuration.LoadBalancer;
 using static Ha.Core.Primitives.FileFindings;
 
@@ -147,15 +145,13 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
         var parts = text.Split('/', 2);
         var isV4 = IpText.TryParseV4(parts[0], out var address) && IpText.ShowV4(address) == parts[0];
         return (isV4 || IpText.CanonicalV6(parts[0]) is not null)
-            && (parts.Length == 1 || Number(parts[1]) <= (isV4 ? 32 : 128));
+            && (parts.Length == 1 || Unsigned.Parse<int>(parts[1]) <= (isV4 ? 32 : 128));
     }
 
     private static bool IsStatusRange(string text)
     {
         var bounds = text.Split('-', 2);
-        return Number(bounds[0]) is >= 100 and var first && Number(bounds[^1]) is <= 599 and var last && first <= last;
+        return Unsigned.Parse<int>(bounds[0]) is >= 100 and var first
+            && Unsigned.Parse<int>(bounds[^1]) is <= 599 and var last && first <= last;
     }
-
-    private static int? Number(string text) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

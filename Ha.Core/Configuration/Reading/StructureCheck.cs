@@ -1,7 +1,4 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Policy.Model;
 using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Configuration.Reading;

@@ -1,5 +1,3 @@
-using System.Globalization;
-using Ha.Core.Model;
 using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Configuration.Reading;
@@ -96,7 +94,7 @@ internal sealed class VipChecks(DocumentFindings findings)
             var at = Pointer.To(pointer, VipParameters.Prefix);
             var maxPrefix = isV4 ? 32 : 128;
             if (text.Length > 3 || text.StartsWith('0')
-                || !int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var prefix)
+                || !Unsigned.TryParse(text, out int prefix)
                 || prefix > maxPrefix)
                 findings.Error(at, $"{Quote(text)} is not a prefix length from 1 to {maxPrefix}",
                     isV4 ? "use a value such as `\"24\"` for 255.255.255.0" : "use a value such as `\"64\"`");

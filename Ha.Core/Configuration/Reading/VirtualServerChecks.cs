@@ -1,4 +1,3 @@
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using static Ha.Core.Primitives.FileFindings;
 

@@ -1,4 +1,3 @@
-using Ha.Core.Configuration.Documents;
 using static Ha.Core.Configuration.Reading.CommonShapes;
 
 namespace Ha.Core.Configuration.Reading;

@@ -1,8 +1,5 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
-using Ha.Core.Model;
 
 namespace Ha.Core.Configuration.Versions;
 

@@ -1,5 +1,3 @@
-using Ha.Core.Configuration.Documents;
-
 namespace Ha.Core.Configuration.Versions;
 
 /// <summary>A document that was adopted: which, when, by whom and why.</summary>

@@ -1,4 +1,3 @@
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 
 namespace Ha.Core.Configuration.Versions;

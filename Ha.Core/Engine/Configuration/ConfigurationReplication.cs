@@ -1,4 +1,3 @@
-using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;

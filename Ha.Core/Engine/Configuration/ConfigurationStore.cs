@@ -1,10 +1,8 @@
-using Ha.Core.Configuration;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Engine.Controller;
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Fencing;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Configuration;
 

@@ -1,5 +1,3 @@
-using Ha.Core.Configuration;
-
 namespace Ha.Core.Engine.Configuration;
 
 /// <summary>Rejects a configuration that a member's release cannot read: that member could not take over.</summary>

@@ -1,5 +1,4 @@
 using Ha.Core.Compatibility.HeartbeatPeer;
-using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;

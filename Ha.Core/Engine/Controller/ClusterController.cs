@@ -2,7 +2,6 @@ using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Fencing;
 using Ha.Core.Engine.Membership;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Controller;
 

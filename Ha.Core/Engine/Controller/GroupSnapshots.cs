@@ -1,4 +1,3 @@
-using Ha.Core.Configuration;
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Membership;
 using Ha.Core.Policy.Model;

@@ -1,9 +1,7 @@
 using Ha.Core.Compatibility.HeartbeatPeer;
-using Ha.Core.Configuration;
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Transport;
 using Ha.Core.Policy.Model;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Controller;
 

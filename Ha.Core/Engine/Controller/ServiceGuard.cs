@@ -1,4 +1,3 @@
-using Ha.Core.Configuration;
 using Ha.Core.Policy.Model;
 using Ha.Core.Scheduling;
 

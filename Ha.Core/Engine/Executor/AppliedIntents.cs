@@ -1,5 +1,3 @@
-using Ha.Core.Configuration;
-
 namespace Ha.Core.Engine.Executor;
 
 /// <summary>Applies the operators' intents to this node's resources.</summary>

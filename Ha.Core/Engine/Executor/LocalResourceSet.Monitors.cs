@@ -23,7 +23,7 @@ internal sealed partial class LocalResourceSet
         resource.History.EndMonitor(intervalMs);
     }
 
-    private void RunOrderedWatch(LocalResource resource, PendingOrder order, MonotonicTime now, EffectList effects)
+    private void RunOrderedWatch(LocalResource resource, PendingOrder order, EffectList effects)
     {
         var definition = resource.Definition.Monitors
             .FirstOrDefault(one => (long)one.Interval.TotalMilliseconds == order.IntervalMs);

@@ -25,7 +25,7 @@ internal sealed partial class LocalResourceSet
     {
         if (order.Kind == OperationKind.Monitor)
         {
-            RunOrderedWatch(resource, order, now, effects);
+            RunOrderedWatch(resource, order, effects);
             return;
         }
 

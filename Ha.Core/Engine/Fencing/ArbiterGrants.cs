@@ -1,5 +1,4 @@
 using Ha.Core.Engine.Transport;
-using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Engine.Fencing;
 

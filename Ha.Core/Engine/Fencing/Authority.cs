@@ -1,5 +1,4 @@
 using Ha.Core.Engine.Executor;
-using Ha.Core.Model.Safety;
 using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Engine.Fencing;

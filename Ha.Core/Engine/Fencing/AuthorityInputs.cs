@@ -1,5 +1,3 @@
-using Ha.Core.Model.Safety;
-
 namespace Ha.Core.Engine.Fencing;
 
 // Each value is one bit: a node's inputs have exactly one bit per enum set, a row of the table has all that it matches.

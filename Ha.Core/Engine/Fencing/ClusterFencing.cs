@@ -2,9 +2,7 @@ using System.Diagnostics;
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Membership;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Model.Safety;
 using Ha.Core.Policy.Model;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Fencing;
 

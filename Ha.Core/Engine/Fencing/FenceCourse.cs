@@ -1,5 +1,3 @@
-using Ha.Core.Model.Safety;
-
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>A device call that is in progress or has timed out.</summary>

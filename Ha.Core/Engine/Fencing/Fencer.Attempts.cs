@@ -1,5 +1,3 @@
-using Ha.Core.Model.Safety;
-
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>Each attempt tries the levels in order, and each level calls its devices in order.</summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Model.Safety;
-
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>The effect of each device on a node, and which devices are switched on again.</summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Model.Safety;
-
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>Confirmations that a node is fenced: their source, and what revokes them.</summary>
@@ -47,7 +45,6 @@ public sealed partial class Fencer
         {
             course.IsolatedGeneration = null;
             course.IsFrozen = false;
-            Version++;
         }
 
         if (course?.Confirmation is not { } confirmation || generation < confirmation.Generation) return;
@@ -55,7 +52,6 @@ public sealed partial class Fencer
         {
             course.Confirmation = null;
             if (course.Phase == FencePhase.Fenced) course.Rest();
-            Version++;
         }
         else if (confirmation.IsManual)
         {

@@ -1,5 +1,3 @@
-using Ha.Core.Model.Safety;
-
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>
@@ -70,9 +68,6 @@ public sealed partial class Fencer
 
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
 
-    /// <summary>Grows when <see cref="States"/> or <see cref="History"/> would show something new.</summary>
-    public long Version { get; private set; }
-
     /// <summary>Longest successful call so far; for <see cref="FenceDelay.RaceMargin"/>.</summary>
     public TimeSpan LongestCall { get; private set; }
 
@@ -97,7 +92,6 @@ public sealed partial class Fencer
                 throw new ArgumentException($"{action} does not fence a node", nameof(action)),
         };
         foreach (var course in courses) course.Levels = FenceTopology.Of(safety, course.Target);
-        Version++;
     }
 
     /// <summary>Requests fencing of a node. Repeated requests fence it only once.</summary>
@@ -221,13 +215,11 @@ public sealed partial class Fencer
     {
         if (notes.Count == MaxWaiting) notes.Dequeue();
         notes.Enqueue(new FenceNote(kind, severity, course.Target, message));
-        Version++;
     }
 
     private void Keep(FenceRecord record)
     {
         if (history.Count == MaxHistory) history.Dequeue();
         history.Enqueue(record);
-        Version++;
     }
 }

@@ -1,7 +1,6 @@
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Membership;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Engine.Fencing;
 

@@ -1,6 +1,5 @@
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Membership;
 

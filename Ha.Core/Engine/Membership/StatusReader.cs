@@ -1,5 +1,4 @@
 using Ha.Core.Engine.Transport;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Membership;
 

@@ -1,7 +1,6 @@
 using System.Text;
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Transport;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Membership;
 

@@ -1,19 +1,4 @@
 namespace Ha.Core.Engine.State;
 
 /// <summary>The driver must end the process: the cluster tolerates a crash, but not a wrong decision.</summary>
-public sealed class InvariantBrokenException : Exception
-{
-    public InvariantBrokenException(string message)
-        : base(message)
-    {
-    }
-
-    public InvariantBrokenException()
-    {
-    }
-
-    public InvariantBrokenException(string message, Exception innerException)
-        : base(message, innerException)
-    {
-    }
-}
+public sealed class InvariantBrokenException(string message) : Exception(message);

@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.State;
 

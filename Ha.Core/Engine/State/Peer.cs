@@ -1,6 +1,4 @@
 using System.Text;
-using Ha.Core.Model.Safety;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.State;
 

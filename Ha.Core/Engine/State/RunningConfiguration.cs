@@ -1,6 +1,3 @@
-using Ha.Core.Configuration;
-using Ha.Core.Model.Safety;
-
 namespace Ha.Core.Engine.State;
 
 /// <summary>The configuration that this node runs. Only the configuration store replaces it.</summary>

@@ -1,7 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.Json.Serialization.Metadata;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Transport;
 

@@ -1,5 +1,4 @@
 using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Transport;
 

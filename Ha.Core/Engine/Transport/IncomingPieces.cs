@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Transport;
 

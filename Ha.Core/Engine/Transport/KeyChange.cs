@@ -1,5 +1,3 @@
-using Ha.Core.Protocol.Packets;
-
 namespace Ha.Core.Engine.Transport;
 
 /// <summary>

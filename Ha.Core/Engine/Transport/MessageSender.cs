@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Engine.Transport;
 

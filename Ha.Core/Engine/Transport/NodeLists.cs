@@ -1,5 +1,3 @@
-using Ha.Core.Protocol.Packets;
-
 namespace Ha.Core.Engine.Transport;
 
 /// <summary>Linux-HA Heartbeat joins only after a response to its node list request (docs/wire-format.md).</summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Protocol.Packets;
-
 namespace Ha.Core.Engine.Transport;
 
 /// <summary>Authenticates packets, and rejects replays and duplicates.</summary>

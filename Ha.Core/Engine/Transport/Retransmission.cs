@@ -1,5 +1,3 @@
-using Ha.Core.Protocol.Packets;
-
 namespace Ha.Core.Engine.Transport;
 
 /// <summary>Requests missed messages and reports, and retransmits those that peers request.</summary>

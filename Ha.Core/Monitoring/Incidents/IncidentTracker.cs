@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ha.Core.Driver;
 
 namespace Ha.Core.Monitoring.Incidents;

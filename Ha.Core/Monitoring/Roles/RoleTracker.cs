@@ -1,5 +1,4 @@
 using Ha.Core.Configuration;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Scheduling;
 
 namespace Ha.Core.Monitoring.Roles;

@@ -1,5 +1,4 @@
 using Ha.Core.Policy.History;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Plan;
 using Ha.Core.Policy.Working;
 

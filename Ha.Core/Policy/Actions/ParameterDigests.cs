@@ -1,8 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
-using System.Text;
 using Ha.Core.Policy.History;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 using Ha.Core.Policy.Working;
 

@@ -1,4 +1,3 @@
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.Allocation;

@@ -1,6 +1,5 @@
 using Ha.Core.Policy.Actions;
 using Ha.Core.Policy.History;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Rules;
 using Ha.Core.Policy.Working;
 

@@ -1,4 +1,3 @@
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.History;
@@ -30,7 +29,7 @@ internal static class FailureTimeouts
         Expired(cluster, resource, node, record) && Of(cluster, resource, node).Any(one => one.Count > 0);
 
     public static bool Expired(WorkingCluster cluster, Instance resource, NodeView node, OperationRecord record) =>
-        record.Status != OperationStatus.NotInstalled && resource.Settings.FailureTimeoutMs > 0
+        record.Status != ExecutionStatus.NotInstalled && resource.Settings.FailureTimeoutMs > 0
         // A probe that determined the state is not a failure, whatever the state.
         && record is not { Name: "monitor", IntervalMs: 0, ExitCode: 0 or 7 or 8 }
         && record.LastChange is { } moment

@@ -1,4 +1,3 @@
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Working;
 
 namespace Ha.Core.Policy.History;
@@ -62,11 +61,11 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
     {
         foreach (var record in history.Operations)
         {
-            if (record.Status == OperationStatus.Cancelled || record.Name is "notify" or "meta-data" or "validate-all")
+            if (record.Status == ExecutionStatus.Cancelled || record.Name is "notify" or "meta-data" or "validate-all")
                 continue;
             FailuresCleared |= cluster.Options.Pacemaker.ClearsFailuresThatBlock
                 && FailureTimeouts.AreCleared(cluster, resource, node, record);
-            if (record.Status == OperationStatus.Pending) ReadPending(record);
+            if (record.Status == ExecutionStatus.Pending) ReadPending(record);
             else Read(record);
         }
 
@@ -90,7 +89,7 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
     private void Read(OperationRecord record)
     {
         var probe = IsProbe(record);
-        Blocks |= record is { Name: "stop", Status: OperationStatus.Done or OperationStatus.Error, ExitCode:
+        Blocks |= record is { Name: "stop", Status: ExecutionStatus.Done or ExecutionStatus.Error, ExitCode:
             InvalidParameter or NotImplemented or NotPermitted or NotInstalled } && !cluster.CanFence(node);
         if (Failed(record) && FailureTimeouts.Expired(cluster, resource, node, record))
         {
@@ -99,7 +98,7 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
         }
 
         if (probe && (record.ExitCode is NotInstalled or InvalidParameter
-            || record.Status == OperationStatus.NotInstalled))
+            || record.Status == ExecutionStatus.NotInstalled))
         {
             // A resource that is not installed cannot be running.
             Role = Role.Stopped;
@@ -114,7 +113,7 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
         }
 
         var settings = new OperationSettings(cluster, resource, record.Name, record.IntervalMs);
-        if (settings.OnFail == OnFail.Ignore && record.Status == OperationStatus.NotInstalled)
+        if (settings.OnFail == OnFail.Ignore && record.Status == ExecutionStatus.NotInstalled)
         {
             // That cannot be ignored.
             OnFail = OnFail.Ban;
@@ -135,8 +134,7 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
 
     private bool Failed(OperationRecord record)
     {
-        if (record.Status != OperationStatus.Done && record.Status != OperationStatus.Error)
-            return true;
+        if (record.Status != ExecutionStatus.Done && record.Status != ExecutionStatus.Error) return true;
         var expected = record.ExpectedExitCode ?? (IsProbe(record) ? NotRunning : Running);
         return record.ExitCode switch
         {
@@ -207,14 +205,14 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
         NoteRunning(record);
         if (record.Name == "stop") StopFailure = Why(record);
         // The exit code matters only if the executor reported no more specific status.
-        var told = record.Status is OperationStatus.Done or OperationStatus.Error;
-        if (record.Status is OperationStatus.HardError or OperationStatus.NotInstalled
+        var told = record.Status is ExecutionStatus.Done or ExecutionStatus.Error;
+        if (record.Status is ExecutionStatus.HardError or ExecutionStatus.NotInstalled
             || (told && (record.ExitCode is InvalidParameter or NotPermitted or NotInstalled
                 || (record.ExitCode == NotImplemented && record.IntervalMs == 0))))
         {
             Ban(record);
         }
-        else if (record.Status == OperationStatus.FatalError || (told && record.ExitCode == NotConfigured))
+        else if (record.Status == ExecutionStatus.FatalError || (told && record.ExitCode == NotConfigured))
         {
             BanEverywhere = true;
             Ban(record);
@@ -231,8 +229,8 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
 
     private static RecordedFailure FailureOf(OperationRecord record) => (record.Status, record.ExitCode) switch
     {
-        (OperationStatus.TimedOut, _) => RecordedFailure.TimedOut,
-        (OperationStatus.NotInstalled, _) or (_, NotInstalled) => RecordedFailure.NotInstalled,
+        (ExecutionStatus.TimedOut, _) => RecordedFailure.TimedOut,
+        (ExecutionStatus.NotInstalled, _) or (_, NotInstalled) => RecordedFailure.NotInstalled,
         (_, NotPermitted) => RecordedFailure.NotPermitted,
         (_, NotRunning) when record.Name == "monitor" => RecordedFailure.NotRunning,
         _ => RecordedFailure.ExitCode,
@@ -245,7 +243,7 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
         for (var i = 0; i < history.Operations.Length; i++)
         {
             var record = history.Operations[i];
-            if (record is { Name: "stop", Status: OperationStatus.Done }) stop = i;
+            if (record is { Name: "stop", Status: ExecutionStatus.Done }) stop = i;
             else if (record.Name is "start" or "migrate_from") start = i;
             else if (record.Name is "promote" or "demote") promoted = i;
             else if (found <= stop && record is { Name: "monitor", ExitCode: Running or RunningPromoted }) found = i;
@@ -258,7 +256,7 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
             if (record.IsLastFailure && !cluster.Options.Pacemaker.EndsMonitorsAgain) continue;
             // Even a failed stop invalidates the operations since the start.
             if (start >= stop && Role > Role.Stopped) SinceStart.Add(record);
-            if (record.IntervalMs > 0 && record.Status != OperationStatus.Pending && node.Online
+            if (record.IntervalMs > 0 && record.Status != ExecutionStatus.Pending && node.Online
                 && (start >= stop || i > stop)) Monitors.Add(record);
         }
     }

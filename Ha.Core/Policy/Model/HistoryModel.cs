@@ -17,7 +17,7 @@ public sealed record ResourceHistory
     public required ImmutableArray<OperationRecord> Operations { get; init; }
 }
 
-public enum OperationStatus
+public enum ExecutionStatus
 {
     Pending,
 
@@ -49,7 +49,7 @@ public sealed record OperationRecord
     /// <summary>0 for an operation that runs once.</summary>
     public required long IntervalMs { get; init; }
 
-    public required OperationStatus Status { get; init; }
+    public required ExecutionStatus Status { get; init; }
 
     public required int ExitCode { get; init; }
 

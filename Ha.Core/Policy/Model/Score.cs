@@ -1,4 +1,3 @@
-
 namespace Ha.Core.Policy.Model;
 
 /// <summary>Placement scores as Pacemaker counts them: whole numbers that saturate; minus infinity wins over plus

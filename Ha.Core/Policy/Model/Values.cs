@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Core.Policy.Model;
 
 /// <summary>Parses configuration values.</summary>
@@ -30,8 +28,7 @@ public static class Values
         text = text.Trim();
         if (text.StartsWith('P')) return IsoDuration(text);
         var digits = text.TakeWhile(char.IsAsciiDigit).Count();
-        if (!int.TryParse(text.AsSpan(0, digits), NumberStyles.None, CultureInfo.InvariantCulture, out var number))
-            return null;
+        if (!Unsigned.TryParse(text.AsSpan(0, digits), out int number)) return null;
         return text[digits..].Trim() switch
         {
             "" or "s" or "sec" => number * 1000L,

@@ -1,4 +1,3 @@
-using Ha.Core.Policy.Model;
 using static Ha.Core.Catalog.PlacementMessages;
 
 namespace Ha.Core.Policy.Plan;

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ha.Core.Policy.Rules;
 
 public sealed record RuleContext

@@ -1,5 +1,3 @@
-using Ha.Core.Policy.Model;
-
 namespace Ha.Core.Policy.Working;
 
 /// <summary>The current or intended role of a resource on a node.</summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Policy.Model;
-
 namespace Ha.Core.Policy.Working;
 
 /// <summary>The score of one resource on each node, with the reasons.</summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Policy.Model;
-
 namespace Ha.Core.Policy.Working;
 
 /// <summary>The nodes on which a resource may be probed. Location constraints narrow it before placement.</summary>

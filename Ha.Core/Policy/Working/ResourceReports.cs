@@ -1,5 +1,3 @@
-using Ha.Core.Policy.Model;
-
 namespace Ha.Core.Policy.Working;
 
 /// <summary>The nodes' reports of one resource. Only the history reader writes it, before placement.</summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Policy.Model;
-
 namespace Ha.Core.Policy.Working;
 
 /// <summary>The precondition for starting a resource.</summary>

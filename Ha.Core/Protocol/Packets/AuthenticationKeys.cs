@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>Signature methods of authkeys. Stronger methods have greater values.</summary>

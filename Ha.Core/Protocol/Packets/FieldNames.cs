@@ -67,11 +67,6 @@ public static class FieldNames
     /// <summary>A comment, which is significant in resource and ask_resources messages.</summary>
     public static ReadOnlySpan<byte> Info => "info"u8;
 
-    /// <summary>The node a stonith message is about.</summary>
-    public static ReadOnlySpan<byte> Node => "node"u8;
-
-    public static ReadOnlySpan<byte> Interface => "ifname"u8;
-
     /// <summary>Group key of ip-request and its response.</summary>
     public static ReadOnlySpan<byte> IpAddress => "ipaddr"u8;
 

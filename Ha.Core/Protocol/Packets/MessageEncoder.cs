@@ -1,6 +1,5 @@
 using System.Buffers.Text;
 using System.Numerics;
-using System.Text;
 
 namespace Ha.Core.Protocol.Packets;
 

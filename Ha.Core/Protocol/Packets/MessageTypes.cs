@@ -32,9 +32,6 @@ public static class MessageTypes
     /// <summary>The sender has released all resources and is leaving.</summary>
     public static ReadOnlySpan<byte> ShutdownDone => "shutdone"u8;
 
-    /// <summary>How a reset of a node ended.</summary>
-    public static ReadOnlySpan<byte> Stonith => "stonith"u8;
-
     /// <summary>Requests the release of a group (legacy).</summary>
     public static ReadOnlySpan<byte> IpRequest => "ip-request"u8;
 

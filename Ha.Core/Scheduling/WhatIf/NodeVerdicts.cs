@@ -1,4 +1,3 @@
-using Ha.Core.Model;
 using Ha.Core.Policy.History;
 using Ha.Core.Policy.Plan;
 

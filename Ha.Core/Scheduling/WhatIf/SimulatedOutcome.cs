@@ -1,6 +1,5 @@
 using Ha.Core.Configuration;
 using Ha.Core.Driver;
-using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Scheduling.WhatIf;
 

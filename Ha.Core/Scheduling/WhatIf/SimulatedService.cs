@@ -1,5 +1,4 @@
 using Ha.Core.Configuration;
-using Ha.Core.Model;
 
 namespace Ha.Core.Scheduling.WhatIf;
 

@@ -1,7 +1,5 @@
 using Ha.Core.Configuration;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
-using Ha.Core.Model;
 
 namespace Ha.Core.Scheduling.WhatIf;
 

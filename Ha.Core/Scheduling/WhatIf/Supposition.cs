@@ -1,7 +1,5 @@
 using Ha.Core.Configuration;
 using Ha.Core.Driver;
-using Ha.Core.Model;
-using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Scheduling.WhatIf;
 

@@ -1,7 +1,4 @@
-using System.Globalization;
-using System.Text;
 using Ha.Core.Configuration;
-using Ha.Core.Policy.Model;
 using Ha.Core.Policy.Plan;
 
 namespace Ha.Core.Scheduling.WhatIf;

@@ -1,5 +1,3 @@
-using Ha.Web.Client;
-
 namespace Ha.Web.Components.Forms;
 
 /// <summary>The fields of a form and their errors, which are matched by JSON pointer.</summary>

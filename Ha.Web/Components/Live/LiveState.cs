@@ -1,4 +1,3 @@
-using Ha.Web.Client;
 using Ha.Web.Model;
 using Microsoft.AspNetCore.Components;
 

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Ha.Web.Client;
 using Ha.Web.Model;
 using Ha.Web.Security;
 using Microsoft.AspNetCore.Authentication;

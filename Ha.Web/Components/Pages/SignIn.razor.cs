@@ -1,6 +1,4 @@
-using System.Net;
 using System.Security.Claims;
-using Ha.Web.Client;
 using Ha.Web.Security;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Components;

@@ -110,18 +110,16 @@ public sealed class EventJournalTests : IDisposable
     }
 
     [Fact]
-    public async Task Subscriber_HearsOfNews_AndMissesNothing()
+    public void Reader_DuringAppends_MissesNothing()
     {
         using var journal = Open(Options() with { MemoryEntries = 5000 });
-        using var subscription = journal.Subscribe();
-        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         var producer = new Thread(() => AppendMany(journal, 1, 5000));
         producer.Start();
         long position = 0;
 
         while (position < 5000)
         {
-            await subscription.News.ReadAsync(limit.Token);
+            Assert.True(SpinWait.SpinUntil(() => journal.LastPosition > position, TimeSpan.FromMinutes(1)));
             while (journal.Read(position, 100) is { Length: > 0 } page)
             {
                 Assert.Equal(position + 1, page[0].Position);
@@ -130,9 +128,6 @@ public sealed class EventJournalTests : IDisposable
         }
 
         producer.Join();
-        subscription.Dispose();
-        subscription.News.TryRead(out _);
-        Assert.False(await subscription.News.WaitToReadAsync(limit.Token));
     }
 
     [Fact]

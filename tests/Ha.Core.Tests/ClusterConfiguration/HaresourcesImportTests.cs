@@ -215,7 +215,7 @@ public class HaresourcesImportTests
             [
                 new OperationRecord
                 {
-                    Name = "monitor", IntervalMs = 0, Status = OperationStatus.Done, ExitCode = one == node ? 0 : 7,
+                    Name = "monitor", IntervalMs = 0, Status = ExecutionStatus.Done, ExitCode = one == node ? 0 : 7,
                     ExpectedExitCode = 7, CallId = 1,
                 },
             ],

@@ -166,7 +166,7 @@ internal sealed class SmallCluster
 
     private OperationRecord Done(string name, int code, long interval = 0) => new()
     {
-        Name = name, IntervalMs = interval, Status = OperationStatus.Done, ExitCode = code, CallId = ++call,
+        Name = name, IntervalMs = interval, Status = ExecutionStatus.Done, ExitCode = code, CallId = ++call,
         ExpectedExitCode = name == "monitor" && interval == 0 ? 7 : 0, LastChange = Now.AddMinutes(-10),
         Digest = interval == 0 ? NoParameters : OnlyTimeout,
     };

@@ -1,10 +1,6 @@
-using System.Globalization;
 using System.Xml.Linq;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
-using Ha.Core.Model;
 using Ha.Core.Model.Safety;
-using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Compatibility.Pacemaker.Import;
 
@@ -188,8 +184,7 @@ internal sealed class CibFencingImport(
         var node = ((string?)element.Attribute("target"))?.ToLowerInvariant();
         ImmutableArray<string> named =
             [.. ((string?)element.Attribute("devices") ?? "").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries)];
-        if (node is null || !int.TryParse((string?)element.Attribute("index"), NumberStyles.None,
-            CultureInfo.InvariantCulture, out var index))
+        if (node is null || !Unsigned.TryParse((string?)element.Attribute("index"), out int index))
         {
             report.NotSupported(element, "only levels with a target and an index are supported");
         }

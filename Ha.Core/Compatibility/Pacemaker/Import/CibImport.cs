@@ -1,7 +1,4 @@
 using System.Xml.Linq;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
-using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Compatibility.Pacemaker.Import;
 

@@ -1,5 +1,3 @@
-using Ha.Core.Configuration.Documents;
-
 namespace Ha.Core.Compatibility.Pacemaker.Import;
 
 /// <param name="Document">Null if the text is not a CIB; the only line then explains why.</param>

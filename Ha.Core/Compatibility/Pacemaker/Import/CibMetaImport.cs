@@ -1,6 +1,3 @@
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Policy.Model;
-
 namespace Ha.Core.Compatibility.Pacemaker.Import;
 
 internal sealed class CibMetaImport(CibImportReport report)

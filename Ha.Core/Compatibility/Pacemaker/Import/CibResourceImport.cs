@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Ha.Core.Configuration.Documents;
 
 namespace Ha.Core.Compatibility.Pacemaker.Import;
 

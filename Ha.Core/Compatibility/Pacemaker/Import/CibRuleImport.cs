@@ -1,5 +1,3 @@
-using System.Globalization;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Policy.Rules;
 
 namespace Ha.Core.Compatibility.Pacemaker.Import;

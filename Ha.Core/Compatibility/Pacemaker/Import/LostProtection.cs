@@ -1,6 +1,5 @@
 using System.Xml;
 using System.Xml.Linq;
-using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Compatibility.Pacemaker.Import;
 

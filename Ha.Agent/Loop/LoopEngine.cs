@@ -13,10 +13,6 @@ internal sealed record LoopEngine(
     Func<ClusterTime, ClusterSnapshot> Snapshot,
     Func<ClusterTime, ClusterState> State)
 {
-    /// <summary>Whether the peers expect this node to pause.</summary>
-    public Func<bool> IsExcused { get; init; } = static () => false;
-
     public static LoopEngine Of(ClusterEngine engine) =>
-        new(engine.Step, () => engine.NextDeadline, () => engine.SnapshotVersion, engine.Snapshot,
-            engine.State) { IsExcused = () => engine.IsExcused };
+        new(engine.Step, () => engine.NextDeadline, () => engine.SnapshotVersion, engine.Snapshot, engine.State);
 }

@@ -1,19 +1,18 @@
 using System.CommandLine;
+using static Ha.Agent.Commands.Symbols;
+using static Ha.Agent.Commands.Verbs;
 
 namespace Ha.Agent.Commands;
 
-internal static partial class CommandLine
+internal static class FencingVerbs
 {
-    private static IEnumerable<Command> Fencing()
+    public static IEnumerable<Command> Build()
     {
         yield return Fence();
-        var generation = new Option<uint?>("--generation")
-        {
-            HelpName = "N",
-            Description = "Confirm this generation of the node. Default: show the last one and prompt",
-        };
-        var lost = new Argument<string>("NODE") { Description = "Unreachable node" };
-        var confirm = Verb("confirm-off",
+        var generation = Valued<uint?>("--generation", "N",
+            "Confirm this generation of the node. Default: show the last one and prompt");
+        var lost = Required("NODE", "Unreachable node");
+        yield return Verb("confirm-off",
             "Confirm manually that an unreachable node is powered off or cannot access the resources",
             (paths, line) =>
             {
@@ -24,9 +23,7 @@ internal static partial class CommandLine
                 {
                     Node = node, Generation = life, Reason = line.GetValue(Reason) ?? "",
                 }, Limit(line));
-            }, generation, Reason, Wait, Timeout);
-        confirm.Arguments.Add(lost);
-        yield return confirm;
+            }, generation, Reason, Wait, WaitTimeout, lost);
         var alone = Operation("start-alone",
             "Start resources without waiting for nodes not seen since boot", CommandKind.StartAlone,
             static (command, _) => command);
@@ -40,13 +37,10 @@ internal static partial class CommandLine
 
     private static Command Fence()
     {
-        var node = new Argument<string>("NODE") { Description = "Node name" };
-        var off = new Option<bool>("--off") { Description = "Power the node off" };
-        var reboot = new Option<bool>("--reboot") { Description = "Power-cycle the node (default)" };
-        var status = new Option<bool>("--status")
-        {
-            Description = "Only query the node's power state",
-        };
+        var node = Required("NODE", "Node name");
+        var off = Flag("--off", "Power the node off");
+        var reboot = Flag("--reboot", "Power-cycle the node (default)");
+        var status = Flag("--status", "Only query the node's power state");
         var command = Verb("fence", "Fence a node through its fence devices, even if it is healthy",
             (paths, line) => line.GetValue(status)
                 ? FenceCommand.Status(paths, line.GetValue(node)!, line.GetValue(AsJson))
@@ -55,8 +49,7 @@ internal static partial class CommandLine
                     Node = line.GetValue(node), Reason = line.GetValue(Reason) ?? "",
                     Fence = line.GetValue(off) ? FenceAction.Off : FenceAction.Reboot,
                 }, Limit(line)),
-            off, reboot, status, Reason, Wait, Timeout, AsJson);
-        command.Arguments.Add(node);
+            off, reboot, status, Reason, Wait, WaitTimeout, AsJson, node);
         command.Validators.Add(result =>
         {
             var chosen = ((Option<bool>[])[off, reboot, status]).Count(option => result.GetValue(option));

@@ -1,39 +1,27 @@
 using System.CommandLine;
-using System.CommandLine.Parsing;
 using Ha.Agent.Commands.Setup;
+using static Ha.Agent.Commands.Symbols;
+using static Ha.Agent.Commands.Verbs;
 
 namespace Ha.Agent.Commands;
 
 /// <summary>The commands that set up a node and restart its agent.</summary>
-internal static partial class CommandLine
+internal static class SetupVerbs
 {
-    private static IEnumerable<Command> SettingUp()
+    public static IEnumerable<Command> Build()
     {
         var address = Many("--address", "ADDRESS/PREFIX", "Add a virtual IP for clients; repeatable");
         var service = Many("--service", "NAME", "Add a service; repeatable, in start order");
         var peer = Many("--peer", "NAME[=ADDRESS]", "Add a peer node; repeatable");
-        var fast = new Option<bool>("--fast")
-        {
-            Description = "Detect a node failure in 20 ms instead of 2 s; verify with 'ha-agent jitter'",
-        };
-        var join = new Option<string?>("--join") { Description = "Join the cluster of this node", HelpName = "HOST" };
-        var code = new Option<string?>("--code")
-        {
-            Description = "Use this join code with --join. Default: prompt", HelpName = "CODE",
-        };
-        var invite = new Option<bool>("--invite") { Description = "Invite another node to this cluster" };
-        var port = new Option<int>("--port")
-        {
-            Description = "Use this TCP port for the join", HelpName = "N",
-            DefaultValueFactory = static _ => Invitation.Port,
-        };
+        var fast = Flag("--fast", "Detect a node failure in 20 ms instead of 2 s; verify with 'ha-agent jitter'");
+        var join = Valued("--join", "HOST", "Join the cluster of this node");
+        var code = Valued("--code", "CODE", "Use this join code with --join. Default: prompt");
+        var invite = Flag("--invite", "Invite another node to this cluster");
+        var port = Integer("--port", "N", "Use this TCP port for the join", Invitation.Port);
         var allNodes = Flag("--all-nodes", "Run the services on all nodes, and move only the virtual IP");
         var oneNode = Flag("--one-node", "Run the services on one node at a time, with the virtual IP");
-        var checkPort = new Option<int?>("--check-port")
-        {
-            Description = "Add a health check of this TCP port; 0: none. Default: the port of the running service",
-            HelpName = "N",
-        };
+        var checkPort = Valued<int?>("--check-port", "N",
+            "Add a health check of this TCP port; 0: none. Default: the port of the running service");
         var print = Flag("--print", "Print the cluster configuration that setup would write; change nothing");
         var convert = Flag("--convert", "Convert a running cluster with systemd:haproxy to HAProxy on all nodes");
         var dryRun =
@@ -82,25 +70,4 @@ internal static partial class CommandLine
         yield return Verb("reload", "Reload ha.cf, authkeys and haresources; same as restart",
             static (paths, _) => RestartCommand.Run(paths));
     }
-
-    private static Option<bool> Flag(string name, string description) => new(name) { Description = description };
-
-    private static bool IsGiven(CommandResult line, Option option) => line.GetResult(option) is { Implicit: false };
-
-    private static void Excludes(CommandResult line, Option option, params Option[] others)
-    {
-        if (IsGiven(line, option) && others.FirstOrDefault(other => IsGiven(line, other)) is { } given)
-            line.AddError($"{option.Name} cannot be combined with {given.Name}.");
-    }
-
-    private static void Requires(CommandResult line, Option option, params Option[] anyOf)
-    {
-        if (IsGiven(line, option) && !anyOf.Any(other => IsGiven(line, other)))
-            line.AddError($"{option.Name} needs {string.Join(" or ", anyOf.Select(static other => other.Name))}.");
-    }
-
-    private static Option<string[]> Many(string name, string what, string description) => new(name)
-    {
-        Description = description, HelpName = what, DefaultValueFactory = static _ => [],
-    };
 }

@@ -5,13 +5,13 @@ using Ha.Core.Policy.Plan;
 using Ha.Core.Policy.Rules;
 using Ha.Core.Policy.Working;
 
-namespace Ha.Core.Policy;
+namespace Ha.Core.Tests.Policy;
 
 /// <summary>
 /// Computes the cluster's state after a plan has succeeded. Planning again from that state shows whether the plan
 /// converges.
 /// </summary>
-public sealed class PlanOutcome
+internal sealed class PlanOutcome
 {
     private readonly ClusterModel model;
     private readonly WorkingCluster cluster;
@@ -108,7 +108,7 @@ public sealed class PlanOutcome
             records.RemoveAll(one => one.Name == operation && one.IntervalMs == step.IntervalMs);
             records.Add(new OperationRecord
             {
-                Name = operation, IntervalMs = step.IntervalMs, Status = OperationStatus.Done, ExitCode = exitCode,
+                Name = operation, IntervalMs = step.IntervalMs, Status = ExecutionStatus.Done, ExitCode = exitCode,
                 ExpectedExitCode = exitCode, CallId = records.Count == 0 ? 1 : records.Max(one => one.CallId) + 1,
                 LastChange = model.Now, Digest = digest,
             });

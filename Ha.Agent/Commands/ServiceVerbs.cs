@@ -1,12 +1,14 @@
 using System.CommandLine;
+using static Ha.Agent.Commands.Symbols;
+using static Ha.Agent.Commands.Verbs;
 
 namespace Ha.Agent.Commands;
 
-internal static partial class CommandLine
+internal static class ServiceVerbs
 {
-    private static Command ServiceCommands()
+    public static Command Build()
     {
-        var name = new Argument<string>("NAME") { Description = "Name of the service" };
+        var name = Required("NAME", "Name of the service");
         return Family("service", "Define the services that HAProxy balances",
             [.. DefiningServices(name), .. ChangingServices(name), .. ReadingServices(name)]);
     }
@@ -14,12 +16,12 @@ internal static partial class CommandLine
     private static IEnumerable<Command> DefiningServices(Argument<string> name)
     {
         var fields = new ServiceOptions();
-        var file = Valued<string?>("--file", "FILE",
+        var file = Valued("--file", "FILE",
             "Read the whole definition as JSON; - is standard input. Other options override it");
         string[] templates = [.. ServiceTemplates.All.Select(static known => known.Name)];
-        var template = Valued<string?>("--template", string.Join('|', templates), "Start from a template");
+        var template = Valued("--template", string.Join('|', templates), "Start from a template");
         template.AcceptOnlyFromAmong(templates);
-        yield return With(ServiceVerb("add", "Create a service", (services, line) =>
+        yield return ServiceVerb("add", "Create a service", (services, line) =>
         {
             var id = line.GetRequiredValue(name);
             return services.Add(fields.Apply(line, (line.GetValue(file), line.GetValue(template)) switch
@@ -30,44 +32,44 @@ internal static partial class CommandLine
                 ({ } json, null) => ServiceFileJson.Read(json, id),
                 _ => throw UsageError("--file cannot be combined with --template"),
             }));
-        }, [.. fields.All, template, file, DryRun, .. RolloutOptions]), name);
-        yield return With(ServiceVerb("set", "Change a service's settings; a repeatable option replaces its list",
+        }, [.. fields.All, template, file, DryRun, .. RolloutOptions, name]);
+        yield return ServiceVerb("set", "Change a service's settings; a repeatable option replaces its list",
             (services, line) => line.GetValue(file) is { } json
                 ? services.Put(fields.Apply(line, ServiceFileJson.Read(json, line.GetRequiredValue(name))), tag: null)
                 : fields.AreAbsent(line) ? throw UsageError("name a setting; 'ha-agent service set --help' lists them")
                 : services.Update(line.GetRequiredValue(name), status => fields.Apply(line, status.Service)),
-            [.. fields.All, fields.Unset, file, DryRun, .. RolloutOptions]), name);
+            [.. fields.All, fields.Unset, file, DryRun, .. RolloutOptions, name]);
     }
 
     private static IEnumerable<Command> ChangingServices(Argument<string> name)
     {
-        yield return With(Verb("edit", "Edit a service as JSON, and roll it out on confirmation; always waits",
+        yield return Verb("edit", "Edit a service as JSON, and roll it out on confirmation; always waits",
             (paths, line) => new ServiceCommand(Client(paths, line) with { Wait = true }, dryRun: false)
                 .Edit(line.GetRequiredValue(name), new(Console.In, Console.Out, Console.Error)),
-            Reason, Wait, Timeout), name);
-        var added = new Argument<string>("SERVER") { Description = ServiceOptions.ServerSyntax };
-        yield return With(ServiceVerb("add-server", "Add a backend server to a service",
+            Reason, Wait, WaitTimeout, name);
+        var added = Required("SERVER", ServiceOptions.ServerSyntax);
+        yield return ServiceVerb("add-server", "Add a backend server to a service",
             (services, line) => services.AddServer(
                 line.GetRequiredValue(name), ServiceOptions.ParseServer(line.GetRequiredValue(added))),
-            [DryRun, .. RolloutOptions]), name, added);
-        var removed = new Argument<string>("SERVER") { Description = "Address or name of the server" };
-        yield return With(ServiceVerb("remove-server", "Remove a backend server from a service",
+            [DryRun, .. RolloutOptions, name, added]);
+        var removed = Required("SERVER", "Address or name of the server");
+        yield return ServiceVerb("remove-server", "Remove a backend server from a service",
             (services, line) => services.RemoveServer(line.GetRequiredValue(name), line.GetRequiredValue(removed)),
-            [DryRun, .. RolloutOptions]), name, removed);
-        yield return With(ServiceVerb("remove", "Remove a service",
-            (services, line) => services.Remove(line.GetRequiredValue(name)), [DryRun, .. RolloutOptions]), name);
+            [DryRun, .. RolloutOptions, name, removed]);
+        yield return ServiceVerb("remove", "Remove a service",
+            (services, line) => services.Remove(line.GetRequiredValue(name)), [DryRun, .. RolloutOptions, name]);
     }
 
     private static IEnumerable<Command> ReadingServices(Argument<string> name)
     {
         yield return ServiceVerb("list", "List the services", static (services, _) => services.List(), AsJson);
-        yield return With(ServiceVerb("show", "Print a service's definition in the format of --file",
-            (services, line) => services.Show(line.GetRequiredValue(name)), AsJson), name);
+        yield return ServiceVerb("show", "Print a service's definition in the format of --file",
+            (services, line) => services.Show(line.GetRequiredValue(name)), AsJson, name);
         yield return ServiceVerb("templates", "List the templates for new services",
             static (services, _) => services.Templates(), AsJson);
     }
 
     private static Command ServiceVerb(
-        string name, string description, Func<ServiceCommand, ParseResult, int> run, params Option[] options) =>
-        Verb(name, description, (paths, line) => run(new(Client(paths, line), line.GetValue(DryRun)), line), options);
+        string name, string description, Func<ServiceCommand, ParseResult, int> run, params Symbol[] symbols) =>
+        Verb(name, description, (paths, line) => run(new(Client(paths, line), line.GetValue(DryRun)), line), symbols);
 }

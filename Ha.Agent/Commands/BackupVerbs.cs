@@ -1,0 +1,48 @@
+using System.CommandLine;
+using Ha.Agent.Backups;
+using Ha.Agent.Commands.Backups;
+using static Ha.Agent.Commands.Symbols;
+using static Ha.Agent.Commands.Verbs;
+
+namespace Ha.Agent.Commands;
+
+/// <summary>The commands for backups and support bundles (docs/backup.md).</summary>
+internal static class BackupVerbs
+{
+    public static IEnumerable<Command> Build()
+    {
+        var output = Required("FILE", "Archive to write; replaces an existing file");
+        var input = Required("FILE", "Archive written by 'ha-agent backup'");
+        var encrypt = Flag("--encrypt", "Encrypt the archive; prompts for a passphrase");
+        var passphraseFile = Valued("--passphrase-file", "FILE",
+            "Use the first line of this file as the archive's passphrase; - is standard input");
+        passphraseFile.Validators.Add(static result =>
+        {
+            if (result.Tokens is [{ Value: "" }]) result.AddError("--passphrase-file needs the name of a file.");
+        });
+        var force = Flag("--force", "Replace the cluster on this host; its services are stopped first");
+        var check = Flag("--check", "Only verify the archive; change nothing");
+
+        yield return Verb("backup", "Write the cluster's configuration, keys, service files, certificates, users "
+            + "and history to one archive", (paths, line) => BackupCommand.Run(() => BackupCommand.Backup(
+                paths, line.GetRequiredValue(output), line.GetValue(encrypt), line.GetValue(passphraseFile))),
+            encrypt, passphraseFile, output);
+
+        yield return Verb("restore", "Restore this host from a backup and start it; run it on each node",
+            (paths, line) => BackupCommand.Run(() => RestoreCommand.Run(paths, line.GetRequiredValue(input),
+                line.GetValue(passphraseFile), line.GetValue(force), line.GetValue(check))),
+            passphraseFile, force, check, input);
+
+        yield return Verb("support-bundle", "Collect logs, configuration and state from all nodes, without secrets",
+            (paths, line) => BackupCommand.Run(
+                () => BackupCommand.SupportBundle(paths, line.GetRequiredValue(output))), output);
+
+        var kind = Required("KIND", "The kind of archive");
+        kind.AcceptOnlyFromAmong(Manifest.NodeFiles, Manifest.SupportBundle);
+        var part = Verb(PeerArchiveServer.Verb, "Write this node's part of an archive; the agent runs this command",
+            (paths, line) => BackupCommand.Run(() => BackupCommand.NodeArchive(
+                paths, line.GetRequiredValue(kind), line.GetRequiredValue(output))), kind, output);
+        part.Hidden = true;
+        yield return part;
+    }
+}

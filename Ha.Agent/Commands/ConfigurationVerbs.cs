@@ -1,0 +1,69 @@
+using System.CommandLine;
+using static Ha.Agent.Commands.Symbols;
+using static Ha.Agent.Commands.Verbs;
+
+namespace Ha.Agent.Commands;
+
+internal static class ConfigurationVerbs
+{
+    public static IEnumerable<Command> Build()
+    {
+        var state = Required("on|off", "New state of maintenance mode");
+        state.AcceptOnlyFromAmong("on", "off");
+        yield return Operation("maintenance",
+            "Suspend or resume all starts, stops and monitors in the cluster", CommandKind.Maintenance,
+            (command, line) => command with
+            {
+                Enabled = line.GetRequiredValue(state) == "on",
+                Until = DateTimeOffset.UtcNow + line.GetValue(For),
+            }, For, state);
+
+        yield return Family("config", "Show, validate or change the cluster configuration",
+            [.. ConfigurationQueries(), .. ChangingConfiguration()]);
+    }
+
+    private static IEnumerable<Command> ConfigurationQueries()
+    {
+        var version = Valued("--version", "VERSION", "Print this version. Default: the active one");
+        yield return Verb("show", "Print this node's active cluster configuration",
+            (paths, line) => ConfigurationCommands.Show(paths, line.GetValue(version), line.GetValue(AsJson)),
+            version, AsJson);
+        yield return Verb("history", "List stored versions, newest first, with time, user and reason",
+            static (paths, line) => ConfigurationCommands.History(paths, line.GetValue(AsJson)), AsJson);
+        var from = Required("A", "Version, for example 3.0");
+        var to = Optional("B", "Other version. Default: the active one");
+        yield return Verb("diff", "Compare two versions",
+            (paths, line) => ConfigurationCommands.Diff(
+                paths, line.GetRequiredValue(from), line.GetValue(to), line.GetValue(AsJson)),
+            AsJson, from, to);
+    }
+
+    private static IEnumerable<Command> ChangingConfiguration()
+    {
+        var file = Required("FILE", "Cluster configuration in JSON");
+        yield return Verb("check", "Validate a file and check its prerequisites on all nodes",
+            (paths, line) => ConfigurationCommands.Check(
+                paths, line.GetRequiredValue(file), line.GetValue(AsJson), Console.Out, Console.Error),
+            AsJson, file);
+
+        var expected = Valued("--expect", "VERSION",
+            "Require this to be the active version. Default: the file's version");
+        var force = Flag("--force", "Proceed even if an agent rejects a parameter or running groups would stop");
+        yield return Verb("set", "Replace the cluster configuration with a file",
+            (paths, line) => ConfigurationCommands.Set(paths, line.GetRequiredValue(file), line.GetValue(expected),
+                line.GetValue(Reason) ?? "", line.GetValue(force), Limit(line)),
+            expected, force, Reason, Wait, WaitTimeout, file);
+        yield return Verb("edit",
+            "Edit the cluster configuration, preview the effect, and apply it on confirmation",
+            (paths, line) => new ConfigurationEdit(Console.In, Console.Out, Console.Error).Run(
+                paths, line.GetValue(Reason) ?? "", line.GetValue(force), Limit(line)),
+            force, Reason, Wait, WaitTimeout);
+
+        var version = Required("VERSION", "Version to restore, for example 3.0");
+        yield return Operation("rollback", "Restore an earlier version as a new version", CommandKind.RollBack,
+            (command, line) => command with
+            {
+                ToVersion = line.GetRequiredValue(version), Force = line.GetValue(force),
+            }, force, version);
+    }
+}

@@ -1,0 +1,79 @@
+using System.CommandLine;
+using static Ha.Agent.Commands.Symbols;
+using static Ha.Agent.Commands.Verbs;
+
+namespace Ha.Agent.Commands;
+
+internal static class HaproxyVerbs
+{
+    private const string Configured = "configured";
+
+    private static readonly Option<string?> HaproxyResource =
+        Valued("--resource", "ID", "Select a builtin:haproxy resource; required if there are several");
+
+    public static Command Build() => Verb(
+        "haproxy", "Show HAProxy's frontends, backends, servers and per-node configuration",
+        static (paths, line) => HaproxyCommand.Show(paths, line.GetValue(HaproxyResource), line.GetValue(AsJson)),
+        HaproxyResource, AsJson,
+        SetServer("drain", "Stop new traffic to a server; keep its sessions", HaproxyServerAdmin.Drain, For),
+        SetServer("maint", "Disable a server and its health checks", HaproxyServerAdmin.Maintenance, For),
+        SetServer("ready", "Return a server to service", HaproxyServerAdmin.Ready),
+        Weight(),
+        Verb("reload", "Reload HAProxy on this node without dropping connections",
+            static (paths, line) => HaproxyCommand.Reload(paths, line.GetValue(HaproxyResource)), HaproxyResource));
+
+    private static Command SetServer(
+        string name, string description, HaproxyServerAdmin state, params Symbol[] symbols)
+    {
+        var server = Server();
+        return Operation(name, description, CommandKind.SetServer, (command, line) => command with
+        {
+            Server = Change(line, server) with { State = state },
+        }, [HaproxyResource, .. symbols, server]);
+    }
+
+    private static Command Weight()
+    {
+        var server = Server();
+        var weight = Required("WEIGHT", $"0 to {ServerIntent.MaxWeight}, or 'configured' to use haproxy.cfg");
+        weight.Validators.Add(static result =>
+        {
+            if (result.Tokens is [var token] && token.Value != Configured && WeightOf(token.Value) is null)
+                result.AddError($"WEIGHT must be a number from 0 to {ServerIntent.MaxWeight}, or '{Configured}'.");
+        });
+        return Operation("weight", "Set a server's weight", CommandKind.SetServer,
+            (command, line) => command with
+            {
+                Server = Change(line, server) with
+                {
+                    Weight = WeightOf(line.GetRequiredValue(weight)),
+                    ConfiguredWeight = line.GetRequiredValue(weight) == Configured,
+                },
+            }, HaproxyResource, For, server, weight);
+    }
+
+    private static Argument<string> Server()
+    {
+        var server = Required("BACKEND/SERVER", "Server, as shown by 'ha-agent haproxy'");
+        server.Validators.Add(static result =>
+        {
+            if (result.Tokens is [var token] && token.Value.Split('/') is not [{ Length: > 0 }, { Length: > 0 }])
+                result.AddError($"'{token.Value}' is not a server name: use BACKEND/SERVER, for example app/web1.");
+        });
+        return server;
+    }
+
+    private static ServerChange Change(ParseResult line, Argument<string> server)
+    {
+        var names = line.GetRequiredValue(server).Split('/');
+        return new ServerChange
+        {
+            Resource = line.GetValue(HaproxyResource), Backend = names[0], Server = names[1],
+            Until = DateTimeOffset.UtcNow + line.GetValue(For),
+        };
+    }
+
+    private static int? WeightOf(string text) =>
+        Unsigned.TryParse(text, out int weight)
+            && weight <= ServerIntent.MaxWeight ? weight : null;
+}

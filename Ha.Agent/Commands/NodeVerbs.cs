@@ -1,0 +1,34 @@
+using System.CommandLine;
+using Ha.Agent.Commands.Keys;
+using Ha.Agent.Commands.Nodes;
+using Ha.Agent.Commands.Setup;
+using static Ha.Agent.Commands.Symbols;
+using static Ha.Agent.Commands.Verbs;
+
+namespace Ha.Agent.Commands;
+
+/// <summary>The commands that change the cluster's nodes and its key.</summary>
+internal static class NodeVerbs
+{
+    public static IEnumerable<Command> Build()
+    {
+        var name = Required("NAME", "Host name of the node");
+        var address = Required("ADDRESS", "IP address of the node; comma-separated, one for each cluster network");
+        yield return Family("node", "Add, remove or replace a node in a running cluster",
+            Verb("add", "Add a node; run this on every existing node",
+                (paths, line) => NodeCommand.Run(() => new NodeCommand(paths, Console.Out).Add(
+                    line.GetRequiredValue(name), line.GetRequiredValue(address))), name, address),
+            Verb("remove", "Remove a node that has left; run this on every remaining node",
+                (paths, line) => NodeCommand.Run(
+                    () => new NodeCommand(paths, Console.Out).Remove(line.GetRequiredValue(name))), name),
+            Verb("replace", "Replace a node with another machine; run this on every other node",
+                (paths, line) => NodeCommand.Run(() => new NodeCommand(paths, Console.Out).Replace(
+                    line.GetRequiredValue(name), line.GetRequiredValue(address))), name, address));
+
+        var from = Valued("--from", "HOST", "Fetch the key from this node; prompts for the code printed there");
+        var port = Integer("--port", "N", "Use this TCP port for the key exchange", Invitation.Port);
+        yield return Family("key", "Manage the cluster's authentication key",
+            Verb("renew", "Rotate the key on all nodes without interrupting heartbeats",
+                (paths, line) => KeyCommand.Run(paths, line.GetValue(from), line.GetValue(port)), from, port));
+    }
+}

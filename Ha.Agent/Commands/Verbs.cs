@@ -1,0 +1,120 @@
+using System.CommandLine;
+using System.CommandLine.Parsing;
+using Ha.Agent.Control;
+using static Ha.Agent.Commands.Symbols;
+
+namespace Ha.Agent.Commands;
+
+/// <summary>The options that several commands share, and the frame in which every command runs.</summary>
+internal static class Verbs
+{
+    public static readonly Option<bool> AsJson = Flag("--json", "Print JSON");
+
+    public static readonly Option<string> Reason = new("--reason")
+    {
+        Description = "Record a reason in the events", HelpName = "TEXT", DefaultValueFactory = static _ => "",
+    };
+
+    public static readonly Option<bool> Wait = Flag("--wait", "Wait until the operation ends, and print its steps");
+
+    public static readonly Option<int> WaitTimeout =
+        Integer("--timeout", "SECONDS", "Stop waiting after this time; the operation continues", 120, min: 1);
+
+    public static readonly Option<TimeSpan?> For = new("--for")
+    {
+        Description = "Revert after this time, such as 10m (s, m, h, d). Default: never", HelpName = "TIME",
+        CustomParser = static result => Time(result),
+    };
+
+    public static readonly Option<bool> DryRun =
+        Flag("--dry-run", "Validate on this node and print the effect; change nothing");
+
+    // Draining ends only when the last client has disconnected.
+    private static readonly Option<int> DrainTimeout =
+        Integer(WaitTimeout.Name, "SECONDS", WaitTimeout.Description!, 120 + VirtualIpNumbers.Drain.Preset, min: 1);
+
+    private static readonly Option<string> ConfigDirectory = Directory(
+        "--config-dir", AgentPaths.DefaultConfigDirectory, "Read ha.cf, authkeys and haresources from DIR");
+
+    private static readonly Option<string> StateDirectory = Directory(
+        "--state-dir", AgentPaths.DefaultStateDirectory,
+        "Keep the cluster configuration, generation, UUID and journal in DIR");
+
+    private static readonly Option<string> RuntimeDirectory = Directory(
+        "--runtime-dir", AgentPaths.DefaultRuntimeDirectory, "Keep the control socket and the lock in DIR");
+
+    private static readonly Option<string?> Node = new("--node")
+    {
+        Description = "Set this node's name in ha.cf. Default: the host name", Recursive = true, HelpName = "NAME",
+    };
+
+    public static Option[] GlobalOptions => [ConfigDirectory, StateDirectory, RuntimeDirectory, Node];
+
+    public static Option[] RolloutOptions => [Reason, Wait, WaitTimeout, AsJson];
+
+    public static Command Verb(
+        string name, string description, Func<AgentPaths, ParseResult, int> run, params Symbol[] symbols)
+    {
+        var command = Family(name, description, symbols);
+        command.SetAction(line =>
+        {
+            try
+            {
+                return run(Paths(line), line);
+            }
+            catch (Exception e) when (e is NotRunningException or CommandException or RequestFailedException)
+            {
+                Console.Error.WriteLine($"ha-agent: {e.Message}");
+                return e is NotRunningException ? ExitCode.NotRunning
+                    : (e as CommandException)?.Code ?? ExitCode.Failed;
+            }
+        });
+        return command;
+    }
+
+    public static Command Operation(string name, string description, CommandKind kind,
+        Func<OperatorCommand, ParseResult, OperatorCommand> fill, params Symbol[] symbols) =>
+        Verb(name, description, (paths, line) =>
+        {
+            var command = fill(OperatorCommands.New(kind) with { Reason = line.GetValue(Reason) ?? "" }, line);
+            return OperatorCommands.Run(paths, command, Limit(line, kind));
+        }, [.. symbols, Reason, Wait, kind == CommandKind.Standby ? DrainTimeout : WaitTimeout]);
+
+    public static TimeSpan? Limit(ParseResult line, CommandKind? kind = null) => !line.GetValue(Wait) ? null
+        : TimeSpan.FromSeconds(line.GetValue(kind == CommandKind.Standby ? DrainTimeout : WaitTimeout));
+
+    public static RolloutClient Client(AgentPaths paths, ParseResult line) =>
+        new(paths.RuntimeDirectory, Console.Out, Console.Error)
+        {
+            Reason = line.GetValue(Reason) is { Length: > 0 } reason ? reason : null, Wait = line.GetValue(Wait),
+            Timeout = TimeSpan.FromSeconds(line.GetValue(WaitTimeout)), Json = line.GetValue(AsJson),
+        };
+
+    private static AgentPaths Paths(ParseResult line) => new(line.GetValue(ConfigDirectory)!,
+        line.GetValue(StateDirectory)!, line.GetValue(RuntimeDirectory)!, line.GetValue(Node)?.ToLowerInvariant());
+
+    private static Option<string> Directory(string name, string preset, string description) => new(name)
+    {
+        Description = description, HelpName = "DIR", Recursive = true, DefaultValueFactory = _ => preset,
+    };
+
+    private static TimeSpan? Time(ArgumentResult result)
+    {
+        var text = result.Tokens[0].Value;
+        var digits = text.TakeWhile(char.IsAsciiDigit).Count();
+        if (Unsigned.TryParse(text.AsSpan(0, digits), out int number)
+            && number > 0)
+        {
+            switch (text[digits..])
+            {
+                case "s": return TimeSpan.FromSeconds(number);
+                case "m" or "min": return TimeSpan.FromMinutes(number);
+                case "h": return TimeSpan.FromHours(number);
+                case "d" when number <= 3650: return TimeSpan.FromDays(number);
+            }
+        }
+
+        result.AddError($"'{text}' is not a duration: use a whole number with s, m, h or d, for example 10m.");
+        return null;
+    }
+}
