@@ -104,7 +104,7 @@ internal static class Program
         api.MapWebhooks();
         api.MapDeliveries();
         api.MapAlertSettings();
-        api.MapPeople();
+        api.MapTokenUsers();
         api.MapAccounts();
         api.MapOwnAccount();
         api.MapSingleSignOn();

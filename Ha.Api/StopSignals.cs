@@ -19,11 +19,11 @@ internal sealed class StopSignals(IHostApplicationLifetime program) : IHostLifet
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public void Dispose() => Array.ForEach(registrations, static one => one.Dispose());
+    public void Dispose() => Array.ForEach(registrations, static registration => registration.Dispose());
 
-    private void Stop(PosixSignalContext asked)
+    private void Stop(PosixSignalContext request)
     {
-        asked.Cancel = true;
+        request.Cancel = true;
         program.ApplicationStarted.Register(program.StopApplication);
     }
 }

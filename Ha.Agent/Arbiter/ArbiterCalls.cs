@@ -14,7 +14,7 @@ internal sealed class ArbiterCalls : IDisposable
     /// <summary>The reply precedes the engine's timeout, so that it can name what it waited for.</summary>
     private const double PartForClient = 0.9;
 
-    private static readonly TimeSpan MaxQuestion = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxRequestTime = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan MaxEnd = TimeSpan.FromSeconds(2);
@@ -35,7 +35,7 @@ internal sealed class ArbiterCalls : IDisposable
     private SafetySettings? configured;
     private ArbiterSettings? settings;
     private ArbiterProcess? client;
-    private QueryArbiter? asked;
+    private QueryArbiter? request;
     private MonotonicTime deadline = MonotonicTime.Never;
     private MonotonicTime startAt;
     private TimeSpan pause = FirstPause;
@@ -61,10 +61,10 @@ internal sealed class ArbiterCalls : IDisposable
     }
 
     /// <summary>Does not block, because the heartbeat loop calls it.</summary>
-    public void Submit(QueryArbiter question)
+    public void Submit(QueryArbiter query)
     {
         // The engine has one request at a time, so it no longer waits for one that is still queued.
-        Interlocked.Exchange(ref next, question);
+        Interlocked.Exchange(ref next, query);
         LoopCalls.Signal(wake);
     }
 
@@ -81,7 +81,7 @@ internal sealed class ArbiterCalls : IDisposable
     {
         var waits = new PollEntry[2];
         var ends = MonotonicTime.Never;
-        while (!closing || ((asked is not null || next is not null) && LoopClocks.Monotonic < ends))
+        while (!closing || ((request is not null || next is not null) && LoopClocks.Monotonic < ends))
         {
             waits[0] = new PollEntry { Descriptor = (int)wake.DangerousGetHandle(), Events = Libc.PollIn };
             waits[1] = new PollEntry { Descriptor = client?.Dialog.Descriptor ?? -1, Events = Libc.PollIn };
@@ -92,7 +92,7 @@ internal sealed class ArbiterCalls : IDisposable
             if (LoopClocks.Monotonic >= deadline) Miss();
             ApplySettings();
             StartWhenDue();
-            if (asked is null && Interlocked.Exchange(ref next, null) is { } question) Put(question);
+            if (request is null && Interlocked.Exchange(ref next, null) is { } query) Put(query);
         }
 
         client?.End();
@@ -111,14 +111,14 @@ internal sealed class ArbiterCalls : IDisposable
     {
         if (ReferenceEquals(wanted, configured)) return;
         configured = wanted;
-        var told = place.Settings(configured!);
-        if (told is null == settings is null && (told is null || IsSame(told, settings!))) return;
-        settings = told;
+        var reported = place.Settings(configured!);
+        if (reported is null == settings is null && (reported is null || IsSame(reported, settings!))) return;
+        settings = reported;
         client?.End();
         client = null;
         seen = default;
         (startAt, pause, problem) = (default, FirstPause, "the etcd client is starting");
-        Answer(Unknown(problem));
+        Respond(Unknown(problem));
     }
 
     private static bool IsSame(ArbiterSettings one, ArbiterSettings other) =>
@@ -133,21 +133,21 @@ internal sealed class ArbiterCalls : IDisposable
         if (client is null) Restart(refused);
     }
 
-    private void Put(QueryArbiter question)
+    private void Put(QueryArbiter query)
     {
-        asked = question;
+        request = query;
         if (client is null)
         {
-            Answer(Unknown(settings is null ? "no arbiter is configured" : problem));
+            Respond(Unknown(settings is null ? "no arbiter is configured" : problem));
             return;
         }
 
-        var limit = question.Timeout < MaxQuestion ? question.Timeout : MaxQuestion;
+        var limit = query.Timeout < MaxRequestTime ? query.Timeout : MaxRequestTime;
         deadline = LoopClocks.Monotonic + limit;
-        var verb = question.Want ? ArbiterVerb.Take : ArbiterVerb.GiveBack;
+        var verb = query.Want ? ArbiterVerb.Take : ArbiterVerb.GiveBack;
         // A failed send is handled as a missed reply.
-        client.Dialog.Send(new(question.Number, verb, (long)(limit.TotalMilliseconds * PartForClient)),
-            ArbiterJson.Default.ArbiterQuestion);
+        client.Dialog.Send(new(query.Number, verb, (long)(limit.TotalMilliseconds * PartForClient)),
+            ArbiterJson.Default.ArbiterRequest);
     }
 
     private void ReceiveReply()
@@ -160,9 +160,9 @@ internal sealed class ArbiterCalls : IDisposable
 
         missed = 0;
         pause = FirstPause;
-        if (asked is null || reply.Number != asked.Number) return;
+        if (request is null || reply.Number != request.Number) return;
         if ((reply.Epoch, reply.Revision).CompareTo(seen) > 0) seen = (reply.Epoch, reply.Revision);
-        Answer(new ArbiterResponded
+        Respond(new ArbiterResponded
         {
             Number = reply.Number, Grant = reply.Grant, Epoch = reply.Epoch, Revision = reply.Revision,
             Holder = reply.Holder, Problem = reply.Problem,
@@ -173,29 +173,30 @@ internal sealed class ArbiterCalls : IDisposable
     private void Miss()
     {
         missed++;
-        Answer(Unknown("the etcd client is not responding"));
+        Respond(Unknown("the etcd client is not responding"));
         if (missed >= MaxMissed) Restart("it stopped responding and was killed");
     }
 
     // Backs off, so that a permanent fault does not waste CPU time.
     private void Restart(string why)
     {
-        var said = client?.End() ?? "";
+        var output = client?.End() ?? "";
         client = null;
-        problem = "the etcd client is not running: " + (said.Length > 0 ? said : why.Length > 0 ? why : "it exited");
+        problem = "the etcd client is not running: "
+            + (output.Length > 0 ? output : why.Length > 0 ? why : "it exited");
         startAt = LoopClocks.Monotonic + pause;
         pause = pause + pause < MaxPause ? pause + pause : MaxPause;
-        Answer(Unknown(problem));
+        Respond(Unknown(problem));
     }
 
     private ArbiterResponded Unknown(string why) =>
-        new() { Number = asked?.Number ?? 0, Grant = ArbiterGrant.Unknown, Problem = why };
+        new() { Number = request?.Number ?? 0, Grant = ArbiterGrant.Unknown, Problem = why };
 
-    private void Answer(ArbiterResponded answer)
+    private void Respond(ArbiterResponded response)
     {
-        if (asked is null) return;
-        asked = null;
+        if (request is null) return;
+        request = null;
         deadline = MonotonicTime.Never;
-        post(answer);
+        post(response);
     }
 }

@@ -20,7 +20,7 @@ internal sealed class ArbiterCheck(ArbiterIdentity place, ArbiterProgram program
         using var client = ArbiterProcess.Start(program, settings, out var refused);
         if (client is null) return [Error(refused)];
         client.Dialog.Send(
-            new(1, ArbiterVerb.Look, (long)Limit.TotalMilliseconds), ArbiterJson.Default.ArbiterQuestion);
+            new(1, ArbiterVerb.Look, (long)Limit.TotalMilliseconds), ArbiterJson.Default.ArbiterRequest);
         var wait = new PollEntry[] { new() { Descriptor = client.Dialog.Descriptor, Events = Libc.PollIn } };
         var until = LoopClocks.Monotonic + Limit + Grace;
         while (wait[0].Returned == 0 && LoopClocks.Monotonic < until)

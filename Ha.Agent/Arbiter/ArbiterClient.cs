@@ -28,34 +28,34 @@ internal static class ArbiterClient
         var grant = new EtcdGrant(gateway, settings.Place);
         var register = new GrantRegister(settings, Guid.NewGuid().ToString("N"));
         using var dialog = new ArbiterChannel(ArbiterChannel.ClientEnd);
-        while (dialog.Receive(ArbiterJson.Default.ArbiterQuestion) is { } question)
+        while (dialog.Receive(ArbiterJson.Default.ArbiterRequest) is { } request)
         {
-            var until = LoopClocks.Monotonic + TimeSpan.FromMilliseconds(question.WithinMs);
-            if (!dialog.Send(Answer(question, grant, register, until), ArbiterJson.Default.ArbiterReply)) break;
-            if (question.Verb == ArbiterVerb.Take) Compact(grant, until);
+            var until = LoopClocks.Monotonic + TimeSpan.FromMilliseconds(request.WithinMs);
+            if (!dialog.Send(Respond(request, grant, register, until), ArbiterJson.Default.ArbiterReply)) break;
+            if (request.Verb == ArbiterVerb.Take) Compact(grant, until);
         }
 
         return Hosting.ExitCode.Done;
     }
 
-    internal static ArbiterReply Answer(
-        ArbiterQuestion question, EtcdGrant grant, GrantRegister register, MonotonicTime until)
+    internal static ArbiterReply Respond(
+        ArbiterRequest request, EtcdGrant grant, GrantRegister register, MonotonicTime until)
     {
         try
         {
             // The holder renews without reading first: its conditional write fails if another node has written.
-            var found = question.Verb == ArbiterVerb.Take && register.IsMine(grant.Known)
+            var found = request.Verb == ArbiterVerb.Take && register.IsMine(grant.Known)
                 ? grant.Known : grant.Read(until);
             for (var round = 0; round < MaxRounds; round++)
             {
                 var step = register.Decide(
-                    found, question.Verb, LoopClocks.Monotonic, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
+                    found, request.Verb, LoopClocks.Monotonic, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
                 if (step.Write is { } next)
                 {
-                    if (grant.Replace(next, until)) return Reply(question, step.Grant, next);
+                    if (grant.Replace(next, until)) return Reply(request, step.Grant, next);
                     found = grant.Known;
                 }
-                else if (question.Verb == ArbiterVerb.Take && step.FreeAt + Reserve < until)
+                else if (request.Verb == ArbiterVerb.Take && step.FreeAt + Reserve < until)
                 {
                     var left = step.FreeAt - LoopClocks.Monotonic;
                     if (left > TimeSpan.Zero) Thread.Sleep(left + TimeSpan.FromMilliseconds(1));
@@ -63,21 +63,21 @@ internal static class ArbiterClient
                 }
                 else
                 {
-                    return Reply(question, step.Grant, found);
+                    return Reply(request, step.Grant, found);
                 }
             }
 
-            return new(question.Number, ArbiterGrant.Unknown) { Problem = "too many concurrent writes to the grant" };
+            return new(request.Number, ArbiterGrant.Unknown) { Problem = "too many concurrent writes to the grant" };
         }
         catch (EtcdException e)
         {
             grant.Forget();
-            return new(question.Number, ArbiterGrant.Unknown) { Problem = e.Message, CannotRun = e.CannotRun };
+            return new(request.Number, ArbiterGrant.Unknown) { Problem = e.Message, CannotRun = e.CannotRun };
         }
     }
 
-    private static ArbiterReply Reply(ArbiterQuestion question, ArbiterGrant granted, GrantRecord? record) =>
-        new(question.Number, granted)
+    private static ArbiterReply Reply(ArbiterRequest request, ArbiterGrant granted, GrantRecord? record) =>
+        new(request.Number, granted)
         {
             Epoch = record?.Epoch ?? 0, Revision = record?.Revision ?? 0, Holder = record?.Holder,
         };

@@ -46,7 +46,7 @@ internal enum ArbiterVerb
 
 /// <param name="Number">Echoed in the reply.</param>
 /// <param name="WithinMs">The timeout for the reply.</param>
-internal sealed record ArbiterQuestion(long Number, ArbiterVerb Verb, long WithinMs);
+internal sealed record ArbiterRequest(long Number, ArbiterVerb Verb, long WithinMs);
 
 internal sealed record ArbiterReply(long Number, ArbiterGrant Grant)
 {
@@ -69,7 +69,7 @@ internal sealed record ArbiterReply(long Number, ArbiterGrant Grant)
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     Converters = [typeof(CamelCaseEnumConverter<ArbiterVerb>), typeof(CamelCaseEnumConverter<ArbiterGrant>)])]
 [JsonSerializable(typeof(ArbiterSettings))]
-[JsonSerializable(typeof(ArbiterQuestion))]
+[JsonSerializable(typeof(ArbiterRequest))]
 [JsonSerializable(typeof(ArbiterReply))]
 [JsonSerializable(typeof(GrantRecord))]
 internal sealed partial class ArbiterJson : JsonSerializerContext;

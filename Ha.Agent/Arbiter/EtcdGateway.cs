@@ -24,10 +24,10 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
     /// <summary>Tries the endpoints in turn until one responds.</summary>
     /// <param name="until">The deadline for all attempts.</param>
     /// <exception cref="EtcdException">No endpoint responded.</exception>
-    public TAnswer Request<TQuestion, TAnswer>(string path, TQuestion question, JsonTypeInfo<TQuestion> shape,
-        JsonTypeInfo<TAnswer> answer, MonotonicTime until)
+    public TResponse Request<TRequest, TResponse>(string path, TRequest request, JsonTypeInfo<TRequest> shape,
+        JsonTypeInfo<TResponse> response, MonotonicTime until)
     {
-        var body = JsonSerializer.SerializeToUtf8Bytes(question, shape);
+        var body = JsonSerializer.SerializeToUtf8Bytes(request, shape);
         var problems = new List<string>();
         for (var i = 0; i < settings.Endpoints.Length; i++)
         {
@@ -40,7 +40,7 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
             {
                 var text = Post(settings.Endpoints[number] + path, body, left);
                 first = number;
-                return JsonSerializer.Deserialize(text, answer) ?? throw new JsonException("the response is empty");
+                return JsonSerializer.Deserialize(text, response) ?? throw new JsonException("the response is empty");
             }
             catch (Exception e) when (e is HttpRequestException or OperationCanceledException or IOException
                 or JsonException or EtcdException { CannotRun: false })

@@ -21,9 +21,9 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
 
     public GrantRecord? Read(MonotonicTime until)
     {
-        var answer = gateway.Request("/v3/kv/range", new EtcdRange(key), EtcdJson.Default.EtcdRange,
-            EtcdJson.Default.EtcdRangeAnswer, until);
-        return Take(answer.Kvs is [{ Value: { } value }, ..] ? value : null);
+        var response = gateway.Request("/v3/kv/range", new EtcdRange(key), EtcdJson.Default.EtcdRange,
+            EtcdJson.Default.EtcdRangeResponse, until);
+        return Take(response.Kvs is [{ Value: { } value }, ..] ? value : null);
     }
 
     /// <summary>Discards the cached record, which may be stale.</summary>
@@ -36,17 +36,17 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
     public bool Replace(GrantRecord next, MonotonicTime until)
     {
         var value = JsonSerializer.SerializeToUtf8Bytes(next, ArbiterJson.Default.GrantRecord);
-        var answer = gateway.Request("/v3/kv/txn", new EtcdTransaction(
+        var response = gateway.Request("/v3/kv/txn", new EtcdTransaction(
             [text is null ? new(key, "VERSION") { Version = 0 } : new(key, "VALUE") { Value = text }],
             [new() { RequestPut = new(key, value) }], [new() { RequestRange = new(key) }]),
-            EtcdJson.Default.EtcdTransaction, EtcdJson.Default.EtcdTransactionAnswer, until);
-        if (answer.Succeeded)
+            EtcdJson.Default.EtcdTransaction, EtcdJson.Default.EtcdTransactionResponse, until);
+        if (response.Succeeded)
         {
             Take(value);
             return true;
         }
 
-        var stands = answer.Responses is [{ ResponseRange.Kvs: [{ Value: { } found }, ..] }, ..] ? found : null;
+        var stands = response.Responses is [{ ResponseRange.Kvs: [{ Value: { } found }, ..] }, ..] ? found : null;
         Take(stands);
         // An endpoint that timed out may have committed this write.
         return stands is not null && value.AsSpan().SequenceEqual(stands);
@@ -72,13 +72,13 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
         byte[] end = [.. folder[..^1], (byte)(folder[^1] + 1)];
         if (all.Count != Count(folder, end, until).Count || all.Header is not { Revision: > 0 } header) return false;
         gateway.Request("/v3/kv/compaction", new EtcdCompaction(header.Revision), EtcdJson.Default.EtcdCompaction,
-            EtcdJson.Default.EtcdCompactionAnswer, until);
+            EtcdJson.Default.EtcdCompactionResponse, until);
         return true;
     }
 
-    private EtcdRangeAnswer Count(byte[] from, byte[] to, MonotonicTime until) => gateway.Request("/v3/kv/range",
+    private EtcdRangeResponse Count(byte[] from, byte[] to, MonotonicTime until) => gateway.Request("/v3/kv/range",
         new EtcdRange(from) { RangeEnd = to, CountOnly = true }, EtcdJson.Default.EtcdRange,
-        EtcdJson.Default.EtcdRangeAnswer, until);
+        EtcdJson.Default.EtcdRangeResponse, until);
 
     private GrantRecord? Take(byte[]? found)
     {

@@ -40,7 +40,7 @@ internal sealed record EtcdValue
     public byte[]? Value { get; init; }
 }
 
-internal sealed record EtcdRangeAnswer
+internal sealed record EtcdRangeResponse
 {
     public EtcdHeader? Header { get; init; }
 
@@ -49,19 +49,19 @@ internal sealed record EtcdRangeAnswer
     public ImmutableArray<EtcdValue> Kvs { get; init => field = value.IsDefault ? [] : value; } = [];
 }
 
-internal sealed record EtcdOperationAnswer
+internal sealed record EtcdOperationResponse
 {
-    public EtcdRangeAnswer? ResponseRange { get; init; }
+    public EtcdRangeResponse? ResponseRange { get; init; }
 }
 
-internal sealed record EtcdTransactionAnswer
+internal sealed record EtcdTransactionResponse
 {
     public bool Succeeded { get; init; }
 
-    public ImmutableArray<EtcdOperationAnswer> Responses { get; init => field = value.IsDefault ? [] : value; } = [];
+    public ImmutableArray<EtcdOperationResponse> Responses { get; init => field = value.IsDefault ? [] : value; } = [];
 }
 
-internal sealed record EtcdCompactionAnswer;
+internal sealed record EtcdCompactionResponse;
 
 internal sealed record EtcdError
 {
@@ -80,10 +80,10 @@ internal sealed record EtcdError
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     NumberHandling = JsonNumberHandling.AllowReadingFromString | JsonNumberHandling.WriteAsString)]
 [JsonSerializable(typeof(EtcdRange))]
-[JsonSerializable(typeof(EtcdRangeAnswer))]
+[JsonSerializable(typeof(EtcdRangeResponse))]
 [JsonSerializable(typeof(EtcdTransaction))]
-[JsonSerializable(typeof(EtcdTransactionAnswer))]
+[JsonSerializable(typeof(EtcdTransactionResponse))]
 [JsonSerializable(typeof(EtcdCompaction))]
-[JsonSerializable(typeof(EtcdCompactionAnswer))]
+[JsonSerializable(typeof(EtcdCompactionResponse))]
 [JsonSerializable(typeof(EtcdError))]
 internal sealed partial class EtcdJson : JsonSerializerContext;

@@ -32,8 +32,8 @@ internal readonly record struct GrantStep(ArbiterGrant Grant, GrantRecord? Write
 /// counts from before it sent its last renewal, other nodes from when they saw it, so the lease expires for the holder
 /// first. A stall, leader change or wrong clock in etcd cannot shorten a lease.
 /// </summary>
-/// <param name="life">A unique id of this process, used in marks.</param>
-internal sealed class GrantRegister(ArbiterSettings settings, string life)
+/// <param name="generation">A unique id of this process, used in marks.</param>
+internal sealed class GrantRegister(ArbiterSettings settings, string generation)
 {
     private (long Epoch, long Revision) seen = (settings.SeenEpoch, settings.SeenRevision);
     private string mark = "";
@@ -74,7 +74,7 @@ internal sealed class GrantRegister(ArbiterSettings settings, string life)
     // If this write succeeds, no other came after the last read. Otherwise the next read finds another mark.
     private GrantRecord Next(long epoch, long revision, string? holder, long leaseMs, MonotonicTime now)
     {
-        (mark, unchangedSince) = ($"{life}.{++writes}", now);
+        (mark, unchangedSince) = ($"{generation}.{++writes}", now);
         return new GrantRecord
         {
             Epoch = epoch, Revision = revision, Holder = holder, Machine = holder is null ? null : settings.Machine,

@@ -72,8 +72,8 @@ internal static class PeerArchives
         return Pull(kind, request =>
         {
             var text = JsonSerializer.Serialize(request, BackupJson.Default.ChunkRequest);
-            var question = new PeerMessage(PeerArchiveServer.Topic, text) { Node = node };
-            requests.Request(new(ControlMethod.Tell) { Message = question });
+            var query = new PeerMessage(PeerArchiveServer.Topic, text) { Node = node };
+            requests.Request(new(ControlMethod.SendToPeers) { Message = query });
             for (var clock = Stopwatch.StartNew(); ReplyTimeout - clock.Elapsed is { Ticks: > 0 } left;)
             {
                 if (replies.Next(left)?.Message is { Topic: PeerArchiveServer.ReplyTopic } message

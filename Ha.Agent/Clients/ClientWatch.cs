@@ -30,7 +30,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private static readonly TimeSpan SendInterval = TimeSpan.FromMilliseconds(5);
 
     // The node failure that moved an address here appears in the next snapshot.
-    private static readonly TimeSpan NewsPause = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan UpdateInterval = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan UpdateTimeout = TimeSpan.FromSeconds(2);
 
     private readonly ConcurrentQueue<SideMessageReceived> received = new();
@@ -66,7 +66,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private SynAlarm? alarm;
     private bool anyArrived;
     private MonotonicTime sendAt;
-    private MonotonicTime newsUntil;
+    private MonotonicTime updatesUntil;
     private volatile bool closed;
 
     /// <summary>Starts in the calling thread's network namespace.</summary>
@@ -77,10 +77,10 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     }
 
     /// <summary>Called by the loop with a peer's connection update.</summary>
-    public void Receive(SideMessageReceived told)
+    public void Receive(SideMessageReceived incoming)
     {
         if (received.Count >= MaxWaiting) return;
-        received.Enqueue(told);
+        received.Enqueue(incoming);
         Changed();
     }
 
@@ -131,8 +131,8 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
             if (waits[0].Returned != 0) LoopCalls.Clear(wake);
             now = LoopClocks.Monotonic;
             if (waits[1].Returned != 0 || waits[2].Returned != 0) quickScanAt = now + QuickScanInterval;
-            var isQuickLook = IsQuickScanDue(now);
-            if (!closed && (isQuickLook || waits[0].Returned != 0 || now >= due)) Turn(now, isQuickLook);
+            var isQuickProbe = IsQuickScanDue(now);
+            if (!closed && (isQuickProbe || waits[0].Returned != 0 || now >= due)) Turn(now, isQuickProbe);
         }
     }
 
@@ -141,7 +141,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     {
         if (now < quickScanAt) return false;
         if (alarm!.Reset()) quickScansUntil = now + HandshakeTime;
-        var isDue = (anyArrived |= arrivals.AnyNew()) || own.HasUntold;
+        var isDue = (anyArrived |= arrivals.AnyNew()) || own.HasUnpublished;
         quickScanAt = served.Count > 0 && (isDue || now < quickScansUntil) ? now + QuickScanInterval
             : MonotonicTime.Never;
         return isDue;
@@ -152,15 +152,15 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         var next = scanAt;
         if (outgoing.Count > 0) next = MonotonicTime.Min(next, sendAt);
         if (tickling is not null) next = MonotonicTime.Min(next, tickling.Next);
-        return now < newsUntil ? MonotonicTime.Min(next, now + NewsPause) : next;
+        return now < updatesUntil ? MonotonicTime.Min(next, now + UpdateInterval) : next;
     }
 
-    private void Turn(MonotonicTime now, bool isQuickLook)
+    private void Turn(MonotonicTime now, bool isQuickProbe)
     {
-        while (received.TryDequeue(out var told))
+        while (received.TryDequeue(out var incoming))
         {
-            if (ConnectionUpdate.Read(told.Text) is { } news) peers.Receive(told.Peer, news, now);
-            else if (told.Text.StartsWith(Abandoned, StringComparison.Ordinal)) EndDrain(told);
+            if (ConnectionUpdate.Read(incoming.Text) is { } updates) peers.Receive(incoming.Peer, updates, now);
+            else if (incoming.Text.StartsWith(Abandoned, StringComparison.Ordinal)) EndDrain(incoming);
         }
 
         while (abandoned.TryDequeue(out var drain))
@@ -185,7 +185,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
             }
 
             Tickle(now);
-            if (now >= scanAt || isQuickLook) Scan(cluster, view, now, isQuick: now < scanAt);
+            if (now >= scanAt || isQuickProbe) Scan(cluster, view, now, isQuick: now < scanAt);
         }
         else
         {
@@ -210,11 +210,11 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         if (added.Count > 0) TryQuery(connections => connections.ForgetAttempts(added, PeersClients.MaxConnections));
     }
 
-    private void EndDrain(SideMessageReceived told)
+    private void EndDrain(SideMessageReceived received)
     {
-        if (!IPAddress.TryParse(told.Text.AsSpan(Abandoned.Length), out var address)) return;
+        if (!IPAddress.TryParse(received.Text.AsSpan(Abandoned.Length), out var address)) return;
         foreach (var vip in addresses())
-            vip.IsDrainAbandoned |= vip.Left?.To == told.Peer && vip.Settings.Address.Equals(address);
+            vip.IsDrainAbandoned |= vip.Left?.To == received.Peer && vip.Settings.Address.Equals(address);
     }
 
     private void UpdateAddresses(MonotonicTime now)
@@ -230,7 +230,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         if (servedBefore.Count > 0 || heldBefore.Keys.Any(address => !held.ContainsKey(address))) scanAt = now;
         HashSet<UInt128> arrived = [.. held.Keys.Where(address => !heldBefore.ContainsKey(address))];
         if (arrived.Count == 0) return;
-        newsUntil = now + UpdateTimeout;
+        updatesUntil = now + UpdateTimeout;
         scanAt = MonotonicTime.Min(scanAt, now + ScanInterval);
         quickScanAt = MonotonicTime.Min(quickScanAt, now + QuickScanInterval);
         // For programs on this node the address is local from here on: the former owner's packets are dropped.
@@ -272,7 +272,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
             Send(cluster.Node, own.CollectUpdates(open, isQuick), now);
             // Listing very many connections takes long; it gets a fifth of one CPU at most.
             quickScanAt = MonotonicTime.Max(quickScanAt, now + ((LoopCalls.ThreadCpuTime() - cpuBefore) * 5));
-            if (own.HasUntold && quickScanAt == MonotonicTime.Never) quickScanAt = now + QuickScanInterval;
+            if (own.HasUnpublished && quickScanAt == MonotonicTime.Never) quickScanAt = now + QuickScanInterval;
             if (own.IsLeaving) return;
         }
 
@@ -286,10 +286,10 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     // This node remembers the clients that it has cut off too: the address may return before another node resets them.
     private void Send(string node, IEnumerable<ConnectionUpdate> changes, MonotonicTime now)
     {
-        foreach (var news in changes)
+        foreach (var updates in changes)
         {
-            outgoing.Enqueue(news.ToText());
-            if (news.Change == ClientChange.Cut) peers.Receive(node, news, now);
+            outgoing.Enqueue(updates.ToText());
+            if (updates.Change == ClientChange.Cut) peers.Receive(node, updates, now);
         }
     }
 
@@ -355,7 +355,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private void Tickle(MonotonicTime now)
     {
         if (tickling is null) return;
-        foreach (var news in own.Cut(tickling.Advance(held, now))) outgoing.Enqueue(news.ToText());
+        foreach (var updates in own.Cut(tickling.Advance(held, now))) outgoing.Enqueue(updates.ToText());
         if (!tickling.IsOver(now)) return;
         foreach (var (peer, isBlocked, message) in tickling.Result())
             Report(isBlocked ? EventSeverity.Warning : EventSeverity.Info, peer, message);

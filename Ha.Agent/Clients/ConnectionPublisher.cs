@@ -30,7 +30,7 @@ internal sealed class ConnectionPublisher
     public bool IsLeaving => leaving.Count > 0;
 
     /// <summary>The last scan found connections that are still unpublished.</summary>
-    public bool HasUntold { get; private set; }
+    public bool HasUnpublished { get; private set; }
 
     /// <summary>Starts a new series, in which all connections are republished.</summary>
     /// <param name="next">Must exceed every earlier series, also those of earlier generations.</param>
@@ -44,7 +44,7 @@ internal sealed class ConnectionPublisher
     public void Forget()
     {
         known.Clear();
-        HasUntold = false;
+        HasUnpublished = false;
         leaving.Clear();
         justLeft.Clear();
     }
@@ -66,45 +66,48 @@ internal sealed class ConnectionPublisher
     /// Closes can wait, because a needless tickle is harmless.</param>
     public List<ConnectionUpdate> CollectUpdates(IReadOnlySet<ClientConnection> open, bool isQuick = false)
     {
-        var news = new List<ConnectionUpdate>();
-        var ended = known.Keys.Where(one => !open.Contains(one)).ToList();
-        foreach (var one in ended.Where(one => !known[one])) known.Remove(one);
-        if (!isQuick) Publish(news, ClientChange.Closed, ended.Where(known.ContainsKey), one => known.Remove(one));
+        var updates = new List<ConnectionUpdate>();
+        var ended = known.Keys.Where(connection => !open.Contains(connection)).ToList();
+        foreach (var one in ended.Where(connection => !known[connection])) known.Remove(one);
+        if (!isQuick) Publish(updates, ClientChange.Closed, ended.Where(known.ContainsKey),
+            connection => known.Remove(connection));
 
-        var lasting = known.Where(static one => !one.Value).Select(static one => one.Key).ToList();
+        var lasting = known.Where(static pair => !pair.Value).Select(static pair => pair.Key).ToList();
         // The kernel still lists the connections of a departed address that were published as dropped.
-        var fresh = open.Where(one => !known.ContainsKey(one) && (held.Contains(one.Own) || justLeft.Contains(one.Own)))
+        var fresh = open.Where(connection =>
+            !known.ContainsKey(connection) && (held.Contains(connection.Own) || justLeft.Contains(connection.Own)))
             .Take(MaxConnections - known.Count).ToList();
         foreach (var one in fresh) known.Add(one, false);
-        Publish(news, ClientChange.Cut, known.Keys.Where(IsCut).ToList(), one => known.Remove(one));
+        Publish(updates, ClientChange.Cut, known.Keys.Where(IsCut).ToList(), connection => known.Remove(connection));
         if (!isQuick && fresh.Count <= FewConnections) lasting.AddRange(fresh);
-        Publish(news, ClientChange.Opened, lasting.Where(one => !IsCut(one)), one => known[one] = true);
+        Publish(updates, ClientChange.Opened, lasting.Where(connection => !IsCut(connection)),
+            connection => known[connection] = true);
         justLeft.Clear();
-        HasUntold = known.ContainsValue(false);
+        HasUnpublished = known.ContainsValue(false);
         if (!known.Keys.Any(IsCut)) leaving.Clear();
-        return news;
+        return updates;
     }
 
     /// <summary>The messages that hand connections to the next owner of their address, to be reset there.</summary>
     public List<ConnectionUpdate> Cut(IEnumerable<ClientConnection> connections)
     {
-        var news = new List<ConnectionUpdate>();
-        Publish(news, ClientChange.Cut, connections, static _ => { });
-        return news;
+        var updates = new List<ConnectionUpdate>();
+        Publish(updates, ClientChange.Cut, connections, static _ => { });
+        return updates;
     }
 
     private bool IsCut(ClientConnection one) => leaving.Contains(one.Own);
 
-    private void Publish(List<ConnectionUpdate> news, ClientChange change, IEnumerable<ClientConnection> all,
-        Action<ClientConnection> told)
+    private void Publish(List<ConnectionUpdate> updates, ClientChange change, IEnumerable<ClientConnection> all,
+        Action<ClientConnection> reported)
     {
-        foreach (var family in all.GroupBy(static one => ClientConnection.IsIPv4(one.Own)))
+        foreach (var family in all.GroupBy(static connection => ClientConnection.IsIPv4(connection.Own)))
         {
             foreach (var some in family.Chunk(ConnectionUpdate.MaxConnections(family.Key)))
             {
-                if (news.Count == MaxMessages) return;
-                news.Add(new ConnectionUpdate(change, series, some));
-                foreach (var one in some) told(one);
+                if (updates.Count == MaxMessages) return;
+                updates.Add(new ConnectionUpdate(change, series, some));
+                foreach (var one in some) reported(one);
             }
         }
     }

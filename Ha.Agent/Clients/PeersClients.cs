@@ -14,25 +14,25 @@ internal sealed class PeersClients
     private readonly Dictionary<string, Known> peers = new(StringComparer.Ordinal);
     private int count;
 
-    public void Receive(string peer, ConnectionUpdate news, MonotonicTime now)
+    public void Receive(string peer, ConnectionUpdate updates, MonotonicTime now)
     {
         if (!peers.TryGetValue(peer, out var known)) peers.Add(peer, known = new Known());
-        if (news.Series < known.Series) return;
-        if (news.Series > known.Series)
+        if (updates.Series < known.Series) return;
+        if (updates.Series > known.Series)
         {
-            known.Series = news.Series;
+            known.Series = updates.Series;
             count -= known.Connections.Count;
             known.Connections.Clear();
         }
 
-        if (news.Change == ClientChange.Cut) known.EndedAt = now;
-        foreach (var one in news.Connections)
+        if (updates.Change == ClientChange.Cut) known.EndedAt = now;
+        foreach (var one in updates.Connections)
         {
-            if (news.Change == ClientChange.Closed) count -= known.Connections.Remove(one) ? 1 : 0;
-            else if (known.Connections.ContainsKey(one)) known.Connections[one] = news.Change == ClientChange.Cut;
+            if (updates.Change == ClientChange.Closed) count -= known.Connections.Remove(one) ? 1 : 0;
+            else if (known.Connections.ContainsKey(one)) known.Connections[one] = updates.Change == ClientChange.Cut;
             else if (count < MaxConnections)
             {
-                known.Connections.Add(one, news.Change == ClientChange.Cut);
+                known.Connections.Add(one, updates.Change == ClientChange.Cut);
                 count++;
             }
         }
@@ -50,8 +50,8 @@ internal sealed class PeersClients
     }
 
     public IEnumerable<UInt128> ClientsOf(UInt128 address) => peers.Values
-        .SelectMany(static known => known.Connections.Keys).Where(one => one.Own == address)
-        .Select(static one => one.Client);
+        .SelectMany(static known => known.Connections.Keys).Where(connection => connection.Own == address)
+        .Select(static connection => connection.Client);
 
     /// <summary>
     /// Removes and returns the connections to reset: those to a local virtual IP whose node is lost or has dropped

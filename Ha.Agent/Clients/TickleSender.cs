@@ -20,7 +20,7 @@ internal sealed class TickleSender : IDisposable
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(550);
 
     private readonly PriorityQueue<(ClientConnection To, int Sent), MonotonicTime> due = new();
-    private readonly Dictionary<string, Tally> told = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Tally> reported = new(StringComparer.Ordinal);
     private readonly TickleSocket socket = new();
     private ResetWitness? witness;
     private MonotonicTime free;
@@ -36,7 +36,7 @@ internal sealed class TickleSender : IDisposable
     public void Add(string peer, IReadOnlyList<ClientConnection> connections, MonotonicTime now)
     {
         witness ??= new ResetWitness(connections);
-        if (!told.TryGetValue(peer, out var clients)) told.Add(peer, clients = new Tally());
+        if (!reported.TryGetValue(peer, out var clients)) reported.Add(peer, clients = new Tally());
         clients.Count += connections.Count;
         foreach (var one in connections)
         {
@@ -83,7 +83,7 @@ internal sealed class TickleSender : IDisposable
     public IEnumerable<(string Peer, bool IsBlocked, Message Message)> Result()
     {
         var isBlocked = refused > 0 || witness?.SeesNoReset() == true;
-        foreach (var (peer, clients) in told)
+        foreach (var (peer, clients) in reported)
         {
             string[] addresses = [.. clients.Addresses.Take(MaxNamedAddresses).Select(ClientConnection.Show)];
             var hasMore = clients.Addresses.Count > addresses.Length;

@@ -95,10 +95,10 @@ internal static class AgentsCommand
             output.WriteLine($"{(finding.Severity == FindingSeverity.Error ? "error" : "warning")}: {finding}");
         if (findings.Any(static finding => finding.Severity == FindingSeverity.Error))
             return CheckConfig.InvalidExitCode;
-        var judged = agent.Validate(resource, ValidationLimit);
-        if (judged.Outcome != OperationOutcome.Succeeded)
+        var validation = agent.Validate(resource, ValidationLimit);
+        if (validation.Outcome != OperationOutcome.Succeeded)
         {
-            output.WriteLine($"error: {judged.Output}");
+            output.WriteLine($"error: {validation.Output}");
             return CheckConfig.InvalidExitCode;
         }
 

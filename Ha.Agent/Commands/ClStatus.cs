@@ -46,7 +46,7 @@ internal sealed class ClStatus(AgentPaths paths)
         if (arguments.Length == 0) return Print(Usage);
         try
         {
-            return Answer(arguments[0], Options(arguments));
+            return Execute(arguments[0], Options(arguments));
         }
         catch (Exception e) when (e is NotRunningException or RequestFailedException)
         {
@@ -78,7 +78,7 @@ internal sealed class ClStatus(AgentPaths paths)
         return [.. rest];
     }
 
-    private int Answer(string verb, string[] words)
+    private int Execute(string verb, string[] words)
     {
         switch (verb, words)
         {

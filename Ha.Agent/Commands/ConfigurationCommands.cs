@@ -89,7 +89,7 @@ internal static class ConfigurationCommands
         {
             output.WriteLine(JsonSerializer.Serialize(
                 new CheckConfigReport(
-                    bootstrap.LocalNode, findings.All(one => one.Severity != FindingSeverity.Error), findings),
+                    bootstrap.LocalNode, findings.All(other => other.Severity != FindingSeverity.Error), findings),
                 CheckConfigJson.Default.CheckConfigReport));
         }
         else
@@ -165,7 +165,7 @@ internal static class ConfigurationCommands
         if (bootstrap.Configuration is not { } known
             || ConfigurationReader.Read(text, FactsOf(known)).Document is not { } document) return;
         CheckConfig.WriteFindings([.. Lacks(paths, bootstrap, document, Console.Error)
-            .Where(static one => one.Severity == FindingSeverity.Warning)
+            .Where(static other => other.Severity == FindingSeverity.Warning)
             .Select(finding => ConfigurationFiles.Located(file, finding))], Console.Error);
     }
 

@@ -6,7 +6,7 @@ namespace Ha.Agent.Commands;
 /// <c>ha-agent config edit</c>: opens the cluster configuration in an editor, validates and previews the result, and
 /// applies it on confirmation. Edits are never lost.
 /// </summary>
-internal sealed class ConfigurationEdit(TextReader answers, TextWriter output, TextWriter errors)
+internal sealed class ConfigurationEdit(TextReader responses, TextWriter output, TextWriter errors)
 {
     private const string FileName = "cluster.json";
 
@@ -15,7 +15,7 @@ internal sealed class ConfigurationEdit(TextReader answers, TextWriter output, T
     public int Run(AgentPaths paths, string reason, bool force, TimeSpan? wait)
     {
         var before = ConfigurationCommands.Present(paths);
-        return new EditorSession(answers, output, errors).Run(FileName, [.. before, (byte)'\n'],
+        return new EditorSession(responses, output, errors).Run(FileName, [.. before, (byte)'\n'],
             draft => Preview(paths, before, draft),
             draft => ConfigurationCommands.Submit(
                 paths, File.ReadAllBytes(draft), ConfigurationCommands.VersionIn(before)!, reason, force, wait));

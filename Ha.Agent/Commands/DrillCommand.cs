@@ -55,8 +55,8 @@ internal static class DrillCommand
             while (ReportCommands.Events(agent, newest, ControlProtocol.MaxEventsPage) is { Count: > 0 } page)
             {
                 newest = page[^1].Position;
-                if (page.Select(static one => one.Event).FirstOrDefault(one =>
-                    one.Kind == EventKind.DrillEnded && DrillReport.Of(one)?.Id == id) is { } over) return over;
+                if (page.Select(static entry => entry.Event).FirstOrDefault(logged =>
+                    logged.Kind == EventKind.DrillEnded && DrillReport.Of(logged)?.Id == id) is { } over) return over;
             }
         }
         catch (Exception away) when (away is NotRunningException or RequestFailedException)

@@ -6,7 +6,7 @@ namespace Ha.Agent.Commands;
 /// Opens a draft in the user's editor until it is valid, and applies it on confirmation. A changed draft is deleted
 /// only after it has been applied.
 /// </summary>
-internal sealed class EditorSession(TextReader answers, TextWriter output, TextWriter errors)
+internal sealed class EditorSession(TextReader responses, TextWriter output, TextWriter errors)
 {
     /// <summary>The editor with its arguments. Debian's <c>editor</c> is the administrator's choice.</summary>
     public string Editor { get; init; } = Variable("VISUAL") ?? Variable("EDITOR") ?? "editor";
@@ -107,7 +107,7 @@ internal sealed class EditorSession(TextReader answers, TextWriter output, TextW
     {
         output.Write($"{question} {(byDefault ? "[Y/n]" : "[y/N]")} ");
         output.Flush();
-        return answers.ReadLine()?.Trim() switch
+        return responses.ReadLine()?.Trim() switch
         {
             null => false,
             "" => byDefault,

@@ -28,7 +28,7 @@ internal static class FenceCommand
         if (devices.IsEmpty)
             Console.Error.WriteLine($"no fence device has a plug for {node}: see /fencing/devices in 'ha-agent "
                 + "config show'");
-        return !devices.IsEmpty && devices.All(static one => one.Answers) ? ExitCode.Done : ExitCode.Failed;
+        return !devices.IsEmpty && devices.All(static other => other.Answers) ? ExitCode.Done : ExitCode.Failed;
     }
 
     /// <summary>Shows the state of a lost node, and prompts the operator to confirm that it is off.</summary>
@@ -36,10 +36,10 @@ internal static class FenceCommand
     public static uint? ConfirmPoweredOff(AgentPaths paths, string node)
     {
         var snapshot = ControlClient.ReadSnapshot(paths);
-        if (snapshot.Nodes.FirstOrDefault(one => one.Name == node) is not { } lost)
+        if (snapshot.Nodes.FirstOrDefault(peer => peer.Name == node) is not { } lost)
         {
             Console.Error.WriteLine($"there is no node {node}; the nodes are "
-                + string.Join(", ", snapshot.Nodes.Select(static one => one.Name)));
+                + string.Join(", ", snapshot.Nodes.Select(static peer => peer.Name)));
             return null;
         }
 

@@ -17,11 +17,11 @@ internal static class FencingVerbs
             (paths, line) =>
             {
                 var node = line.GetValue(lost)!;
-                if ((line.GetValue(generation) ?? FenceCommand.ConfirmPoweredOff(paths, node)) is not { } life)
+                if ((line.GetValue(generation) ?? FenceCommand.ConfirmPoweredOff(paths, node)) is not { } incarnation)
                     return ExitCode.Refused;
                 return OperatorCommands.Run(paths, OperatorCommands.New(CommandKind.ConfirmOff) with
                 {
-                    Node = node, Generation = life, Reason = line.GetValue(Reason) ?? "",
+                    Node = node, Generation = incarnation, Reason = line.GetValue(Reason) ?? "",
                 }, Limit(line));
             }, generation, Reason, Wait, WaitTimeout, lost);
         var alone = Operation("start-alone",

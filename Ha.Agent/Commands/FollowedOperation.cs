@@ -8,7 +8,7 @@ namespace Ha.Agent.Commands;
 /// of the groups.
 /// </summary>
 /// <param name="newest">Position of the newest event before it.</param>
-internal sealed class FollowedOperation(string id, long newest, DateTimeOffset asked)
+internal sealed class FollowedOperation(string id, long newest, DateTimeOffset requestedAt)
 {
     /// <summary>Time for the other nodes to receive and check a configuration.</summary>
     private static readonly TimeSpan OtherNodes = TimeSpan.FromSeconds(1);
@@ -75,7 +75,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset a
     private void PrintWarning(ControlPush? push)
     {
         if (push?.Entry is { Event: { Kind: EventKind.ConfigurationWarning } reported }
-            && (reported.Subject == AgentReports.Document || reported.At >= asked))
+            && (reported.Subject == AgentReports.Document || reported.At >= requestedAt))
             Console.Error.WriteLine($"warning: {reported.Node}: {reported.Sentence}");
     }
 

@@ -12,12 +12,12 @@ internal static class HaproxyCommand
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         var snapshot = agent.ReadSnapshot();
         var all = snapshot.Groups.SelectMany(static group => group.Resources)
-            .Where(static one => one.Type == Type).DistinctBy(static one => one.Id).ToList();
-        var wanted = all.Where(one => resource is null || one.Id == resource).ToList();
+            .Where(static other => other.Type == Type).DistinctBy(static other => other.Id).ToList();
+        var wanted = all.Where(other => resource is null || other.Id == resource).ToList();
         if (resource is not null && wanted.Count == 0)
         {
             var choice = all.Count == 0
-                ? "none is configured" : $"configured: {string.Join(", ", all.Select(one => one.Id))}";
+                ? "none is configured" : $"configured: {string.Join(", ", all.Select(other => other.Id))}";
             Console.Error.WriteLine($"ha-agent: there is no resource {resource} of type {Type}; {choice}");
             return ExitCode.Usage;
         }
@@ -25,7 +25,7 @@ internal static class HaproxyCommand
         var live = agent.Request(new(ControlMethod.Haproxy)).Haproxy ??
             throw new RequestFailedException("the agent's response has no HAProxy status");
         var overview = new HaproxyOverview(
-            [.. live.Where(one => wanted.Exists(it => it.Id == one.Resource))], [.. wanted]);
+            [.. live.Where(status => wanted.Exists(it => it.Id == status.Resource))], [.. wanted]);
         Console.Out.Write(json ? JsonSerializer.Serialize(overview, HaJson.Default.HaproxyOverview) + "\n"
             : HaproxyText.Of(overview, snapshot.Node));
         return ExitCode.Done;
@@ -41,7 +41,7 @@ internal static class HaproxyCommand
             {
                 Console.Error.WriteLine(all.IsEmpty ? $"ha-agent: no resource of type {Type} is configured"
                     : "ha-agent: several HAProxy resources are configured; select one with --resource: "
-                        + string.Join(", ", all.Select(static one => one.Resource)));
+                        + string.Join(", ", all.Select(static status => status.Resource)));
                 return ExitCode.Usage;
             }
 

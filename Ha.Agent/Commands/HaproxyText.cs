@@ -14,7 +14,7 @@ internal static class HaproxyText
         foreach (var resource in overview.Resources)
         {
             if (text.Length > 0) text.AppendLine();
-            var live = overview.Live.FirstOrDefault(one => one.Resource == resource.Id);
+            var live = overview.Live.FirstOrDefault(status => status.Resource == resource.Id);
             Head(text, resource);
             Here(text, live, node);
             if (live is not null)
@@ -23,7 +23,7 @@ internal static class HaproxyText
                 foreach (var backend in live.Backends) Backend(text, backend, resource);
             }
 
-            foreach (var intent in Intents(resource).Where(one => !IsShown(one, live)))
+            foreach (var intent in Intents(resource).Where(other => !IsShown(other, live)))
                 text.AppendLine($"  override for {intent.Backend}/{intent.Server}: {Wanted(intent)}");
         }
 
@@ -103,7 +103,7 @@ internal static class HaproxyText
         foreach (var server in backend.Servers)
         {
             var intent = Intents(resource)
-                .FirstOrDefault(one => one.Backend == backend.Name && one.Server == server.Name);
+                .FirstOrDefault(other => other.Backend == backend.Name && other.Server == server.Name);
             var traffic = server.Traffic;
             text.Append($"    {server.Name,-20} {server.Status,-22} {server.Weight,6} {traffic.Sessions,9} ");
             text.Append($"{traffic.SessionsTotal,8}  {server.Check?.Result ?? "none",-10}");

@@ -15,7 +15,7 @@ internal static class HeartbeatNames
     {
         if (arguments is ["--runtime-dir", var directory, .. var rest])
             (arguments, paths) = (rest, paths with { RuntimeDirectory = directory });
-        else if (FindReal(name) is { } real && !ControlClient.IsAgentRunning(paths)) return HandOn(real, arguments);
+        else if (FindReal(name) is { } real && !ControlClient.IsAgentRunning(paths)) return Delegate(real, arguments);
         return name switch
         {
             "hb_standby" => Move(name, CommandKind.Standby, arguments, paths),
@@ -40,7 +40,7 @@ internal static class HeartbeatNames
             ? path : null;
     }
 
-    private static int HandOn(string program, string[] arguments)
+    private static int Delegate(string program, string[] arguments)
     {
         using var real = Process.Start(new ProcessStartInfo(program, arguments))!;
         real.WaitForExit();

@@ -27,7 +27,7 @@ internal static class ImportCib
         // The document alone on stdout can be piped on.
         var report = target is null ? errors : output;
         var severity = force ? "warning" : "error";
-        foreach (var sentence in importing.LostProtection) errors.WriteLine($"{severity}: {file}: {sentence}");
+        foreach (var message in importing.LostProtection) errors.WriteLine($"{severity}: {file}: {message}");
         foreach (var line in importing.Lines) report.WriteLine(Describe(file, line));
         if (importing.Document is null) return ExitCode.Failed;
 

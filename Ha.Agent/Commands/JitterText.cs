@@ -21,7 +21,7 @@ internal static class JitterText
                 + $"{report.AdvisedDeadtimeMs} ms"
             : "The rate of false failovers can be estimated after a few minutes");
         if (report.Warning is { } warning) text.AppendLine($"WARNING: {warning}");
-        foreach (var node in report.Gaps.GroupBy(static one => one.Node))
+        foreach (var node in report.Gaps.GroupBy(static other => other.Node))
         {
             // With one link its figures are those of the node.
             var shown = node.Count() == 2 ? node.Skip(1) : node;
@@ -52,15 +52,15 @@ internal static class JitterText
         }
 
         // All on-time buckets share one line.
-        var inTime = histogram.Buckets.Where(one => one.UpToMs <= usual * 1.2).ToList();
+        var inTime = histogram.Buckets.Where(bucket => bucket.UpToMs <= usual * 1.2).ToList();
         var late = histogram.Buckets.Skip(inTime.Count);
         var rows = inTime.Count == 0 ? late
-            : late.Prepend(new DelayBucket(inTime[^1].UpToMs, inTime.Sum(static one => one.Count)));
-        var most = Math.Log(1 + histogram.Buckets.Max(static one => (double)one.Count));
+            : late.Prepend(new DelayBucket(inTime[^1].UpToMs, inTime.Sum(static bucket => bucket.Count)));
+        var max = Math.Log(1 + histogram.Buckets.Max(static bucket => (double)bucket.Count));
         foreach (var (upTo, count) in rows)
         {
             // A logarithmic scale keeps rare outliers visible.
-            var bar = new string('#', Math.Max(1, (int)(BarWidth * Math.Log(1 + count) / most)));
+            var bar = new string('#', Math.Max(1, (int)(BarWidth * Math.Log(1 + count) / max)));
             text.AppendLine(CultureInfo.InvariantCulture, $"  up to {upTo,6:0.##} ms {count,12:N0}  {bar}");
         }
 

@@ -26,7 +26,7 @@ internal static class OcfCommand
                 return OcfStatus.Success;
             case "start" or "stop" or "monitor" or "validate-all":
             case "reload" when !isVip:
-                return Answer(isVip ? Vip(action) : HaproxyAgent.Run(Variable, action), errors);
+                return Report(isVip ? Vip(action) : HaproxyAgent.Run(Variable, action), errors);
             default:
                 errors.WriteLine($"ocf-exit-reason:unsupported action '{action}'");
                 return OcfStatus.NotImplemented;
@@ -44,7 +44,7 @@ internal static class OcfCommand
 
     private static string Variable(string name) => Environment.GetEnvironmentVariable(name)?.Trim() ?? "";
 
-    private static int Answer(OperationResult result, TextWriter errors)
+    private static int Report(OperationResult result, TextWriter errors)
     {
         if (result.Outcome is not (OperationOutcome.Succeeded or OperationOutcome.NotRunning))
             errors.WriteLine($"ocf-exit-reason:{result.Output}");

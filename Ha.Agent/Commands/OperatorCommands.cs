@@ -11,7 +11,7 @@ internal static class OperatorCommands
     public static int Run(AgentPaths paths, OperatorCommand command, TimeSpan? wait)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var (newest, asked) = (wait is null ? 0 : ReportCommands.Newest(agent), DateTimeOffset.UtcNow);
+        var (newest, requestedAt) = (wait is null ? 0 : ReportCommands.Newest(agent), DateTimeOffset.UtcNow);
         var before = wait is not null && command.Kind is CommandKind.Configure or CommandKind.RollBack
             ? agent.ReadSnapshot() : null;
         var reply = agent.Request(new(ControlMethod.Command) { Command = command });
@@ -24,7 +24,7 @@ internal static class OperatorCommands
                         $"error: {(error.Pointer.Length > 0 ? error.Pointer : "configuration")}: {error.Detail}");
                 return rejection.Code == RejectionCode.InvalidConfiguration ? ExitCode.Configuration : ExitCode.Refused;
             case { OperationId: { } id } when wait is { } limit:
-                var code = new FollowedOperation(id, newest, asked).Run(agent, limit);
+                var code = new FollowedOperation(id, newest, requestedAt).Run(agent, limit);
                 if (code != ExitCode.Done || before?.ConfigurationVersion is not { } version) return code;
                 return ServicesRollout.Follow(
                     new(paths.RuntimeDirectory, Console.Out, Console.Error) { Wait = true, Timeout = limit },

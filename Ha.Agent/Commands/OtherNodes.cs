@@ -3,8 +3,8 @@ using Ha.Agent.Control;
 namespace Ha.Agent.Commands;
 
 /// <summary>Queries the other nodes, through the local agent, for what they lack to run a configuration.</summary>
-/// <param name="tell">Receives a message for each node that does not respond.</param>
-internal sealed class OtherNodes(Action<string> tell)
+/// <param name="notify">Receives a message for each node that does not respond.</param>
+internal sealed class OtherNodes(Action<string> notify)
 {
     /// <summary>A node gives its agents three seconds to answer.</summary>
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(5);
@@ -15,17 +15,18 @@ internal sealed class OtherNodes(Action<string> tell)
         try
         {
             using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-            var (heard, silent) = Split(agent.ReadSnapshot());
-            foreach (var node in silent) tell($"prerequisites on {node.Name} were not checked: {WhyNot(node)}");
-            return heard.Count == 0 ? [] : CollectFindings(paths, agent, heard, ConfigurationText.Write(document));
+            var (reachable, silent) = Split(agent.ReadSnapshot());
+            foreach (var node in silent) notify($"prerequisites on {node.Name} were not checked: {WhyNot(node)}");
+            return reachable.Count == 0 ? []
+                : CollectFindings(paths, agent, reachable, ConfigurationText.Write(document));
         }
         catch (NotRunningException)
         {
-            tell("prerequisites were checked only on this node, because its agent is not running");
+            notify("prerequisites were checked only on this node, because its agent is not running");
         }
         catch (RequestFailedException e)
         {
-            tell($"prerequisites were checked only on this node: {e.Message}");
+            notify($"prerequisites were checked only on this node: {e.Message}");
         }
 
         return [];
@@ -37,22 +38,24 @@ internal sealed class OtherNodes(Action<string> tell)
         var (hash, clock) = (ConfigurationText.Hash(text), Stopwatch.StartNew());
         var findings = ImmutableArray.CreateBuilder<(string, DocumentFinding)>();
         agent.Request(new(ControlMethod.Subscribe));
-        using (var asking = ControlClient.Connect(paths.RuntimeDirectory))
+        using (var requests = ControlClient.Connect(paths.RuntimeDirectory))
         {
-            var question = new PeerMessage(PeerValidationResponder.Topic, Encoding.UTF8.GetString(text));
-            asking.Request(new(ControlMethod.Tell) { Message = question });
+            var request = new PeerMessage(PeerValidationResponder.Topic, Encoding.UTF8.GetString(text));
+            requests.Request(new(ControlMethod.SendToPeers) { Message = request });
         }
 
         while (nodes.Count > 0 && WaitTimeout - clock.Elapsed is { Ticks: > 0 } left)
         {
-            if (agent.Next(left)?.Message is not { Topic: PeerValidationResponder.AnswerTopic, Node: { } node } message
-                || JsonSerializer.Deserialize(message.Text, DocumentAnswerJson.Default.DocumentAnswer) is not { } answer
-                || answer.Hash != hash || !nodes.Remove(node)) continue;
-            findings.AddRange(answer.Findings.Select(finding => (node, finding)));
+            if (agent.Next(left)?.Message
+                is not { Topic: PeerValidationResponder.ResponseTopic, Node: { } node } message
+                || JsonSerializer.Deserialize(message.Text, ValidationJson.Default.ValidationResponse)
+                    is not { } response
+                || response.Hash != hash || !nodes.Remove(node)) continue;
+            findings.AddRange(response.Findings.Select(finding => (node, finding)));
         }
 
         foreach (var node in nodes)
-            tell($"{node} did not report its prerequisites within {WaitTimeout.TotalSeconds} s");
+            notify($"{node} did not report its prerequisites within {WaitTimeout.TotalSeconds} s");
         return findings.ToImmutable();
     }
 

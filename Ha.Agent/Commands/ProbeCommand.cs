@@ -29,15 +29,15 @@ internal static class ProbeCommand
         return finding.IsGood ? ExitCode.Done : ExitCode.Failed;
     }
 
-    private static CheckFinding Probe(CheckAttempt look)
+    private static CheckFinding Probe(CheckAttempt probe)
     {
         try
         {
-            return new TlsProbe(look, DateTimeOffset.UtcNow).Probe();
+            return new TlsProbe(probe, DateTimeOffset.UtcNow).Probe();
         }
         catch (TimeoutException)
         {
-            return look.TimedOut;
+            return probe.TimedOut;
         }
         catch (Exception e) when (e is SocketException or IOException or UnauthorizedAccessException)
         {

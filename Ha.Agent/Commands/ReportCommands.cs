@@ -12,7 +12,7 @@ internal static class ReportCommands
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         var snapshot = agent.ReadSnapshot();
         if (json) return Json(snapshot);
-        var open = OpenTroubles.Of(Events(agent, -RecentEvents, RecentEvents), snapshot);
+        var open = OpenProblemEvents.Of(Events(agent, -RecentEvents, RecentEvents), snapshot);
         var now = DateTimeOffset.UtcNow;
         TerminalText.Write(verbose
             ? StatusText.Of(snapshot, [.. open.TakeLast(WarningsShown)], now) : StatusSummary.Of(snapshot, open, now));

@@ -23,7 +23,7 @@ internal static class ReportVerbs
             static (paths, line) => ReportCommands.Checks(paths, line.GetValue(AsJson)), AsJson);
         yield return Verb("jitter", "Show heartbeat jitter and whether the deadtime is long enough",
             static (paths, line) => JitterCommand.Run(paths, line.GetValue(AsJson)), AsJson);
-        yield return Look();
+        yield return Probe();
         yield return SimulateVerb.Build();
         yield return Import();
         var follow = Flag("--follow", "Keep printing new events");
@@ -66,7 +66,7 @@ internal static class ReportVerbs
     }
 
     // Called by the agent itself (HttpCheck); useful to try a URL by hand as well.
-    private static Command Look()
+    private static Command Probe()
     {
         var set = Many("--set", "NAME=VALUE", "Set a check parameter; repeatable");
         var within = Integer("--within", "MS", "Time out after this many milliseconds", 2000, min: 1);

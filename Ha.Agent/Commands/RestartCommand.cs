@@ -47,7 +47,7 @@ internal static class RestartCommand
                 throw new NotRunningException($"{Unit} is not running; start it with: systemctl start ha-agent");
             var began = Stopwatch.GetTimestamp();
             var before = ControlClient.TryReadSnapshot(paths);
-            if (before?.Nodes.Any(static one => !one.IsLocal && one.State == NodeState.Online) == true
+            if (before?.Nodes.Any(static node => !node.IsLocal && node.State == NodeState.Online) == true
                 && ActiveMediaFile.Refusal(paths.RuntimeDirectory, configuration) is { } alone)
             {
                 Console.Error.WriteLine($"{alone}; the agent was not restarted");
@@ -63,7 +63,7 @@ internal static class RestartCommand
             Console.Out.WriteLine($"ha-agent was restarted within {ValueText.Duration(Stopwatch.GetElapsedTime(began))}"
                 + (unnoticed ? "; its resources kept running"
                     : "; its groups were switched over, because deadtime is too short to keep them"));
-            var told = "";
+            var reported = "";
             Await(now => now is not null && (IsWithTheOthers(now, before) || Explain(now)),
                 "the agent is running but has not rejoined the cluster yet; see: ha-agent status");
             return ExitCode.Done;
@@ -71,9 +71,9 @@ internal static class RestartCommand
             bool Explain(ClusterSnapshot now)
             {
                 if (Stopwatch.GetElapsedTime(began) < Unexplained
-                    || now.Nodes.FirstOrDefault(static one => one.IsLocal) is not { } local
-                    || local is not { Reason: { Length: > 0 } reason } || reason == told) return false;
-                Console.Out.WriteLine($"{local.Name} {told = reason}");
+                    || now.Nodes.FirstOrDefault(static node => node.IsLocal) is not { } local
+                    || local is not { Reason: { Length: > 0 } reason } || reason == reported) return false;
+                Console.Out.WriteLine($"{local.Name} {reported = reason}");
                 return false;
             }
 
@@ -111,5 +111,6 @@ internal static class RestartCommand
     // Only peers that were online before and are still configured count.
     private static bool IsWithTheOthers(ClusterSnapshot now, ClusterSnapshot? before) => now.Nodes.All(node =>
         node.State == NodeState.Online
-        || (!node.IsLocal && before?.Nodes.Any(one => one.Name == node.Name && one.State == NodeState.Online) != true));
+        || (!node.IsLocal && before?.Nodes.Any(peer => peer.Name == node.Name && peer.State == NodeState.Online)
+            != true));
 }

@@ -27,12 +27,12 @@ internal static class ResultsCommand
     }
 
     private static bool IsConfigured(ControlClient agent, string resource) => agent.ReadSnapshot().Groups
-        .SelectMany(static group => group.Resources).Any(one => one.Id == resource);
+        .SelectMany(static group => group.Resources).Any(other => other.Id == resource);
 
     private static string Table(ImmutableArray<ResourceResults> results)
     {
         var text = new StringBuilder();
-        var width = results.Max(static one => one.Resource.Length);
+        var width = results.Max(static other => other.Resource.Length);
         foreach (var one in results)
             text.AppendLine($"{one.Resource.PadRight(width)}  {Line(one.Results[0])}");
         return text.ToString();

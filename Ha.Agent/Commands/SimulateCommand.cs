@@ -52,14 +52,14 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
             if (!Read(name, text, facts, out configuration)) return ExitCode.Configuration;
         }
 
-        var suppositions = new List<string>();
-        if (options.Configuration is not null) suppositions.Add($"{options.Configuration} is the configuration");
+        var assumptions = new List<string>();
+        if (options.Configuration is not null) assumptions.Add($"{options.Configuration} is the configuration");
         var state = SimulatedReconfiguration.Adopt(active, configuration, situation.State);
-        if (Suppose(configuration, state, suppositions) is not { } supposed) return ExitCode.Usage;
-        var walk = SimulatedWalk.Run(configuration, state, supposed);
-        if (options.Json) SimulationJson.Write(configuration, walk, suppositions, situation, output);
+        if (Assume(configuration, state, assumptions) is not { } assumed) return ExitCode.Usage;
+        var walk = SimulatedWalk.Run(configuration, state, assumed);
+        if (options.Json) SimulationJson.Write(configuration, walk, assumptions, situation, output);
         else output.Write(WalkText.Of(
-            configuration, walk, suppositions, Origin(situation, coordinator), options.Scores));
+            configuration, walk, assumptions, Origin(situation, coordinator), options.Scores));
         return walk.Settles ? ExitCode.Done : ExitCode.Failed;
     }
 
@@ -145,16 +145,16 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
         return false;
     }
 
-    private ClusterState? Suppose(ActiveConfiguration configuration, ClusterState state, List<string> words)
+    private ClusterState? Assume(ActiveConfiguration configuration, ClusterState state, List<string> words)
     {
-        var (supposed, told, refusal) = Suppositions.Apply(configuration, state, new SimulationRequest
+        var (assumed, reported, refusal) = Assumptions.Apply(configuration, state, new SimulationRequest
         {
             FailNodes = options.FailedNodes, Standby = options.Standby, Online = options.Online,
             FailResources = options.FailedResources,
         });
         if (refusal is not null) errors.WriteLine($"ha-agent: {refusal}");
-        words.AddRange(told);
-        return supposed;
+        words.AddRange(reported);
+        return assumed;
     }
 
     private static byte[] Text(JsonElement document) => System.Text.Encoding.UTF8.GetBytes(document.GetRawText());

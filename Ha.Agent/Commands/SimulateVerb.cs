@@ -34,18 +34,18 @@ internal static class SimulateVerb
 
     public static Command Build()
     {
-        Option[] suppositions =
+        Option[] assumptions =
             [FailNode, FailResource, Standby, Online, Configuration, State, SaveState, AsJson, Scores];
         var command = Verb("simulate",
             "Predict and explain the response to a failure or change; change nothing",
             static (paths, line) => line.GetValue(Cib) is { } cib
                 ? SimulateCib.Run(cib, DateTimeOffset.UtcNow, Console.Out, Console.Error)
                 : new SimulateCommand(Options(line), Console.Out, Console.Error).Run(paths),
-            [.. suppositions, Cib]);
+            [.. assumptions, Cib]);
         command.Validators.Add(result =>
         {
-            if (result.GetResult(Cib) is not null && suppositions.FirstOrDefault(one =>
-                result.GetResult(one) is { Implicit: false }) is { } other)
+            if (result.GetResult(Cib) is not null && assumptions.FirstOrDefault(option =>
+                result.GetResult(option) is { Implicit: false }) is { } other)
                 result.AddError($"--cib cannot be combined with {other.Name}: a CIB contains its own state.");
         });
         return command;

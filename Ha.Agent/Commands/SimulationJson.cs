@@ -13,11 +13,11 @@ internal static class SimulationJson
         WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    public static void Write(ActiveConfiguration configuration, SimulatedWalk walk, IReadOnlyList<string> suppositions,
+    public static void Write(ActiveConfiguration configuration, SimulatedWalk walk, IReadOnlyList<string> assumptions,
         ClusterSituation from, TextWriter output) => output.WriteLine(new JsonObject
     {
         ["from"] = new JsonObject { ["node"] = from.Node, ["coordinator"] = from.Coordinator, ["at"] = from.State.At },
-        ["suppositions"] = suppositions.ToJsonArray(),
+        ["suppositions"] = assumptions.ToJsonArray(),
         ["groups"] = walk.Groups.ToJsonArray(group => Group(configuration, walk.Transitions[0], group)),
         ["transitions"] = walk.Transitions.ToJsonArray(Actions),
         ["endState"] = configuration.Groups.SelectMany(static group => group.Resources)
@@ -29,8 +29,9 @@ internal static class SimulationJson
 
     private static JsonObject Group(ActiveConfiguration configuration, SimulatedTransition first, SimulatedGroup group)
     {
-        var placement = first.Placements.First(one => one.Group == group.Group);
-        var verdicts = NodeVerdicts.Of(configuration.Groups.First(one => one.Id == group.Group), first.Decided.Plan);
+        var placement = first.Placements.First(other => other.Group == group.Group);
+        var verdicts = NodeVerdicts.Of(configuration.Groups.First(other => other.Id == group.Group),
+            first.Decided.Plan);
         return new()
         {
             ["group"] = group.Group, ["service"] = ValueText.Of(group.Effect),

@@ -39,8 +39,8 @@ internal static class StatusText
         if (cluster.Groups.IsEmpty) text.AppendLine("No resource groups are configured")
             .AppendLine($"  {EmptyCluster.Advice(cluster)}");
         var resources = cluster.Groups.SelectMany(static group => group.Resources).ToList();
-        var ids = resources.Select(static one => one.Id.Length).DefaultIfEmpty().Max();
-        var types = resources.Select(static one => one.Type.Length).DefaultIfEmpty().Max();
+        var ids = resources.Select(static other => other.Id.Length).DefaultIfEmpty().Max();
+        var types = resources.Select(static other => other.Type.Length).DefaultIfEmpty().Max();
         foreach (var group in cluster.Groups)
         {
             var where = group.ActiveOn.IsEmpty ? "on no node" : $"on {string.Join(" and ", group.ActiveOn)}";

@@ -28,12 +28,12 @@ internal static partial class TerminalText
     /// <param name="width">Columns; null: any number.</param>
     public static string Fit(string text, int? width)
     {
-        if (width is not { } most || most < Narrowest) return text;
+        if (width is not { } max || max < Narrowest) return text;
         var fitted = new StringBuilder(text.Length + 64);
         foreach (var line in text.Split('\n'))
         {
             if (fitted.Length > 0) fitted.Append('\n');
-            Break(line, most, fitted);
+            Break(line, max, fitted);
         }
 
         return fitted.ToString();

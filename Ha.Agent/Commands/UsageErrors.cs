@@ -31,7 +31,8 @@ internal static partial class UsageErrors
         if (parsed.UnmatchedTokens is not [var word, ..]) return null;
         var command = parsed.CommandResult.Command;
         return new NearestName().Find(word, word.StartsWith('-')
-            ? command.Options.Select(static one => one.Name) : command.Subcommands.Select(static one => one.Name));
+            ? command.Options.Select(static option => option.Name)
+            : command.Subcommands.Select(static other => other.Name));
     }
 
     // Includes parent commands: 'ha-agent config diff', not 'ha-agent diff'.

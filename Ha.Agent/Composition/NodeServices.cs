@@ -229,15 +229,15 @@ internal sealed class NodeServices : IDisposable
     private bool IsServedOn(string address)
     {
         var now = configured;
-        return now.GroupOf(address) is { } own && own.Resources.All(static one => one.IsVip)
+        return now.GroupOf(address) is { } own && own.Resources.All(static resource => resource.IsVip)
             && !now.Groups.Any(group => group.FindWarmHaproxy() is { } haproxy
                 && !Haproxies.Serves(haproxy.Id) && HaproxyTurns.GroupsBefore(group, now).Contains(own));
     }
 
     private bool HasClients(string node, string resource) =>
         agent.Publication.Current?.Snapshot.Groups.SelectMany(static group => group.Resources)
-            .FirstOrDefault(one => one.Id == resource)
-            ?.Nodes.FirstOrDefault(one => one.Node == node)?.Drain is not null;
+            .FirstOrDefault(other => other.Id == resource)
+            ?.Nodes.FirstOrDefault(state => state.Node == node)?.Drain is not null;
 
     // Just below the loop: leases must not run out on a busy machine, nor cost a heartbeat.
     private void PrepareKeeper()

@@ -47,12 +47,12 @@ internal static class ActiveMediaFile
     private static string[] Read(string path) => FileErrors.OrDefault(() => File.ReadAllLines(path)) ?? [];
 
     private static IEnumerable<string> Media(BootstrapConfiguration files) => files.HaCf.Media.Select(
-        static one => one switch
+        static other => other switch
     {
         UnicastMedium unicast => $"medium to {unicast.Peer} port {unicast.Port}",
         BroadcastMedium broadcast => $"medium {broadcast} port {broadcast.Port}",
         SerialMedium serial => $"medium {serial} baud {serial.Baud}",
         NamedPeerMedium => UnknownPeer,
-        _ => $"medium {one}",
+        _ => $"medium {other}",
     });
 }

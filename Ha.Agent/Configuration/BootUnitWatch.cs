@@ -26,7 +26,7 @@ internal sealed class BootUnitWatch : IDisposable
         timer = new Timer(static watch => ((BootUnitWatch)watch!).Check(), this, TimeSpan.Zero, Pause);
     }
 
-    public IEnumerable<string> Warnings => known.Select(static one => one.ToString());
+    public IEnumerable<string> Warnings => known.Select(static finding => finding.ToString());
 
     public void Dispose() => timer.Dispose();
 

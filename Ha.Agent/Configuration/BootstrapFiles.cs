@@ -36,7 +36,7 @@ internal static class BootstrapFiles
         findings = [.. findings, .. ConfigurationOwners.Findings(directory)];
         if (nameFinding is not null) findings = [nameFinding, .. findings];
         return new(localNode,
-            findings.Any(static one => one.Severity == FindingSeverity.Error) ? null : configuration, findings);
+            findings.Any(static finding => finding.Severity == FindingSeverity.Error) ? null : configuration, findings);
     }
 
     private static (string Name, ConfigurationFinding? Finding) LocalNode(string directory, string? node)

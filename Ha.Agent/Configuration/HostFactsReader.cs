@@ -70,7 +70,7 @@ internal static partial class HostFactsReader
         {
             using var routes = new RouteSocket();
             return IPAddress.TryParse(text, out var address)
-                && routes.ListAddresses().Any(one => one.Address.Equals(address));
+                && routes.ListAddresses().Any(assigned => assigned.Address.Equals(address));
         }
         catch (NetlinkException)
         {

@@ -40,8 +40,8 @@ internal sealed unsafe class EchoSocket : IDisposable
         // A set bit blocks that ICMP type.
         Span<byte> filter = stackalloc byte[isV6 ? 32 : 4];
         filter.Fill(0xFF);
-        var answer = ReplyType(!isV6);
-        filter[answer / 8] &= (byte)~(1 << (answer % 8));
+        var response = ReplyType(!isV6);
+        filter[response / 8] &= (byte)~(1 << (response % 8));
         // Optional: without the filter, more packets are read and discarded.
         _ = Libc.SetOption(descriptor, isV6 ? Icmp6 : RawLevel, Filter, filter);
         return new EchoSocket(descriptor, isV6);
@@ -70,13 +70,13 @@ internal sealed unsafe class EchoSocket : IDisposable
         nint length;
         fixed (byte* at = buffer) length = Libc.Receive(Descriptor, at, (nuint)buffer.Length, Libc.MessageDontWait);
         if (length < 0) return false;
-        ReadOnlySpan<byte> answer = buffer.AsSpan(0, (int)length);
-        if (!isV6 && !TrySkipHeader(ref answer)) return true;
+        ReadOnlySpan<byte> response = buffer.AsSpan(0, (int)length);
+        if (!isV6 && !TrySkipHeader(ref response)) return true;
 
-        if (answer.Length != RequestLength || answer[0] != ReplyType(!isV6)
-            || !answer[HeaderLength..].SequenceEqual(request.AsSpan(HeaderLength))) return true;
-        node = BinaryPrimitives.ReadUInt16BigEndian(answer[4..]);
-        round = BinaryPrimitives.ReadUInt16BigEndian(answer[6..]);
+        if (response.Length != RequestLength || response[0] != ReplyType(!isV6)
+            || !response[HeaderLength..].SequenceEqual(request.AsSpan(HeaderLength))) return true;
+        node = BinaryPrimitives.ReadUInt16BigEndian(response[4..]);
+        round = BinaryPrimitives.ReadUInt16BigEndian(response[6..]);
         return true;
     }
 

@@ -94,17 +94,17 @@ internal sealed class PingNodes : IDisposable
             round++;
             ReadOwnAddresses();
             foreach (var target in targets) SendPings(target);
-            while (!isEnding && LoopClocks.Monotonic is var now && now < next) WaitForAnswers(next - now);
+            while (!isEnding && LoopClocks.Monotonic is var now && now < next) WaitForReplies(next - now);
             // Replies that arrived while this thread was delayed count as on time.
-            ReadAnswers();
+            ReadReplies();
             foreach (var target in targets) Conclude(target);
         }
     }
 
     private void SendPings(Target target)
     {
-        target.IsAsked = false;
-        target.HasAnswered = false;
+        target.IsQueried = false;
+        target.HasReplied = false;
         target.IsOwn = false;
         foreach (var place in target.Places)
         {
@@ -119,7 +119,7 @@ internal sealed class PingNodes : IDisposable
 
             // A missing socket says nothing about the network.
             if (SocketFor(place.Address) is not { } socket) continue;
-            target.IsAsked = true;
+            target.IsQueried = true;
             socket.SendRequest(place.Raw, (ushort)target.Index, round);
         }
     }
@@ -127,9 +127,9 @@ internal sealed class PingNodes : IDisposable
     private void Conclude(Target target)
     {
         if (isEnding) return;
-        target.Misses = target.IsAsked && !target.HasAnswered ? target.Misses + 1 : 0;
+        target.Misses = target.IsQueried && !target.HasReplied ? target.Misses + 1 : 0;
         if (target.Misses > 0) post(target.Missed);
-        else if (target.IsOwn && !target.IsAsked) post(target.Own);
+        else if (target.IsOwn && !target.IsQueried) post(target.Own);
     }
 
     private EchoSocket? SocketFor(IPAddress address)
@@ -149,28 +149,28 @@ internal sealed class PingNodes : IDisposable
         return socket;
     }
 
-    private void WaitForAnswers(TimeSpan longest)
+    private void WaitForReplies(TimeSpan longest)
     {
         waits[0] = new PollEntry { Descriptor = (int)ended.DangerousGetHandle(), Events = Libc.PollIn };
         // poll ignores a negative descriptor.
         for (var i = 0; i < sockets.Length; i++)
             waits[i + 1] = new PollEntry { Descriptor = sockets[i]?.Descriptor ?? -1, Events = Libc.PollIn };
         LoopCalls.Poll(waits, longest);
-        if (waits[1].Returned != 0 || waits[2].Returned != 0) ReadAnswers();
+        if (waits[1].Returned != 0 || waits[2].Returned != 0) ReadReplies();
     }
 
-    private void ReadAnswers()
+    private void ReadReplies()
     {
         foreach (var socket in sockets)
         {
-            while (socket?.TryRead(out var node, out var asked) == true)
+            while (socket?.TryRead(out var node, out var requested) == true)
             {
-                if (node < 0 || node >= targets.Length || (ushort)(round - asked) > OldestRound) continue;
+                if (node < 0 || node >= targets.Length || (ushort)(round - requested) > OldestRound) continue;
                 var target = targets[node];
                 // One answer in each round is enough.
-                if (target.HasAnswered) continue;
-                target.HasAnswered = true;
-                post(target.Answered);
+                if (target.HasReplied) continue;
+                target.HasReplied = true;
+                post(target.Replied);
             }
         }
     }
@@ -183,7 +183,7 @@ internal sealed class PingNodes : IDisposable
         try
         {
             using var routes = new RouteSocket();
-            own = [.. routes.ListAddresses().Select(static one => one.Address)];
+            own = [.. routes.ListAddresses().Select(static address => address.Address)];
         }
         catch (NetlinkException)
         {
@@ -196,17 +196,17 @@ internal sealed class PingNodes : IDisposable
     {
         public int Index { get; } = index;
 
-        public ImmutableArray<Place> Places { get; } = [.. node.Addresses.Select(static one => new Place(one))];
+        public ImmutableArray<Place> Places { get; } = [.. node.Addresses.Select(static address => new Place(address))];
 
-        public PingCompleted Answered { get; } = new(index, PingOutcome.Answered);
+        public PingCompleted Replied { get; } = new(index, PingOutcome.Answered);
 
         public PingCompleted Missed { get; } = new(index, PingOutcome.Missed);
 
         public PingCompleted Own { get; } = new(index, PingOutcome.Own);
 
-        public bool IsAsked { get; set; }
+        public bool IsQueried { get; set; }
 
-        public bool HasAnswered { get; set; }
+        public bool HasReplied { get; set; }
 
         public bool IsOwn { get; set; }
 

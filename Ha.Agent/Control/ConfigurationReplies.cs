@@ -24,7 +24,7 @@ internal static class ConfigurationReplies
                 : Unknown(request, request.Version, history),
             ControlMethod.Snapshot or ControlMethod.Events or ControlMethod.Subscribe or ControlMethod.Command
                 or ControlMethod.Situation or ControlMethod.Haproxy or ControlMethod.HaproxyReload
-                or ControlMethod.Results or ControlMethod.Power or ControlMethod.Tell or ControlMethod.Jitter
+                or ControlMethod.Results or ControlMethod.Power or ControlMethod.SendToPeers or ControlMethod.Jitter
                 or ControlMethod.Drill or ControlMethod.Backup or ControlMethod.PrepareRestart
                 or ControlMethod.Incidents or ControlMethod.AlertSender or ControlMethod.Files
                 or ControlMethod.Services or ControlMethod.Certificates or ControlMethod.Counters

@@ -8,7 +8,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
     private readonly LineBuffer lines = new();
     private readonly SemaphoreSlim writing = new(1, 1);
     private Task? subscription;
-    private bool hasAsked;
+    private bool hasRequested;
     private string? archiveFile;
 
     /// <summary>Serves the client until it goes away, misbehaves, or the agent ends.</summary>
@@ -19,9 +19,9 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
         {
             while (await ReadLineAsync(end.Token) is { } line)
             {
-                hasAsked = true;
+                hasRequested = true;
                 var request = ControlLine.Read(line, out var error);
-                var reply = request is null ? Failed(0, error) : await AnswerAsync(request, end.Token);
+                var reply = request is null ? Failed(0, error) : await RespondAsync(request, end.Token);
                 await SendAsync(ControlLine.Of(reply), end.Token);
                 if (request?.Method == ControlMethod.Subscribe && reply.Error is null)
                     subscription = PushAsync(request.After, end);
@@ -52,7 +52,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
 
     private static ControlReply Failed(long id, string error) => new() { Id = id, Error = error };
 
-    private async Task<ControlReply> AnswerAsync(ControlRequest request, CancellationToken cancellation)
+    private async Task<ControlReply> RespondAsync(ControlRequest request, CancellationToken cancellation)
     {
         switch (request.Method)
         {
@@ -88,9 +88,9 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
                 if (request.Node is not { } node) return Failed(request.Id, "method power needs the field node");
                 return new ControlReply
                 {
-                    Id = request.Id, Power = await Task.Run(() => sources.Node.AskFenceDevices(node), cancellation),
+                    Id = request.Id, Power = await Task.Run(() => sources.Node.QueryFenceDevices(node), cancellation),
                 };
-            case ControlMethod.Tell:
+            case ControlMethod.SendToPeers:
                 return request.Message is not { Topic: not null, Text: not null } message
                     ? Failed(request.Id, "method 'tell' requires the field 'message' with 'topic' and 'text'")
                     : new ControlReply { Id = request.Id, Error = sources.Node.SendToPeers(message) };
@@ -213,7 +213,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
         // Parsed here and not in the engine, so that client input cannot delay heartbeats.
         var proposed = command is { Kind: CommandKind.Configure, Document: { } text }
             ? await sources.Documents.ReadAsync(text, cancellation) : null;
-        if (proposed?.Refusal is { } mistaken) return Refused(request, mistaken);
+        if (proposed?.Refusal is { } invalid) return Refused(request, invalid);
         var document = proposed?.Reading.Document;
         var findings = document is null ? [] : await sources.Validate(document);
         if (!command.Force && DocumentReplies.Refusal(findings) is { } refusal) return Refused(request, refusal);
@@ -222,10 +222,10 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
         try
         {
             // The kernel identifies the actor; the name that the client supplies (the API's user) is appended.
-            var answer = await sources.Commands.SubmitAsync(
+            var response = await sources.Commands.SubmitAsync(
                 command with { Actor = Actor(command.Actor) }, proposed, cancellation);
-            if (answer.Rejection is null) DocumentReplies.Warn(findings, sources.WarnOfDocument);
-            return new ControlReply { Id = request.Id, Answer = answer };
+            if (response.Rejection is null) DocumentReplies.Warn(findings, sources.WarnOfDocument);
+            return new ControlReply { Id = request.Id, Answer = response };
         }
         catch (TimeoutException)
         {
@@ -284,7 +284,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
     // Only the first request has a timeout; afterwards a client may stay idle.
     private async Task<int> ReceiveAsync(CancellationToken cancellation)
     {
-        if (hasAsked) return await socket.ReceiveAsync(lines.Free, cancellation);
+        if (hasRequested) return await socket.ReceiveAsync(lines.Free, cancellation);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(sources.FirstRequestLimit);
         try

@@ -27,7 +27,7 @@ internal sealed class ControlConnectionLimiter
             {
                 if (own >= MaxOfOneUser)
                     return $"the limit of {MaxOfOneUser} connections per user is reached; close one and retry";
-                var others = taken.Where(static one => !IsRoot(one.Key)).Sum(static one => one.Value);
+                var others = taken.Where(static pair => !IsRoot(pair.Key)).Sum(static pair => pair.Value);
                 if (others >= MaxConnections - KeptForRoot)
                     return $"{others} connections are open, and the rest are reserved for root; close one and retry";
             }

@@ -20,12 +20,13 @@ internal sealed class DocumentReader(ClusterFacts facts, Func<ConfigurationDocum
     }
 
     /// <summary>Parses for the engine in the background, and posts the result.</summary>
-    public static void Read(ReadDocument asked, Func<ClusterInput, bool> answer) => ThreadPool.QueueUserWorkItem(_ =>
+    public static void Read(ReadDocument request,
+        Func<ClusterInput, bool> response) => ThreadPool.QueueUserWorkItem(_ =>
     {
         Turn.Wait();
         try
         {
-            answer(asked.Read());
+            response(request.Read());
         }
         finally
         {

@@ -9,8 +9,8 @@ internal static class DocumentReplies
     /// <summary>Null unless a finding is severe enough to reject the configuration.</summary>
     public static CommandRejection? Refusal(ImmutableArray<DocumentFinding> findings)
     {
-        ImmutableArray<ProblemError> errors = [.. findings.Where(one => one.Severity == FindingSeverity.Error)
-            .Select(one => new ProblemError(one.Pointer, $"{one.Problem}; {one.Advice}"))];
+        ImmutableArray<ProblemError> errors = [.. findings.Where(finding => finding.Severity == FindingSeverity.Error)
+            .Select(finding => new ProblemError(finding.Pointer, $"{finding.Problem}; {finding.Advice}"))];
         if (errors.IsEmpty) return null;
         return new(RejectionCode.InvalidConfiguration,
             "the resource agents on this node reject "

@@ -11,7 +11,7 @@ internal interface INodeQueries
     ConfigurationHistory Configurations { get; }
 
     /// <summary>Journal entries after a position, oldest first.</summary>
-    ImmutableArray<JournalEntry> ReadEvents(long after, int most);
+    ImmutableArray<JournalEntry> ReadEvents(long after, int max);
 
     ClusterSituation Describe(PublishedState published);
 
@@ -25,7 +25,7 @@ internal interface INodeQueries
     ImmutableArray<ResourceResults> ResultsOf(string? resource);
 
     /// <summary>Queries a node's power state; blocks until its devices respond.</summary>
-    ImmutableArray<FenceDeviceState> AskFenceDevices(string node);
+    ImmutableArray<FenceDeviceState> QueryFenceDevices(string node);
 
     JitterReport ReadJitter();
 

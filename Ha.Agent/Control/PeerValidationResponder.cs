@@ -7,38 +7,38 @@ namespace Ha.Agent.Control;
 /// heartbeat thread.
 /// </summary>
 internal sealed class PeerValidationResponder(
-    DocumentReader reader, DocumentCheck check, Func<PeerMessage, string?> tell)
+    DocumentReader reader, DocumentCheck check, Func<PeerMessage, string?> send)
 {
     /// <summary>The request, whose text is the configuration.</summary>
     public const string Topic = "documentCheck";
 
-    /// <summary>The response, whose text is a <see cref="DocumentAnswer"/>.</summary>
-    public const string AnswerTopic = "documentFindings";
+    /// <summary>The response, whose text is a <see cref="ValidationResponse"/>.</summary>
+    public const string ResponseTopic = "documentFindings";
 
     private const int MaxWaiting = 8;
     private const int MaxFindings = 100;
     private int waiting;
 
     /// <summary>Called by the loop. Drops the request if too many are queued.</summary>
-    public void Receive(SideMessageReceived told)
+    public void Receive(SideMessageReceived received)
     {
         if (Interlocked.Increment(ref waiting) > MaxWaiting) Interlocked.Decrement(ref waiting);
-        else _ = Task.Run(() => AnswerAsync(told));
+        else _ = Task.Run(() => RespondAsync(received));
     }
 
-    private async Task AnswerAsync(SideMessageReceived told)
+    private async Task RespondAsync(SideMessageReceived received)
     {
         try
         {
-            var text = Encoding.UTF8.GetBytes(told.Text);
+            var text = Encoding.UTF8.GetBytes(received.Text);
             var reading = (await reader.ReadAsync(text, CancellationToken.None)).Reading;
             var findings = reading.Document is { } document ? await check.FindAllAsync(document)
-                : reading.Findings.Where(static one => one.Severity == FindingSeverity.Error);
-            var answer = new DocumentAnswer(ConfigurationText.Hash(text), [.. findings.Take(MaxFindings)]);
-            tell(new PeerMessage(
-                AnswerTopic, JsonSerializer.Serialize(answer, DocumentAnswerJson.Default.DocumentAnswer))
+                : reading.Findings.Where(static finding => finding.Severity == FindingSeverity.Error);
+            var response = new ValidationResponse(ConfigurationText.Hash(text), [.. findings.Take(MaxFindings)]);
+            send(new PeerMessage(
+                ResponseTopic, JsonSerializer.Serialize(response, ValidationJson.Default.ValidationResponse))
             {
-                Node = told.Peer,
+                Node = received.Peer,
             });
         }
         finally
@@ -50,9 +50,9 @@ internal sealed class PeerValidationResponder(
 
 /// <param name="Hash">SHA-256 of the request's text.</param>
 /// <param name="Findings">What the node lacks, or why it would reject the configuration.</param>
-internal sealed record DocumentAnswer(string Hash, ImmutableArray<DocumentFinding> Findings);
+internal sealed record ValidationResponse(string Hash, ImmutableArray<DocumentFinding> Findings);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     Converters = [typeof(CamelCaseEnumConverter<FindingSeverity>)])]
-[JsonSerializable(typeof(DocumentAnswer))]
-internal sealed partial class DocumentAnswerJson : JsonSerializerContext;
+[JsonSerializable(typeof(ValidationResponse))]
+internal sealed partial class ValidationJson : JsonSerializerContext;

@@ -14,14 +14,14 @@ internal sealed class PendingCommands(InputQueue inputs)
         OperatorCommand command, ProposedConfiguration? proposed, CancellationToken cancellation)
     {
         var ticket = Interlocked.Increment(ref lastTicket);
-        var answer = new TaskCompletionSource<CommandAnswer>(TaskCreationOptions.RunContinuationsAsynchronously);
-        waiting[ticket] = answer;
+        var response = new TaskCompletionSource<CommandAnswer>(TaskCreationOptions.RunContinuationsAsynchronously);
+        waiting[ticket] = response;
         try
         {
             if (!inputs.TryPost(new OperatorCommanded(command, ticket) { Proposed = proposed }))
                 return new CommandAnswer(null, new CommandRejection(RejectionCode.Busy,
                     $"{InputQueue.MaxCommands} commands are already queued; check 'ha-agent status' and retry"));
-            return await answer.Task.WaitAsync(Limit, cancellation);
+            return await response.Task.WaitAsync(Limit, cancellation);
         }
         finally
         {
@@ -30,9 +30,9 @@ internal sealed class PendingCommands(InputQueue inputs)
     }
 
     /// <summary>Loop only: the engine's answer.</summary>
-    public void Answered(AnswerCommand effect)
+    public void Complete(RespondToCommand effect)
     {
         // If the client has disconnected, the operation continues without it.
-        if (waiting.TryRemove(effect.Ticket, out var answer)) answer.TrySetResult(effect.Answer);
+        if (waiting.TryRemove(effect.Ticket, out var response)) response.TrySetResult(effect.Answer);
     }
 }

@@ -10,18 +10,18 @@ internal sealed class ResourceStopGuard(Publication publication, Func<Configurat
     /// The rejection of an unforced command; null if nothing would stop, or the engine rejects it anyway.
     /// </summary>
     public async Task<CommandRejection?> RefuseAsync(
-        OperatorCommand command, ConfigurationDocument? asked, CancellationToken cancellation)
+        OperatorCommand command, ConfigurationDocument? request, CancellationToken cancellation)
     {
         if (command.Force || command.Kind is not (CommandKind.Configure or CommandKind.RollBack)) return null;
         var known = history();
         if (known.Current is not { } present
             || await publication.StateAsync(cancellation) is not { State: var state }) return null;
         ImmutableArray<string> nodes = [.. state.Nodes.Select(static node => node.Name)];
-        return Next(command, asked, known, present.Version) is not { } next ? null
+        return Next(command, request, known, present.Version) is not { } next ? null
             : StoppedGroups.Refuse(DocumentCompiler.Compile(present.Document, nodes), next, state, known);
     }
 
-    private static ConfigurationDocument? Next(OperatorCommand command, ConfigurationDocument? asked,
+    private static ConfigurationDocument? Next(OperatorCommand command, ConfigurationDocument? request,
         ConfigurationHistory known, ConfigurationVersion present)
     {
         if (command.Kind == CommandKind.RollBack)
@@ -30,6 +30,6 @@ internal sealed class ResourceStopGuard(Publication publication, Func<Configurat
                 ? known.Find(wanted)?.Document : null;
         }
 
-        return command.ExpectedVersion == present.ToString() ? asked : null;
+        return command.ExpectedVersion == present.ToString() ? request : null;
     }
 }

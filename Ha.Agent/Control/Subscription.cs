@@ -10,10 +10,10 @@ internal sealed class Subscription(ControlSources sources, Func<ReadOnlyMemory<b
     /// <summary>Pushes until it is cancelled or sending fails.</summary>
     public async Task RunAsync(long? after, CancellationToken cancellation)
     {
-        using var news = sources.Publication.Subscribe();
+        using var updates = sources.Publication.Subscribe();
         var position = after is { } given ? sources.Position(given) : sources.Node.NewestEvent;
         long sent = 0;
-        var heard = sources.Messages.Last;
+        var received = sources.Messages.Last;
         var nextAlive = LoopClocks.Monotonic;
         while (true)
         {
@@ -23,7 +23,7 @@ internal sealed class Subscription(ControlSources sources, Func<ReadOnlyMemory<b
                 sent = published.Number;
             }
 
-            (var messages, heard) = sources.Messages.After(heard);
+            (var messages, received) = sources.Messages.After(received);
             foreach (var message in messages)
                 await send(ControlLine.Of(new ControlPush { Message = message }), cancellation);
             var more = await PushEventsAsync(position, cancellation);
@@ -35,7 +35,7 @@ internal sealed class Subscription(ControlSources sources, Func<ReadOnlyMemory<b
                 await send(ControlLine.Of(new ControlPush { Alive = sources.AliveSign() }), cancellation);
             }
 
-            if (all) await news.WaitAsync(Left(nextAlive), cancellation);
+            if (all) await updates.WaitAsync(Left(nextAlive), cancellation);
         }
     }
 

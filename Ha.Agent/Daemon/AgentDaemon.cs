@@ -80,8 +80,9 @@ internal sealed class AgentDaemon : IDisposable
             SeenFullView = fullView.Read(),
             Warnings =
             [
-                .. configuration.Findings.Where(one => !one.IsPassing).Concat(start.Findings.Except(warnings.Findings))
-                    .Select(one => one.ToString()),
+                .. configuration.Findings.Where(finding => !finding.IsPassing)
+                .Concat(start.Findings.Except(warnings.Findings))
+                    .Select(finding => finding.ToString()),
                 .. watchdog.Warnings,
             ],
             HasWatchdog = watchdog.Open is not null,
@@ -89,7 +90,8 @@ internal sealed class AgentDaemon : IDisposable
         };
 
         foreach (var warning in identity.Warnings) reports.Warn(warning);
-        foreach (var passing in configuration.Findings.Where(one => one.IsPassing)) reports.Warn(passing.ToString());
+        foreach (var passing in configuration.Findings.Where(finding => finding.IsPassing))
+            reports.Warn(passing.ToString());
         files = new BackgroundFileWriter(
             paths.StateDirectory, reports.OfStorage, () => access.CreateDirectory(paths.StateDirectory));
         identity.Persist(files);
@@ -106,22 +108,22 @@ internal sealed class AgentDaemon : IDisposable
         foreach (var leftOver in scripts.EndLeftOvers())
             reports.Warn($"Killed {leftOver}, left over from the previous agent, before probing the resources.");
 
-        var surroundings = new AgentContext
+        var context = new AgentContext
         {
             Paths = paths, Node = node, Settings = settings, Inputs = inputs, Publication = publication,
             Reports = reports, Shortages = new Shortages(node, inputs.TryPost), Routes = routes, Scripts = scripts,
             Environment = ScriptEnvironment.Create(paths, node, settings), Groups = ControlGroup.Open(),
             Authority = new LoopAuthority(lateness, LoopAuthority.MaxSilence(settings.Keepalive)),
         };
-        var (environment, groups) = (surroundings.Environment, surroundings.Groups);
+        var (environment, groups) = (context.Environment, context.Groups);
         hooks = new EventHooks(
             new HookPrograms(Path.Combine(paths.ConfigDirectory, "hooks.d"), environment.Variables), groups,
-            new HookLimits(), inputs.TryPost, surroundings.Shortages);
-        services = new NodeServices(surroundings, options.Configuration, result => loop!.Completed(result), Execute);
+            new HookLimits(), inputs.TryPost, context.Shortages);
+        services = new NodeServices(context, options.Configuration, result => loop!.Completed(result), Execute);
         publication.FurtherWarnings = () =>
-            services.Warnings.Concat(warnings.Findings.Select(static one => one.ToString()));
+            services.Warnings.Concat(warnings.Findings.Select(static finding => finding.ToString()));
         var place = new ArbiterIdentity(node, identity.Uuid.ToString(), settings.Nodes);
-        safety = new SafetyDevices(surroundings, place, watchdog.Open, options.Configuration.Safety);
+        safety = new SafetyDevices(context, place, watchdog.Open, options.Configuration.Safety);
         var facts = new ClusterFacts(settings.Nodes, settings.Deadtime, settings.Keepalive, options.HasWatchdog);
         reader = new DocumentReader(facts, () => store.Current.Current?.Document);
         var inventory = new AgentInventory(environment, groups);
@@ -136,12 +138,12 @@ internal sealed class AgentDaemon : IDisposable
         archives = new ArchiveProcess(paths with { Node = node });
         commands = new PendingCommands(inputs);
         publication.WakeLoop = inputs.Wake;
-        drills = new NodeDrills(surroundings, services, commands, options.HasWatchdog);
+        drills = new NodeDrills(context, services, commands, options.HasWatchdog);
         var roles = new RoleLog(node, line => reports.Log(LogLevel.Notice, line));
         publication.Published = roles.Observe;
         incidents = new IncidentWatch(new(node, settings.Deadping),
             new IncidentFile(paths.StateDirectory, paths.RuntimeDirectory), publication, inputs.TryPost, reports.Warn);
-        managed = new ManagedServices(surroundings, services.Host, store, commands, facts,
+        managed = new ManagedServices(context, services.Host, store, commands, facts,
             canEncrypt: configuration.Keys.Active.Method != AuthenticationMethod.Crc);
         documents.Services = managed.Generator.CheckIfReadable;
         publication.Published += managed.Files.Observe;
@@ -149,7 +151,7 @@ internal sealed class AgentDaemon : IDisposable
         services.Bridge.SwitchOff = managed.SwitchOffBridge;
         services.Watch.AddSource(managed.FindProblems);
         var engine = new ClusterEngine(options);
-        var effects = new EffectDispatcher(services, safety, surroundings.Authority, commands,
+        var effects = new EffectDispatcher(services, safety, context.Authority, commands,
             new ConfigurationEffects(store, services, safety, documents, warnings, reports, inputs),
             new EventRecorder(journal, missed, reports, roles, incidents, hooks, publication), RoutePeerMessages());
         loop = new ClusterLoop(LoopEngine.Of(engine), LoopClocks.System, media, inputs, effects, publication, lateness,
@@ -172,9 +174,9 @@ internal sealed class AgentDaemon : IDisposable
         MemoryCeiling.Enforce();
         DescriptorReserve.Fill();
         var opening = WatchdogOpening.Of(configuration.HaCf, start.Active!.Safety, new WatchdogDriver());
-        using var life = Begin();
-        foreach (var problem in problems) life.reports.Warn(problem);
-        return life.Live(access);
+        using var daemon = Begin();
+        foreach (var problem in problems) daemon.reports.Warn(problem);
+        return daemon.Live(access);
 
         AgentDaemon Begin()
         {
@@ -269,9 +271,9 @@ internal sealed class AgentDaemon : IDisposable
 
         services.Operations.Dispose();
         if (end.Clean) services.Leave();
-        var farewell = $"Node {options.LocalNode} has left the cluster";
-        if (end.Clean) reports.Log(LogLevel.Info, farewell);
-        else reports.Log(LogLevel.Critical, $"{farewell} without stopping all resources ({end.Detail})");
+        var departure = $"Node {options.LocalNode} has left the cluster";
+        if (end.Clean) reports.Log(LogLevel.Info, departure);
+        else reports.Log(LogLevel.Critical, $"{departure} without stopping all resources ({end.Detail})");
         // systemd restarts the agent only after a failure.
         return end.Clean && !stops.Returns ? ExitCode.Done : ExitCode.Failed;
     }

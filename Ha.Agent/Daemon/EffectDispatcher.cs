@@ -17,10 +17,10 @@ internal sealed class EffectDispatcher(
             case RenewAuthority renewal: authority.Extend(renewal.Until); break;
             case RunCheck check: services.Checks.Run(check); break;
             case GuardAddresses guard: services.Addresses.Guard(guard.Resources); break;
-            case ApplyServerIntents intents: services.Haproxies.Want(intents); break;
+            case ApplyServerIntents intents: services.Haproxies.Apply(intents); break;
             case FenceNode fence: safety.Fences.Run(fence); break;
             case QueryArbiter query: safety.Arbiter.Submit(query); break;
-            case AnswerCommand response: commands.Answered(response); break;
+            case RespondToCommand response: commands.Complete(response); break;
             case SideMessageReceived message: messages.Deliver(message); break;
             case AppendEvent append:
                 events.Record(append.Event);

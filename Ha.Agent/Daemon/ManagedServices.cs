@@ -52,7 +52,7 @@ internal sealed class ManagedServices : IDisposable
         var rollback = new ServiceRollback(editor, planner, agent.Reports.OfDocument);
         Requests = new ServiceRequests(host, Generator, planner, editor);
         peerWatch = new PeerWatch(host, Peers,
-            id => local.Haproxies.Ask(id, "show peers") is { Problem: null } shown ? shown.Text : null,
+            id => local.Haproxies.Query(id, "show peers") is { Problem: null } shown ? shown.Text : null,
             set => Files.Submit(new(set, ServiceRollback.Actor, "the nodes or their addresses have changed", [])),
             TimeProvider.System);
         Files.Generate = Generator.Generate;

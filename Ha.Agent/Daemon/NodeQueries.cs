@@ -19,7 +19,7 @@ internal sealed class NodeQueries(EngineOptions options, NodeServices services, 
 
     public ConfigurationHistory Configurations => store.Current;
 
-    public ImmutableArray<JournalEntry> ReadEvents(long after, int most) => journal.Read(after, most);
+    public ImmutableArray<JournalEntry> ReadEvents(long after, int max) => journal.Read(after, max);
 
     public ClusterSituation Describe(PublishedState published) => new()
     {
@@ -38,7 +38,7 @@ internal sealed class NodeQueries(EngineOptions options, NodeServices services, 
     public ImmutableArray<ResourceResults> ResultsOf(string? resource) =>
         services.Operations.Results.Read(resource, options.LocalNode);
 
-    public ImmutableArray<FenceDeviceState> AskFenceDevices(string node) => safety.Fences.QueryStatus(node);
+    public ImmutableArray<FenceDeviceState> QueryFenceDevices(string node) => safety.Fences.QueryStatus(node);
 
     public JitterReport ReadJitter() => jitter.Read(LoopClocks.System.Now()) with
     {

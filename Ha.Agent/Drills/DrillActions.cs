@@ -17,7 +17,7 @@ internal sealed class DrillActions(AgentContext agent, NodeServices services, bo
     /// <summary>Why this node rejects the drill; null if it accepts.</summary>
     public Message? Refusal(DrillRequest request) => request.Kind switch
     {
-        DrillKind.KillAgent when !SystemdNotice.IsHeard && request.Force != true =>
+        DrillKind.KillAgent when !SystemdNotice.IsSupervised && request.Force != true =>
             DrillMessages.DrillAgentNotSupervised(agent.Node),
         DrillKind.Cut when hasWatchdog && request.Force != true => DrillMessages.DrillWatchdogArmed(agent.Node),
         DrillKind.Cut => PacketFilter.Lack is { } lack ? DrillMessages.DrillCannotIsolate(agent.Node, lack) : null,

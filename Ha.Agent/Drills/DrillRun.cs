@@ -3,23 +3,23 @@ using Ha.Core.Monitoring.Drills;
 namespace Ha.Agent.Drills;
 
 /// <summary>A drill's callbacks into the agent that leads it.</summary>
-/// <param name="Ask">Submits a command.</param>
+/// <param name="Submit">Submits a command.</param>
 /// <param name="Send">Sends a step to the active node.</param>
 internal sealed record DrillCallbacks(
-    Func<ClusterSnapshot> Cluster, Func<OperatorCommand, Task<CommandAnswer>> Ask, Action<DrillStep> Send);
+    Func<ClusterSnapshot> Cluster, Func<OperatorCommand, Task<CommandAnswer>> Submit, Action<DrillStep> Send);
 
 /// <summary>
 /// Runs one drill on the node that would take over: measures client connections, triggers the fault, waits for recovery
 /// and restores the placement.
 /// </summary>
-internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillReport begun, DrillCallbacks outlets)
+internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillReport begun, DrillCallbacks callbacks)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(3);
 
-    private readonly TaskCompletionSource<string?> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<string?> response = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public string Id => begun.Id;
 
@@ -27,18 +27,18 @@ internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillRepo
     public bool HasActed { get; private set; }
 
     /// <summary>Records whether the active node accepts the drill.</summary>
-    public void Answered(string? refusal) => answer.TrySetResult(refusal);
+    public void RecordResponse(string? refusal) => response.TrySetResult(refusal);
 
-    /// <param name="least">The minimum duration of the fault.</param>
+    /// <param name="min">The minimum duration of the fault.</param>
     /// <param name="end">Cancelled when the agent stops.</param>
     /// <returns>The complete report, also after a failure.</returns>
-    public async Task<DrillReport> RunAsync(TimeSpan least, CancellationToken end)
+    public async Task<DrillReport> RunAsync(TimeSpan min, CancellationToken end)
     {
         using var clients = new ConnectionProber(IPEndPoint.Parse(begun.Address));
         string? problem;
         try
         {
-            problem = await WatchAsync(clients, least, end);
+            problem = await WatchAsync(clients, min, end);
         }
         catch (Exception broken)
         {
@@ -55,13 +55,13 @@ internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillRepo
         };
     }
 
-    private async Task<string?> WatchAsync(ConnectionProber clients, TimeSpan least, CancellationToken end)
+    private async Task<string?> WatchAsync(ConnectionProber clients, TimeSpan min, CancellationToken end)
     {
         await Task.Delay(Calm, end);
         if (clients.Take().LetIn == 0) return DrillMessages.DrillPortClosed(begun.Address).Text;
         var failure = await DoAsync(end);
         if (!HasActed) return failure;
-        await Task.Delay(least, end);
+        await Task.Delay(min, end);
         // After a failed switchover the other node is ineligible for a while, so do not wait for it.
         var left = await UntilAsync(
                 cluster => failure is null ? DrillRules.IsOver(cluster, parts) : cluster.Transition is null, end)
@@ -74,10 +74,10 @@ internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillRepo
     private async Task<string?> DoAsync(CancellationToken end)
     {
         if (request.Kind == DrillKind.Move) return await MoveAsync(parts.Group, parts.From, end);
-        outlets.Send(DrillStep.Ask);
+        callbacks.Send(DrillStep.Ask);
         try
         {
-            if (await answer.Task.WaitAsync(AnswerLimit, end) is { } refusal) return refusal;
+            if (await response.Task.WaitAsync(ResponseTimeout, end) is { } refusal) return refusal;
         }
         catch (TimeoutException)
         {
@@ -85,7 +85,7 @@ internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillRepo
         }
 
         HasActed = true;
-        outlets.Send(DrillStep.Do);
+        callbacks.Send(DrillStep.Do);
         return null;
     }
 
@@ -105,17 +105,17 @@ internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillRepo
 
     private async Task<string?> MoveAsync(string group, string to, CancellationToken end)
     {
-        var asked = await outlets.Ask(new OperatorCommand
+        var request = await callbacks.Submit(new OperatorCommand
         {
             Id = Guid.NewGuid().ToString("N"), Kind = CommandKind.Move, Group = group, To = to, Actor = begun.Actor,
             Reason = $"drill {begun.Id}",
         });
-        if (asked.Rejection is { } rejection) return rejection.Detail;
+        if (request.Rejection is { } rejection) return rejection.Detail;
         HasActed = true;
         CommandSnapshot? seen = null;
         var isOver = await UntilAsync(cluster =>
         {
-            seen = cluster.Operations.FirstOrDefault(one => one.Id == asked.OperationId);
+            seen = cluster.Operations.FirstOrDefault(command => command.Id == request.OperationId);
             return seen is { State: CommandState.Succeeded or CommandState.Failed };
         }, end);
         if (!isOver) return DrillMessages.DrillSwitchoverTimedOut(to).Text;
@@ -125,7 +125,7 @@ internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillRepo
     private async Task<bool> UntilAsync(Func<ClusterSnapshot, bool> condition, CancellationToken end)
     {
         var begin = Stopwatch.GetTimestamp();
-        while (!condition(outlets.Cluster()))
+        while (!condition(callbacks.Cluster()))
         {
             if (Stopwatch.GetElapsedTime(begin) > MaxDuration) return false;
             await Task.Delay(PollInterval, end);
@@ -135,5 +135,5 @@ internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillRepo
     }
 
     private string? ServedBy(string group) =>
-        outlets.Cluster().Groups.FirstOrDefault(one => one.Id == group) is { ActiveOn: [var node] } ? node : null;
+        callbacks.Cluster().Groups.FirstOrDefault(other => other.Id == group) is { ActiveOn: [var node] } ? node : null;
 }

@@ -20,7 +20,7 @@ internal sealed class NodeDrills : IDisposable
     private readonly AgentContext agent;
     private readonly PendingCommands commands;
     private readonly ClientRequests entrances;
-    private readonly DrillActions deeds;
+    private readonly DrillActions actions;
     private readonly CancellationTokenSource end = new();
     private readonly Lock gate = new();
     private DrillRun? leading;
@@ -30,8 +30,8 @@ internal sealed class NodeDrills : IDisposable
     {
         (this.agent, this.commands) = (agent, commands);
         entrances = services.NewClientRequests();
-        deeds = new DrillActions(agent, services, hasWatchdog);
-        deeds.CleanUp();
+        actions = new DrillActions(agent, services, hasWatchdog);
+        actions.CleanUp();
     }
 
     /// <summary>
@@ -41,8 +41,8 @@ internal sealed class NodeDrills : IDisposable
         Begin(request, actor, $"{agent.Node}-{Guid.NewGuid():N}", out refusal);
 
     /// <summary>Called by the loop, so the message is handled on the thread pool.</summary>
-    public void Receive(SideMessageReceived told) => ThreadPool.UnsafeQueueUserWorkItem(
-        static heard => heard.Drills.Take(heard.Told), (Drills: this, Told: told), preferLocal: false);
+    public void Receive(SideMessageReceived received) => ThreadPool.UnsafeQueueUserWorkItem(
+        static heard => heard.Drills.Take(heard.Told), (Drills: this, Told: received), preferLocal: false);
 
     public void Dispose() => end.Cancel();
 
@@ -90,17 +90,17 @@ internal sealed class NodeDrills : IDisposable
 
     private async Task LeadAsync(DrillRun run, DrillReport begun)
     {
-        var least = MinDuration
+        var min = MinDuration
             + (begun.Kind == DrillKind.Cut ? DrillActions.CutTime(agent.Settings.Deadtime) : TimeSpan.Zero);
-        var report = await run.RunAsync(least, end.Token);
+        var report = await run.RunAsync(min, end.Token);
         // A client may request the next drill as soon as it sees the end.
         lock (gate) leading = null;
         ReportEnd(report, run.HasActed);
     }
 
-    private void Take(SideMessageReceived told)
+    private void Take(SideMessageReceived received)
     {
-        var message = HaJson.Default.DrillMessage.ParseOrDefault(told.Text);
+        var message = HaJson.Default.DrillMessage.ParseOrDefault(received.Text);
         if (message?.Request is null) return;
         switch (message.Step)
         {
@@ -109,19 +109,19 @@ internal sealed class NodeDrills : IDisposable
                     ReportEnd(Refused(message, refusal!.Detail), hasActed: false);
                 break;
             case DrillStep.Ask:
-                var against = deeds.Refusal(message.Request);
+                var against = actions.Refusal(message.Request);
                 accepted = against is null ? message.Id : null;
-                Send(told.Peer, message with { Step = DrillStep.Answer, Refusal = against?.Text });
+                Send(received.Peer, message with { Step = DrillStep.Answer, Refusal = against?.Text });
                 break;
             case DrillStep.Answer:
                 lock (gate)
                 {
-                    if (leading?.Id == message.Id) leading.Answered(message.Refusal);
+                    if (leading?.Id == message.Id) leading.RecordResponse(message.Refusal);
                 }
 
                 break;
             case DrillStep.Do when Interlocked.Exchange(ref accepted, null) == message.Id:
-                deeds.Do(message.Request.Kind);
+                actions.Do(message.Request.Kind);
                 break;
         }
     }

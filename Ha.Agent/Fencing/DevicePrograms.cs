@@ -11,8 +11,8 @@ internal sealed class DevicePrograms(IDeviceProgram agents, IDeviceProgram stoni
         abilities switch
         {
             { Refusal: { } refusal } => new(FenceOutcome.Failed, refusal),
-            { HasStatus: true } => Of(device).Ask(device, DeviceVerb.Status, node, limit),
-            { HasMonitor: true } => Of(device).Ask(device, DeviceVerb.Monitor, node, limit),
+            { HasStatus: true } => Of(device).Invoke(device, DeviceVerb.Status, node, limit),
+            { HasMonitor: true } => Of(device).Invoke(device, DeviceVerb.Monitor, node, limit),
             _ => new(FenceOutcome.Succeeded, ""),
         };
 
@@ -24,8 +24,8 @@ internal sealed class DevicePrograms(IDeviceProgram agents, IDeviceProgram stoni
         try
         {
             var abilities = Of(device).AbilitiesOf(device, limit);
-            var answer = Check(device, abilities, node, device.Timeout < limit ? device.Timeout : limit);
-            return (answer.IsGood, !answer.IsGood ? answer.Said : answer.Power switch
+            var response = Check(device, abilities, node, device.Timeout < limit ? device.Timeout : limit);
+            return (response.IsGood, !response.IsGood ? response.Output : response.Power switch
             {
                 DevicePower.On => "on",
                 DevicePower.Off => "off",

@@ -26,9 +26,9 @@ internal enum DevicePower
     Off,
 }
 
-/// <param name="Said">What its program printed, or why there is no answer: one line without secrets.</param>
+/// <param name="Output">What its program printed, or why there is no answer: one line without secrets.</param>
 internal readonly record struct DeviceResponse(
-    FenceOutcome Outcome, string Said, DevicePower Power = DevicePower.Unknown)
+    FenceOutcome Outcome, string Output, DevicePower Power = DevicePower.Unknown)
 {
     public bool IsGood => Outcome == FenceOutcome.Succeeded;
 
@@ -46,5 +46,5 @@ internal interface IDeviceProgram
     /// <summary>Calls a device and blocks until it responds, so not for the loop thread.</summary>
     /// <param name="device">The device, which has a plug for the node.</param>
     /// <param name="limit">After this all that was started for it is killed.</param>
-    DeviceResponse Ask(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit);
+    DeviceResponse Invoke(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit);
 }

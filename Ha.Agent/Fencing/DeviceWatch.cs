@@ -35,7 +35,7 @@ internal sealed class DeviceWatch : IDisposable
     private readonly WorkerThreads thread;
     private readonly Timer timer;
     private SafetySettings? wanted;
-    private string asked = "";
+    private string requested = "";
     private readonly ManualResetEventSlim closing = new();
     private TimeSpan pause = FirstPause;
     private bool hasReported;
@@ -58,8 +58,8 @@ internal sealed class DeviceWatch : IDisposable
             .Concat(safety.Levels.Select(static level => $"{level.Node} {string.Join(' ', level.Devices)}")));
         lock (gate)
         {
-            if (wanted is not null && key == asked) return;
-            asked = key;
+            if (wanted is not null && key == requested) return;
+            requested = key;
             wanted = safety;
         }
 
@@ -72,9 +72,9 @@ internal sealed class DeviceWatch : IDisposable
         SafetySettings? safety;
         lock (gate) safety = wanted;
         if (safety is null) return [];
-        var asking = safety.Devices.Where(device => device.Plugs.ContainsKey(target))
+        var pending = safety.Devices.Where(device => device.Plugs.ContainsKey(target))
             .Select(device => Task.Run(() => Query(safety, device, target, LimitNow))).ToArray();
-        return [.. Task.WhenAll(asking).GetAwaiter().GetResult()];
+        return [.. Task.WhenAll(pending).GetAwaiter().GetResult()];
     }
 
     public void Dispose()
@@ -94,14 +94,14 @@ internal sealed class DeviceWatch : IDisposable
         lock (gate) safety = wanted;
         if (safety is null || (safety.Devices.IsEmpty && !hasReported)) return;
         var found = QueryAll(safety);
-        if (!hasReported && !found.All(static one => one.Answers) && !closing.Wait(FirstPause))
+        if (!hasReported && !found.All(static other => other.Answers) && !closing.Wait(FirstPause))
             found = QueryAll(safety);
         hasReported = true;
         post(new FenceDevicesSeen(found)
         {
             IsolatingAgents = [.. safety.Devices.Where(Isolates).Select(static device => device.Agent)],
         });
-        var allRespond = found.All(static one => one.Answers);
+        var allRespond = found.All(static other => other.Answers);
         pause = allRespond ? FirstPause : pause + pause < MaxPause ? pause + pause : MaxPause;
         lock (gate)
         {
@@ -153,8 +153,8 @@ internal sealed class DeviceWatch : IDisposable
 
     private FenceDeviceState Query(SafetySettings safety, FenceDevice device, string target, TimeSpan limit)
     {
-        FenceDeviceState State(bool answers, string detail) =>
-            new(node, device.Id, target, answers, detail, DateTimeOffset.UtcNow);
+        FenceDeviceState State(bool responses, string detail) =>
+            new(node, device.Id, target, responses, detail, DateTimeOffset.UtcNow);
 
         if (FenceTopology.Of(safety, target).Any(
             stage => stage.HasOnlyHeuristics && stage.Devices.Any(member => member.Id == device.Id)))

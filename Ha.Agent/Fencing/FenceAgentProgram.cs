@@ -14,21 +14,22 @@ internal sealed class FenceAgentProgram(FenceAgents agents, DeviceProcess proces
     public FenceAbilities AbilitiesOf(FenceDevice device, TimeSpan limit) =>
         agents.AbilitiesOf(device.Agent, device.Parameters, limit);
 
-    public DeviceResponse Ask(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit)
+    public DeviceResponse Invoke(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit)
     {
         if (agents.Locate(device.Agent, out var problem) is not { } path)
             return new(FenceOutcome.NotInstalled, problem);
         if (Lines(device, verb, node) is not { } input)
             return new(FenceOutcome.Failed, "a device parameter contains a line break; remove it");
         var end = process.Run(path, [], input, limit);
-        var said = OutputText.OneLine(SecretParameters.Hide(end.Output, device.Parameters));
+        var output = OutputText.OneLine(SecretParameters.Hide(end.Output, device.Parameters));
         if (end.Failure is { } failure)
-            return failure with { Said = OutputText.OneLine(SecretParameters.Hide(failure.Said, device.Parameters)) };
+            return failure with { Output =
+                OutputText.OneLine(SecretParameters.Hide(failure.Output, device.Parameters)) };
         var power = verb != DeviceVerb.Status ? DevicePower.Unknown
             : end.Code == 0 ? DevicePower.On : end.Code == IsOff ? DevicePower.Off : DevicePower.Unknown;
         return end.Code == 0 || power == DevicePower.Off
-            ? new(FenceOutcome.Succeeded, said, power)
-            : new(FenceOutcome.Failed, said.Length > 0 ? said
+            ? new(FenceOutcome.Succeeded, output, power)
+            : new(FenceOutcome.Failed, output.Length > 0 ? output
                 : $"{device.Agent} {Action(verb)} exited with {end.Code}");
     }
 

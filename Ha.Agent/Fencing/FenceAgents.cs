@@ -71,7 +71,7 @@ internal sealed class FenceAgents(ImmutableArray<string> directories, DeviceProc
         var changed = File.GetLastWriteTimeUtc(path);
         if (known.TryGetValue(agent, out var cached) && cached.Changed == changed) return new(cached.MetaData, null);
         var end = process.Run(path, ["-o", "metadata"], "", limit, new OutputExcerpt(MaxMetaDataBytes));
-        if (end.Failure is { } failure) return new(null, failure.Said);
+        if (end.Failure is { } failure) return new(null, failure.Output);
         var reading = AgentMetaDataReader.Read(end.Output);
         if (reading.MetaData is null)
         {

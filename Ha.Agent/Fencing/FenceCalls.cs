@@ -76,7 +76,7 @@ internal sealed class FenceCalls : IDisposable
     {
         var began = Stopwatch.GetTimestamp();
         var abilities = new FenceAbilities();
-        var answer = Guarded(() =>
+        var response = Guarded(() =>
         {
             // Usually cached. An agent that hangs here must leave time for the fencing itself.
             abilities = programs.Of(call.Device).AbilitiesOf(call.Device, call.Timeout / 4);
@@ -91,26 +91,26 @@ internal sealed class FenceCalls : IDisposable
         });
         post(new FenceCompleted
         {
-            Number = call.Number, Outcome = answer.Outcome, Effect = answer.Effect, Output = answer.Said,
+            Number = call.Number, Outcome = response.Outcome, Effect = response.Effect, Output = response.Output,
             Duration = Stopwatch.GetElapsedTime(began),
         });
-        if (call.Action != FenceAction.Reboot || !answer.IsGood || abilities.Resets
-            || answer.Effect != FenceEffect.AsRequested) return;
+        if (call.Action != FenceAction.Reboot || !response.IsGood || abilities.Resets
+            || response.Effect != FenceEffect.AsRequested) return;
         var back = Guarded(() => power.On(call, abilities));
         if (back.IsGood) return;
         post(new ShellReported
         {
             Kind = EventKind.FencingFailed, Severity = EventSeverity.Warning, Subject = call.Target,
-            Message = FenceMessages.FenceRebootIncomplete(call.Device.Id, call.Target, back.Said),
+            Message = FenceMessages.FenceRebootIncomplete(call.Device.Id, call.Target, back.Output),
         });
     }
 
     // Resource exhaustion must not leave a call without a result.
-    private static DeviceResponse Guarded(Func<DeviceResponse> ask)
+    private static DeviceResponse Guarded(Func<DeviceResponse> query)
     {
         try
         {
-            return ask();
+            return query();
         }
         catch (Exception refused) when (Shortage.Of(refused) is not null
             || refused is IOException or UnauthorizedAccessException)

@@ -65,7 +65,8 @@ internal sealed class FenceDeviceCheck(FenceAgents agents, string? watchdogDefec
     }
 
     private static bool IsKnown(ConfiguredDevice device, ConfigurationDocument? before) =>
-        before?.Fencing?.Devices.FirstOrDefault(one => one.Id == device.Id) is { } known && known.Agent == device.Agent
+        before?.Fencing?.Devices.FirstOrDefault(other => other.Id == device.Id) is { } known
+            && known.Agent == device.Agent
             && known.Parameters.SequenceEqual(device.Parameters);
 
     /// <summary>Checks the parameters of the device at a JSON pointer against its agent's metadata.</summary>

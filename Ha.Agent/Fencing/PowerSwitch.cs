@@ -21,7 +21,7 @@ internal sealed class PowerSwitch(DevicePrograms programs, Func<TimeSpan, bool> 
         var began = Stopwatch.GetTimestamp();
         var (device, node) = (call.Device, call.Target);
         if (call.Action == FenceAction.Reboot && abilities.Resets)
-            return programs.Of(device).Ask(device, DeviceVerb.Reset, node, limit);
+            return programs.Of(device).Invoke(device, DeviceVerb.Reset, node, limit);
         var off = abilities.CanSwitchOff ? Off(device, abilities, node, limit)
             : new(FenceOutcome.Failed, $"the device can only reset {node}, not power it off: request a reboot");
         if (off.IsGood)
@@ -35,33 +35,34 @@ internal sealed class PowerSwitch(DevicePrograms programs, Func<TimeSpan, bool> 
 
         var left = limit - Stopwatch.GetElapsedTime(began);
         if (!call.MayReset || !abilities.Resets || left <= TimeSpan.Zero) return off;
-        var reset = programs.Of(device).Ask(device, DeviceVerb.Reset, node, left);
+        var reset = programs.Of(device).Invoke(device, DeviceVerb.Reset, node, left);
         return reset.IsGood ? reset with { Effect = FenceEffect.Reset } : reset;
     }
 
     /// <summary>Switches a node on. This is the only sender of <c>on</c>, and it never lifts a fence.</summary>
     public DeviceResponse On(FenceNode call, FenceAbilities abilities) => abilities.CanSwitchOn
-        ? programs.Of(call.Device).Ask(call.Device, DeviceVerb.On, call.Target, call.Timeout)
+        ? programs.Of(call.Device).Invoke(call.Device, DeviceVerb.On, call.Target, call.Timeout)
         : new(FenceOutcome.Failed, $"`on` was not sent: this device is not known to restart {call.Target} with it");
 
     private DeviceResponse Off(FenceDevice device, FenceAbilities abilities, string node, TimeSpan limit)
     {
         var began = Stopwatch.GetTimestamp();
         var program = programs.Of(device);
-        var result = program.Ask(device, DeviceVerb.Off, node, limit);
+        var result = program.Invoke(device, DeviceVerb.Off, node, limit);
         if (!result.IsGood || !abilities.HasStatus) return result;
         var doneAt = Stopwatch.GetTimestamp();
         while (true)
         {
             var left = limit - Stopwatch.GetElapsedTime(began);
-            var state = program.Ask(device, DeviceVerb.Status, node, left > MinQueryTimeout ? left : MinQueryTimeout);
+            var state = program.Invoke(device, DeviceVerb.Status, node,
+                left > MinQueryTimeout ? left : MinQueryTimeout);
             if (state is { IsGood: true, Power: DevicePower.Off }) return result;
             if (Stopwatch.GetElapsedTime(began) + PollInterval >= limit
                 || Stopwatch.GetElapsedTime(doneAt) >= PowerOffTimeout || pause(PollInterval))
             {
                 return new(FenceOutcome.Failed, state.IsGood
                     ? $"the device reported success, but {node} still has power"
-                    : $"the device reported success, but the power state of {node} is unknown: {state.Said}");
+                    : $"the device reported success, but the power state of {node} is unknown: {state.Output}");
             }
         }
     }

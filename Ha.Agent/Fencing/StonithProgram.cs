@@ -16,7 +16,7 @@ internal sealed class StonithProgram(DeviceProcess process, string path = Stonit
     public static FenceAbilities AbilitiesOf(IReadOnlyDictionary<string, string> parameters) =>
         FenceAbilities.OfStonithPlugin(parameters.GetValueOrDefault(StonithDevices.Plugin, ""));
 
-    public DeviceResponse Ask(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit)
+    public DeviceResponse Invoke(FenceDevice device, DeviceVerb verb, string node, TimeSpan limit)
     {
         if (!File.Exists(path))
             return new(FenceOutcome.NotInstalled, $"{path} is missing on this node: install the package cluster-glue");
@@ -54,8 +54,8 @@ internal sealed class StonithProgram(DeviceProcess process, string path = Stonit
     private static DeviceResponse? Failure(FenceDevice device, string plug, DeviceProcessEnd end)
     {
         if (end is { Failure: null, Code: 0 }) return null;
-        var said = Hide(OutputText.OneLine(end.Failure?.Said ?? end.Output), device, plug);
-        return new(end.Failure?.Outcome ?? FenceOutcome.Failed, said.Length > 0 ? said
+        var output = Hide(OutputText.OneLine(end.Failure?.Output ?? end.Output), device, plug);
+        return new(end.Failure?.Outcome ?? FenceOutcome.Failed, output.Length > 0 ? output
             : $"stonith exited with {end.Code}; see the system log for details, and run "
                 + $"'stonith -t {device.Parameters.GetValueOrDefault(StonithDevices.Plugin, "")} -n' to list the "
                 + "parameters");

@@ -122,7 +122,7 @@ internal sealed class Watchdog : IDisposable
 
     private void PetWhileAllowed()
     {
-        var may = hasAuthority is { } ask ? ask() : LoopClocks.Monotonic < startEnds;
+        var may = hasAuthority is { } query ? query() : LoopClocks.Monotonic < startEnds;
         if (!may)
         {
             if (++misses == MissesWorthAnAlarm) alarm?.Invoke(WatchdogMessages.WatchdogNotFed(device.Path));

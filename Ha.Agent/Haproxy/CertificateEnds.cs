@@ -14,16 +14,17 @@ internal sealed class CertificateEnds
     /// <summary>The certificates that expire within two weeks or have expired, earliest first.</summary>
     public static ImmutableArray<HaproxyCertificate> Find(HaproxyFiles files, DateTimeOffset now) =>
         [.. files.Certificates.Select(Read).OfType<HaproxyCertificate>()
-            .Where(one => one.EndsAt - now <= Soon).OrderBy(static one => one.EndsAt)];
+            .Where(certificate => certificate.EndsAt - now <= Soon).OrderBy(static certificate => certificate.EndsAt)];
 
     /// <summary>Those that must be reported: each once before it expires, and once after.</summary>
     public ImmutableArray<HaproxyCertificate> TakeUnreported(
         ImmutableArray<HaproxyCertificate> ending, DateTimeOffset now)
     {
-        var news = ending.Where(one => reported.Add((one, one.EndsAt <= now))).ToImmutableArray();
+        var updates = ending.Where(certificate => reported.Add((certificate, certificate.EndsAt <= now)))
+            .ToImmutableArray();
         // A renewed certificate is reported again before its next expiry.
         reported.RemoveWhere(one => !ending.Contains(one.Certificate));
-        return news;
+        return updates;
     }
 
     /// <summary>When it expires or expired, as the predicate of a message.</summary>

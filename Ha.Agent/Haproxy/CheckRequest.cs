@@ -3,21 +3,21 @@ namespace Ha.Agent.Haproxy;
 /// <summary>A request through HAProxy. A stopped or hung process accepts connections but does not respond.</summary>
 internal static class CheckRequest
 {
-    private const int MaxAnswerLength = 64 * 1024;
+    private const int MaxResponseLength = 64 * 1024;
 
     /// <returns>Its problem is null for a 2xx or 3xx response.</returns>
-    public static SocketAnswer Send(HaproxyCheckUrl url, TimeSpan limit)
+    public static SocketResponse Send(HaproxyCheckUrl url, TimeSpan limit)
     {
         var address = IPAddress.Parse(url.Address);
         var host = address.AddressFamily == AddressFamily.InterNetworkV6 ? $"[{url.Address}]" : url.Address;
         var name = $"http://{host}:{url.Port}{url.Path}";
         using var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        var answer = RuntimeSocket.Exchange(socket, new IPEndPoint(address, url.Port),
+        var response = RuntimeSocket.Exchange(socket, new IPEndPoint(address, url.Port),
             Text($"{host}:{url.Port}", url.Path),
-            limit, name, static read => read.Span.Contains((byte)'\n'), MaxAnswerLength);
-        return answer.Problem is null
-            ? answer with { Problem = Evaluate(name, answer.Text), IsReached = true }
-            : answer with { IsReached = answer.IsReached || socket.Connected };
+            limit, name, static read => read.Span.Contains((byte)'\n'), MaxResponseLength);
+        return response.Problem is null
+            ? response with { Problem = Evaluate(name, response.Text), IsReached = true }
+            : response with { IsReached = response.IsReached || socket.Connected };
     }
 
     public static string Text(string host, string path) =>

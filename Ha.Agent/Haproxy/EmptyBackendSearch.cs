@@ -17,8 +17,9 @@ internal sealed class EmptyBackendSearch
         HaproxyStatus haproxy, Dictionary<(string Resource, string Backend), long> before)
     {
         var empty = new List<EmptyBackend>();
-        var isOneLeft = haproxy.Backends.Any(static one => one is { IsUp: true, Servers.IsEmpty: false });
-        foreach (var backend in haproxy.Backends.Where(static one => one is { IsUp: false, Servers.IsEmpty: false }))
+        var isOneLeft = haproxy.Backends.Any(static other => other is { IsUp: true, Servers.IsEmpty: false });
+        foreach (var backend in haproxy.Backends.Where(
+            static other => other is { IsUp: false, Servers.IsEmpty: false }))
         {
             var key = (haproxy.Resource, backend.Name);
             var sessions = backend.Traffic.SessionsTotal;

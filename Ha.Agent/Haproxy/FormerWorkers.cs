@@ -14,18 +14,18 @@ internal static class FormerWorkers
     public static readonly Message Problem = HaproxyMessages.HaproxyTooManyOldWorkers();
 
     /// <summary>Whether a query may have failed for that reason.</summary>
-    public static bool MayExplain(SocketAnswer answer) =>
-        answer.Problem is not null || answer.Text.Trim().Length == 0
-        || answer.Text.StartsWith(NoConnection, StringComparison.Ordinal);
+    public static bool MayExplain(SocketResponse response) =>
+        response.Problem is not null || response.Text.Trim().Length == 0
+        || response.Text.StartsWith(NoConnection, StringComparison.Ordinal);
 
     /// <summary>The current worker if the query failed for that reason; otherwise null.</summary>
-    public static RunningProcess? UnreachableWorker(this HaproxyProcesses found, SocketAnswer answer)
+    public static RunningProcess? UnreachableWorker(this HaproxyProcesses found, SocketResponse response)
     {
-        if (!MayExplain(answer) || found.Master is not { IsStopped: false, IsReloading: false } master)
+        if (!MayExplain(response) || found.Master is not { IsStopped: false, IsReloading: false } master)
             return null;
         var workers = found.Workers.ToList();
         // The worker keeps its descriptor, and so stays unreachable, after the former ones have ended.
-        if (workers.Count < Many && !(answer.Text.StartsWith(NoConnection, StringComparison.Ordinal)
+        if (workers.Count < Many && !(response.Text.StartsWith(NoConnection, StringComparison.Ordinal)
             && HasHighDescriptor(master))) return null;
         return workers.MaxBy(static worker => (RunningProcess.BeginOf(worker.Id), worker.Id)) is
             { IsStopped: false } newest ? newest : null;

@@ -48,7 +48,7 @@ internal sealed partial class HaproxyControl
                     : DescribeUnmanaged(found.ForeignPid)), 0, 0);
             }
 
-            if (found.Master is { } master) return Question(master, found.All, limit, through);
+            if (found.Master is { } master) return CheckHealth(master, found.All, limit, through);
             if (Stopwatch.GetElapsedTime(begin) >= limit)
                 return Bad($"HAProxy process {found.All[0].Id} remains, but its master or worker has exited", 0);
             // A lone master or worker exits at once, and a manual reload briefly has no worker.
@@ -57,17 +57,17 @@ internal sealed partial class HaproxyControl
     }
 
     /// <summary>Queries the runtime socket and, with <c>through</c>, sends a request through a frontend.</summary>
-    public HaproxyProbeResult Question(
+    public HaproxyProbeResult CheckHealth(
         RunningProcess master, IReadOnlyList<RunningProcess> all, TimeSpan limit, bool through)
     {
         var begin = Stopwatch.GetTimestamp();
-        var work = all.Select(static one => one.Work).ToList();
+        var work = all.Select(static process => process.Work).ToList();
         var pause = MinPause;
         var reloads = master.IsReloading;
         while (true)
         {
-            var stopped = all.FirstOrDefault(static one => one.IsStopped);
-            var probe = QuestionOnce(master.Id, stopped is null ? limit : Min(limit, StoppedLimit), through);
+            var stopped = all.FirstOrDefault(static process => process.IsStopped);
+            var probe = CheckHealthOnce(master.Id, stopped is null ? limit : Min(limit, StoppedLimit), through);
             if (probe.IsHealthy) return probe;
             if (stopped is { IsStopped: true, Id: var id })
                 return Bad(HaproxyMessages.HaproxyProcessStopped(id).Text, master.Id) with { Stopped = id };
@@ -76,7 +76,8 @@ internal sealed partial class HaproxyControl
             if (Stopwatch.GetElapsedTime(begin) >= limit || master.EndsWithin(pause))
             {
                 if (reloads && !master.HasEnded) return probe with { IsLate = true, IsReloading = true };
-                return probe with { IsLate = probe.IsLate && all.Where((one, i) => one.IsBusySince(work[i])).Any() };
+                return probe with { IsLate =
+                    probe.IsLate && all.Where((process, i) => process.IsBusySince(work[i])).Any() };
             }
 
             pause = Min(pause * 2, MaxPause);
@@ -86,18 +87,18 @@ internal sealed partial class HaproxyControl
     /// <summary>The limit that it has reached; null if none, or if it does not respond.</summary>
     public Message? FindUsedUp()
     {
-        var answer = line.Ask(settings.Socket, settings.CheckTimeout, HaproxyLoad.Commands);
-        return answer.Problem is null ? HaproxyLoad.UsedUp(answer.Text) : null;
+        var response = line.Query(settings.Socket, settings.CheckTimeout, HaproxyLoad.Commands);
+        return response.Problem is null ? HaproxyLoad.UsedUp(response.Text) : null;
     }
 
-    private HaproxyProbeResult QuestionOnce(int master, TimeSpan limit, bool through)
+    private HaproxyProbeResult CheckHealthOnce(int master, TimeSpan limit, bool through)
     {
-        var answer = line.Ask(settings.Socket, limit, "show info");
-        var (worker, unreachable) = CurrentWorker(answer);
-        if (worker == 0 && answer.Problem is { } silence)
-            return Bad("the runtime socket " + silence, master) with { IsLate = answer.IsLate };
+        var response = line.Query(settings.Socket, limit, "show info");
+        var (worker, unreachable) = CurrentWorker(response);
+        if (worker == 0 && response.Problem is { } silence)
+            return Bad("the runtime socket " + silence, master) with { IsLate = response.IsLate };
         if (worker == 0) return Bad($"the runtime socket {settings.Socket} responds, but no worker does", master);
-        var busy = unreachable ? null : HaproxyLoad.UsedUpByAll(answer.Text);
+        var busy = unreachable ? null : HaproxyLoad.UsedUpByAll(response.Text);
         if (through && settings.CheckUrl is { } url
             && CheckRequest.Send(url, limit) is { Problem: { } problem } request)
         {
@@ -116,7 +117,7 @@ internal sealed partial class HaproxyControl
     }
 
     /// <summary>The worker that serves, by the answer to <c>show info</c> or else by the processes; 0: none.</summary>
-    private (int Worker, bool IsUnreachable) CurrentWorker(SocketAnswer info)
+    private (int Worker, bool IsUnreachable) CurrentWorker(SocketResponse info)
     {
         if (!FormerWorkers.MayExplain(info)) return (WorkerOf(info.Text), false);
         using var found = HaproxyProcesses.Find(settings);

@@ -38,7 +38,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         if (unit?.Start(call) is { } started)
         {
             return started.Outcome == OperationOutcome.Succeeded
-                ? AwaitAnswer(call, 0, $"{settings.Unit} was started") : new(started, 0, 0);
+                ? AwaitResponse(call, 0, $"{settings.Unit} was started") : new(started, 0, 0);
         }
 
         if (PrepareSocket() is { } refused) return Bad(refused, 0);
@@ -51,7 +51,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
             return new(OperationResult.Failed(error.Text), 0, 0);
         }
 
-        return AwaitAnswer(call, 0, "HAProxy was started");
+        return AwaitResponse(call, 0, "HAProxy was started");
     }
 
     /// <summary>Stops HAProxy, gracefully if possible, and leaves no process.</summary>
@@ -63,17 +63,17 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         {
             if (found.All.IsEmpty) return OperationResult.Succeeded();
             // A stopped process (SIGSTOP) reacts only to SIGKILL.
-            var hears = !found.All.Any(static one => one.IsStopped);
-            if (hears && settings.StopGrace > TimeSpan.Zero && found.Master is { } master)
+            var responds = !found.All.Any(static process => process.IsStopped);
+            if (responds && settings.StopGrace > TimeSpan.Zero && found.Master is { } master)
             {
                 master.Signal(Libc.SignalUser1);
                 found.AwaitEnd(Min(settings.StopGrace, Left() - MaxOrderlyStop));
             }
 
-            if (hears)
+            if (responds)
             {
                 // The master signals its own workers, so only orphans are signalled here.
-                foreach (var one in found.All.Where(one => one.Parent != found.Master?.Id))
+                foreach (var one in found.All.Where(process => process.Parent != found.Master?.Id))
                     one.Signal(Libc.SignalTerminate);
                 found.AwaitEnd(Min(MaxOrderlyStop, Left() / 2));
             }
@@ -105,18 +105,18 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
             return before with { Result = NotReloaded(FormerWorkers.Problem.Text) };
         // The reload would fail if the command line names a directory that has been deleted.
         if (!Directory.Exists(settings.Generated.Directory)) PrepareGeneratedFiles();
-        var answer = RuntimeSocket.AskMaster(settings.Socket, call.Left, "reload");
+        var response = RuntimeSocket.QueryMaster(settings.Socket, call.Left, "reload");
         // From 2.7 on it answers when it is done, with what went wrong; before it just closes.
-        if (answer.Text.Contains("Success=0", StringComparison.Ordinal))
-            return before with { Result = ReloadFailed(HaproxyFilesCheck.FirstError(answer.Text)) };
-        return AwaitAnswer(call, before.Worker, "HAProxy was reloaded");
+        if (response.Text.Contains("Success=0", StringComparison.Ordinal))
+            return before with { Result = ReloadFailed(HaproxyFilesCheck.FirstError(response.Text)) };
+        return AwaitResponse(call, before.Worker, "HAProxy was reloaded");
     }
 
     public HaproxyFilesCheck Check(ProgramCall call) =>
         HaproxyFilesCheck.Run(settings, programs, environment, call);
 
-    public SocketAnswer Ask(params IEnumerable<string> commands) =>
-        line.Ask(settings.Socket, settings.CheckTimeout, commands);
+    public SocketResponse Query(params IEnumerable<string> commands) =>
+        line.Query(settings.Socket, settings.CheckTimeout, commands);
 
     /// <summary>
     /// When a worker's start or reload began, which is before HAProxy read any file. The worker's process can be
@@ -124,7 +124,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
     /// </summary>
     public DateTimeOffset? StartTime(int worker)
     {
-        var info = Ask("show info float").Text;
+        var info = Query("show info float").Text;
         var seconds = HaproxyLoad.Field(info, "Start_time_sec");
         return WorkerOf(info) == worker && seconds.Contains('.')
             && decimal.TryParse(seconds, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var time)
@@ -148,14 +148,14 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         + (unit is null ? "(systemctl disable --now haproxy)." : $"(kill {process}).");
 
     /// <summary>Waits until another worker answers than before.</summary>
-    private HaproxyProbeResult AwaitAnswer(ProgramCall call, int workerBefore, string what)
+    private HaproxyProbeResult AwaitResponse(ProgramCall call, int workerBefore, string what)
     {
         long? unchangedSince = null;
         var pause = MinPause;
         while (true)
         {
-            var answer = line.Ask(settings.Socket, Min(settings.CheckTimeout, call.Left), "show info");
-            var (worker, unreachable) = CurrentWorker(answer);
+            var response = line.Query(settings.Socket, Min(settings.CheckTimeout, call.Left), "show info");
+            var (worker, unreachable) = CurrentWorker(response);
             if (worker != 0 && worker != workerBefore)
             {
                 using var found = HaproxyProcesses.Find(settings);
@@ -166,7 +166,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
                 };
             }
 
-            if (answer.Problem is not null && HasEnded())
+            if (response.Problem is not null && HasEnded())
                 return Bad($"{what}, but has exited; see its log for the cause", 0);
             // A master that has finished a reload and still leads to the old worker has failed. Its own count of
             // failures is missing in 2.4, and whenever the list of processes is too long.
@@ -178,7 +178,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
             }
 
             if (call.Left <= TimeSpan.Zero)
-                return Bad($"{what}, but {answer.Problem ?? $"no new worker replaced worker {workerBefore}"}", 0);
+                return Bad($"{what}, but {response.Problem ?? $"no new worker replaced worker {workerBefore}"}", 0);
             Thread.Sleep(pause);
             pause = Min(pause * 2, MaxPause);
         }

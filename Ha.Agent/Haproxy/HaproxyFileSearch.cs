@@ -51,7 +51,7 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
         found.Remove(main.Path);
         foreach (var path in written) found.Remove(path);
         return new HaproxyFiles(
-            [main, .. found.Take(MaxCount).Select(static one => new SeenFile(one.Key, one.Value))],
+            [main, .. found.Take(MaxCount).Select(static pair => new SeenFile(pair.Key, pair.Value))],
             [.. certificates.Where(found.ContainsKey)]);
     }
 

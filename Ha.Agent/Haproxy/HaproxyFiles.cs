@@ -35,7 +35,7 @@ internal sealed record HaproxyFiles(ImmutableArray<SeenFile> All, ImmutableArray
         }
     }
 
-    public IEnumerable<string> Paths => All.Select(static one => one.Path);
+    public IEnumerable<string> Paths => All.Select(static file => file.Path);
 
     /// <summary>Whether a file has been written or replaced, or a link to it has changed.</summary>
     public bool HaveChanged

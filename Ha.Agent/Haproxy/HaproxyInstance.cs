@@ -41,7 +41,7 @@ internal sealed class HaproxyInstance : IDisposable
         .Where(static file => file.Status is { IsFile: true }).Select(static file => file.Path);
 
     /// <summary>Sends a command to the worker; null if HAProxy does not run.</summary>
-    public SocketAnswer? Ask(string command) => IsRunning ? host.Control(Settings).Ask(command) : null;
+    public SocketResponse? Query(string command) => IsRunning ? host.Control(Settings).Query(command) : null;
 
     /// <summary>Why a healthy HAProxy may respond late; null if it should not.</summary>
     public string? FindBusy() =>
@@ -74,12 +74,12 @@ internal sealed class HaproxyInstance : IDisposable
                 : status with { Problem = $"Process {found.All[0].Id} remains, but its master or worker has exited." };
         }
 
-        var answer = host.Line.Ask(of.Socket, of.CheckTimeout, StatusText.Commands);
-        if (found.UnreachableWorker(answer) is not null) return status with { Problem = $"{FormerWorkers.Problem}." };
-        if (answer.Problem is not { } silence) return StatusText.Read(answer.Text, master.Id, status);
+        var response = host.Line.Query(of.Socket, of.CheckTimeout, StatusText.Commands);
+        if (found.UnreachableWorker(response) is not null) return status with { Problem = $"{FormerWorkers.Problem}." };
+        if (response.Problem is not { } silence) return StatusText.Read(response.Text, master.Id, status);
         return status with
         {
-            Problem = found.All.FirstOrDefault(static one => one.IsStopped) is { } stopped
+            Problem = found.All.FirstOrDefault(static process => process.IsStopped) is { } stopped
                 ? $"Process {stopped.Id} is stopped (SIGSTOP)." : $"The runtime socket {silence}.",
         };
     }

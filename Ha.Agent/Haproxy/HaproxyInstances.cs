@@ -36,7 +36,7 @@ internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, ID
         List<HaproxyInstance> gone = [];
         lock (gate)
         {
-            foreach (var (id, instance) in byId.Where(one => !configured.Contains(one.Key) && !one.Value.IsRunning)
+            foreach (var (id, instance) in byId.Where(pair => !configured.Contains(pair.Key) && !pair.Value.IsRunning)
                 .ToList())
             {
                 byId.Remove(id);
@@ -47,7 +47,7 @@ internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, ID
         foreach (var instance in gone) instance.Retire();
     }
 
-    public void Want(ApplyServerIntents effect)
+    public void Apply(ApplyServerIntents effect)
     {
         HaproxyInstance? instance;
         lock (gate)
@@ -63,7 +63,7 @@ internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, ID
     {
         List<HaproxyInstance> all;
         lock (gate) all = [.. byId.Values];
-        ImmutableArray<HaproxyStatus> statuses = [.. all.Select(static one => one.Status())];
+        ImmutableArray<HaproxyStatus> statuses = [.. all.Select(static instance => instance.Status())];
         Counters.Offer(statuses);
         return statuses;
     }
@@ -73,7 +73,7 @@ internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, ID
 
     public HaproxySettings? SettingsOf(string resource) => Find(resource)?.Settings;
 
-    public SocketAnswer? Ask(string resource, string command) => Find(resource)?.Ask(command);
+    public SocketResponse? Query(string resource, string command) => Find(resource)?.Query(command);
 
     public HaproxyInstance? Find(string resource)
     {
@@ -84,7 +84,7 @@ internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, ID
     {
         List<HaproxyInstance> all;
         lock (gate) all = [.. byId.Values];
-        return all.Select(static one => one.FindBusy()).FirstOrDefault(static busy => busy is not null);
+        return all.Select(static instance => instance.FindBusy()).FirstOrDefault(static busy => busy is not null);
     }
 
     /// <summary>The failed attempts of all local HAProxies to connect to a backend server. It queries them.</summary>
@@ -101,7 +101,7 @@ internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, ID
     {
         get
         {
-            lock (gate) return byId.Values.Any(static one => one.IsRunning);
+            lock (gate) return byId.Values.Any(static instance => instance.IsRunning);
         }
     }
 
@@ -113,7 +113,7 @@ internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, ID
     public void KillProcesses()
     {
         List<HaproxyInstance> all;
-        lock (gate) all = [.. byId.Values.Where(static one => one.IsRunning)];
+        lock (gate) all = [.. byId.Values.Where(static other => other.IsRunning)];
         foreach (var instance in all) instance.KillProcesses();
     }
 

@@ -31,23 +31,23 @@ internal static class HaproxyLoad
     /// <returns>The limit that is reached; null if none.</returns>
     public static Message? UsedUpByAll(string info)
     {
-        var most = Number(info, "Maxconn");
-        return most > 0 && Number(info, "CurrConns") >= most ? HaproxyMessages.HaproxyMaxconnReached(most) : null;
+        var max = Number(info, "Maxconn");
+        return max > 0 && Number(info, "CurrConns") >= max ? HaproxyMessages.HaproxyMaxconnReached(max) : null;
     }
 
     /// <summary>The same of the process and of each frontend and backend, from the answer to
     /// <see cref="Commands"/>.</summary>
-    public static Message? UsedUp(string answer)
+    public static Message? UsedUp(string response)
     {
-        if (UsedUpByAll(answer) is { } all) return all;
-        var status = StatusText.Read(answer, 0, Blank);
+        if (UsedUpByAll(response) is { } all) return all;
+        var status = StatusText.Read(response, 0, Blank);
         foreach (var one in status.Frontends)
         {
             if (one.Traffic is { SessionsLimit: > 0 and var limit } traffic && traffic.Sessions >= limit)
                 return HaproxyMessages.HaproxyFrontendFull(one.Name, limit);
         }
 
-        var waits = status.Backends.FirstOrDefault(static one => one.Queued > 0);
+        var waits = status.Backends.FirstOrDefault(static backend => backend.Queued > 0);
         return waits is null ? null : HaproxyMessages.HaproxyRequestsQueued(waits.Name);
     }
 }

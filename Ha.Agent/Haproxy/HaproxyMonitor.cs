@@ -114,7 +114,7 @@ internal sealed class HaproxyMonitor(HaproxyHost host, HaproxyState state, Hapro
         while (!host.IsClosed && LoopClocks.Monotonic < MonotonicTime.Min(until, latest))
         {
             if (master.EndsWithin(SuccessorPollInterval)) return null;
-            var probe = host.Control(of).Question(master, [master], of.CheckTimeout, through: false);
+            var probe = host.Control(of).CheckHealth(master, [master], of.CheckTimeout, through: false);
             if (probe.IsHealthy && probe.Worker != now.Worker) return probe;
             if (probe.IsReloading) until = LoopClocks.Monotonic + of.CheckTimeout;
         }
@@ -147,7 +147,7 @@ internal sealed class HaproxyMonitor(HaproxyHost host, HaproxyState state, Hapro
     {
         if (held.Master is not { } master || held.Worker is not { } worker) return;
         var probe =
-            state.TolerateDelay(host.Control(of).Question(master, [master, worker], of.CheckTimeout, through: true));
+            state.TolerateDelay(host.Control(of).CheckHealth(master, [master, worker], of.CheckTimeout, through: true));
         // An exit is detected by its descriptor, and a reload runs its own probe.
         if (operations.IsReloading || master.HasEnded) return;
         if (busy.Update(probe.Busy is not null, LoopClocks.Monotonic)) ReportBusy(probe.Busy);

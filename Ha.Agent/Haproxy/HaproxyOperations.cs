@@ -21,20 +21,20 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
         {
             var resolved = Resolve(call, configured, out var problem);
             if (resolved is null && call.Kind != OperationKind.Stop) return problem;
-            var asked = resolved ?? configured;
-            var control = host.Control(asked);
+            var requested = resolved ?? configured;
+            var control = host.Control(requested);
             switch (call.Kind)
             {
                 case OperationKind.Probe:
                     return ApplyProbe(
-                        call, asked,
-                        state.TolerateDelay(control.Probe(Min(asked.CheckTimeout, call.Limit), through: false)));
+                        call, requested,
+                        state.TolerateDelay(control.Probe(Min(requested.CheckTimeout, call.Limit), through: false)));
                 case OperationKind.Monitor:
-                    return Monitor(call, asked);
+                    return Monitor(call, requested);
                 case OperationKind.Start:
-                    return Start(call, asked, control);
+                    return Start(call, requested, control);
                 case OperationKind.Stop:
-                    return Stop(call, asked);
+                    return Stop(call, requested);
                 case OperationKind.Announce or OperationKind.Cancel or OperationKind.Fence:
                     break;
             }
@@ -120,17 +120,18 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
     }
 
     // An HAProxy that an earlier generation of the agent started is monitored from its first probe.
-    public OperationResult ApplyProbe(ProgramCall call, HaproxySettings asked, HaproxyProbeResult probe)
+    public OperationResult ApplyProbe(ProgramCall call, HaproxySettings requested, HaproxyProbeResult probe)
     {
         var known = state.Run;
         if (probe.IsHealthy && probe.Worker != 0
             && (!known.IsRunning || known.Master != probe.Master || known.Worker != probe.Worker))
         {
             // After a restart the unit may have another command line.
-            if (known.IsRunning && known.Master != probe.Master) asked = host.ReadUnit(call, asked, out _) ?? asked;
-            state.Enter(asked, probe);
-            overrides.Apply(asked, isNew: true);
-            if (!known.IsRunning) Adopt(call, asked);
+            if (known.IsRunning && known.Master != probe.Master)
+                requested = host.ReadUnit(call, requested, out _) ?? requested;
+            state.Enter(requested, probe);
+            overrides.Apply(requested, isNew: true);
+            if (!known.IsRunning) Adopt(call, requested);
         }
 
         return probe.Result;
@@ -170,33 +171,33 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
         return stopped;
     }
 
-    private OperationResult Start(ProgramCall call, HaproxySettings asked, HaproxyControl control)
+    private OperationResult Start(ProgramCall call, HaproxySettings requested, HaproxyControl control)
     {
         var current = state.Current;
-        var known = current.Settings == asked ? current.Check : null;
+        var known = current.Settings == requested ? current.Check : null;
         if (known is not { StillGood: true })
         {
             known = control.Check(call);
-            state.Checked(asked, known);
+            state.Checked(requested, known);
         }
 
         var probe = control.Start(call, known);
         if (!probe.IsHealthy) return probe.Result;
-        state.Enter(asked, probe, known);
+        state.Enter(requested, probe, known);
         // Before the first client comes with the address: a server in maintenance must not see it.
-        overrides.Apply(asked, isNew: true);
+        overrides.Apply(requested, isNew: true);
         return probe.Result;
     }
 
     /// <summary>The settings for an operation. Monitors and stops keep the command line of what runs.</summary>
-    private HaproxySettings? Resolve(ProgramCall call, HaproxySettings asked, out OperationResult problem)
+    private HaproxySettings? Resolve(ProgramCall call, HaproxySettings requested, out OperationResult problem)
     {
         problem = default;
         var (run, settings, _, _) = state.Current;
         if (call.Kind is OperationKind.Monitor or OperationKind.Stop && run.IsRunning
-            && settings.AsConfigured() == asked) return settings;
+            && settings.AsConfigured() == requested) return settings;
 
-        if (host.ReadUnit(call, asked, out problem) is not { } resolved) return null;
+        if (host.ReadUnit(call, requested, out problem) is not { } resolved) return null;
         if (resolved.Command is not null) state.KeepCommand(resolved);
         return resolved;
     }

@@ -4,7 +4,7 @@ namespace Ha.Agent.Haproxy;
 /// The processes of one HAProxy, found by the master socket on their command lines. This works across restarts of the
 /// agent and manual reloads.
 /// </summary>
-internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int stranger) : IDisposable
+internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int foreign) : IDisposable
 {
     private const int KillRounds = 10;
 
@@ -15,19 +15,19 @@ internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int s
     public ImmutableArray<RunningProcess> All { get; } = all;
 
     /// <summary>Number of an HAProxy with the same configuration that was not started by an agent; 0: none.</summary>
-    public int ForeignPid { get; } = stranger;
+    public int ForeignPid { get; } = foreign;
 
     /// <summary>The master: the parent of others, or the only process; null when there is none.</summary>
     public RunningProcess? Master =>
-        All.FirstOrDefault(one => All.Any(other => other.Parent == one.Id) && !one.HasEnded);
+        All.FirstOrDefault(process => All.Any(other => other.Parent == process.Id) && !process.HasEnded);
 
     public IEnumerable<RunningProcess> Workers => Master is { } master
-        ? All.Where(one => one.Parent == master.Id && !one.HasEnded) : [];
+        ? All.Where(process => process.Parent == master.Id && !process.HasEnded) : [];
 
     public static HaproxyProcesses Find(HaproxySettings settings)
     {
         var all = ImmutableArray.CreateBuilder<RunningProcess>();
-        var strangers = new List<int>();
+        var unmanaged = new List<int>();
         foreach (var id in ProcessTable.Ids())
         {
             var arguments = RunningProcess.CommandLine(id);
@@ -37,13 +37,13 @@ internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int s
             }
             else if (Serves(id, arguments, settings))
             {
-                strangers.Add(id);
+                unmanaged.Add(id);
             }
         }
 
         all.Sort(static (left, right) => left.Id.CompareTo(right.Id));
         return new HaproxyProcesses(all.ToImmutable(),
-            strangers.Find(one => !strangers.Contains(RunningProcess.ParentOf(one))));
+            unmanaged.Find(one => !unmanaged.Contains(RunningProcess.ParentOf(one))));
     }
 
     /// <summary>Kills all that is left of an HAProxy, also what is started meanwhile.</summary>

@@ -48,7 +48,7 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
         if (state.NeedsRestart()) return [];
         try
         {
-            if (definitions.Count > 0 && host.Control(of).Ask("show servers state") is { Problem: null } states)
+            if (definitions.Count > 0 && host.Control(of).Query("show servers state") is { Problem: null } states)
                 ServerStates.Save(of.Generated, definitions, states.Text);
             return Verify(operations.ReloadNow(check).Result);
         }

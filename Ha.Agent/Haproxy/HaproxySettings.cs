@@ -74,9 +74,9 @@ internal sealed record HaproxySettings
         var values = resource.Parameters;
         string? Text(string name) => values.GetValueOrDefault(name)?.Trim() is { Length: > 0 } text ? text : null;
         problem = "";
-        if (values.Keys.FirstOrDefault(static name => !HaproxyParameters.Names.Contains(name)) is { } stranger)
+        if (values.Keys.FirstOrDefault(static name => !HaproxyParameters.Names.Contains(name)) is { } foreign)
         {
-            problem = $"builtin:haproxy has no parameter '{stranger}'; "
+            problem = $"builtin:haproxy has no parameter '{foreign}'; "
                 + $"valid parameters are {string.Join(", ", HaproxyParameters.Names)}";
             return null;
         }

@@ -21,15 +21,17 @@ internal static class HaproxyTurns
         if (configuration?.GroupOf(resource) is not { } own
             || cluster is null or { View: null } or { Maintenance: true }) return HaproxyTurn.Unknown;
         if (!own.IsClone) return HaproxyTurn.Serves;
-        var before = GroupsBefore(own, configuration).SelectMany(static one => one.Resources)
-            .Select(static one => one.Id).ToHashSet();
-        var states = cluster.Groups.SelectMany(static one => one.Resources).Where(one => before.Contains(one.Id))
-            .SelectMany(static one => one.Nodes).Where(one => one.Node == cluster.Node)
-            .Select(static one => one.State).ToList();
+        var before = GroupsBefore(own, configuration).SelectMany(static group => group.Resources)
+            .Select(static definition => definition.Id).ToHashSet();
+        var states = cluster.Groups.SelectMany(static group => group.Resources)
+            .Where(other => before.Contains(other.Id))
+            .SelectMany(static other => other.Nodes).Where(state => state.Node == cluster.Node)
+            .Select(static state => state.State).ToList();
         if (states.Count == 0) return HaproxyTurn.Serves;
-        if (states.Exists(static one => one is ResourceState.Starting or ResourceState.Started))
+        if (states.Exists(static state => state is ResourceState.Starting or ResourceState.Started))
             return HaproxyTurn.Serves;
-        return states.TrueForAll(static one => one == ResourceState.Stopped) ? HaproxyTurn.Waits : HaproxyTurn.Unknown;
+        return states.TrueForAll(static state => state == ResourceState.Stopped) ? HaproxyTurn.Waits
+            : HaproxyTurn.Unknown;
     }
 
     /// <summary>Groups whose addresses lead to an HAProxy: its own, or those that an HAProxy on all nodes waits
@@ -37,14 +39,14 @@ internal static class HaproxyTurns
     public static IReadOnlyCollection<ResourceGroup> GroupsBefore(ResourceGroup own, ActiveConfiguration configuration)
     {
         if (!own.IsClone) return [own];
-        var others = configuration.Groups.Where(static one => !one.IsClone).ToList();
-        var tied = others.Where(one => configuration.Model.Colocations.Any(tie => tie.Score > 0
-            && ((IsPartOf(tie.Dependent, one) && IsPartOf(tie.Primary, own))
-                || (IsPartOf(tie.Dependent, own) && IsPartOf(tie.Primary, one))))).ToList();
+        var others = configuration.Groups.Where(static group => !group.IsClone).ToList();
+        var tied = others.Where(group => configuration.Model.Colocations.Any(tie => tie.Score > 0
+            && ((IsPartOf(tie.Dependent, group) && IsPartOf(tie.Primary, own))
+                || (IsPartOf(tie.Dependent, own) && IsPartOf(tie.Primary, group))))).ToList();
         // Where nothing says which address leads to it, each may. Where there is none, clients come by other ways.
         return tied.Count > 0 ? tied : others;
     }
 
     private static bool IsPartOf(string id, ResourceGroup group) =>
-        id == group.Id || group.Resources.Any(one => one.Id == id);
+        id == group.Id || group.Resources.Any(resource => resource.Id == id);
 }

@@ -66,7 +66,7 @@ internal sealed unsafe class RunningProcess : IDisposable
     {
         int descriptor;
         var isFirst = true;
-        while ((descriptor = Libc.OpenProcess(id)) < 0 && MayAskAgain(isFirst)) isFirst = false;
+        while ((descriptor = Libc.OpenProcess(id)) < 0 && MayRetry(isFirst)) isFirst = false;
         if (descriptor < 0) return null;
         // Only what is read after the descriptor was made is about the process that it means.
         if (Belongs(id, CommandLine(id), settings) && Stat(id) is { } stat)
@@ -167,7 +167,7 @@ internal sealed unsafe class RunningProcess : IDisposable
     }
 
     // A lack of descriptors does not mean that the process is gone.
-    private static bool MayAskAgain(bool isFirst)
+    private static bool MayRetry(bool isFirst)
     {
         var errno = Marshal.GetLastPInvokeError();
         if (Shortage.Of(errno) is null) return false;
@@ -179,7 +179,7 @@ internal sealed unsafe class RunningProcess : IDisposable
     {
         int file;
         var isFirst = true;
-        while ((file = Libc.Open(path, Libc.ReadOnly | Libc.CloseOnExec)) < 0 && MayAskAgain(isFirst)) isFirst = false;
+        while ((file = Libc.Open(path, Libc.ReadOnly | Libc.CloseOnExec)) < 0 && MayRetry(isFirst)) isFirst = false;
         if (file < 0) return -1;
         nint length;
         fixed (byte* into = buffer) length = Libc.Read(file, into, (nuint)buffer.Length);

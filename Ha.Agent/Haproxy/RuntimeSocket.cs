@@ -5,7 +5,7 @@ namespace Ha.Agent.Haproxy;
 /// <summary>A response of HAProxy or a backend, or the reason for its absence.</summary>
 /// <param name="Problem">What went wrong, without a full stop; null when nothing.</param>
 /// <param name="IsLate">Whether that is only that no answer came in time.</param>
-internal readonly record struct SocketAnswer(string Text, string? Problem, bool IsLate = false)
+internal readonly record struct SocketResponse(string Text, string? Problem, bool IsLate = false)
 {
     /// <summary>Whether the other side is there: it took the connection, or refused it.</summary>
     public bool IsReached { get; init; }
@@ -15,35 +15,35 @@ internal readonly record struct SocketAnswer(string Text, string? Problem, bool 
 internal static class RuntimeSocket
 {
     /// <summary>Longest answer that is read: some ten thousand servers.</summary>
-    public const int MaxAnswerLength = 16 * 1024 * 1024;
+    public const int MaxResponseLength = 16 * 1024 * 1024;
 
     private const int Buffer = 64 * 1024;
 
     /// <summary>Sends commands to the worker that serves and reads their answers.</summary>
     /// <param name="late">Gets the connection when no answer came in time; else it is closed.</param>
-    public static SocketAnswer AskWorker(
+    public static SocketResponse QueryWorker(
         string path, TimeSpan limit, Action<Socket> late, params IEnumerable<string> commands) =>
-        Ask(path, limit, string.Join(';', commands.Select(static command => "@1 " + command)), late);
+        Query(path, limit, string.Join(';', commands.Select(static command => "@1 " + command)), late);
 
-    public static SocketAnswer AskMaster(string path, TimeSpan limit, string line) =>
-        Ask(path, limit, line, static socket => socket.Dispose());
+    public static SocketResponse QueryMaster(string path, TimeSpan limit, string line) =>
+        Query(path, limit, line, static socket => socket.Dispose());
 
-    public static SocketAnswer Late(string name, TimeSpan limit) =>
+    public static SocketResponse Late(string name, TimeSpan limit) =>
         new("", $"{name} did not respond within {limit.TotalSeconds:0.###} s", IsLate: true);
 
-    private static SocketAnswer Ask(string path, TimeSpan limit, string line, Action<Socket> late)
+    private static SocketResponse Query(string path, TimeSpan limit, string line, Action<Socket> late)
     {
         var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        var answer = Exchange(socket, new UnixDomainSocketEndPoint(path), line + "\n", limit, path,
-            static _ => false, MaxAnswerLength);
-        if (answer.IsLate) late(socket);
+        var response = Exchange(socket, new UnixDomainSocketEndPoint(path), line + "\n", limit, path,
+            static _ => false, MaxResponseLength);
+        if (response.IsLate) late(socket);
         else socket.Dispose();
-        return answer;
+        return response;
     }
 
     /// <summary>One exchange: connects, sends, reads until the other side closes or enough was read.</summary>
     /// <param name="name">The destination as error messages name it.</param>
-    public static SocketAnswer Exchange(Socket socket, System.Net.EndPoint place, string request, TimeSpan limit,
+    public static SocketResponse Exchange(Socket socket, System.Net.EndPoint place, string request, TimeSpan limit,
         string name, Func<ReadOnlyMemory<byte>, bool> isEnough, int longest)
     {
         var begin = Stopwatch.GetTimestamp();
@@ -74,18 +74,18 @@ internal static class RuntimeSocket
 
             // The master takes the end of our side for "that was all", and a web server for a client that went away.
             if (socket.AddressFamily == AddressFamily.Unix) socket.Shutdown(SocketShutdown.Send);
-            using var answer = new MemoryStream();
-            while (!isEnough(answer.GetBuffer().AsMemory(0, (int)answer.Length)))
+            using var response = new MemoryStream();
+            while (!isEnough(response.GetBuffer().AsMemory(0, (int)response.Length)))
             {
                 if (!InTime(SelectMode.SelectRead)) return late;
                 var length = socket.Receive(buffer);
                 if (length == 0) break;
-                if (answer.Length + length > longest)
+                if (response.Length + length > longest)
                     return new("", $"{name} returned more than {longest / 1024} KiB");
-                answer.Write(buffer, 0, length);
+                response.Write(buffer, 0, length);
             }
 
-            return new(Encoding.UTF8.GetString(answer.GetBuffer(), 0, (int)answer.Length), null);
+            return new(Encoding.UTF8.GetString(response.GetBuffer(), 0, (int)response.Length), null);
         }
         catch (SocketException refused)
         {

@@ -11,27 +11,27 @@ internal sealed class ServerIntents
     /// <summary>The worker is a new one: it is as configured.</summary>
     public void Forget() => applied = [];
 
-    /// <param name="ask">Sends a command; an empty answer means success.</param>
+    /// <param name="query">Sends a command; an empty answer means success.</param>
     /// <returns>The rejections that are new; null if the worker does not respond and a retry is needed.</returns>
-    public ImmutableArray<Message>? Apply(Func<string, SocketAnswer> ask)
+    public ImmutableArray<Message>? Apply(Func<string, SocketResponse> query)
     {
         var wanted = Wanted;
         var problems = ImmutableArray.CreateBuilder<Message>();
         // "state ready" and "state drain" would also end what the file says.
         IReadOnlySet<(string, string)> disabled = ImmutableHashSet<(string, string)>.Empty;
-        if (applied.Concat(wanted).Any(static one => one.State is not null))
+        if (applied.Concat(wanted).Any(static intent => intent.State is not null))
         {
-            var shown = ask("show servers state");
+            var shown = query("show servers state");
             if (shown.Problem is not null) return null;
             disabled = StatusText.Disabled(shown.Text);
         }
 
         foreach (var command in applied.SelectMany(old => Undo(old, wanted, disabled))
-            .Concat(wanted.SelectMany(one => Do(one, disabled))))
+            .Concat(wanted.SelectMany(intent => Do(intent, disabled))))
         {
-            var answer = ask(command);
-            if (answer.Problem is not null) return null;
-            var refusal = answer.Text.Trim();
+            var reply = query(command);
+            if (reply.Problem is not null) return null;
+            var refusal = reply.Text.Trim();
             if (refusal.Length == 0) continue;
             var response = refusal.Split('\n')[0];
             if (reported.Add((command, response)))
@@ -56,7 +56,7 @@ internal sealed class ServerIntents
         ServerIntent old, ImmutableArray<ServerIntent> wanted, IReadOnlySet<(string, string)> disabled)
     {
         var name = $"{old.Backend}/{old.Server}";
-        var next = wanted.FirstOrDefault(one => one.Backend == old.Backend && one.Server == old.Server);
+        var next = wanted.FirstOrDefault(intent => intent.Backend == old.Backend && intent.Server == old.Server);
         if (old.State is not null && next?.State is null)
             yield return $"set server {name} state {Word(HaproxyServerAdmin.Ready, old, disabled)}";
         if (old.Weight is not null && next?.Weight is null) yield return $"set server {name} weight 100%";

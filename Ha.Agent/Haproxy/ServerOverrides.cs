@@ -26,7 +26,7 @@ internal sealed class ServerOverrides(HaproxyHost host)
 
     public void Apply(HaproxySettings now, bool isNew)
     {
-        ImmutableArray<Message>? answer;
+        ImmutableArray<Message>? response;
         lock (servers)
         {
             lock (gate)
@@ -37,10 +37,10 @@ internal sealed class ServerOverrides(HaproxyHost host)
 
             if (isNew) servers.Forget();
             var control = host.Control(now);
-            answer = servers.Apply(command => control.Ask(command));
+            response = servers.Apply(command => control.Query(command));
         }
 
-        if (answer is not { } problems)
+        if (response is not { } problems)
         {
             // This happens during a reload. The monitor reports it if it lasts.
             lock (gate) intentsDue = true;

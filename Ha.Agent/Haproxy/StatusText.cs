@@ -12,9 +12,9 @@ internal static class StatusText
     private const int MaxTextLength = 200;
     private const int MaxRows = 20_000;
 
-    public static HaproxyStatus Read(string answer, int master, HaproxyStatus status)
+    public static HaproxyStatus Read(string response, int master, HaproxyStatus status)
     {
-        var (info, proxies) = Read(answer);
+        var (info, proxies) = Read(response);
         return status with
         {
             Process = info.Count == 0 ? null : Process(info, master),
@@ -24,18 +24,18 @@ internal static class StatusText
     }
 
     /// <summary>Servers that the file takes out of service (<c>disabled</c>), from <c>show servers state</c>.</summary>
-    public static IReadOnlySet<(string Backend, string Server)> Disabled(string answer) =>
-        Read(answer).Proxies.Disabled;
+    public static IReadOnlySet<(string Backend, string Server)> Disabled(string response) =>
+        Read(response).Proxies.Disabled;
 
-    private static (SortedDictionary<string, string> Info, Proxies Proxies) Read(string answer)
+    private static (SortedDictionary<string, string> Info, Proxies Proxies) Read(string response)
     {
         var info = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var proxies = new Proxies();
         StatRow? statistics = null, states = null;
         var rows = 0;
-        foreach (var range in answer.AsSpan().Split('\n'))
+        foreach (var range in response.AsSpan().Split('\n'))
         {
-            var line = answer.AsMemory(range).TrimEnd('\r');
+            var line = response.AsMemory(range).TrimEnd('\r');
             if (line.Span.StartsWith("# pxname,", StringComparison.Ordinal)) statistics = new(line[2..], ',');
             else if (line.Span.StartsWith("# be_id ", StringComparison.Ordinal)) states = new(line[2..], ' ');
             else if (line.Length == 0 || rows++ > MaxRows) continue;

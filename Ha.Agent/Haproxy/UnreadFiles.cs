@@ -26,7 +26,7 @@ internal sealed class UnreadFiles
 
     private MonotonicTime since = MonotonicTime.Never, lastWaiting = new(0), lastTry = new(0), next = new(0);
     private TimeSpan pause = FirstPause;
-    private bool isOwn, told;
+    private bool isOwn, reported;
 
     public bool IsOpen => since != MonotonicTime.Never;
 
@@ -37,7 +37,7 @@ internal sealed class UnreadFiles
         if (turn == HaproxyTurn.Waits) lastWaiting = now;
         if (!isUnread)
         {
-            (since, isOwn, told) = (MonotonicTime.Never, false, false);
+            (since, isOwn, reported) = (MonotonicTime.Never, false, false);
             return UnreadFilesAdvice.None;
         }
 
@@ -56,8 +56,8 @@ internal sealed class UnreadFiles
                 // Once: what it cannot read now is left to its operators.
                 isOwn = false;
                 return UnreadFilesAdvice.Read;
-            case HaproxyTurn.Serves when isAtRest && !told && now - since >= ReportDelay:
-                told = true;
+            case HaproxyTurn.Serves when isAtRest && !reported && now - since >= ReportDelay:
+                reported = true;
                 return UnreadFilesAdvice.Report;
             default:
                 return UnreadFilesAdvice.None;

@@ -12,7 +12,7 @@ internal sealed class WorkerLine : IDisposable
     // One for each thread that had asked before the first of them was late.
     private readonly List<Socket> unanswered = [];
 
-    public SocketAnswer Ask(string path, TimeSpan limit, params IEnumerable<string> commands)
+    public SocketResponse Query(string path, TimeSpan limit, params IEnumerable<string> commands)
     {
         var begin = Stopwatch.GetTimestamp();
         Socket? earlier;
@@ -24,7 +24,7 @@ internal sealed class WorkerLine : IDisposable
         }
 
         var left = limit - Stopwatch.GetElapsedTime(begin);
-        return RuntimeSocket.AskWorker(path, left > TimeSpan.Zero ? left : TimeSpan.Zero, Keep, commands);
+        return RuntimeSocket.QueryWorker(path, left > TimeSpan.Zero ? left : TimeSpan.Zero, Keep, commands);
     }
 
     public void Dispose() => Release();

@@ -7,19 +7,19 @@ namespace Ha.Agent.Health;
 internal sealed class DnsCheck : ICheckKind
 {
     private const int Requests = 3;
-    private const int MaxAnswerLength = 4096;
+    private const int MaxResponseLength = 4096;
 
     public CheckFinding Probe(CheckAttempt attempt)
     {
         var server = IPAddress.Parse(attempt.Parameter(CheckParameters.Server));
         var port = int.Parse(attempt.Parameter(CheckParameters.Port, "53"), CultureInfo.InvariantCulture);
         var type = DnsMessage.TypeOf(attempt.Parameter(CheckParameters.Record, "a"));
-        var question = DnsMessage.Question(
+        var question = DnsMessage.Query(
             (ushort)RandomNumberGenerator.GetInt32(ushort.MaxValue + 1), attempt.Parameter(CheckParameters.Name), type);
         using var socket = CheckSocket.Open(attempt, server, SocketType.Dgram, ProtocolType.Udp);
         // A connected socket receives only this server's responses, and reports a closed port.
         socket.Connect(new IPEndPoint(server, port));
-        var buffer = new byte[MaxAnswerLength];
+        var buffer = new byte[MaxResponseLength];
         for (var sent = 0; sent < Requests; sent++)
         {
             socket.Send(question);
@@ -70,13 +70,13 @@ internal sealed class DnsCheck : ICheckKind
         var name = attempt.Parameter(CheckParameters.Name);
         if (answer.Code != 0)
             return CheckFinding.Bad(CheckResultMessages.DnsCheckError(name, answer.Code));
-        var found = answer.Records.Where(one => one.Type == type).ToList();
+        var found = answer.Records.Where(other => other.Type == type).ToList();
         var record = attempt.Parameter(CheckParameters.Record, "a").ToUpperInvariant();
         if (found.Count == 0)
             return CheckFinding.Bad(CheckResultMessages.DnsCheckNoRecord(name, record, answer.IsTruncated));
         if (attempt.Parameter(CheckParameters.Answer) is not { Length: > 0 } wanted)
             return CheckFinding.Good(CheckResultMessages.DnsCheckHasRecords(name, record));
-        return found.Exists(one => one.Data.AsSpan().SequenceEqual(IPAddress.Parse(wanted).GetAddressBytes()))
+        return found.Exists(other => other.Data.AsSpan().SequenceEqual(IPAddress.Parse(wanted).GetAddressBytes()))
             ? CheckFinding.Good(CheckResultMessages.DnsCheckResolved(name, wanted))
             : CheckFinding.Bad(
                 CheckResultMessages.DnsCheckWrongAddress(name, [.. found.Take(4).Select(Show)], wanted));

@@ -32,7 +32,7 @@ internal static class DnsMessage
         _ => throw new ArgumentOutOfRangeException(nameof(record), record, "unsupported record type"),
     };
 
-    public static byte[] Question(ushort id, string name, ushort type)
+    public static byte[] Query(ushort id, string name, ushort type)
     {
         var labels = name.TrimEnd('.').Split('.');
         var message = new byte[HeaderLength + labels.Sum(label => label.Length + 1) + 1 + 4];

@@ -32,10 +32,10 @@ internal sealed class HealthChecks : IDisposable
     }
 
     /// <summary>Queues one probe without blocking.</summary>
-    public void Run(RunCheck asked)
+    public void Run(RunCheck request)
     {
         ObjectDisposedException.ThrowIf(closed, this);
-        waiting.Enqueue(asked);
+        waiting.Enqueue(request);
         threads.Offer();
     }
 
@@ -53,14 +53,14 @@ internal sealed class HealthChecks : IDisposable
 
     private void ProbeNext()
     {
-        if (waiting.TryDequeue(out var asked)) Probe(asked);
+        if (waiting.TryDequeue(out var request)) Probe(request);
     }
 
-    private void Probe(RunCheck asked)
+    private void Probe(RunCheck request)
     {
         var begin = Stopwatch.GetTimestamp();
         ChildProcess? child = null;
-        var attempt = new CheckAttempt(asked.Check, started =>
+        var attempt = new CheckAttempt(request.Check, started =>
         {
             Forget(child);
             child = started;
@@ -75,10 +75,10 @@ internal sealed class HealthChecks : IDisposable
         {
             // This is no result: the check keeps its state until a probe can run.
             if (Shortage.Of(thrown) is { } lack)
-                shortages?.Refused(lack, HealthCheckMessages.HealthCheckDelayed(asked.Check.Id));
+                shortages?.Refused(lack, HealthCheckMessages.HealthCheckDelayed(request.Check.Id));
             Forget(child);
             Thread.Sleep(ShortagePause);
-            waiting.Enqueue(asked);
+            waiting.Enqueue(request);
             threads.Offer();
             return;
         }
@@ -86,7 +86,7 @@ internal sealed class HealthChecks : IDisposable
         Forget(child);
         completed(new CheckCompleted
         {
-            Number = asked.Number, IsGood = finding.IsGood, Output = finding.Text,
+            Number = request.Number, IsGood = finding.IsGood, Output = finding.Text,
             Duration = Stopwatch.GetElapsedTime(begin),
         });
     }

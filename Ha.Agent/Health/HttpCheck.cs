@@ -22,12 +22,12 @@ internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun progra
         pipe.Send(Encoding.ASCII.GetBytes($"GET {url.PathAndQuery} HTTP/1.1\r\nHost: {Host(url)}\r\n"
             + "User-Agent: ha-agent\r\nAccept: */*\r\nConnection: close\r\n\r\n"));
         var wanted = attempt.Parameter(CheckParameters.Contains);
-        var answer = HttpAnswer.Read(pipe.Receive, wanted.Length > 0);
-        if (!answer.Problem.IsNone) return CheckFinding.Bad(answer.Problem);
-        var status = CheckResultMessages.HttpCheckStatus(answer.Status, answer.Reason.TrimEnd());
+        var response = HttpCheckResponse.Read(pipe.Receive, wanted.Length > 0);
+        if (!response.Problem.IsNone) return CheckFinding.Bad(response.Problem);
+        var status = CheckResultMessages.HttpCheckStatus(response.Status, response.Reason.TrimEnd());
         var good = StatusRanges.TryParse(attempt.Parameter(CheckParameters.Status, CheckParameters.DefaultStatus))!;
-        if (!good.Contains(answer.Status)) return CheckFinding.Bad(status);
-        return wanted.Length == 0 || answer.Body.AsSpan().IndexOf(Encoding.UTF8.GetBytes(wanted)) >= 0
+        if (!good.Contains(response.Status)) return CheckFinding.Bad(status);
+        return wanted.Length == 0 || response.Body.AsSpan().IndexOf(Encoding.UTF8.GetBytes(wanted)) >= 0
             ? CheckFinding.Good(status) : CheckFinding.Bad(CheckResultMessages.HttpCheckTextMissing(status, wanted));
     }
 
@@ -40,7 +40,7 @@ internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun progra
     private CheckFinding ProbeInChildProcess(CheckAttempt attempt)
     {
         string[] parameters =
-            [.. attempt.Check.Parameters.SelectMany(static one => (string[])["--set", $"{one.Key}={one.Value}"])];
+            [.. attempt.Check.Parameters.SelectMany(static pair => (string[])["--set", $"{pair.Key}={pair.Value}"])];
         string[] timeout = ["--within", ((long)attempt.Left.TotalMilliseconds).ToString(CultureInfo.InvariantCulture)];
         // In a home directory other programs leave certificates that the server does not send.
         string[] variables =

@@ -30,7 +30,7 @@ internal sealed class ProcessCheck : ICheckKind
     private static CheckFinding ByName(CheckAttempt attempt)
     {
         var name = attempt.Parameter(CheckParameters.Name);
-        var least = int.Parse(attempt.Parameter(CheckParameters.MinProcesses, "1"), CultureInfo.InvariantCulture);
+        var min = int.Parse(attempt.Parameter(CheckParameters.MinProcesses, "1"), CultureInfo.InvariantCulture);
         var found = 0;
         var zombies = 0;
         foreach (var process in ProcessTable.Ids())
@@ -41,8 +41,8 @@ internal sealed class ProcessCheck : ICheckKind
             else found++;
         }
 
-        return found >= least ? CheckFinding.Good(CheckResultMessages.ProcessCheckRunning(found))
-            : CheckFinding.Bad(CheckResultMessages.ProcessCheckTooFew(name, found, least, zombies));
+        return found >= min ? CheckFinding.Good(CheckResultMessages.ProcessCheckRunning(found))
+            : CheckFinding.Bad(CheckResultMessages.ProcessCheckTooFew(name, found, min, zombies));
     }
 
     private static bool IsNamed(int process, string known, string wanted)

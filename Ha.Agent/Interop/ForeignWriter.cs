@@ -19,7 +19,7 @@ internal sealed record ForeignWriter(string At, string Why, string Command)
     /// <summary>The first one along a path; null if only root and the agent's user can replace the file.</summary>
     public static ForeignWriter? On(string path) =>
         FileStatus.WalkPath(path).Select(static step => Of(step.Path, step.Status))
-            .FirstOrDefault(static one => one is not null);
+            .FirstOrDefault(static writer => writer is not null);
 
     /// <summary>Checks one path component, without its parents.</summary>
     public static ForeignWriter? Of(string path, FileStatus status)

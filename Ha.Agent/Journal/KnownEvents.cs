@@ -6,13 +6,13 @@ namespace Ha.Agent.Journal;
 internal sealed class KnownEvents
 {
     private const int MaxRanges = 64;
-    private readonly Dictionary<string, SortedSet<long>> lives = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SortedSet<long>> generations = new(StringComparer.Ordinal);
 
     /// <summary>False if the event is already known, or has no number.</summary>
     public bool Add(ClusterEvent happened)
     {
-        if (!TrySplit(happened.Id, out var life, out var number)) return false;
-        if (!lives.TryGetValue(life, out var numbers)) lives.Add(life, numbers = []);
+        if (!TrySplit(happened.Id, out var generation, out var number)) return false;
+        if (!generations.TryGetValue(generation, out var numbers)) generations.Add(generation, numbers = []);
         return numbers.Add(number);
     }
 
@@ -20,13 +20,14 @@ internal sealed class KnownEvents
     /// Each generation's numbers as ranges, <c>1-40,57-60</c>; only the newest if there are too many.
     /// </summary>
     public Dictionary<string, string> Describe() =>
-        lives.ToDictionary(static life => life.Key,
-            static life => string.Join(',', Ranges(life.Value).TakeLast(MaxRanges)), StringComparer.Ordinal);
+        generations.ToDictionary(static generation => generation.Key,
+            static generation => string.Join(',', Ranges(generation.Value).TakeLast(MaxRanges)),
+            StringComparer.Ordinal);
 
     /// <summary>Whether a description of another journal has an event.</summary>
     public static bool Has(IReadOnlyDictionary<string, string> described, ClusterEvent happened) =>
-        !TrySplit(happened.Id, out var life, out var number)
-        || (described.TryGetValue(life, out var ranges) && ranges.Split(',').Any(range => Covers(range, number)));
+        !TrySplit(happened.Id, out var generation, out var number)
+        || (described.TryGetValue(generation, out var ranges) && ranges.Split(',').Any(range => Covers(range, number)));
 
     private static bool Covers(string range, long number)
     {
@@ -54,10 +55,10 @@ internal sealed class KnownEvents
     }
 
     // node/generation/number
-    private static bool TrySplit(string id, out string life, out long number)
+    private static bool TrySplit(string id, out string generation, out long number)
     {
         var slash = id.LastIndexOf('/');
-        life = slash > 0 ? id[..slash] : "";
+        generation = slash > 0 ? id[..slash] : "";
         number = 0;
         return slash > 0 && Unsigned.TryParse(id.AsSpan(slash + 1), out number) && number > 0;
     }

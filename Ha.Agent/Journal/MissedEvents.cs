@@ -50,10 +50,10 @@ internal sealed class MissedEvents(
     }
 
     /// <summary>Called by the loop with a peer's request or response.</summary>
-    public void Receive(SideMessageReceived told)
+    public void Receive(SideMessageReceived incoming)
     {
         if (received.Count >= MaxWaiting) return;
-        received.Enqueue(told);
+        received.Enqueue(incoming);
         work.Set();
     }
 
@@ -80,7 +80,7 @@ internal sealed class MissedEvents(
                     foreach (var other in others()) Request(other);
                 }
 
-                while (!closed && received.TryDequeue(out var told)) Take(told);
+                while (!closed && received.TryDequeue(out var incoming)) Take(incoming);
             }
             catch (StateException)
             {
@@ -89,11 +89,11 @@ internal sealed class MissedEvents(
         }
     }
 
-    private void Take(SideMessageReceived told)
+    private void Take(SideMessageReceived received)
     {
-        var message = MissedEventsJson.Default.MissedEventsMessage.ParseOrDefault(told.Text);
-        if (message?.Known is { } known) Answer(told.Peer, known, message.Since);
-        else if (message?.Events is { IsDefault: false } events) Keep(told.Peer, events);
+        var message = MissedEventsJson.Default.MissedEventsMessage.ParseOrDefault(received.Text);
+        if (message?.Known is { } known) Respond(received.Peer, known, message.Since);
+        else if (message?.Events is { IsDefault: false } events) Keep(received.Peer, events);
     }
 
     private void Request(string peer)
@@ -102,10 +102,11 @@ internal sealed class MissedEvents(
         Send(peer, new MissedEventsMessage { Known = known.Describe(), Since = since });
     }
 
-    private void Answer(string peer, IReadOnlyDictionary<string, string> known, DateTimeOffset? since)
+    private void Respond(string peer, IReadOnlyDictionary<string, string> known, DateTimeOffset? since)
     {
         ImmutableArray<ClusterEvent> missing = [.. Newest().Select(static entry => entry.Event)
-            .Where(one => one.Node != peer && (since is null || one.At >= since) && !KnownEvents.Has(known, one))
+            .Where(logged => logged.Node != peer && (since is null || logged.At >= since)
+            && !KnownEvents.Has(known, logged))
             .Take(Page)];
         if (!missing.IsEmpty) Send(peer, new MissedEventsMessage { Events = missing });
     }
@@ -122,9 +123,9 @@ internal sealed class MissedEvents(
             kept++;
         }
 
-        var asked = pages.GetValueOrDefault(peer) + 1;
-        pages[peer] = asked;
-        if (kept > 0 && asked < MaxPages) Request(peer);
+        var requested = pages.GetValueOrDefault(peer) + 1;
+        pages[peer] = requested;
+        if (kept > 0 && requested < MaxPages) Request(peer);
     }
 
     // Events older than the compared window may be present already, so they are not requested.

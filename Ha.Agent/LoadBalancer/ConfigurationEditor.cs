@@ -45,12 +45,12 @@ internal sealed class ConfigurationEditor(Func<ConfigurationHistory> history,
                 if (proposed.Hash == History.Find(basis.Version)?.Hash) return new(basis);
                 while (Current.Version == basis.Version)
                 {
-                    var answer =
+                    var response =
                         await submit(Command(proposed, basis.Version, actor, reason), proposed, deadline.Token);
-                    if (Permanent(answer.Rejection) is { } permanent) return new(null, permanent);
+                    if (Permanent(response.Rejection) is { } permanent) return new(null, permanent);
                     obstacle = "the coordinator has not confirmed it";
-                    var failure = answer.Rejection?.Detail
-                        ?? await AwaitOutcomeAsync(answer.OperationId!, basis.Version, deadline.Token);
+                    var failure = response.Rejection?.Detail
+                        ?? await AwaitOutcomeAsync(response.OperationId!, basis.Version, deadline.Token);
                     if (failure is null) break;
                     obstacle = failure;
                     await Task.Delay(RetryDelay, deadline.Token);

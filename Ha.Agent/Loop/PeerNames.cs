@@ -10,16 +10,16 @@ internal sealed class PeerNames : IDisposable
 
     private readonly ConcurrentDictionary<NamedPeerMedium, UnicastMedium> found = new();
     private readonly ImmutableArray<NamedPeerMedium> wanted;
-    private readonly Func<string, AddressFamily, IPAddress?> ask;
+    private readonly Func<string, AddressFamily, IPAddress?> query;
     private readonly TimeSpan pause;
     private readonly ManualResetEventSlim ended = new();
 
-    /// <param name="ask">Resolves a name or returns null; may block. Default: the host's resolver.</param>
+    /// <param name="query">Resolves a name or returns null; may block. Default: the host's resolver.</param>
     /// <param name="pause">The retry interval. Default: 1 s.</param>
-    public PeerNames(ImmutableArray<MediumDefinition> media, Func<string, AddressFamily, IPAddress?>? ask = null,
+    public PeerNames(ImmutableArray<MediumDefinition> media, Func<string, AddressFamily, IPAddress?>? query = null,
         TimeSpan? pause = null)
     {
-        this.ask = ask ?? Resolve;
+        this.query = query ?? Resolve;
         this.pause = pause ?? DefaultPause;
         wanted = [.. media.OfType<NamedPeerMedium>()];
         if (wanted.IsEmpty) return;
@@ -40,7 +40,7 @@ internal sealed class PeerNames : IDisposable
             {
                 if (found.ContainsKey(medium)) continue;
                 var family = medium.IPv6 ? AddressFamily.InterNetworkV6 : AddressFamily.InterNetwork;
-                if (ask(medium.PeerName, family) is { } address)
+                if (query(medium.PeerName, family) is { } address)
                     found[medium] = new UnicastMedium(medium.Interface, address.ToString(), medium.Port);
             }
         }

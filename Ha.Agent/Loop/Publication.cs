@@ -12,7 +12,7 @@ internal sealed class Publication : IDisposable
     public static readonly TimeSpan DefaultFreshLimit = TimeSpan.FromSeconds(1);
 
     private readonly TimeSpan freshLimit;
-    private readonly SafeFileHandle news = LoopCalls.NewEvent();
+    private readonly SafeFileHandle wake = LoopCalls.NewEvent();
     private readonly Lock gate = new();
     private readonly List<ChangeSignal> subscribers = [];
     private readonly Thread thread;
@@ -58,7 +58,7 @@ internal sealed class Publication : IDisposable
     }
 
     /// <summary>Signals a new snapshot or journal event.</summary>
-    public void Announce() => LoopCalls.Signal(news);
+    public void Announce() => LoopCalls.Signal(wake);
 
     /// <summary>Has the loop take a new snapshot; does not wait for it.</summary>
     public void Renew()
@@ -126,7 +126,7 @@ internal sealed class Publication : IDisposable
         ended = true;
         Announce();
         thread.Join();
-        news.Dispose();
+        wake.Dispose();
     }
 
     internal void Remove(ChangeSignal signal)
@@ -136,11 +136,11 @@ internal sealed class Publication : IDisposable
 
     private void WakeSubscribers()
     {
-        Span<PollEntry> wait = [new() { Descriptor = (int)news.DangerousGetHandle(), Events = Libc.PollIn }];
+        Span<PollEntry> wait = [new() { Descriptor = (int)wake.DangerousGetHandle(), Events = Libc.PollIn }];
         while (!ended)
         {
             LoopCalls.Poll(wait, TimeSpan.FromMinutes(1));
-            LoopCalls.Clear(news);
+            LoopCalls.Clear(wake);
             lock (gate)
                 foreach (var subscriber in subscribers) subscriber.Set();
         }

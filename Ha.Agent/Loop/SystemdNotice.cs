@@ -4,7 +4,7 @@ namespace Ha.Agent.Loop;
 internal static class SystemdNotice
 {
     /// <summary>Whether systemd started this process, and starts it again when it fails.</summary>
-    public static bool IsHeard => Environment.GetEnvironmentVariable("NOTIFY_SOCKET") is { Length: > 0 };
+    public static bool IsSupervised => Environment.GetEnvironmentVariable("NOTIFY_SOCKET") is { Length: > 0 };
 
     /// <summary>Sends a state such as <c>READY=1</c>. Returns the error; null on success or without systemd.</summary>
     public static string? Send(string state)

@@ -18,7 +18,7 @@ internal sealed unsafe class SerialLine : IMedium
 
     private readonly SerialMedium definition;
     private readonly string name;
-    private readonly Func<string, bool> isHeardElsewhere;
+    private readonly Func<string, bool> isReachableElsewhere;
     private readonly ClassicConverter converter;
     private readonly LineQueue queue;
     private readonly LineReader reader = new();
@@ -36,10 +36,10 @@ internal sealed unsafe class SerialLine : IMedium
     private bool isStuck;
 
     public SerialLine(
-        SerialMedium definition, AuthenticationKeys keys, TimeSpan deadtime, Func<string, bool> isHeardElsewhere)
+        SerialMedium definition, AuthenticationKeys keys, TimeSpan deadtime, Func<string, bool> isReachableElsewhere)
     {
         this.definition = definition;
-        this.isHeardElsewhere = isHeardElsewhere;
+        this.isReachableElsewhere = isReachableElsewhere;
         name = definition.ToString();
         converter = new ClassicConverter(keys);
         queue = new LineQueue(definition.Baud, deadtime / 4);
@@ -120,7 +120,7 @@ internal sealed unsafe class SerialLine : IMedium
         Write(port, now);
         if (now < faultCheckAt) return;
         faultCheckAt = now + FaultCheckInterval;
-        fault.Diagnose(now, isHeardElsewhere(name), reader, isEcho, isStuck);
+        fault.Diagnose(now, isReachableElsewhere(name), reader, isEcho, isStuck);
     }
 
     public void Dispose()

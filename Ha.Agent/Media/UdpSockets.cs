@@ -129,7 +129,7 @@ internal sealed unsafe class UdpSockets : IDisposable
         : Libc.SetOption(descriptor, Libc.Ip, Libc.IpTypeOfService, LowDelay);
 
     private int InterfaceIndex() =>
-        MemoryMarshal.Read<int>(Ask(Libc.GetInterfaceIndex, "find the interface").AsSpan(16));
+        MemoryMarshal.Read<int>(Query(Libc.GetInterfaceIndex, "find the interface").AsSpan(16));
 
     private IPAddress FindBroadcastAddress()
     {
@@ -140,13 +140,13 @@ internal sealed unsafe class UdpSockets : IDisposable
         return new IPAddress(address);
     }
 
-    private byte[] Ask(nuint question, string purpose)
+    private byte[] Query(nuint query, string purpose)
     {
         var request = new byte[40];
         WriteInterfaceName(definition.Interface, request);
         fixed (byte* pointer = request)
         {
-            if (Libc.Control(Sender, question, pointer) != 0) Require(Marshal.GetLastPInvokeError(), purpose);
+            if (Libc.Control(Sender, query, pointer) != 0) Require(Marshal.GetLastPInvokeError(), purpose);
         }
 
         return request;

@@ -46,16 +46,16 @@ internal sealed class ConnectionTable : IDisposable
     /// <summary>Finds both socket and NAT connections to the addresses.</summary>
     /// <param name="states">Bit mask of the TCP states to include.</param>
     /// <param name="ignoredNatClients">Clients whose translated connections are left out.</param>
-    public void Read(IReadOnlySet<UInt128> addresses, HashSet<ClientConnection> found, int most,
+    public void Read(IReadOnlySet<UInt128> addresses, HashSet<ClientConnection> found, int max,
         uint states = ClientWaits, IReadOnlySet<UInt128>? ignoredNatClients = null)
     {
         if (addresses.Count == 0) return;
         Visit(addresses, LocalIs, states, (_, connection) =>
         {
             // A client that uses the address as its source is on this host, and no other node can reach it.
-            if (connection.Client != connection.Own && found.Count < most) found.Add(connection);
+            if (connection.Client != connection.Own && found.Count < max) found.Add(connection);
         });
-        translated.Read(addresses, found, most, ignoredNatClients);
+        translated.Read(addresses, found, max, ignoredNatClients);
     }
 
     /// <summary>
@@ -158,12 +158,12 @@ internal sealed class ConnectionTable : IDisposable
 
     private void Visit(int family, IReadOnlySet<UInt128> addresses, byte side, uint states, Visitor visit)
     {
-        Span<byte> question = stackalloc byte[RequestBytes];
-        question.Clear();
-        question[0] = (byte)family;
-        question[1] = Tcp;
-        MemoryMarshal.Write(question[4..], states);
-        var message = socket.Begin(ByFamily, NetlinkSocket.Dump, question);
+        Span<byte> request = stackalloc byte[RequestBytes];
+        request.Clear();
+        request[0] = (byte)family;
+        request[1] = Tcp;
+        MemoryMarshal.Write(request[4..], states);
+        var message = socket.Begin(ByFamily, NetlinkSocket.Dump, request);
         if (addresses.Count <= MaxFiltered)
         {
             Span<byte> filter = stackalloc byte[MaxFiltered * (ConditionBytes + 16 + JumpBytes)];

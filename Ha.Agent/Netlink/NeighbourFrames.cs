@@ -26,7 +26,7 @@ internal static class NeighbourFrames
     /// <summary>An ARP request or neighbour solicitation. The target also learns the sender's MAC.</summary>
     /// <param name="mac">Ethernet address of the sending interface, 6 bytes.</param>
     /// <param name="source">An address of the sending interface.</param>
-    public static byte[] Question(ReadOnlySpan<byte> mac, IPAddress source, IPAddress target) =>
+    public static byte[] AddressQuery(ReadOnlySpan<byte> mac, IPAddress source, IPAddress target) =>
         target.AddressFamily == AddressFamily.InterNetwork
             ? Arp(mac, ArpRequest, source, target)
             : Solicitation(mac, source, target);

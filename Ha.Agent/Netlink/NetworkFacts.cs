@@ -4,15 +4,15 @@ namespace Ha.Agent.Netlink;
 /// <param name="HasCarrier">IFF_LOWER_UP.</param>
 /// <param name="HardwareAddress">Ethernet address; empty when it has none.</param>
 /// <param name="Kind">The driver of a virtual interface, such as <c>bond</c>; empty for hardware.</param>
-/// <param name="AsksNeighbours">False with IFF_NOARP.</param>
+/// <param name="ResolvesNeighbours">False with IFF_NOARP.</param>
 /// <param name="IsPort">Whether it belongs to a bridge, bond or team, which has the addresses.</param>
 internal sealed record NetworkInterface(
     int Index, string Name, bool IsUp, bool HasCarrier, bool IsLoopback, ReadOnlyMemory<byte> HardwareAddress,
-    string Kind = "", bool AsksNeighbours = true, bool IsPort = false)
+    string Kind = "", bool ResolvesNeighbours = true, bool IsPort = false)
 {
     /// <summary>Whether other hosts on the link can resolve the addresses of this interface.</summary>
     public bool IsShared => this is
-        { IsUp: true, HasCarrier: true, IsLoopback: false, AsksNeighbours: true, HardwareAddress.IsEmpty: false };
+        { IsUp: true, HasCarrier: true, IsLoopback: false, ResolvesNeighbours: true, HardwareAddress.IsEmpty: false };
 
     /// <summary>Hardware address as <c>02:00:00:00:00:01</c>.</summary>
     public string HardwareText => NeighbourFrames.Text(HardwareAddress.Span);

@@ -95,11 +95,11 @@ internal sealed unsafe class NetworkWatch : IDisposable
         while (NetlinkMessage.TryTake(ref datagram, out var message))
         {
             var type = MemoryMarshal.Read<ushort>(message[4..]);
-            if (Understand(type, message[NetlinkMessage.HeaderLength..]) is { } change) changes.Add(change);
+            if (Parse(type, message[NetlinkMessage.HeaderLength..]) is { } change) changes.Add(change);
         }
     }
 
-    private static NetworkChange? Understand(ushort type, ReadOnlySpan<byte> body)
+    private static NetworkChange? Parse(ushort type, ReadOnlySpan<byte> body)
     {
         switch (type)
         {

@@ -46,7 +46,7 @@ internal sealed class PeerSolicitor : IDisposable
         // The peer is back and has resolved this node. Resolve the peer before the next heartbeat.
         if (peer.Silent && peer.Frame is not null) _ = socket.Send(peer.InterfaceIndex, peer.Frame);
         peer.Silent = false;
-        peer.LastHeard = now;
+        peer.LastReceived = now;
     }
 
     /// <summary>Call on each wake-up of the loop.</summary>
@@ -54,15 +54,15 @@ internal sealed class PeerSolicitor : IDisposable
     {
         foreach (var peer in peers)
         {
-            if (peer is null || now - peer.LastHeard < timeout) continue;
+            if (peer is null || now - peer.LastReceived < timeout) continue;
             if (!peer.Silent)
             {
                 peer.Silent = true;
-                peer.SilentSince = peer.NextRefresh = peer.NextQuestion = now;
+                peer.SilentSince = peer.NextRefresh = peer.NextRequest = now;
             }
 
-            if (now < peer.NextQuestion) continue;
-            peer.NextQuestion = now + (now - peer.SilentSince < Fresh ? interval / 4 : interval);
+            if (now < peer.NextRequest) continue;
+            peer.NextRequest = now + (now - peer.SilentSince < Fresh ? interval / 4 : interval);
             if (now >= peer.NextRefresh)
             {
                 peer.NextRefresh = now + RefreshInterval;
@@ -85,7 +85,7 @@ internal sealed class PeerSolicitor : IDisposable
                 || link.HardwareAddress.IsEmpty
                 || routes.FindNextHop(peer.Address, link.Index) is not { } hop) return;
             peer.InterfaceIndex = link.Index;
-            peer.Frame = NeighbourFrames.Question(link.HardwareAddress.Span, hop.Source, hop.Neighbour);
+            peer.Frame = NeighbourFrames.AddressQuery(link.HardwareAddress.Span, hop.Source, hop.Neighbour);
         }
         catch (NetlinkException)
         {
@@ -99,13 +99,13 @@ internal sealed class PeerSolicitor : IDisposable
 
         public IPAddress Address { get; } = address;
 
-        public MonotonicTime LastHeard { get; set; }
+        public MonotonicTime LastReceived { get; set; }
 
         public bool Silent { get; set; }
 
         public MonotonicTime SilentSince { get; set; }
 
-        public MonotonicTime NextQuestion { get; set; }
+        public MonotonicTime NextRequest { get; set; }
 
         public MonotonicTime NextRefresh { get; set; }
 

@@ -51,7 +51,7 @@ internal sealed class ResetWitness : IDisposable
     /// <summary>Matches packets whose source or destination port is a client's.</summary>
     private ulong[] Filter()
     {
-        var ports = connections.Select(static one => one.ClientPort).Distinct().ToArray();
+        var ports = connections.Select(static connection => connection.ClientPort).Distinct().ToArray();
         var program = new List<ulong>
         {
             // Load the offset of the ports into X. The first nibble is the IP version.

@@ -18,8 +18,8 @@ internal sealed partial class RouteSocket
     public int[] RemoveAddresses(IReadOnlyList<InterfaceAddress> addresses) =>
         Change(DeleteAddress, Request | Acknowledge,
             [
-                .. addresses.Select(static one =>
-                    new VipClaim(one.InterfaceIndex, one.Address, one.PrefixLength, null, null)),
+                .. addresses.Select(static address =>
+                    new VipClaim(address.InterfaceIndex, address.Address, address.PrefixLength, null, null)),
             ],
             forgiven: Errno.AddressNotAvailable);
 

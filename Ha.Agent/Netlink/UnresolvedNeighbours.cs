@@ -24,7 +24,7 @@ internal sealed class UnresolvedNeighbours(RouteSocket routes, FrameSocket frame
         get
         {
             var next = MonotonicTime.Never;
-            foreach (var link in links.Values) next = MonotonicTime.Min(next, link.AskAt);
+            foreach (var link in links.Values) next = MonotonicTime.Min(next, link.NextRequestAt);
             return next;
         }
     }
@@ -34,7 +34,7 @@ internal sealed class UnresolvedNeighbours(RouteSocket routes, FrameSocket frame
         if (change.Link is not { IsLoopback: false } link) return;
         var works = change.Kind == NetworkChangeKind.Link && link is { IsUp: true, HasCarrier: true };
         if (!works) links.Remove(link.Index);
-        else if (!links.ContainsKey(link.Index)) links[link.Index] = new Link { AskAt = now };
+        else if (!links.ContainsKey(link.Index)) links[link.Index] = new Link { NextRequestAt = now };
     }
 
     /// <exception cref="NetlinkException">The kernel did not respond; a later call retries.</exception>
@@ -42,8 +42,9 @@ internal sealed class UnresolvedNeighbours(RouteSocket routes, FrameSocket frame
     {
         foreach (var (index, link) in links)
         {
-            if (link.AskAt > now) continue;
-            link.AskAt = link.Asked < RetryDelays.Length ? now + RetryDelays[link.Asked++] : MonotonicTime.Never;
+            if (link.NextRequestAt > now) continue;
+            link.NextRequestAt = link.Requests < RetryDelays.Length ? now + RetryDelays[link.Requests++]
+                : MonotonicTime.Never;
             Solicit(index);
         }
     }
@@ -55,14 +56,14 @@ internal sealed class UnresolvedNeighbours(RouteSocket routes, FrameSocket frame
         {
             // If the send fails, the kernel's own retry follows shortly.
             if (routes.FindNextHop(address, index) is { } hop)
-                _ = frames.Send(index, NeighbourFrames.Question(link.HardwareAddress.Span, hop.Source, address));
+                _ = frames.Send(index, NeighbourFrames.AddressQuery(link.HardwareAddress.Span, hop.Source, address));
         }
     }
 
     private sealed class Link
     {
-        public MonotonicTime AskAt { get; set; }
+        public MonotonicTime NextRequestAt { get; set; }
 
-        public int Asked { get; set; }
+        public int Requests { get; set; }
     }
 }

@@ -108,9 +108,9 @@ internal static class HaproxyAgent
     {
         while (true)
         {
-            var look = control.Probe(settings.CheckTimeout, through: true);
-            if (!look.IsLate || call.Limit - call.Left >= HaproxyState.MaxLateness
-                || call.Left <= settings.CheckTimeout * 2) return look.Result;
+            var probe = control.Probe(settings.CheckTimeout, through: true);
+            if (!probe.IsLate || call.Limit - call.Left >= HaproxyState.MaxLateness
+                || call.Left <= settings.CheckTimeout * 2) return probe.Result;
         }
     }
 

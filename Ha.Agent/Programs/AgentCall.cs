@@ -13,8 +13,8 @@ internal sealed record AgentCall(
     public string FormerId { get; init; } = "";
 
     /// <summary>A sub-operation that gets the remaining time.</summary>
-    public AgentCall Part(OperationKind kind, TimeSpan? most = null) =>
-        new(Resource, kind, most < Left ? most.Value : Left, 0, Started);
+    public AgentCall Part(OperationKind kind, TimeSpan? max = null) =>
+        new(Resource, kind, max < Left ? max.Value : Left, 0, Started);
 }
 
 /// <summary>Controls the resources of one class: the part of a type before the first colon.</summary>

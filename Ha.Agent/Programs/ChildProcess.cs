@@ -7,7 +7,7 @@ namespace Ha.Agent.Programs;
 internal readonly record struct ChildExit(ChildEnd End, int Code, string Output, bool HeldOpen = false)
 {
     /// <summary>Standard output if it was captured separately; otherwise all output.</summary>
-    public string Answer { get => field ?? Output; init; }
+    public string Response { get => field ?? Output; init; }
 }
 
 internal enum ChildEnd
@@ -188,7 +188,7 @@ internal sealed unsafe class ChildProcess : IDisposable
 
         var (end, code) = Collect();
         Drain(buffer);
-        return new(end, code, Printed(), HeldOpen: pipe >= 0 || errorPipe >= 0) { Answer = excerpt.ToString() };
+        return new(end, code, Printed(), HeldOpen: pipe >= 0 || errorPipe >= 0) { Response = excerpt.ToString() };
     }
 
     private string Printed() => complaints is null ? excerpt.ToString() : $"{excerpt}\n{complaints}".Trim();
@@ -257,9 +257,9 @@ internal sealed unsafe class ChildProcess : IDisposable
         lock (gate)
         {
             int status;
-            var answer = Libc.WaitProcess(process, &status, Libc.WaitNoHang);
+            var response = Libc.WaitProcess(process, &status, Libc.WaitNoHang);
             collected = true;
-            if (answer != process) return (ChildEnd.Lost, 0);
+            if (response != process) return (ChildEnd.Lost, 0);
             var signal = status & 0x7F;
             return signal == 0 ? (ChildEnd.Exited, (status >> 8) & 0xFF) : (ChildEnd.Killed, signal);
         }

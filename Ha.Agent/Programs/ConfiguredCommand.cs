@@ -39,7 +39,7 @@ internal sealed record ConfiguredCommand(ImmutableArray<string> Tokens, string? 
             var hooks = service.Servers.SelectMany(static server => server.Hooks).Concat(service.Hooks)
                 .Select(static hook => new ConfiguredCommand(CommandSyntax.Split(hook.Command), hook.User));
             foreach (var command in checks.Concat(hooks).Append(new(["ipvsadm"], null))
-                .DistinctBy(static one => one.Tokens[0]))
+                .DistinctBy(static other => other.Tokens[0]))
                 yield return (service.Id, $"/virtualServers/{index}", command);
         }
     }

@@ -22,7 +22,7 @@ internal record ProgramCall(OperationKind Kind, TimeSpan Limit, Action<ChildProc
     public ProgramEnd? Program { get; private set; }
 
     /// <summary>Whether the call is read-only.</summary>
-    public bool Asks => Kind is OperationKind.Probe or OperationKind.Monitor;
+    public bool IsReadOnly => Kind is OperationKind.Probe or OperationKind.Monitor;
 
     public ProgramEnd Ran(ProgramEnd end)
     {

@@ -5,7 +5,7 @@ namespace Ha.Agent.Programs;
 internal readonly record struct ProgramEnd(string Command, OperationResult? Failure, int Code, string Output)
 {
     /// <summary>Standard output if it was captured separately; otherwise all output.</summary>
-    public string Answer { get => field ?? Output; init; }
+    public string Response { get => field ?? Output; init; }
 
     /// <summary>Its process id; 0 if it was not started.</summary>
     public int Process { get; init; }
@@ -14,10 +14,10 @@ internal readonly record struct ProgramEnd(string Command, OperationResult? Fail
     public OperationMark Mark { get; init; }
 
     /// <summary><c>COMMAND exited with CODE: OUTPUT</c>.</summary>
-    public string Sentence => WithOutput($"{Command} exited with {Code}", Output);
+    public string Description => WithOutput($"{Command} exited with {Code}", Output);
 
-    public static string WithOutput(string sentence, string output) =>
-        output.Length == 0 ? $"{sentence}." : $"{sentence}: {output}";
+    public static string WithOutput(string text, string output) =>
+        output.Length == 0 ? $"{text}." : $"{text}: {output}";
 }
 
 /// <summary>
@@ -76,7 +76,7 @@ internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, 
                 new(command, Failure(command, exit, call.Limit) ?? DetectForkFailure(command, exit),
                     exit.Code, OutputOf(call, exit))
                 {
-                    Answer = exit.Answer, Process = child.Id, Mark = scope.Mark,
+                    Response = exit.Response, Process = child.Id, Mark = scope.Mark,
                 });
         }
     }

@@ -89,9 +89,9 @@ internal static unsafe class SpawnRequest
         var vector = new nint[values.Length + 1];
         for (var i = 0; i < values.Length; i++)
         {
-            var most = Encoding.UTF8.GetByteCount(values[i]);
-            var text = (byte*)NativeMemory.Alloc((nuint)most + 1);
-            text[ByteText.Encode(values[i], new Span<byte>(text, most))] = 0;
+            var max = Encoding.UTF8.GetByteCount(values[i]);
+            var text = (byte*)NativeMemory.Alloc((nuint)max + 1);
+            text[ByteText.Encode(values[i], new Span<byte>(text, max))] = 0;
             texts.Add((nint)text);
             vector[i] = (nint)text;
         }

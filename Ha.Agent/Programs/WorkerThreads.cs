@@ -10,7 +10,7 @@ internal sealed class WorkerThreads : IDisposable
     private static readonly TimeSpan MaxEnd = TimeSpan.FromSeconds(3);
 
     private readonly string name;
-    private readonly int most;
+    private readonly int max;
     private readonly Action work;
     private readonly object gate = new();
     private readonly List<Thread> threads = [];
@@ -21,10 +21,10 @@ internal sealed class WorkerThreads : IDisposable
     /// <summary>Starts the first thread; each thread starts the next.</summary>
     /// <param name="name">The prefix of the thread names.</param>
     /// <param name="work">Processes one work item; must not throw.</param>
-    public WorkerThreads(string name, int most, Action work)
+    public WorkerThreads(string name, int max, Action work)
     {
         this.name = name;
-        this.most = most;
+        this.max = max;
         this.work = work;
         AddThread(++made);
     }
@@ -68,7 +68,7 @@ internal sealed class WorkerThreads : IDisposable
         int number;
         lock (gate)
         {
-            if (closed || made == most) return;
+            if (closed || made == max) return;
             number = ++made;
         }
 

@@ -59,9 +59,9 @@ internal sealed class DocumentCheck(
     private async Task<ImmutableArray<DocumentFinding>> FindAsync(
         ConfigurationDocument document, ConfigurationDocument? known)
     {
-        var looking = Task.Run(() => Find(document, known));
+        var validation = Task.Run(() => Find(document, known));
         // An abandoned check ends by itself: each agent has a timeout, and its meta-data is cached.
-        if (await Task.WhenAny(looking, Task.Delay(Limit)) == looking) return await looking;
+        if (await Task.WhenAny(validation, Task.Delay(Limit)) == validation) return await validation;
         return
         [
             new(FindingSeverity.Warning, "", "some parameters were not validated: the resource agents did not return "

@@ -12,12 +12,12 @@ internal sealed class HeartbeatScript(ScriptEnvironment environment, ProgramRun 
             return Absent(environment, call.Resource.Type).ToResult();
         var verb = ScriptVerb.Of(call.Kind);
         var end = programs.Run(call, path, [.. call.Resource.Arguments, verb], environment.Variables, verb,
-            apart: call.Asks);
+            apart: call.IsReadOnly);
         if (end.Failure is { } failure) return failure;
-        if (call.Asks)
+        if (call.IsReadOnly)
             return new(
-                ReportsRunning(end.Answer) ? OperationOutcome.Succeeded : OperationOutcome.NotRunning, end.Output);
-        return end.Code == 0 ? OperationResult.Succeeded(end.Output) : OperationResult.Failed(end.Sentence);
+                ReportsRunning(end.Response) ? OperationOutcome.Succeeded : OperationOutcome.NotRunning, end.Output);
+        return end.Code == 0 ? OperationResult.Succeeded(end.Output) : OperationResult.Failed(end.Description);
     }
 
     /// <summary>

@@ -53,7 +53,7 @@ internal sealed class HeartbeatService(
         private bool IsHeld => Service.Holders.Contains(Id);
 
         // By enabling a monitor explicitly, the operator declares the status reliable.
-        private bool IsTrusted => Call.Resource.Monitors.Any(static one => one.IsWanted);
+        private bool IsTrusted => Call.Resource.Monitors.Any(static monitor => monitor.IsWanted);
 
         private bool HasNoStatus =>
             !IsTrusted && !Service.HasReportedRunning && Service.Unanswered >= MaxStatusCalls;
@@ -77,20 +77,20 @@ internal sealed class HeartbeatService(
             if (!KnowsStatus && !IsHeld)
                 return new(OperationOutcome.NotRunning, "The agent has not started the service.");
             if (IsHeld && (!KnowsStatus || HasNoStatus)) return Unwatched();
-            var answer = Owner.Scripts.Run(Call);
-            if (!answer.WaitsFor.IsNone || answer.Outcome == OperationOutcome.NotInstalled) return answer;
-            if (answer.Outcome == OperationOutcome.Succeeded)
+            var response = Owner.Scripts.Run(Call);
+            if (!response.WaitsFor.IsNone || response.Outcome == OperationOutcome.NotInstalled) return response;
+            if (response.Outcome == OperationOutcome.Succeeded)
             {
                 if (!IsHeld && Service.HolderBeside(Id) is { } other)
                     return new(OperationOutcome.NotRunning, $"The service is running on this node for {other}.");
                 Service.HasReportedRunning = true;
                 Hold();
-                return answer;
+                return response;
             }
 
             if (IsHeld) Release();
-            return answer.Outcome == OperationOutcome.TimedOut
-                ? new(OperationOutcome.NotRunning, answer.Output) : answer;
+            return response.Outcome == OperationOutcome.TimedOut
+                ? new(OperationOutcome.NotRunning, response.Output) : response;
         }
 
         public OperationResult Start()
@@ -98,7 +98,7 @@ internal sealed class HeartbeatService(
             var other = Service.HolderBeside(Id);
             if (other is not null || !KnowsStatus)
             {
-                var before = other is not null && !KnowsStatus ? OperationResult.Succeeded() : Ask();
+                var before = other is not null && !KnowsStatus ? OperationResult.Succeeded() : QueryStatus();
                 if (!before.WaitsFor.IsNone) return before;
                 if (before.Outcome == OperationOutcome.Succeeded)
                 {
@@ -122,22 +122,22 @@ internal sealed class HeartbeatService(
         public OperationResult Monitor()
         {
             if (!KnowsStatus || HasNoStatus) return Unwatched();
-            var answer = Owner.Scripts.Run(Call);
-            if (answer.Outcome == OperationOutcome.Succeeded)
+            var response = Owner.Scripts.Run(Call);
+            if (response.Outcome == OperationOutcome.Succeeded)
             {
                 if (!Service.HasReportedRunning) Believe();
                 Service.HasReportedSinceStart = true;
-                return answer;
+                return response;
             }
 
-            if (IsTrusted || !answer.WaitsFor.IsNone || answer.Outcome == OperationOutcome.NotInstalled)
-                return answer;
+            if (IsTrusted || !response.WaitsFor.IsNone || response.Outcome == OperationOutcome.NotInstalled)
+                return response;
             // A service that was slow to become ready once will be slow after the next start too.
             if (Service.HasReportedRunning && (Service.HasReportedSinceStart || Service.Age / 2 >= Service.ReadyAfter))
-                return answer;
+                return response;
             if (!Service.HasReportedRunning && ++Service.Unanswered == MaxStatusCalls) Owner.Started.Save();
             return HasNoStatus ? Unwatched()
-                : OperationResult.Succeeded($"The script does not report `running` yet; output: {answer.Output}");
+                : OperationResult.Succeeded($"The script does not report `running` yet; output: {response.Output}");
         }
 
         public OperationResult Stop()
@@ -151,7 +151,7 @@ internal sealed class HeartbeatService(
             var result = Owner.Scripts.Run(Call);
             if (result.Outcome == OperationOutcome.Failed && result.WaitsFor.IsNone
                 && ++Service.FailedStops >= MaxFailedStops
-                && !IsTrusted && Ask().Outcome == OperationOutcome.NotRunning)
+                && !IsTrusted && QueryStatus().Outcome == OperationOutcome.NotRunning)
             {
                 result = OperationResult.Succeeded($"{result.Output} The script does not report `running`, "
                     + "so the service counts as stopped, as in Heartbeat.");
@@ -163,12 +163,12 @@ internal sealed class HeartbeatService(
             return result;
         }
 
-        private OperationResult Ask()
+        private OperationResult QueryStatus()
         {
-            var question = Call.Part(OperationKind.Probe, StatusTimeout);
-            var answer = Owner.Scripts.Run(question);
-            if (question.Program is { } program) Call.Ran(program);
-            return answer;
+            var request = Call.Part(OperationKind.Probe, StatusTimeout);
+            var response = Owner.Scripts.Run(request);
+            if (request.Program is { } program) Call.Ran(program);
+            return response;
         }
 
         private void Believe()

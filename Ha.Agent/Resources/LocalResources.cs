@@ -166,11 +166,11 @@ internal sealed class LocalResources : IDisposable
         RunOperation operation, OperationResult result, ProgramEnd? program, OperationBegin begin)
     {
         var duration = begin.Elapsed;
-        var said = SecretParameters.Hide(result.Output, operation.Resource.Parameters);
-        results.Add(operation, result with { Output = said }, program, begin.At, duration);
+        var output = SecretParameters.Hide(result.Output, operation.Resource.Parameters);
+        results.Add(operation, result with { Output = output }, program, begin.At, duration);
         return new()
         {
-            Number = operation.Number, Outcome = result.Outcome, Output = said, Duration = duration,
+            Number = operation.Number, Outcome = result.Outcome, Output = output, Duration = duration,
             WaitsFor = result.WaitsFor,
         };
     }

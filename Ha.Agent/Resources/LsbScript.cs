@@ -11,7 +11,7 @@ internal sealed class LsbScript(ScriptEnvironment environment, ProgramRun progra
         var verb = ScriptVerb.Of(call.Kind);
         var end = programs.Run(call, path, [.. call.Resource.Arguments, verb], environment.Variables, verb);
         if (end.Failure is { } failure) return failure;
-        if (call.Asks) return InterpretStatus(end);
+        if (call.IsReadOnly) return InterpretStatus(end);
         // For the other actions, codes 2 to 7 mean the same as in OCF.
         return OcfExitCode.Interpret(call, end);
     }
@@ -33,7 +33,7 @@ internal sealed class LsbScript(ScriptEnvironment environment, ProgramRun progra
         1 => new(OperationOutcome.NotRunning, Remark("not running, but its PID file exists", end)),
         2 => new(OperationOutcome.NotRunning, Remark("not running, but its lock file exists", end)),
         3 => new(OperationOutcome.NotRunning, end.Output),
-        _ => OperationResult.Failed(end.Sentence),
+        _ => OperationResult.Failed(end.Description),
     };
 
     private static string Remark(string remark, ProgramEnd end) =>

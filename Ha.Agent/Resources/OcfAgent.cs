@@ -72,7 +72,7 @@ internal sealed class OcfAgent(
             ]);
         }
 
-        if (call.Asks)
+        if (call.IsReadOnly)
             variables.Add(string.Create(CultureInfo.InvariantCulture, $"OCF_CHECK_LEVEL={call.Depth}"));
         foreach (var (name, value) in resource.Parameters) variables.Add($"OCF_RESKEY_{name}={value}");
         return variables;

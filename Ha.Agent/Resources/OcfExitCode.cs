@@ -9,16 +9,16 @@ internal static class OcfExitCode
     /// <param name="logged">The last error that it logged, if any.</param>
     public static OperationResult Interpret(AgentCall call, ProgramEnd end, string? logged = null)
     {
-        var said = Reason(end.Output) ?? logged ?? end.Output;
+        var output = Reason(end.Output) ?? logged ?? end.Output;
         return end.Code switch
         {
             0 => OperationResult.Succeeded(end.Output),
             // "Not running" is the goal of a stop.
-            NotRunning when call.Asks => new(OperationOutcome.NotRunning, said),
-            NotRunning when call.Kind == OperationKind.Stop => OperationResult.Succeeded(Describe(end, said)),
-            8 when call.Asks => OperationResult.Succeeded(Describe(end, said)),
-            var code when IsDegraded(code) => OperationResult.Succeeded(Describe(end, said)),
-            _ => new(Outcome(end.Code), Describe(end, said)),
+            NotRunning when call.IsReadOnly => new(OperationOutcome.NotRunning, output),
+            NotRunning when call.Kind == OperationKind.Stop => OperationResult.Succeeded(Describe(end, output)),
+            8 when call.IsReadOnly => OperationResult.Succeeded(Describe(end, output)),
+            var code when IsDegraded(code) => OperationResult.Succeeded(Describe(end, output)),
+            _ => new(Outcome(end.Code), Describe(end, output)),
         };
     }
 
@@ -34,10 +34,10 @@ internal static class OcfExitCode
         _ => OperationOutcome.Failed,
     };
 
-    private static string Describe(ProgramEnd end, string said)
+    private static string Describe(ProgramEnd end, string output)
     {
         var code = end.Code.ToString(CultureInfo.InvariantCulture);
-        return ProgramEnd.WithOutput($"{end.Command} exited with {code} ({Meaning(end.Code)})", said);
+        return ProgramEnd.WithOutput($"{end.Command} exited with {code} ({Meaning(end.Code)})", output);
     }
 
     private static string Meaning(int code) => code switch

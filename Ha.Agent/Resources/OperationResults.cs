@@ -36,9 +36,9 @@ internal sealed class OperationResults
             return rings.TryGetValue(resource, out var ring) ? [new(resource, node, ring.Read())] : [];
         return
         [
-            .. rings.ToArray().OrderBy(static one => one.Key, StringComparer.Ordinal)
-                .Select(one => new ResourceResults(one.Key, node, [.. one.Value.Read().Take(1)]))
-                .Where(static one => !one.Results.IsEmpty),
+            .. rings.ToArray().OrderBy(static pair => pair.Key, StringComparer.Ordinal)
+                .Select(pair => new ResourceResults(pair.Key, node, [.. pair.Value.Read().Take(1)]))
+                .Where(static results => !results.Results.IsEmpty),
         ];
     }
 
@@ -46,18 +46,18 @@ internal sealed class OperationResults
     {
         if (rings.TryGetValue(resource, out var ring)) return ring;
         if (rings.Count >= MaxResources)
-            rings.TryRemove(rings.MinBy(static one => one.Value.LastNumber).Key, out _);
+            rings.TryRemove(rings.MinBy(static pair => pair.Value.LastNumber).Key, out _);
         return rings.GetOrAdd(resource, static _ => new ResultRing());
     }
 
     private static long IntervalMs(RunOperation operation) => operation.Kind != OperationKind.Monitor ? 0
-        : (long)(operation.Resource.Monitors.FirstOrDefault(one => one.Depth == operation.Depth)?.Interval
+        : (long)(operation.Resource.Monitors.FirstOrDefault(monitor => monitor.Depth == operation.Depth)?.Interval
             ?? TimeSpan.Zero).TotalMilliseconds;
 
     // The output is shown separately, so the reason need not repeat it.
-    private static string Reason(string said, string printed) =>
-        printed.Length > 0 && said.EndsWith(printed, StringComparison.Ordinal)
-            ? said[..^printed.Length].TrimEnd(' ', ':') : said;
+    private static string Reason(string output, string printed) =>
+        printed.Length > 0 && output.EndsWith(printed, StringComparison.Ordinal)
+            ? output[..^printed.Length].TrimEnd(' ', ':') : output;
 }
 
 /// <summary>The recent results of one resource. Allows one writer and concurrent readers.</summary>
@@ -91,7 +91,7 @@ internal sealed class ResultRing
     /// <summary>Newest first.</summary>
     public ImmutableArray<ResourceResult> Read() =>
     [
-        .. monitors.Concat(others).OfType<ResourceResult>().OrderByDescending(static one => one.Number),
+        .. monitors.Concat(others).OfType<ResourceResult>().OrderByDescending(static result => result.Number),
     ];
 
     private void Put(ResourceResult?[] slots, ref int next, ResourceResult? result)
@@ -106,7 +106,8 @@ internal sealed class ResultRing
     {
         foreach (var slots in new[] { monitors, others })
         {
-            var oldest = slots.OfType<ResourceResult>().Where(one => one != newest).MinBy(static one => one.Number);
+            var oldest = slots.OfType<ResourceResult>().Where(result => result != newest)
+                .MinBy(static result => result.Number);
             if (oldest is not null) return (slots, Array.IndexOf(slots, oldest));
         }
 

@@ -25,7 +25,7 @@ internal sealed class OrphanCleanup(IAgentClass scripts, ScriptEnvironment envir
             DaemonFile.Write(former, []);
         }
 
-        if (call.Asks) return Monitor(call, file);
+        if (call.IsReadOnly) return Monitor(call, file);
         return call.Kind == OperationKind.Start ? Start(call, file) : Stop(call, file);
     }
 

@@ -62,7 +62,7 @@ internal sealed class ResourceCheck(ScriptEnvironment environment, AgentInventor
 
     /// <summary>A warning for an installed script without a <c>status</c> action; otherwise null.</summary>
     public static ParameterFinding? FindUnmonitored(ScriptEnvironment environment, ResourceDefinition resource) =>
-        resource.Class != "heartbeat" || resource.Monitors.Any(static one => one.IsWanted)
+        resource.Class != "heartbeat" || resource.Monitors.Any(static monitor => monitor.IsWanted)
             || HeartbeatScript.Locate(environment, resource.Type) is not { } path
             || ScriptText.ImplementsStatus(path) ? null
             : new(FindingSeverity.Warning, "",

@@ -55,10 +55,10 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
         lock (gate)
         {
             var content = new StartedScriptsFile(boot,
-                services.Where(static one => one.Value.Holders.Count > 0 || one.Value.HasReportedRunning)
-                    .OrderBy(static one => one.Key, StringComparer.Ordinal)
-                    .Select(static one => new StartedScript(
-                        one.Key, [.. one.Value.Holders], one.Value.HasReportedRunning, one.Value.Unanswered))
+                services.Where(static pair => pair.Value.Holders.Count > 0 || pair.Value.HasReportedRunning)
+                    .OrderBy(static pair => pair.Key, StringComparer.Ordinal)
+                    .Select(static pair => new StartedScript(
+                        pair.Key, [.. pair.Value.Holders], pair.Value.HasReportedRunning, pair.Value.Unanswered))
                     .ToImmutableArray());
             try
             {

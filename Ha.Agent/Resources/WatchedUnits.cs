@@ -37,7 +37,7 @@ internal sealed class WatchedUnits : IAgentClass, IDisposable
     public OperationResult Run(AgentCall call)
     {
         var id = call.Resource.Id;
-        if (!call.Asks)
+        if (!call.IsReadOnly)
         {
             Want(id, []);
             return systemd.Run(call);

@@ -18,11 +18,11 @@ internal sealed class RespawnBackoff
 
     /// <summary>The delay before the restart; null: do not restart.</summary>
     /// <param name="exit">How it ended; null when it could not be started.</param>
-    /// <param name="life">How long it ran.</param>
-    public TimeSpan? After(ChildExit? exit, TimeSpan life)
+    /// <param name="uptime">How long it ran.</param>
+    public TimeSpan? After(ChildExit? exit, TimeSpan uptime)
     {
         if (exit is { End: ChildEnd.Exited, Code: NoRestartExitCode }) return null;
-        earlyExits = life < MinStableUptime ? Math.Min(earlyExits + 1, MaxDoublings + 1) : 0;
+        earlyExits = uptime < MinStableUptime ? Math.Min(earlyExits + 1, MaxDoublings + 1) : 0;
         var pause = First * (1 << Math.Max(0, earlyExits - 1));
         return pause < MaxPause ? pause : MaxPause;
     }

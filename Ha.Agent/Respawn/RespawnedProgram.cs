@@ -11,17 +11,17 @@ internal sealed class RespawnedProgram : IDisposable
     private static readonly TimeSpan MaxRunTime = TimeSpan.FromDays(36_500);
 
     private readonly ChildProgram program;
-    private readonly RespawnContext outlets;
+    private readonly RespawnContext callbacks;
     private readonly ManualResetEventSlim stopping = new();
     private readonly Lock gate = new();
     private readonly RespawnBackoff pause = new();
     private readonly Thread thread;
     private ChildProcess? running;
 
-    public RespawnedProgram(ChildProgram program, RespawnContext outlets)
+    public RespawnedProgram(ChildProgram program, RespawnContext callbacks)
     {
         this.program = program;
-        this.outlets = outlets;
+        this.callbacks = callbacks;
         thread = BackgroundThread.Start("ha-respawn", Run);
     }
 
@@ -47,7 +47,7 @@ internal sealed class RespawnedProgram : IDisposable
 
     private void Run()
     {
-        while (!outlets.IsMember())
+        while (!callbacks.IsMember())
             if (stopping.Wait(PollInterval)) return;
         while (!stopping.IsSet)
         {
@@ -69,11 +69,11 @@ internal sealed class RespawnedProgram : IDisposable
     // As Heartbeat does. A node that cannot be reset at least releases its groups.
     private void ResetNode(Message outcome, string output)
     {
-        outlets.Report(
+        callbacks.Report(
             EventSeverity.Critical, program.Path, RespawnMessages.RespawnFailfast(program.Path, outcome, output));
         if (stopping.Wait(ReportDelay)) return;
-        outlets.Report(EventSeverity.Critical, program.Path, RespawnMessages.RespawnResetFailed(outlets.Reset()));
-        outlets.Leave();
+        callbacks.Report(EventSeverity.Critical, program.Path, RespawnMessages.RespawnResetFailed(callbacks.Reset()));
+        callbacks.Leave();
     }
 
     /// <summary>Runs the process until it ends. The exit is null if the executable could not be started.</summary>
@@ -82,7 +82,7 @@ internal sealed class RespawnedProgram : IDisposable
         try
         {
             var (command, variables) =
-                UserSwitch.Of(program.User, [program.Path, .. program.Arguments], outlets.Variables);
+                UserSwitch.Of(program.User, [program.Path, .. program.Arguments], callbacks.Variables);
             var path = command[0];
             var errno = ChildProcess.Start(path, command[1..], variables, out var child);
             if (child is null) return (null, RespawnMessages.RespawnStartFailed($"{path}: {Errno.Text(errno)}"), "");
@@ -106,14 +106,14 @@ internal sealed class RespawnedProgram : IDisposable
         lock (gate) running = child;
         // Stopped before there was anything to signal.
         if (stopping.IsSet) child.Terminate();
-        outlets.Scripts.Add(child.Id, program.Path);
+        callbacks.Scripts.Add(child.Id, program.Path);
         var exit = child.Wait(MaxRunTime);
         lock (gate) running = null;
-        outlets.Scripts.Remove(child.Id);
+        callbacks.Scripts.Remove(child.Id);
         return exit;
     }
 
-    private void Report(Message outcome, string output, TimeSpan? next) => outlets.Report(
+    private void Report(Message outcome, string output, TimeSpan? next) => callbacks.Report(
         next is null ? EventSeverity.Info : EventSeverity.Warning, program.Path,
         next is { } delay
             ? RespawnMessages.RespawnScheduled(program.Path, outcome, delay, output)

@@ -20,8 +20,8 @@ internal sealed class RespawnedPrograms : IDisposable
 
     private readonly ImmutableArray<RespawnedProgram> programs;
 
-    public RespawnedPrograms(ImmutableArray<ChildProgram> programs, RespawnContext outlets) =>
-        this.programs = [.. programs.Select(one => new RespawnedProgram(one, outlets))];
+    public RespawnedPrograms(ImmutableArray<ChildProgram> programs, RespawnContext callbacks) =>
+        this.programs = [.. programs.Select(program => new RespawnedProgram(program, callbacks))];
 
     /// <summary>Stops the programs one by one in reverse order, after the node has left the cluster.</summary>
     public void Stop()

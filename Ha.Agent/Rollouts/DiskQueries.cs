@@ -53,9 +53,9 @@ internal sealed class DiskQueries(RolloutContext context, BlobTransfer transfer)
             ? new(query.Id, null, context.Error(failure).Message) : new(query.Id, task.Result, null)));
     }
 
-    public void Receive(DiskAnswer answer)
+    public void Receive(DiskResponse response)
     {
-        if (_pending.TryGetValue(answer.Id, out var pending)) pending.Answer = answer;
+        if (_pending.TryGetValue(response.Id, out var pending)) pending.Response = response;
     }
 
     /// <summary>Repeats the queries, and fetches the files of the answers.</summary>
@@ -78,8 +78,8 @@ internal sealed class DiskQueries(RolloutContext context, BlobTransfer transfer)
     {
         if (!context.Peers.Contains(pending.Peer))
             return Failed(pending.Peer, context.Cluster.Obstacle ?? "the node is offline");
-        if (pending.Answer?.Error is { } error) return Failed(pending.Peer, error);
-        if (pending.Answer?.Result is { } hash)
+        if (pending.Response?.Error is { } error) return Failed(pending.Peer, error);
+        if (pending.Response?.Result is { } hash)
         {
             return transfer.Fetch(pending.Peer, pending.Query.Id, BlobsOf(hash))
                 ? context.Store.Read(hash, RolloutJson.Default.ImportResult) : null;
@@ -102,7 +102,7 @@ internal sealed class DiskQueries(RolloutContext context, BlobTransfer transfer)
     {
         public TaskCompletionSource<ImportResult> Result { get; } = new();
 
-        public DiskAnswer? Answer { get; set; }
+        public DiskResponse? Response { get; set; }
 
         public MonotonicTime ResendAt { get; set; } = MonotonicTime.LongAgo;
     }

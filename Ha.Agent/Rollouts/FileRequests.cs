@@ -68,7 +68,8 @@ internal sealed class FileRequests(FileSets sets)
     private FileReply Get(FileRequest request)
     {
         var set = new RequestedSet(sets, request);
-        var file = set.At(request.Version).Files.FirstOrDefault(one => one.Path == set.Path) ?? throw set.NotManaged();
+        var file = set.At(request.Version).Files.FirstOrDefault(other => other.Path == set.Path)
+            ?? throw set.NotManaged();
         if (!file.IsSecret) return new() { File = file, Content = sets.Blobs.Read(file.Hash) };
         throw new RejectedException(ChangeRejectionKind.Forbidden,
             $"{file.Path} contains a private key or credentials, so it can be replaced but not read");

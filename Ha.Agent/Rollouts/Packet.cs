@@ -2,7 +2,7 @@ namespace Ha.Agent.Rollouts;
 
 /// <summary>A side message about managed files (docs/wire-format.md). One of its parts is set.</summary>
 internal sealed record Packet(NoticeBatch? Notices = null, NoticeAck? Ack = null, BlobRequest? Fetch = null,
-    ImmutableArray<BlobPart>? Parts = null, DiskQuery? Query = null, DiskAnswer? Answer = null);
+    ImmutableArray<BlobPart>? Parts = null, DiskQuery? Query = null, DiskResponse? Answer = null);
 
 /// <summary>The sender's notices with numbers above <paramref name="After"/>, up to <paramref name="Last"/>.</summary>
 internal sealed record NoticeBatch(string View, long After, long Last, bool IsComplete, ImmutableArray<Notice> Items);
@@ -53,4 +53,4 @@ internal sealed record DiskQuery(
     string Id, FileSetDefinition Definition, ImmutableArray<string> Paths, bool WithLoaded);
 
 /// <summary>The blob of the <see cref="Files.ImportResult"/>, or why there is none.</summary>
-internal sealed record DiskAnswer(string Id, string? Result, string? Error);
+internal sealed record DiskResponse(string Id, string? Result, string? Error);

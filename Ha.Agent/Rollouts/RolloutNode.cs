@@ -97,7 +97,7 @@ internal sealed class RolloutNode
         if (packet.Fetch is { } request) _transfer.Receive(peer, request);
         if (packet.Parts is { } parts) _transfer.Receive(peer, parts);
         if (packet.Query is { } query) Queries.Receive(peer, query);
-        if (packet.Answer is { } answer) Queries.Receive(answer);
+        if (packet.Answer is { } response) Queries.Receive(response);
     }
 
     private Roles Open(string name)

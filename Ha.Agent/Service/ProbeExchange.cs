@@ -25,7 +25,7 @@ internal sealed class ProbeExchange
         MonotonicTime Now() => new(clock().UtcTicks / TimeSpan.TicksPerMicrosecond);
         probes = new(ProbesTopic, ServiceJson.Default.ImmutableArrayServiceProbe, static probe => probe.From,
             message => post(WithTime((SendSideMessage)message, clock())), ProbeTarget.Max) { Clock = Now };
-        looks = new(ResultsTopic, HaJson.Default.ImmutableArrayClientLook, static look => look.From, post)
+        looks = new(ResultsTopic, HaJson.Default.ImmutableArrayClientLook, static attempt => attempt.From, post)
         {
             Clock = Now,
         };

@@ -88,9 +88,9 @@ internal sealed class ServiceProber : IDisposable
             return;
         }
 
-        var (current, hasNews) = (plan, !inbox.IsEmpty);
+        var (current, hasChanges) = (plan, !inbox.IsEmpty);
         while (inbox.TryDequeue(out var received)) exchange.Receive(received.Message, received.At);
-        if (hasNews || !ReferenceEquals(cluster, assigned.Cluster) || !ReferenceEquals(current, assigned.Plan))
+        if (hasChanges || !ReferenceEquals(cluster, assigned.Cluster) || !ReferenceEquals(current, assigned.Plan))
         {
             assigned = (cluster, current);
             runner.Assign(cluster, current.Targets, exchange.OfPeers(cluster));

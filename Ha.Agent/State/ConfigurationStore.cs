@@ -13,7 +13,7 @@ internal sealed class ConfigurationStore : IDisposable
 
     private readonly string directory;
     private readonly Action<StorageReport> report;
-    private readonly SemaphoreSlim news = new(0);
+    private readonly SemaphoreSlim wake = new(0);
     private readonly Thread thread;
     private ConfigurationHistory? unwritten;
     private ClusterIntents? unwrittenIntents;
@@ -38,14 +38,14 @@ internal sealed class ConfigurationStore : IDisposable
     {
         current = history;
         Volatile.Write(ref unwritten, history);
-        news.Release();
+        wake.Release();
     }
 
     /// <summary>Loop thread only.</summary>
     public void Store(ClusterIntents intents)
     {
         Volatile.Write(ref unwrittenIntents, intents);
-        news.Release();
+        wake.Release();
     }
 
     public required FullViewFile FullView { get; init; }
@@ -54,21 +54,21 @@ internal sealed class ConfigurationStore : IDisposable
     public void RememberFullView()
     {
         Volatile.Write(ref unwrittenFullView, true);
-        news.Release();
+        wake.Release();
     }
 
     public void Dispose()
     {
         ended = true;
-        news.Release();
-        if (thread.Join(MaxFlush)) news.Dispose();
+        wake.Release();
+        if (thread.Join(MaxFlush)) wake.Dispose();
     }
 
     private void Write()
     {
         do
         {
-            news.Wait(failed ? RetryPause : Timeout.InfiniteTimeSpan);
+            wake.Wait(failed ? RetryPause : Timeout.InfiniteTimeSpan);
             WriteNewest();
         }
         while (!ended);

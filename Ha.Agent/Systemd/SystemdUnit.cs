@@ -16,7 +16,7 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
 
     public OperationResult Run(AgentCall call)
     {
-        if (call.Asks) return QueryStatus(call, call.Resource.Type);
+        if (call.IsReadOnly) return QueryStatus(call, call.Resource.Type);
         return Unit(call.Resource.Type, out var unit) is { } refused ? refused : Change(call, call.Kind, unit);
     }
 
@@ -54,8 +54,8 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
             ["--no-pager", "--no-ask-password", "show", properties, .. units], environment.Variables,
             $"show {units[0]}", new OutputExcerpt(MaxShowBytes), apart: true);
         if (end.Failure is { } failure) return failure;
-        var blocks = end.Answer.Split("\n\n");
-        if (end.Code != 0 || blocks.Length != units.Length) return OperationResult.Failed(end.Sentence);
+        var blocks = end.Response.Split("\n\n");
+        if (end.Code != 0 || blocks.Length != units.Length) return OperationResult.Failed(end.Description);
         states = [.. units.Zip(blocks, static (unit, lines) => new UnitState(unit, lines))];
         return null;
     }
@@ -138,7 +138,7 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
     public OperationResult? ReloadDefinitions(ProgramCall call)
     {
         var end = Call(call, "daemon-reload");
-        return end.Failure ?? (end.Code == 0 ? null : OperationResult.Failed(end.Sentence));
+        return end.Failure ?? (end.Code == 0 ? null : OperationResult.Failed(end.Description));
     }
 
     /// <summary>The path of a drop-in that lasts until the next boot.</summary>

@@ -121,8 +121,9 @@ internal static class CheckConfig
         string node, string stateDirectory, BootstrapConfiguration bootstrap, ConfigurationStart start) =>
         start.Active is not { } active ? []
             : new ArbiterCheck(new(node, "", bootstrap.HaCf.Nodes), ArbiterProgram.Own).Check(active.Safety, null)
-                .Select(one => new ConfigurationFinding(FindingSeverity.Warning,
-                    ConfigurationFiles.DocumentPath(stateDirectory), 0, one.Pointer, one.Problem, one.Advice));
+                .Select(finding => new ConfigurationFinding(FindingSeverity.Warning,
+                    ConfigurationFiles.DocumentPath(stateDirectory), 0, finding.Pointer, finding.Problem,
+                    finding.Advice));
 
     // Scripts written for Heartbeat may lack a status action.
     private static IEnumerable<ConfigurationFinding> FindUnmonitored(
@@ -130,7 +131,7 @@ internal static class CheckConfig
     {
         var environment = ScriptEnvironment.Create(configDirectory, node, bootstrap.HaCf);
         var resources = start.Active?.Groups.SelectMany(static group => group.Resources) ?? [];
-        foreach (var resource in resources.DistinctBy(static one => one.FullType))
+        foreach (var resource in resources.DistinctBy(static definition => definition.FullType))
         {
             if (ResourceCheck.FindUnmonitored(environment, resource) is { } finding)
                 yield return new(FindingSeverity.Warning, HeartbeatScript.Locate(environment, resource.Type)!, 0,

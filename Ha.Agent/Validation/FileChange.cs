@@ -32,10 +32,10 @@ internal sealed class FileChange(AgentPaths paths, string node, string name, str
                 paths.StateDirectory);
             return reading with
             {
-                Findings = [.. reading.Findings.Select(one => one with
+                Findings = [.. reading.Findings.Select(finding => finding with
                 {
-                    File = one.File.Replace(staging, paths.ConfigDirectory, StringComparison.Ordinal),
-                    Advice = one.Advice.Replace(staging, paths.ConfigDirectory, StringComparison.Ordinal),
+                    File = finding.File.Replace(staging, paths.ConfigDirectory, StringComparison.Ordinal),
+                    Advice = finding.Advice.Replace(staging, paths.ConfigDirectory, StringComparison.Ordinal),
                 })],
             };
         }

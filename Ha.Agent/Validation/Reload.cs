@@ -19,7 +19,7 @@ internal static class Reload
     public static string? FindObstacle(AgentPaths paths, string node, out bool isUnnoticed)
     {
         isUnnoticed = false;
-        if (!SystemdNotice.IsHeard)
+        if (!SystemdNotice.IsSupervised)
         {
             return "reloading requires systemd; restart the agent to apply configuration changes "
                 + "(its groups switch over during the restart)";
@@ -28,7 +28,7 @@ internal static class Reload
         var reading = BootstrapFiles.Read(paths.ConfigDirectory, node);
         if (reading.Configuration is not { } configuration)
         {
-            var first = reading.Findings.First(one => one.Severity == Ha.Core.Primitives.FindingSeverity.Error);
+            var first = reading.Findings.First(finding => finding.Severity == Ha.Core.Primitives.FindingSeverity.Error);
             return $"not reloaded, because the configuration has errors; {first}; "
                 + "run `ha-agent check-config` to list all of them";
         }

@@ -29,7 +29,8 @@ internal sealed class AddressDefence(ManagedAddresses addresses, KeeperCallbacks
             var source = local.Find(own => own.InterfaceIndex == link.Index && !own.IsRefused
                 && own.Address.AddressFamily == address.AddressFamily && addresses.IsHostAddress(own.Address));
             if (source is null) continue;
-            _ = frames.Send(link.Index, NeighbourFrames.Question(link.HardwareAddress.Span, source.Address, address));
+            _ = frames.Send(link.Index,
+                NeighbourFrames.AddressQuery(link.HardwareAddress.Span, source.Address, address));
         }
     }
 

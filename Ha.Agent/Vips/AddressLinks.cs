@@ -43,7 +43,7 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
             if (vip.Settings.Address.AddressFamily != address.AddressFamily) continue;
             if (vip.PlaceIndex == on)
             {
-                if (there) (vip.NetworkAwaitedUntil, vip.OrderLooks) = (default, VirtualIpResource.OrderLooks);
+                if (there) (vip.NetworkAwaitedUntil, vip.OrderChecks) = (default, VirtualIpResource.OrderChecks);
                 else if (wasLast ??= !HasOwnAddress(on, address.AddressFamily))
                     vip.NetworkAwaitedUntil = LoopClocks.Monotonic + NetworkTimeout;
                 vip.CheckAt = default;
@@ -102,8 +102,9 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
         ?? (link?.Kind is "bond" or "team" ? TimeSpan.FromMilliseconds(500) : TimeSpan.Zero);
 
     private bool HasOwnAddress(int interfaceIndex, AddressFamily family) =>
-        routes.ListAddresses().Exists(one => one.InterfaceIndex == interfaceIndex && one.Address.AddressFamily == family
-            && !one.Address.IsIPv6LinkLocal && addresses.IsHostAddress(one.Address));
+        routes.ListAddresses()
+            .Exists(address => address.InterfaceIndex == interfaceIndex && address.Address.AddressFamily == family
+            && !address.Address.IsIPv6LinkLocal && addresses.IsHostAddress(address.Address));
 
     /// <summary>False during the debounce time of a carrier loss.</summary>
     private static bool Lacks(ManagedAddress vip, NetworkInterface? link, MonotonicTime now)
@@ -124,10 +125,10 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
         vip.LackedSince = MonotonicTime.Never;
         if (vip.Phase != AddressPhase.Held) return WaitCondition.None;
         if (vip.AwayFor is not null) return PutBack(vip, now);
-        if (vip.OrderLooks > 0 && callbacks.MayClaim())
+        if (vip.OrderChecks > 0 && callbacks.MayClaim())
         {
-            vip.OrderLooks = resource.PutBehindOwn(vip, addresses.IsHostAddress) ? 0 : vip.OrderLooks - 1;
-            if (vip.OrderLooks > 0) vip.CheckAt = now + OrderPause;
+            vip.OrderChecks = resource.PutBehindOwn(vip, addresses.IsHostAddress) ? 0 : vip.OrderChecks - 1;
+            if (vip.OrderChecks > 0) vip.CheckAt = now + OrderPause;
         }
 
         // A link that flaps is not answered by a storm.

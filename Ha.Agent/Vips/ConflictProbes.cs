@@ -8,26 +8,26 @@ namespace Ha.Agent.Vips;
 internal sealed class ConflictProbes(
     VirtualIpResource resource, FrameSocket frames, Func<string, string?> nodeOf) : IDisposable
 {
-    private readonly ConcurrentQueue<Probe> asked = new();
+    private readonly ConcurrentQueue<Probe> requested = new();
     private readonly List<Probe> running = [];
 
-    public bool Any => running.Count > 0 || !asked.IsEmpty;
+    public bool Any => running.Count > 0 || !requested.IsEmpty;
 
     public MonotonicTime Next
     {
         get
         {
-            var next = asked.IsEmpty ? MonotonicTime.Never : default;
+            var next = requested.IsEmpty ? MonotonicTime.Never : default;
             foreach (var probe in running) next = MonotonicTime.Min(next, probe.Due);
             return next;
         }
     }
 
     /// <summary>May be called on any thread.</summary>
-    public void Begin(ManagedAddress vip, Action<OperationResult> done) => asked.Enqueue(new Probe(vip, done));
+    public void Begin(ManagedAddress vip, Action<OperationResult> done) => requested.Enqueue(new Probe(vip, done));
 
     /// <summary>True if the claim concerns an address that is being probed.</summary>
-    public bool Answered(NeighbourClaim claim)
+    public bool TakeClaim(NeighbourClaim claim)
     {
         var index = running.FindIndex(probe => probe.Vip.Settings.Address.Equals(claim.Address)
             && probe.Link.Index == claim.InterfaceIndex
@@ -42,7 +42,7 @@ internal sealed class ConflictProbes(
             vip.Foreign = claim.HardwareText;
             vip.ForeignNode = nodeOf(claim.HardwareText);
             vip.ForeignSilence = 0;
-            vip.AskAt = vip.CheckAt = default;
+            vip.NextRequestAt = vip.CheckAt = default;
             vip.WaitsFor = null;
         }
 
@@ -58,7 +58,7 @@ internal sealed class ConflictProbes(
     /// <summary>Sends the probes that are due, and starts the addresses that got no response.</summary>
     public void Advance(MonotonicTime now)
     {
-        while (asked.TryDequeue(out var probe))
+        while (requested.TryDequeue(out var probe))
         {
             if (Prepare(probe)) running.Add(probe);
             else probe.Done(resource.Run(probe.Vip, OperationKind.Start));
@@ -83,7 +83,7 @@ internal sealed class ConflictProbes(
 
     public void Dispose()
     {
-        while (asked.TryDequeue(out var probe)) running.Add(probe);
+        while (requested.TryDequeue(out var probe)) running.Add(probe);
         foreach (var probe in running) probe.Done(new(OperationOutcome.Cancelled, "The agent is shutting down."));
         running.Clear();
     }

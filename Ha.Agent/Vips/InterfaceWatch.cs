@@ -70,24 +70,24 @@ internal sealed class InterfaceWatch
 
     /// <summary>Derives the changes that were lost in an overrun of the kernel's notifications.</summary>
     public void Compare(
-        List<NetworkInterface> links, List<InterfaceAddress> present, Action<NetworkChange> hear)
+        List<NetworkInterface> links, List<InterfaceAddress> present, Action<NetworkChange> onChange)
     {
         foreach (var (index, one) in known.ToList())
         {
             if (!one.IsGone && links.TrueForAll(link => link.Index != index))
-                hear(new(NetworkChangeKind.LinkGone, index, one.Last, null, 0));
+                onChange(new(NetworkChangeKind.LinkGone, index, one.Last, null, 0));
         }
 
         foreach (var (index, address) in addresses.ToList())
         {
-            if (!present.Exists(one => one.InterfaceIndex == index && one.Address.Equals(address)))
-                hear(new(NetworkChangeKind.AddressGone, index, null, address, 0));
+            if (!present.Exists(assigned => assigned.InterfaceIndex == index && assigned.Address.Equals(address)))
+                onChange(new(NetworkChangeKind.AddressGone, index, null, address, 0));
         }
 
         foreach (var one in present)
         {
             if (!addresses.Contains((one.InterfaceIndex, one.Address)))
-                hear(new(NetworkChangeKind.Address, one.InterfaceIndex, null, one.Address, one.PrefixLength));
+                onChange(new(NetworkChangeKind.Address, one.InterfaceIndex, null, one.Address, one.PrefixLength));
         }
     }
 

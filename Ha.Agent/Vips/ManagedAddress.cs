@@ -93,7 +93,7 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     public MonotonicTime NetworkAwaitedUntil { get; set; }
 
     /// <summary>The remaining checks for a host address that was added after the virtual IP.</summary>
-    public int OrderLooks { get; set; }
+    public int OrderChecks { get; set; }
 
     /// <summary>Hardware address of another host that had it when it was to be started here; null: none.</summary>
     public string? Foreign { get; set; }
@@ -128,13 +128,13 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     public MonotonicTime NextDefence { get; set; }
 
     /// <summary>Keeper: when the link is asked who has the address, while this node has not.</summary>
-    public MonotonicTime AskAt { get; set; }
+    public MonotonicTime NextRequestAt { get; set; }
 
     /// <summary>Keeper: questions since the last answer.</summary>
-    public int Asked { get; set; }
+    public int Requests { get; set; }
 
     /// <summary>Keeper: the link that was asked last; 0: none is shared with others.</summary>
-    public int AskedLink { get; set; }
+    public int QueriedLink { get; set; }
 
     /// <summary>Keeper: the owner that was last reported to the engine.</summary>
     public AddressMapping? Reported { get; set; }
@@ -180,8 +180,8 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
         NextRenewal = MonotonicTime.Never;
         (Lost, AwayFor, Foreign) = (null, null, null);
         Course++;
-        AskAt = default;
-        Asked = AskedLink = 0;
+        NextRequestAt = default;
+        Requests = QueriedLink = 0;
     }
 
     /// <summary>After two moves in a row the new owner forwards to this node, and this node to the first one.</summary>

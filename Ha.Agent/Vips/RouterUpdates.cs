@@ -27,7 +27,7 @@ internal sealed class RouterUpdates(KeeperCallbacks callbacks, RouteSocket route
         {
             if (!vip.IsServing || !callbacks.MayClaim()) return;
             foreach (var target in targets)
-                _ = frames.Send(link.Index, NeighbourFrames.Question(link.HardwareAddress.Span, address, target));
+                _ = frames.Send(link.Index, NeighbourFrames.AddressQuery(link.HardwareAddress.Span, address, target));
         }
     }
 }

@@ -212,7 +212,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         neighbours.Read(addresses.IsManaged, claims);
         foreach (var claim in claims)
         {
-            if (probes.Answered(claim)) continue;
+            if (probes.TakeClaim(claim)) continue;
             foreach (var vip in addresses.All)
                 if (vip.Settings.Address.Equals(claim.Address)) Duplicates.Observe(vip, claim);
             // A response to this node's probe misleads no client, so it needs no defence.
@@ -264,11 +264,11 @@ internal sealed class VirtualIpKeeper : IDisposable
 
         probes.Advance(now);
         foreach (var vip in heals.TakeDue(addresses.All, now)) vip.AnnounceAt = now + callbacks.ReturnDelay();
-        var look = guardChanged;
+        var mustCheck = guardChanged;
         guardChanged = false;
         foreach (var vip in addresses.All)
         {
-            if (look && vip.StrayCheckAt == MonotonicTime.Never) vip.StrayCheckAt = now + StrayTimeout;
+            if (mustCheck && vip.StrayCheckAt == MonotonicTime.Never) vip.StrayCheckAt = now + StrayTimeout;
             links.CheckPlacement(vip, now);
             leases.Renew(vip, now);
             if (now >= vip.StrayCheckAt) leases.RemoveStray(vip);
@@ -293,7 +293,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         {
             next = MonotonicTime.Min(
                 next, vip.NextRenewal, vip.StrayCheckAt, vip.DefendAt, vip.AnnounceAt, vip.RouterUpdateAt);
-            if (vip.Phase == AddressPhase.Absent) next = MonotonicTime.Min(next, vip.AskAt);
+            if (vip.Phase == AddressPhase.Absent) next = MonotonicTime.Min(next, vip.NextRequestAt);
             if (vip.Phase is AddressPhase.Held or AddressPhase.Absent) next = MonotonicTime.Min(next, vip.CheckAt);
             if (vip.Left is { } left)
                 next = vip.Phase == AddressPhase.Draining ? MonotonicTime.Min(next, left.NextPoll) : default;

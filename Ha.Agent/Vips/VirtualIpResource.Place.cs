@@ -20,7 +20,7 @@ internal sealed partial class VirtualIpResource
         if (vip is not { Phase: AddressPhase.Held, AwayFor: null, Claim: { } claim, Link: { } held })
             return FindPlacement(vip);
         return routes.FindInterface(held.Index) is { } link
-            ? Judge(vip.Settings, claim, link)
+            ? CheckLink(vip.Settings, claim, link)
             : NoInterface(vip.Settings, held.Name);
     }
 
@@ -39,7 +39,7 @@ internal sealed partial class VirtualIpResource
             if (route is not { IsConnected: true })
             {
                 // Without its interface a network has no routes.
-                if (link is { IsUp: false }) return Judge(settings, null, link);
+                if (link is { IsUp: false }) return CheckLink(settings, null, link);
                 if (Find(vip) is not { } here) return NoNetwork(vip);
                 route = new RouteFound(here.InterfaceIndex, here.PrefixLength, IsConnected: true);
             }
@@ -58,7 +58,7 @@ internal sealed partial class VirtualIpResource
 
         var claim = new VipClaim(link.Index, address, prefix.Value, settings.Label,
             Broadcast(settings, address, prefix.Value), settings.LeaseSeconds);
-        var place = Judge(settings, claim, link);
+        var place = CheckLink(settings, claim, link);
         if (place.Problem.Length > 0 || LoopClocks.Monotonic >= vip.NetworkAwaitedUntil) return place;
         return place with
         {
@@ -76,11 +76,11 @@ internal sealed partial class VirtualIpResource
     {
         if (vip is not { IsServing: true, Claim: { } claim, Link: { } link }
             || claim.Address.AddressFamily != AddressFamily.InterNetwork) return true;
-        var here = routes.ListAddresses().FindAll(one => one.InterfaceIndex == claim.InterfaceIndex);
-        if (here.Find(one => one.Address.Equals(claim.Address)) is not { } held) return true;
-        here.RemoveAll(one => !AreOfOneNetwork(one, held));
-        if (here.Find(static one => !one.IsSecondary) is not { } first || isOwn(first.Address)
-            || !here.Exists(one => isOwn(one.Address))) return true;
+        var here = routes.ListAddresses().FindAll(address => address.InterfaceIndex == claim.InterfaceIndex);
+        if (here.Find(address => address.Address.Equals(claim.Address)) is not { } held) return true;
+        here.RemoveAll(address => !AreOfOneNetwork(address, held));
+        if (here.Find(static address => !address.IsSecondary) is not { } first || isOwn(first.Address)
+            || !here.Exists(address => isOwn(address.Address))) return true;
         if (first != held) return false;
         // Otherwise the others would go with it.
         if (!KeepSecondaryAddresses(link.Name)) return true;
@@ -92,8 +92,10 @@ internal sealed partial class VirtualIpResource
     /// <summary>Whether another address of the interface has a wider network that covers this one.</summary>
     private static bool IsWithin(VipClaim claim, List<InterfaceAddress> present) =>
         claim.Address.AddressFamily == AddressFamily.InterNetwork && claim.PrefixLength < 32
-        && present.Exists(one => one.InterfaceIndex == claim.InterfaceIndex && one.PrefixLength < claim.PrefixLength
-            && AreOfOneNetwork(one, new InterfaceAddress(one.InterfaceIndex, claim.Address, one.PrefixLength, "")));
+        && present.Exists(
+            address => address.InterfaceIndex == claim.InterfaceIndex && address.PrefixLength < claim.PrefixLength
+            && AreOfOneNetwork(address,
+                new InterfaceAddress(address.InterfaceIndex, claim.Address, address.PrefixLength, "")));
 
     private static bool AreOfOneNetwork(InterfaceAddress left, InterfaceAddress right)
     {
@@ -102,7 +104,7 @@ internal sealed partial class VirtualIpResource
             && left.PrefixLength > 0 && (Number(left) ^ Number(right)) >> (32 - left.PrefixLength) == 0;
     }
 
-    private static AddressPlace Judge(VirtualIpSettings vip, VipClaim? claim, NetworkInterface link)
+    private static AddressPlace CheckLink(VirtualIpSettings vip, VipClaim? claim, NetworkInterface link)
     {
         if (!link.IsUp)
         {
@@ -124,7 +126,7 @@ internal sealed partial class VirtualIpResource
         var address = vip.Settings.Address;
         // It was on one: that is what it waits for first.
         if (vip.PlaceIndex != 0 && routes.FindInterface(vip.PlaceIndex) is { } before
-            && Judge(vip.Settings, null, before) is { Problem.Length: > 0 } place) return place;
+            && CheckLink(vip.Settings, null, before) is { Problem.Length: > 0 } place) return place;
         return new(null, null, $"{address} is not in any subnet of this node. Specify the prefix and the interface "
             + $"({address}/24/eth0), or give the node an address in that subnet.",
             vip.PlaceIndex != 0 || AnyInterfaceIsBare(address.AddressFamily)
@@ -135,8 +137,10 @@ internal sealed partial class VirtualIpResource
     private bool AnyInterfaceIsBare(AddressFamily family)
     {
         var addresses = routes.ListAddresses();
-        return routes.ListInterfaces().Exists(link => link is { IsLoopback: false, AsksNeighbours: true, IsPort: false }
-            && !(link is { IsUp: true, HasCarrier: true } && addresses.Exists(one => one.InterfaceIndex == link.Index
-                && one.Address.AddressFamily == family && !one.Address.IsIPv6LinkLocal)));
+        return routes.ListInterfaces()
+            .Exists(link => link is { IsLoopback: false, ResolvesNeighbours: true, IsPort: false }
+            && !(link is { IsUp: true, HasCarrier: true }
+                && addresses.Exists(address => address.InterfaceIndex == link.Index
+                && address.Address.AddressFamily == family && !address.Address.IsIPv6LinkLocal)));
     }
 }

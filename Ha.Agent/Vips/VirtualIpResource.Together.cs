@@ -42,7 +42,7 @@ internal sealed partial class VirtualIpResource
         for (var i = 0; i < vips.Length; i++)
         {
             var vip = vips[i];
-            if (present.Find(one => Is(vip, one)) is { } here)
+            if (present.Find(address => Is(vip, address)) is { } here)
             {
                 if (!here.IsRefused)
                 {
@@ -148,7 +148,7 @@ internal sealed partial class VirtualIpResource
     {
         var results = new OperationResult[vips.Length];
         Array.Fill(results, OperationResult.Succeeded());
-        var found = routes.ListAddresses().FindAll(one => Array.Exists(vips, vip => Is(vip, one)));
+        var found = routes.ListAddresses().FindAll(assigned => Array.Exists(vips, vip => Is(vip, assigned)));
         var errors = routes.RemoveAddresses(found);
         for (var i = 0; i < errors.Length; i++)
         {

@@ -8,7 +8,7 @@ namespace Ha.Agent.Vips;
 internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer announcer)
 {
     /// <summary>Each check moves one virtual IP behind the host's address.</summary>
-    public const int OrderLooks = 10;
+    public const int OrderChecks = 10;
 
     private const int RouterUpdates = 3;
 
@@ -96,7 +96,7 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
         var label = found.Label.Length > 0 && found.Label != link.Name ? found.Label : null;
         Hold(vip, new VipClaim(link.Index, settings.Address, found.PrefixLength, label,
             Broadcast(settings, settings.Address, found.PrefixLength), settings.LeaseSeconds), link);
-        vip.OrderLooks = OrderLooks;
+        vip.OrderChecks = OrderChecks;
         // What was put there for ever, or nearly runs out, begins its lease at once.
         if (vip.Renewal is not null) vip.NextRenewal = LoopClocks.Monotonic;
     }

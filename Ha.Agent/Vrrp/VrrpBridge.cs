@@ -111,7 +111,7 @@ internal sealed class VrrpBridge : IDisposable
         // A router begins as the master if the probes have found its addresses here.
         foreach (var instances in wanted.Where(group => !groups.ContainsKey(group.Key) && group.All(IsProbed)))
             groups[instances.Key] =
-                new([.. instances.Select(one => new RouterLink(one, Holds(one), routes ??= new()))]);
+                new([.. instances.Select(other => new RouterLink(other, Holds(other), routes ??= new()))]);
     }
 
     private void Advance(string id, BridgedGroup group, ClusterSnapshot cluster, MonotonicTime now)

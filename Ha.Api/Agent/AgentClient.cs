@@ -14,7 +14,7 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
     private const int MaxConcurrentRequests = 16;
 
     private readonly string path = Path.Combine(options.RuntimeDirectory, ControlProtocol.SocketName);
-    private readonly SemaphoreSlim questions = new(MaxConcurrentRequests);
+    private readonly SemaphoreSlim slots = new(MaxConcurrentRequests);
     private readonly Lock gate = new();
     private ImmutableArray<AgentListener> listeners = [];
     private volatile AgentState state = AgentState.Nothing;
@@ -47,18 +47,18 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
         RequestAsync(request, timeout, static reply => reply, cancel);
 
     public Task SendToPeersAsync(PeerMessage message, CancellationToken cancel) =>
-        RequestAsync(new(ControlMethod.Tell) { Message = message }, cancel);
+        RequestAsync(new(ControlMethod.SendToPeers) { Message = message }, cancel);
 
     /// <summary>Handles the other nodes' messages of one topic until it is canceled.</summary>
     /// <param name="poll">Runs before each batch of messages, and at least once a second.</param>
     public async Task ServePeersAsync(
         string topic, Func<PeerMessage, CancellationToken, Task> handle, Action? poll, CancellationToken cancel)
     {
-        using var news = Listen(eventCapacity: 0);
+        using var listener = Listen(eventCapacity: 0);
         while (!cancel.IsCancellationRequested)
         {
             poll?.Invoke();
-            foreach (var message in news.Take().Messages.Where(message => message.Topic == topic))
+            foreach (var message in listener.Take().Messages.Where(message => message.Topic == topic))
             {
                 try
                 {
@@ -71,7 +71,7 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
                 }
             }
 
-            await news.WaitAsync(poll is null ? Timeout.InfiniteTimeSpan : TimeSpan.FromSeconds(1), cancel)
+            await listener.WaitAsync(poll is null ? Timeout.InfiniteTimeSpan : TimeSpan.FromSeconds(1), cancel)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
@@ -110,7 +110,7 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
         var sent = false;
         try
         {
-            await questions.WaitAsync(limit.Token);
+            await slots.WaitAsync(limit.Token);
             try
             {
                 await using var connection = await ControlConnection.OpenAsync(path, limit.Token);
@@ -120,14 +120,14 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
             }
             finally
             {
-                questions.Release();
+                slots.Release();
             }
         }
         catch (Exception error) when (!cancel.IsCancellationRequested && IsConnectionFault(error)
             && error is not AgentUnavailableException) // a rejection counts as a response
         {
             throw sent
-                ? new AgentUnavailableException(AgentFault.NoAnswer,
+                ? new AgentUnavailableException(AgentFault.NoResponse,
                     $"The local agent received the request but did not respond within {timeout.TotalSeconds:0} s. " +
                     "The request may or may not have run.", error)
                 : NotRunning(error);
@@ -198,11 +198,12 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
 
     private void Apply(ControlPush push)
     {
-        var heard = clock.GetTimestamp();
+        var receivedAt = clock.GetTimestamp();
         if (push.Snapshot is { } snapshot)
-            SetState(now => now with { Connected = true, Snapshot = snapshot, HeardAt = heard });
+            SetState(now => now with { Connected = true, Snapshot = snapshot, ReceivedAt = receivedAt });
         else if (push.Alive is { } alive)
-            SetState(now => now with { Connected = true, Alive = alive, HeardAt = heard }, quietly: state.Connected);
+            SetState(now => now with { Connected = true, Alive = alive, ReceivedAt = receivedAt },
+                quietly: state.Connected);
         else if (push.Entry is { } entry)
             Publish(entry);
         else if (push.Message is { } message)
@@ -240,7 +241,7 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
 
     public override void Dispose()
     {
-        questions.Dispose();
+        slots.Dispose();
         base.Dispose();
     }
 }

@@ -22,11 +22,11 @@ internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDis
     {
         lock (gate)
         {
-            var news = new AgentUpdates(lostEntries, [.. entries], [.. messages]);
+            var updates = new AgentUpdates(lostEntries, [.. entries], [.. messages]);
             entries.Clear();
             messages.Clear();
             lostEntries = false;
-            return news;
+            return updates;
         }
     }
 

@@ -2,8 +2,8 @@ namespace Ha.Api.Agent;
 
 /// <summary>The last known state of the agent, replaced with every push.</summary>
 /// <param name="Connected">Whether the subscription is active.</param>
-/// <param name="HeardAt">The monotonic timestamp of the last push.</param>
-internal sealed record AgentState(bool Connected, ClusterSnapshot? Snapshot, AliveSign? Alive, long HeardAt)
+/// <param name="ReceivedAt">The monotonic timestamp of the last push.</param>
+internal sealed record AgentState(bool Connected, ClusterSnapshot? Snapshot, AliveSign? Alive, long ReceivedAt)
 {
     /// <summary>A healthy agent pushes a keepalive every second.</summary>
     private static readonly TimeSpan FreshFor = TimeSpan.FromSeconds(3);
@@ -13,7 +13,7 @@ internal sealed record AgentState(bool Connected, ClusterSnapshot? Snapshot, Ali
     /// <summary>The time since the last push, plus any stall of the heartbeat loop.</summary>
     public TimeSpan? Age(TimeProvider clock) => Snapshot is null
         ? null
-        : clock.GetElapsedTime(HeardAt) + TimeSpan.FromMilliseconds(Alive?.LastLoopMs ?? 0);
+        : clock.GetElapsedTime(ReceivedAt) + TimeSpan.FromMilliseconds(Alive?.LastLoopMs ?? 0);
 
     /// <summary>Role probes rely only on a fresh snapshot.</summary>
     public bool IsFresh(TimeProvider clock) => Connected && Age(clock) <= FreshFor;

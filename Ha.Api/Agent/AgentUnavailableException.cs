@@ -13,7 +13,7 @@ internal enum AgentFault
     NotRunning,
 
     /// <summary>The request was sent without a response, so its outcome is unknown.</summary>
-    NoAnswer,
+    NoResponse,
 
     /// <summary>The agent could not parse the request: the two programs are incompatible.</summary>
     Refused,

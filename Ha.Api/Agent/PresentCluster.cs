@@ -28,19 +28,19 @@ internal sealed record PresentCluster(ClusterSituation Situation, ClusterFacts F
     }
 
     public Simulation Simulate(
-        ActiveConfiguration configuration, ClusterState supposed, ImmutableArray<string> suppositions)
+        ActiveConfiguration configuration, ClusterState assumed, ImmutableArray<string> assumptions)
     {
         var walk =
             SimulatedWalk.Run(configuration, SimulatedReconfiguration.Adopt(Active, configuration, Situation.State),
-            SimulatedReconfiguration.Adopt(Active, configuration, supposed));
+            SimulatedReconfiguration.Adopt(Active, configuration, assumed));
         var first = walk.Transitions[0];
         return new Simulation
         {
-            Suppositions = suppositions,
+            Suppositions = assumptions,
             Groups = [.. walk.Groups.Select(group => new SimulatedFate(
                 group.Group, group.Effect, group.Before, group.After,
-                first.Placements.First(one => one.Group == group.Group).Reason,
-                NodeVerdicts.Of(configuration.Groups.First(one => one.Id == group.Group), first.Decided.Plan)))],
+                first.Placements.First(placement => placement.Group == group.Group).Reason,
+                NodeVerdicts.Of(configuration.Groups.First(other => other.Id == group.Group), first.Decided.Plan)))],
             Steps = [.. Turns(walk).Index().SelectMany(turn => turn.Item.Select(action =>
                 new SimulatedStep(turn.Index + 1, action.Node, action.Resource, action.Kind)))],
             Remarks = first.Decided.Plan.Remarks,

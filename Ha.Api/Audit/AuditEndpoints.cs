@@ -43,22 +43,22 @@ internal static class AuditEndpoints
         TimeProvider clock)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
-        var most = QueryValues.Limit(limit, DefaultLimit, MaxLimit, errors);
+        var max = QueryValues.Limit(limit, DefaultLimit, MaxLimit, errors);
         if (order is not (null or "arrival" or "time")) errors.Add(new("?order", "Must be 'arrival' or 'time'."));
         if (errors.Count > 0) return ProblemResult.Malformed(errors.ToImmutable());
         var filter = new AuditFilter(LocalNode(agent), actor, node);
         var byTime = order == "time";
-        var rows = byTime ? ByTime(cursor, most + 1, filter, store, clock) : ByArrival(cursor, most + 1, filter, store);
+        var rows = byTime ? ByTime(cursor, max + 1, filter, store, clock) : ByArrival(cursor, max + 1, filter, store);
         if (rows is null)
         {
             return ProblemResult.Malformed(
                 new ProblemError("?cursor", "Invalid cursor. Use the cursor from a page's 'nextLink'."));
         }
 
-        var shown = rows.Take(most).Select(row => row.ToEntry(filter.LocalNode)).ToImmutableArray();
+        var shown = rows.Take(max).Select(row => row.ToEntry(filter.LocalNode)).ToImmutableArray();
         var query = Parameter("actor", actor) + Parameter("node", node) + Parameter("order", order);
-        return TypedResults.Ok(new Page<AuditEntry>(shown, rows.Count > most
-            ? $"/api/v1/audit?limit={most}{query}&cursor={(byTime ? shown[^1].Uid : $"{shown[^1].Id}")}" : null));
+        return TypedResults.Ok(new Page<AuditEntry>(shown, rows.Count > max
+            ? $"/api/v1/audit?limit={max}{query}&cursor={(byTime ? shown[^1].Uid : $"{shown[^1].Id}")}" : null));
     }
 
     private static IResult Export(AuditStore store, AgentClient agent, HttpContext context)

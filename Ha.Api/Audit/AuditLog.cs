@@ -67,7 +67,7 @@ internal sealed class AuditLog(
         if (note.IsDryRun) return;
         var target = note.Target ?? AuditTargets.OfRoute(context);
         var summary = endpoint.Metadata.GetMetadata<IEndpointSummaryMetadata>()?.Summary ?? "";
-        var asked = context.Request.Headers[ForHeader].ToString();
+        var requested = context.Request.Headers[ForHeader].ToString();
         Store(new()
         {
             AtMicroseconds = clock.GetUtcNow().ToMicroseconds(),
@@ -76,7 +76,7 @@ internal sealed class AuditLog(
             Node = agent.State.Snapshot?.Node,
             Actor = actor,
             From = AddressOf(context),
-            For = asked.Length is 0 or > MaxClientLength ? null : asked,
+            For = requested.Length is 0 or > MaxClientLength ? null : requested,
             What = Shorten(note.What ?? summary, MaxText),
             TargetKind = target.Kind,
             TargetName = Shorten(target.Name, MaxValue),

@@ -27,13 +27,13 @@ internal sealed class AuditReplication(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var news = agent.Listen(eventCapacity: 0);
+        using var listener = agent.Listen(eventCapacity: 0);
         var (arrival, publication) = (Task.CompletedTask, Task.CompletedTask);
         while (!stoppingToken.IsCancellationRequested)
         {
-            if (arrival.IsCompleted) arrival = news.WaitAsync(IdleInterval, stoppingToken);
+            if (arrival.IsCompleted) arrival = listener.WaitAsync(IdleInterval, stoppingToken);
             if (publication.IsCompleted) publication = published.WaitAsync(IdleInterval, stoppingToken);
-            if (await StepAsync(news.Take().Messages, stoppingToken))
+            if (await StepAsync(listener.Take().Messages, stoppingToken))
                 await Task.WhenAny(arrival, Task.Delay(BusyInterval, clock, stoppingToken));
             else await Task.WhenAny(arrival, publication);
         }

@@ -202,12 +202,12 @@ internal static class ConfigurationEndpoints
         if (versions.All(version => version is null)) return null;
         var kept = await HistoryAsync(agent, cancel);
         var unknown = versions.FirstOrDefault(version =>
-            version is not null && kept.All(one => one.Version != version));
+            version is not null && kept.All(other => other.Version != version));
         return unknown is null ? null : Unknown(unknown, kept);
     }
 
     private static ProblemResult Unknown(string version, ImmutableArray<ConfigurationView> kept) => new(
         ProblemType.UnknownVersion,
         $"Version {version} is not retained on this node. The newest versions are "
-        + $"{string.Join(", ", kept.Take(10).Select(one => one.Version))}.");
+        + $"{string.Join(", ", kept.Take(10).Select(other => other.Version))}.");
 }

@@ -19,7 +19,7 @@ internal sealed class OperationRules : IOperationFilter
             operation.Description = $"Deprecated: use {alias.Successor} instead. {operation.Description}";
         }
         AddProblems(
-            operation, context, metadata.OfType<PossibleProblems>().SelectMany(answer => answer.Types).Distinct());
+            operation, context, metadata.OfType<PossibleProblems>().SelectMany(response => response.Types).Distinct());
         foreach (var known in metadata.OfType<KnownQuery>().SelectMany(query => query.Parameters))
             Describe(operation, known);
         foreach (var inPath in operation.Parameters ?? [])

@@ -58,13 +58,13 @@ internal static class DrillEndpoints
     private static Results<Ok<Page<DrillReport>>, ProblemResult> List(string? limit, SqliteFile<HistoryContext> file)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
-        var most = QueryValues.Limit(limit, Usual, MaxDrills, errors);
+        var max = QueryValues.Limit(limit, Usual, MaxDrills, errors);
         if (errors.Count > 0) return ProblemResult.Malformed(errors.ToImmutable());
-        return TypedResults.Ok(new Page<DrillReport>([.. Read(file, most)], null));
+        return TypedResults.Ok(new Page<DrillReport>([.. Read(file, max)], null));
     }
 
     private static Results<Ok<DrillReport>, ProblemResult> Find(string id, SqliteFile<HistoryContext> file) =>
-        Read(file, MaxDrills).FirstOrDefault(one => one.Id == id) is { } found ? TypedResults.Ok(found)
+        Read(file, MaxDrills).FirstOrDefault(report => report.Id == id) is { } found ? TypedResults.Ok(found)
             : new ProblemResult(ProblemType.NotFound,
                 $"Drill '{id}' is not among the last {MaxDrills} drills on this node.");
 
@@ -72,8 +72,8 @@ internal static class DrillEndpoints
     private static IEnumerable<DrillReport> Read(SqliteFile<HistoryContext> file, int most) => file.Use(history =>
             Last(history, EventKind.DrillBegan, most).Concat(Last(history, EventKind.DrillEnded, most)).ToList())
         .Select(static row => DrillReport.Of(row.ToEvent())).OfType<DrillReport>()
-        .GroupBy(static one => one.Id).Select(static one => one.MaxBy(static report => report.EndedAt.HasValue)!)
-        .OrderByDescending(static one => one.StartedAt).Take(most);
+        .GroupBy(static other => other.Id).Select(static one => one.MaxBy(static report => report.EndedAt.HasValue)!)
+        .OrderByDescending(static other => other.StartedAt).Take(most);
 
     private static List<EventRow> Last(HistoryContext history, EventKind kind, int most) =>
     [

@@ -24,7 +24,7 @@ internal static class GroupMoves
     {
         var group = PathId.Decode(id);
         if (agent.State.Snapshot is not { } cluster) return StateReading.NoState;
-        if (cluster.Groups.All(one => one.Id != group))
+        if (cluster.Groups.All(other => other.Id != group))
             return new ProblemResult(ProblemType.UnknownGroup, $"Group '{group}' does not exist.");
         return TypedResults.Ok(new Page<GroupMove>(file.Use(history => Find(history, group)), null));
     }

@@ -24,25 +24,25 @@ internal static class DifferenceEndpoint
         AgentClient agent, HaproxyFiles own, FilesOfNodes others, CancellationToken cancel)
     {
         if (agent.State.Snapshot is not { } cluster) return StateReading.NoState;
-        var asked = others.CollectAsync(cluster.View?.Members.Where(node => node != cluster.Node) ?? [], cancel);
-        ImmutableArray<FilesOfNode> all = [.. await own.ReadAsync(cancel), .. await asked];
+        var request = others.CollectAsync(cluster.View?.Members.Where(node => node != cluster.Node) ?? [], cancel);
+        ImmutableArray<FilesOfNode> all = [.. await own.ReadAsync(cancel), .. await request];
         return TypedResults.Ok(new Page<HaproxyDifference>([.. Resources(cluster).SelectMany(resource =>
-            Of(resource, [.. all.Where(one => one.Resource == resource.Id)], cluster))], null));
+            Of(resource, [.. all.Where(files => files.Resource == resource.Id)], cluster))], null));
     }
 
     private static IEnumerable<ResourceSnapshot> Resources(ClusterSnapshot cluster) =>
         cluster.Groups.SelectMany(static group => group.Resources)
-            .Where(static one => one.Type == HaproxyEndpoints.Type);
+            .Where(static resource => resource.Type == HaproxyEndpoints.Type);
 
     private static IEnumerable<HaproxyDifference> Of(
         ResourceSnapshot resource, ImmutableArray<FilesOfNode> files, ClusterSnapshot cluster)
     {
         if (files.IsEmpty) return [];
-        var first = files.FirstOrDefault(one => ClientsComeTo(one.Node, cluster)) ?? files[0];
+        var first = files.FirstOrDefault(other => ClientsComeTo(other.Node, cluster)) ?? files[0];
         var missing = resource.ConfigurationDrift is null ? []
-            : cluster.Nodes.Select(static node => node.Name).Except(files.Select(static one => one.Node));
-        return files.SelectMany(static one => one.Unread)
-            .Concat(files.Where(one => one != first).SelectMany(one => one.ComparedWith(first)))
+            : cluster.Nodes.Select(static node => node.Name).Except(files.Select(static other => other.Node));
+        return files.SelectMany(static other => other.Unread)
+            .Concat(files.Where(other => other != first).SelectMany(other => other.ComparedWith(first)))
             .Concat(missing.Select(node => new HaproxyDifference
             {
                 Resource = resource.Id, Node = node, Path = first.Path, ComparedWith = first.Node,
@@ -51,5 +51,5 @@ internal static class DifferenceEndpoint
     }
 
     private static bool ClientsComeTo(string node, ClusterSnapshot cluster) => cluster.Groups.Any(group =>
-        group.ActiveOn.Contains(node) && group.Resources.Any(static one => one.Vip is not null));
+        group.ActiveOn.Contains(node) && group.Resources.Any(static resource => resource.Vip is not null));
 }

@@ -16,14 +16,14 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     /// <summary>Returns the responses that arrive within two seconds.</summary>
     public async Task<ImmutableArray<FilesOfNode>> CollectAsync(IEnumerable<string> nodes, CancellationToken cancel)
     {
-        var question = new PendingRequest([.. nodes]);
-        if (question.Awaited.IsEmpty) return [];
+        var request = new PendingRequest([.. nodes]);
+        if (request.Awaited.IsEmpty) return [];
         var id = Guid.NewGuid().ToString("N");
-        open[id] = question;
+        open[id] = request;
         try
         {
             await SendAsync(null, new FilesMessage(id, null), cancel);
-            await question.Done.Task.WaitAsync(WaitTimeout, clock, cancel);
+            await request.Done.Task.WaitAsync(WaitTimeout, clock, cancel);
         }
         catch (Exception error) when (error is TimeoutException or AgentUnavailableException)
         {
@@ -34,7 +34,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
             open.TryRemove(id, out _);
         }
 
-        return [.. question.Reported.Values.SelectMany(static one => one)];
+        return [.. request.Reported.Values.SelectMany(static one => one)];
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
@@ -43,9 +43,10 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     private async Task ReceiveAsync(PeerMessage message, CancellationToken cancel)
     {
         if (message.Node is not { } from
-            || JsonSerializer.Deserialize(message.Text, ApiJson.Shared.FilesMessage) is not { } said) return;
-        if (said.Files is null) await SendAsync(from, said with { Files = Pack(await own.ReadAsync(cancel)) }, cancel);
-        else if (open.TryGetValue(said.Question, out var question)) question.Receive(from, Unpack(said.Files));
+            || JsonSerializer.Deserialize(message.Text, ApiJson.Shared.FilesMessage) is not { } received) return;
+        if (received.Files is null)
+            await SendAsync(from, received with { Files = Pack(await own.ReadAsync(cancel)) }, cancel);
+        else if (open.TryGetValue(received.Question, out var request)) request.Receive(from, Unpack(received.Files));
     }
 
     private async Task SendAsync(string? node, FilesMessage message, CancellationToken cancel)
@@ -57,9 +58,10 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     private static byte[] Pack(ImmutableArray<FilesOfNode> files)
     {
         var packed = Compressed(files);
-        return packed.Length <= MaxPacked ? packed : Compressed([.. files.Select(static one => one with
+        return packed.Length <= MaxPacked ? packed : Compressed([.. files.Select(static other => other with
         {
-            Text = new([], $"{one.Path} on {one.Node} is too large to transfer. Compare it on the nodes with diff."),
+            Text =
+                new([], $"{other.Path} on {other.Node} is too large to transfer. Compare it on the nodes with diff."),
             Unread = [],
         })]);
     }
@@ -91,7 +93,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
         public void Receive(string node, ImmutableArray<FilesOfNode> files)
         {
             if (!Awaited.Contains(node) || files.IsDefault) return;
-            Reported[node] = [.. files.Select(one => one with { Node = node })];
+            Reported[node] = [.. files.Select(other => other with { Node = node })];
             if (Reported.Count == Awaited.Count) Done.TrySetResult();
         }
     }

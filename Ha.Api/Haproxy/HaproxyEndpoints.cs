@@ -101,8 +101,8 @@ internal static class HaproxyEndpoints
                 $"{status.Resource} is not running on {status.Node}, so this node cannot report its servers.");
         }
 
-        return status.Backends.FirstOrDefault(one => one.Name == backend)?.Servers
-            .FirstOrDefault(one => one.Name == server) is { } found
+        return status.Backends.FirstOrDefault(other => other.Name == backend)?.Servers
+            .FirstOrDefault(other => other.Name == server) is { } found
             ? TypedResults.Ok(found)
             : new ProblemResult(ProblemType.UnknownServer, $"{status.Resource} has no server {backend}/{server}.");
     }
@@ -157,7 +157,7 @@ internal static class HaproxyEndpoints
     }
 
     private static ImmutableArray<ResourceSnapshot> Resources(ClusterSnapshot snapshot) =>
-        [.. snapshot.Groups.SelectMany(group => group.Resources).Where(one => one.Type == Type)];
+        [.. snapshot.Groups.SelectMany(group => group.Resources).Where(resource => resource.Type == Type)];
 
     private static async Task<ImmutableArray<HaproxyStatus>> ReadAsync(AgentClient agent, CancellationToken cancel) =>
         (await agent.RequestAsync(new(ControlMethod.Haproxy), cancel)).Haproxy ?? [];
@@ -167,11 +167,12 @@ internal static class HaproxyEndpoints
     {
         var live = await ReadAsync(agent, cancel);
         var known = live.IsEmpty ? "this node has no HAProxy resource"
-            : $"this node has {string.Join(", ", live.Select(one => one.Resource))}";
+            : $"this node has {string.Join(", ", live.Select(status => status.Resource))}";
         if (resource is null && live.Length > 1)
             return (null, ProblemResult.Malformed([new("?resource",
                 $"Required if there are several HAProxy resources; {known}.")]));
-        return live.FirstOrDefault(one => resource is null || one.Resource == resource) is { } found ? (found, null)
+        return live.FirstOrDefault(status => resource is null || status.Resource == resource) is { } found
+            ? (found, null)
             : (null, new ProblemResult(ProblemType.UnknownResource,
                 $"No {Type}{(resource is null ? "" : $" '{resource}'")} was found; {known}."));
     }

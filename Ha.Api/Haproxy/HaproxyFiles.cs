@@ -5,7 +5,8 @@ internal sealed class HaproxyFiles(AgentClient agent, LoadedTexts loaded)
 {
     /// <summary>Whether the cluster runs an HAProxy itself.</summary>
     public static bool AreIn(ClusterSnapshot cluster) =>
-        cluster.Groups.Any(static group => group.Resources.Any(static one => one.Type == HaproxyEndpoints.Type));
+        cluster.Groups.Any(static group =>
+            group.Resources.Any(static resource => resource.Type == HaproxyEndpoints.Type));
 
     /// <exception cref="AgentUnavailableException">The agent did not supply the list of HAProxies.</exception>
     public async Task<ImmutableArray<FilesOfNode>> ReadAsync(CancellationToken cancel)
@@ -64,7 +65,7 @@ internal sealed record FilesOfNode(string Node, string Resource, string Path, st
         var all = after.Files.Concat(before.Files).DistinctBy(NameOf).Select(file => difference with
         {
             Path = file.Path, Lines = LineDifference.Of(LinesOf(before, file), LinesOf(after, file)),
-        }).Where(static one => !one.Lines.IsEmpty).ToImmutableArray();
+        }).Where(static other => !other.Lines.IsEmpty).ToImmutableArray();
         return !all.IsEmpty ? all
             : [difference with
             {
@@ -75,7 +76,7 @@ internal sealed record FilesOfNode(string Node, string Resource, string Path, st
     }
 
     private static ImmutableArray<string> LinesOf(ConfigurationText text, ConfigurationFile like) =>
-        text.Files.FirstOrDefault(one => NameOf(one) == NameOf(like))?.Lines ?? [];
+        text.Files.FirstOrDefault(file => NameOf(file) == NameOf(like))?.Lines ?? [];
 
     // Nodes may have it in different directories.
     private static string NameOf(ConfigurationFile file) => System.IO.Path.GetFileName(file.Path);

@@ -21,16 +21,17 @@ internal sealed class LoadedTexts(AgentClient agent, TimeProvider clock) : Backg
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var news = agent.Listen(eventCapacity: 1);
-        var looks = PollsAfterEvent;
+        using var listener = agent.Listen(eventCapacity: 1);
+        var polls = PollsAfterEvent;
         DateTimeOffset written = default;
         while (!stoppingToken.IsCancellationRequested)
         {
-            var now = known.Values.Select(static one => ConfigurationText.WrittenAt(one.Path)).DefaultIfEmpty().Max();
-            if (!news.Take().Entries.IsEmpty || now != written) looks = PollsAfterEvent;
+            var now = known.Values.Select(static loaded => ConfigurationText.WrittenAt(loaded.Path)).DefaultIfEmpty()
+                .Max();
+            if (!listener.Take().Entries.IsEmpty || now != written) polls = PollsAfterEvent;
             written = now;
-            if (looks > 0 && agent.State is { Connected: true, Snapshot: { } cluster } && HaproxyFiles.AreIn(cluster)
-                && await PollAsync(stoppingToken)) looks--;
+            if (polls > 0 && agent.State is { Connected: true, Snapshot: { } cluster } && HaproxyFiles.AreIn(cluster)
+                && await PollAsync(stoppingToken)) polls--;
             await Task.Delay(Pause, clock, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }

@@ -116,10 +116,10 @@ internal sealed record EventCursor(string Epoch, long RowId, long? At)
         if (text.Split('-') is [{ Length: 8 } epoch, var row]
             && Unsigned.TryParse(row, out long rowId))
             return new(epoch, rowId, null);
-        if (text.Split('-') is [{ Length: 8 } life, var number, var time]
+        if (text.Split('-') is [{ Length: 8 } historyId, var number, var time]
             && Unsigned.TryParse(number, out long id)
             && Unsigned.TryParse(time, out long at))
-            return new(life, id, at);
+            return new(historyId, id, at);
         errors.Add(new("?cursor", "Invalid cursor. Use the cursor from a page's 'nextLink'."));
         return null;
     }

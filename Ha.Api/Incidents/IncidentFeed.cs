@@ -24,12 +24,12 @@ internal sealed class IncidentFeed(AgentClient agent, TimeProvider clock) : Back
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var news = agent.Listen(eventCapacity: 0);
+        using var listener = agent.Listen(eventCapacity: 0);
         while (!stoppingToken.IsCancellationRequested)
         {
-            news.Take();
+            listener.Take();
             var wait = await TryRefreshAsync(stoppingToken)
-                ? news.WaitAsync(Timeout.InfiniteTimeSpan, stoppingToken)
+                ? listener.WaitAsync(Timeout.InfiniteTimeSpan, stoppingToken)
                 : Task.Delay(RetryInterval, clock, stoppingToken);
             await wait.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }

@@ -27,7 +27,7 @@ internal sealed class JournalFollower(AgentClient agent, IJournalSink sink, Time
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var news = agent.Listen(eventCapacity: 1); // only to be woken: the events are read by their positions
+        using var listener = agent.Listen(eventCapacity: 1); // only to be woken: the events are read by their positions
         while (!stoppingToken.IsCancellationRequested)
         {
             try
@@ -43,8 +43,8 @@ internal sealed class JournalFollower(AgentClient agent, IJournalSink sink, Time
                 await Task.Delay(Rest, clock, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 continue;
             }
-            await news.WaitAsync(Rest, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            news.Take();
+            await listener.WaitAsync(Rest, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            listener.Take();
         }
     }
 

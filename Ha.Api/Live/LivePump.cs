@@ -19,10 +19,10 @@ internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSe
     /// <param name="permissions">The present permissions of the token; null when it is no longer valid.</param>
     public async Task RunAsync(Func<ImmutableArray<Right>?> permissions, CancellationToken stop)
     {
-        using var news = agent.Listen(MaxEventsWaiting);
+        using var listener = agent.Listen(MaxEventsWaiting);
         while (true)
         {
-            var taken = news.Take();
+            var taken = listener.Take();
             var state = agent.State;
             // Read last, so that nothing that happened after a revocation is sent with the earlier permissions.
             if (permissions() is not { } rights) return;
@@ -37,7 +37,7 @@ internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSe
                 (connected, signSentAt) = (state.Connected, clock.GetTimestamp());
                 await client.Alive(state.Sign(clock));
             }
-            await news.WaitAsync(UntilNextDuty(), stop);
+            await listener.WaitAsync(UntilNextDuty(), stop);
         }
     }
 

@@ -30,8 +30,8 @@ internal static class MaskFilter
         while (result is INestedHttpResult nested) result = nested.Result;
         if (((result as Created<Person>)?.Location ?? (result as Created<DrillReport>)?.Location) is { } location)
             call.HttpContext.Response.Headers.Location = location;
-        return result is IValueHttpResult { Value: { } value } and IStatusCodeHttpResult answer
-            ? Results.Json(value, mask.Json, statusCode: answer.StatusCode) : result;
+        return result is IValueHttpResult { Value: { } value } and IStatusCodeHttpResult response
+            ? Results.Json(value, mask.Json, statusCode: response.StatusCode) : result;
     }
 
     private static object? Resolve(object? argument, ScriptIds ids) => argument switch

@@ -20,14 +20,14 @@ internal sealed class EventFeed(AgentClient agent, EventCounters counters, TimeP
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var news = agent.Listen(eventCapacity: 1); // only a signal: the events are read by position
+        using var listener = agent.Listen(eventCapacity: 1); // only a signal: the events are read by position
         while (!stoppingToken.IsCancellationRequested)
         {
-            news.Take();
+            listener.Take();
             var succeeded = await TryCatchUpAsync(stoppingToken);
             await Task.Delay(ReadInterval, clock, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (!succeeded) continue;
-            await news.WaitAsync(Timeout.InfiniteTimeSpan, stoppingToken)
+            await listener.WaitAsync(Timeout.InfiniteTimeSpan, stoppingToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }

@@ -129,7 +129,8 @@ internal static class MetricsEndpoint
             foreach (var on in ping.Nodes) text.State(on.State, ("ping_node", ping.Name), ("node", on.Node));
         text.Family("ha_fence_device_answers",
             "1 if the fence device responded to a node's status query about the target.");
-        foreach (var device in (cluster.Fencing?.Devices ?? []).DistinctBy(one => (one.Device, one.Target, one.By)))
+        foreach (var device in (cluster.Fencing?.Devices ?? [])
+            .DistinctBy(other => (other.Device, other.Target, other.By)))
             text.Flag(device.Answers, ("device", device.Device), ("target", device.Target), ("by", device.By));
     }
 }

@@ -42,14 +42,14 @@ internal sealed class CommandSender(
                 return new(new AcceptedOperation(made), null);
         }
         var reply = await agent.RequestAsync(new(ControlMethod.Command) { Command = command }, context.RequestAborted);
-        var answer = reply.Answer ?? throw new AgentUnavailableException(
+        var response = reply.Answer ?? throw new AgentUnavailableException(
             AgentFault.Refused, "The agent neither accepted nor rejected the command.");
-        if (answer.Rejection is { } rejection)
+        if (response.Rejection is { } rejection)
         {
             log.CommandAnswered(command.Actor, Describe(command), $"rejected: {rejection.Detail}");
             return new(null, rejection.ToProblem());
         }
-        var accepted = operations.Accept(Queued(answer.OperationId!, command));
+        var accepted = operations.Accept(Queued(response.OperationId!, command));
         if (key.Hash is not null) keys.Complete(key.Hash, accepted.Id);
         log.CommandAnswered(command.Actor, Describe(command), $"operation {accepted.Id}");
         return new(new AcceptedOperation(accepted), null);

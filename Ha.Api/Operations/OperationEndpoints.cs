@@ -37,14 +37,14 @@ internal static class OperationEndpoints
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
         var before = Cursor(cursor, errors);
-        var most = QueryValues.Limit(limit, DefaultLimit, MaxLimit, errors);
+        var max = QueryValues.Limit(limit, DefaultLimit, MaxLimit, errors);
         if (errors.Count > 0) return ProblemResult.Malformed(errors.ToImmutable());
-        var found = log.List(before, most + 1);
-        if (found.Count <= most) return TypedResults.Ok(new Page<CommandSnapshot>([.. found], null));
-        var last = found[most - 1];
+        var found = log.List(before, max + 1);
+        if (found.Count <= max) return TypedResults.Ok(new Page<CommandSnapshot>([.. found], null));
+        var last = found[max - 1];
         var next = $"{last.RequestedAt.ToMicroseconds()}-{PathId.Encode(last.Id)}";
         return TypedResults.Ok(new Page<CommandSnapshot>(
-            [.. found.Take(most)], $"{Path.TrimEnd('/')}?limit={most}&cursor={next}"));
+            [.. found.Take(max)], $"{Path.TrimEnd('/')}?limit={max}&cursor={next}"));
     }
 
     private static OperationCursor? Cursor(string? text, ImmutableArray<ProblemError>.Builder errors)

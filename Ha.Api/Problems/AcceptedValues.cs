@@ -17,7 +17,8 @@ internal static partial class AcceptedValues
         if (type is { IsEnum: false } && error.Path?.Split('.')[^1] is { } field)
         {
             type = type.GetProperties()
-                .FirstOrDefault(one => string.Equals(one.Name, field, StringComparison.OrdinalIgnoreCase))?.PropertyType
+                .FirstOrDefault(info =>
+                    string.Equals(info.Name, field, StringComparison.OrdinalIgnoreCase))?.PropertyType
                 ?? type;
         }
 

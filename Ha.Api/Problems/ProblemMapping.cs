@@ -53,7 +53,7 @@ internal static class ProblemMapping
     public static ProblemResult ToProblem(this AgentUnavailableException error) => new(error.Fault switch
     {
         AgentFault.NotRunning => ProblemType.AgentNotRunning,
-        AgentFault.NoAnswer => ProblemType.AgentNoAnswer,
+        AgentFault.NoResponse => ProblemType.AgentNoAnswer,
         AgentFault.Refused => ProblemType.AgentRefused,
     }, error.Message);
 

@@ -37,6 +37,6 @@ internal sealed record KnownParameter(
     /// <summary>Whether it is a non-negative integer without further limits.</summary>
     public bool IsNumber { get; init; }
 
-    public static KnownParameter Limit(int usual, int most) =>
-        new("limit", "The maximum number of items per page.", Limits: (1, most, usual));
+    public static KnownParameter Limit(int usual, int max) =>
+        new("limit", "The maximum number of items per page.", Limits: (1, max, usual));
 }

@@ -20,11 +20,11 @@ internal static class QueryValues
         return values.ToImmutable();
     }
 
-    public static int Limit(string? text, int usual, int most, ImmutableArray<ProblemError>.Builder errors)
+    public static int Limit(string? text, int usual, int max, ImmutableArray<ProblemError>.Builder errors)
     {
         if (text is null) return usual;
-        if (Unsigned.TryParse(text, out int limit) && limit >= 1 && limit <= most) return limit;
-        errors.Add(new("?limit", $"Must be a number from 1 to {most}."));
+        if (Unsigned.TryParse(text, out int limit) && limit >= 1 && limit <= max) return limit;
+        errors.Add(new("?limit", $"Must be a number from 1 to {max}."));
         return usual;
     }
 

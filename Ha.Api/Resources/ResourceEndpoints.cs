@@ -28,7 +28,7 @@ internal static class ResourceEndpoints
         var reply = await agent.RequestAsync(new(ControlMethod.Results) { Resource = resource }, cancel);
         if (reply.Results is [var known]) return TypedResults.Ok(new Page<ResourceResult>(known.Results, null));
         // A configured resource exists even if no operation has run on it yet.
-        return snapshot.Groups.Any(group => group.Resources.Any(one => one.Id == resource))
+        return snapshot.Groups.Any(group => group.Resources.Any(other => other.Id == resource))
             ? TypedResults.Ok(new Page<ResourceResult>([], null))
             : new ProblemResult(ProblemType.UnknownResource, $"Resource '{resource}' does not exist.");
     }

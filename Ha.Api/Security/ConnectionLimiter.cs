@@ -33,8 +33,9 @@ internal sealed class ConnectionLimiter(ApiOptions options, TimeProvider clock, 
         }
         var place = new ConnectionSlot(this, address, connection, clock);
         connection.Features.Set(place);
-        var look = TimeSpan.FromSeconds(options.AnonymousIdleSeconds / 2.0);
-        using var timer = clock.CreateTimer(static state => ((ConnectionSlot)state!).EndWhenIdle(), place, look, look);
+        var interval = TimeSpan.FromSeconds(options.AnonymousIdleSeconds / 2.0);
+        using var timer = clock.CreateTimer(static state => ((ConnectionSlot)state!).EndWhenIdle(), place, interval,
+            interval);
         try
         {
             await next(connection);
@@ -69,7 +70,7 @@ internal sealed class ConnectionLimiter(ApiOptions options, TimeProvider clock, 
                 all++;
                 return true;
             }
-            if (loggedAt is not { } told || clock.GetElapsedTime(told) > LogInterval)
+            if (loggedAt is not { } reportedAt || clock.GetElapsedTime(reportedAt) > LogInterval)
             {
                 loggedAt = clock.GetTimestamp();
                 log.ConnectionsRefused(address, own, all);

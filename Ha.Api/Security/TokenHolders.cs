@@ -4,7 +4,7 @@ using Ha.Api.Users;
 namespace Ha.Api.Security;
 
 /// <summary>Finds the holder of a bearer token: a session, a named API token or one of the cluster's own.</summary>
-internal sealed class TokenHolders(TokenStore tokens, UserStore people, Sessions sessions, TimeProvider clock)
+internal sealed class TokenHolders(TokenStore tokens, UserStore users, Sessions sessions, TimeProvider clock)
 {
     /// <summary>The holder at this moment; null if the token is not valid.</summary>
     public TokenHolder? Of(string token) => Find(token, tokens.ScopeOf);
@@ -16,7 +16,7 @@ internal sealed class TokenHolders(TokenStore tokens, UserStore people, Sessions
     {
         if (Sessions.IsSessionToken(token)) return sessions.HolderOf(token);
         var hash = Secrets.HashOf(token);
-        if (people.WithTokenHash(hash) is { } named)
+        if (users.WithTokenHash(hash) is { } named)
             return named.ExpiresAt <= clock.GetUtcNow().ToMicroseconds() ? null : new(named.Name, named.RightsOf());
         return scopeOf(hash) is { } scope
             ? new(scope.Actor, scope == TokenScope.Fencing ? Rights.All : Rights.OfFirstToken) : null;

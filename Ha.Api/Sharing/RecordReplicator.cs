@@ -71,15 +71,15 @@ internal abstract class RecordReplicator<T>(AgentClient agent, string topic, Tim
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var news = agent.Listen(eventCapacity: 0);
-        var waitsForNews = news.WaitAsync(PollInterval, stoppingToken);
+        using var listener = agent.Listen(eventCapacity: 0);
+        var waitsForMessage = listener.WaitAsync(PollInterval, stoppingToken);
         var waitsForChange = changed.WaitAsync(PollInterval, stoppingToken);
         while (!stoppingToken.IsCancellationRequested)
         {
-            await Task.WhenAny(waitsForNews, waitsForChange);
-            if (waitsForNews.IsCompleted) waitsForNews = news.WaitAsync(PollInterval, stoppingToken);
+            await Task.WhenAny(waitsForMessage, waitsForChange);
+            if (waitsForMessage.IsCompleted) waitsForMessage = listener.WaitAsync(PollInterval, stoppingToken);
             if (waitsForChange.IsCompleted) waitsForChange = changed.WaitAsync(PollInterval, stoppingToken);
-            foreach (var message in news.Take().Messages) await SendAsync(() => Receive(message), stoppingToken);
+            foreach (var message in listener.Take().Messages) await SendAsync(() => Receive(message), stoppingToken);
             await BeginRoundWhenDueAsync(stoppingToken);
         }
     }

@@ -38,7 +38,7 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
             var accounts = ReadAccounts(options);
             if (Action == List)
             {
-                foreach (var account in accounts.Records.OrderBy(one => one.Name, StringComparer.OrdinalIgnoreCase))
+                foreach (var account in accounts.Records.OrderBy(other => other.Name, StringComparer.OrdinalIgnoreCase))
                     await output.WriteLineAsync(Describe(account));
                 return Done;
             }

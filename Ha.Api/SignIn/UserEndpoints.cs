@@ -8,9 +8,9 @@ internal static class UserEndpoints
 {
     private const int MaxYears = 10;
     private const string UsersPath = "/api/v1/users";
-    private const string PeoplePath = "/api/v1/people";
+    private const string LegacyPath = "/api/v1/people";
 
-    public static void MapPeople(this RouteGroupBuilder api)
+    public static void MapTokenUsers(this RouteGroupBuilder api)
     {
         api.MapGet("/session", static (HttpContext context) =>
                 TypedResults.Ok(new Caller(context.User.Identity!.Name!, Rights.Of(context.User))))
@@ -25,7 +25,7 @@ internal static class UserEndpoints
     {
         users.WithTags("Users").Need(Right.Administer).WithProblems(ProblemType.StorageUnavailable);
         users.MapGet("", static (UserStore store) =>
-                TypedResults.Ok(new Page<Person>([.. store.People.Select(user => user.Show())], null)))
+                TypedResults.Ok(new Page<Person>([.. store.Users.Select(user => user.Show())], null)))
             .WithName(isAlias ? "listPeople" : "listUsers").WithSummary("List API tokens")
             .WithDescription("Returns the named API tokens, without their values. Every node has the same list.");
         users.MapPost("", Add).WithName(isAlias ? "addPerson" : "createUser").WithSummary("Create an API token")
@@ -71,7 +71,7 @@ internal static class UserEndpoints
         if (added is null) return refusal!;
         AuditUsers.RecordChange(context, null, added);
         shared.Announce();
-        var path = context.GetEndpoint()?.Metadata.GetMetadata<DeprecatedAlias>() is null ? UsersPath : PeoplePath;
+        var path = context.GetEndpoint()?.Metadata.GetMetadata<DeprecatedAlias>() is null ? UsersPath : LegacyPath;
         return TypedResults.Created($"{path}/{added.Id}", added.Show(token));
     }
 
@@ -80,9 +80,10 @@ internal static class UserEndpoints
         TimeProvider clock, HttpContext context)
     {
         AuditUsers.RecordRequest(context, settings, isNew: false);
-        return Check(settings, context) is { } problem ? problem : Edit(id, store, shared, context, (one, list) =>
-            (CheckName(settings.Name, id, list, context) ?? CheckExpiry(settings, one)) is { } invalid ? (null, invalid)
-            : (one.WithSettings(
+        return Check(settings, context) is { } problem ? problem : Edit(id, store, shared, context, (user, list) =>
+            (CheckName(settings.Name, id, list, context) ?? CheckExpiry(settings, user)) is { } invalid
+                ? (null, invalid)
+            : (user.WithSettings(
                 settings.Name.Trim(), settings.Rights ?? [], agent.State.Snapshot?.Node ?? Environment.MachineName,
                 clock.GetUtcNow().ToMicroseconds()), null), null);
     }
@@ -92,12 +93,12 @@ internal static class UserEndpoints
     {
         var (token, hash) = UserStore.NewToken();
         return Edit(id, store, shared, context,
-            (one, _) => (one.WithToken(hash, clock.GetUtcNow().ToMicroseconds()), null), token);
+            (user, _) => (user.WithToken(hash, clock.GetUtcNow().ToMicroseconds()), null), token);
     }
 
     private static Results<NoContent, ProblemResult> Remove(
         string id, UserStore store, UserReplicator shared, HttpContext context) =>
-        Edit(id, store, shared, context, (one, _) => (one with { Sha256 = "" }, null), null).Result
+        Edit(id, store, shared, context, (user, _) => (user with { Sha256 = "" }, null), null).Result
             is ProblemResult refused ? refused : TypedResults.NoContent();
 
     private static Results<Ok<Person>, ProblemResult> Edit(
@@ -108,17 +109,17 @@ internal static class UserEndpoints
         UserRecord? before = null;
         var changed = store.Change(list =>
         {
-            if (list.FirstOrDefault(one => one.Id == id) is not { } person)
+            if (list.FirstOrDefault(user => user.Id == id) is not { } account)
             {
                 refusal = new(ProblemType.NotFound, $"No API token has the id '{id}'.");
                 return null;
             }
 
             // Otherwise renewing another user's token would escalate the caller's permissions.
-            refusal = Rights.Exceed(person.RightsOf(), context.User);
+            refusal = Rights.Exceed(account.RightsOf(), context.User);
             if (refusal is not null) return null;
-            before = person;
-            (var next, refusal) = edit(person, list);
+            before = account;
+            (var next, refusal) = edit(account, list);
             return next;
         });
         if (changed is null) return refusal!;
@@ -133,8 +134,9 @@ internal static class UserEndpoints
 
     private static ProblemResult? CheckName(
         string name, string? id, ImmutableArray<UserRecord> list, HttpContext context) =>
-        UserNames.Conflict(name, list.Where(one => one.Id != id).Select(static one => one.Name).Concat(
-            context.RequestServices.GetRequiredService<AccountStore>().All.Records.Select(static one => one.Name)))
+        UserNames.Conflict(name, list.Where(user => user.Id != id).Select(static user => user.Name).Concat(
+            context.RequestServices.GetRequiredService<AccountStore>()
+                .All.Records.Select(static account => account.Name)))
             is { } conflict ? new ProblemResult(ProblemType.Conflict, conflict) : null;
 
     private static ProblemResult? CheckExpiry(PersonSettings settings, UserRecord token) =>

@@ -7,7 +7,7 @@ namespace Ha.Api.Simulations;
 /// <summary>What-if simulations, computed in this process from the agent's state.</summary>
 internal static class SimulationEndpoints
 {
-    private const int MaxSuppositions = 64;
+    private const int MaxAssumptions = 64;
 
     public static void MapSimulations(this RouteGroupBuilder api) =>
         api.MapPost("/simulations", SimulateAsync).WithName("simulate").WithTags("Simulations")
@@ -32,7 +32,7 @@ internal static class SimulationEndpoints
             var cluster = await PresentCluster.FetchAsync(agent, cancel);
             if (cluster.Situation.Coordinator is null)
                 return new ProblemResult(ProblemType.NotReady, "The cluster has no coordinator. Retry shortly.");
-            var (state, words, refusal) = Suppositions.Apply(cluster.Active, cluster.Situation.State, request);
+            var (state, words, refusal) = Assumptions.Apply(cluster.Active, cluster.Situation.State, request);
             return state is null ? ProblemResult.Malformed([new("", $"Cannot simulate this scenario: {refusal}.")])
                 : TypedResults.Ok(cluster.Simulate(cluster.Active, state, words));
         }
@@ -51,9 +51,9 @@ internal static class SimulationEndpoints
         ];
         return
         [
-            .. all.Where(one => one.Names is { Length: > MaxSuppositions })
-                .Select(one => new ProblemError(one.Pointer, $"Must be at most {MaxSuppositions} names.")),
-            .. all.SelectMany(one => (one.Names ?? []).Take(MaxSuppositions).Select((name, at) =>
+            .. all.Where(one => one.Names is { Length: > MaxAssumptions })
+                .Select(one => new ProblemError(one.Pointer, $"Must be at most {MaxAssumptions} names.")),
+            .. all.SelectMany(one => (one.Names ?? []).Take(MaxAssumptions).Select((name, at) =>
                 Text.CheckId(name ?? "", $"{one.Pointer}/{at}"))).OfType<ProblemError>(),
         ];
     }

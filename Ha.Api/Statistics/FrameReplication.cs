@@ -20,12 +20,12 @@ internal sealed class FrameReplication(AgentClient agent, FrameExchange exchange
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var news = agent.Listen(eventCapacity: 0);
+        using var listener = agent.Listen(eventCapacity: 0);
         long lastRound = 0;
         while (!stoppingToken.IsCancellationRequested)
         {
-            await news.WaitAsync(Tier.Finest.UntilNext(clock.GetUtcNow() - PullOffset), stoppingToken);
-            var messages = news.Take().Messages;
+            await listener.WaitAsync(Tier.Finest.UntilNext(clock.GetUtcNow() - PullOffset), stoppingToken);
+            var messages = listener.Take().Messages;
             if (!recorder.IsRecording || agent.State.Snapshot is not { } cluster) continue;
             var round = Tier.Finest.Floor((clock.GetUtcNow() - PullOffset).ToUnixTimeSeconds());
             if (round != lastRound) due.UnionWith(Sources(cluster));

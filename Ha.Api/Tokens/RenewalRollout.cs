@@ -25,7 +25,7 @@ internal static class RenewalRollout
         var nodes = reply.Snapshot!.Nodes.RemoveAll(
             static node => node.Product is NodeProduct.Heartbeat or NodeProduct.Keepalived);
         var confirmed = new HashSet<string?>(StringComparer.Ordinal);
-        using var news = agent.Listen(eventCapacity: 0);
+        using var listener = agent.Listen(eventCapacity: 0);
         await agent.StartAsync(CancellationToken.None);
         try
         {
@@ -39,8 +39,8 @@ internal static class RenewalRollout
                     nextSend = waiting.Elapsed + ResendInterval;
                 }
 
-                await news.WaitAsync(PollInterval, CancellationToken.None);
-                confirmed.UnionWith(news.Take().Messages
+                await listener.WaitAsync(PollInterval, CancellationToken.None);
+                confirmed.UnionWith(listener.Take().Messages
                     .Where(message => message.Topic == confirmationTopic && message.Text == request.Text)
                     .Select(static message => message.Node));
                 if (isAppliedHere()) confirmed.Add(reply.Snapshot.Node);

@@ -14,7 +14,7 @@ internal sealed class AccountStore(ApiOptions options, AgentClient agent, TimePr
     public static string? Conflict(string name, Replica<AccountRecord> accounts, UserStore tokens) =>
         accounts.Records.Length >= MaxAccounts ? $"The limit of {MaxAccounts} users is reached. Delete a user first."
         : UserNames.Conflict(name, accounts.Records.Select(static account => account.Name)
-            .Concat(tokens.People.Select(static token => token.Name)));
+            .Concat(tokens.Users.Select(static token => token.Name)));
 
     // Of users with the same name, the one that was created first keeps it.
     protected override Replica<AccountRecord> Resolve(Replica<AccountRecord> merged)

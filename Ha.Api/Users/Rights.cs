@@ -70,7 +70,7 @@ internal static class Rights
 
     public static bool Changes(IEnumerable<object> metadata) =>
         !metadata.OfType<ChangesNothing>().Any()
-        && metadata.OfType<HttpMethodMetadata>().Any(static one => one.HttpMethods.Any(static method =>
+        && metadata.OfType<HttpMethodMetadata>().Any(static other => other.HttpMethods.Any(static method =>
             !HttpMethods.IsGet(method) && !HttpMethods.IsHead(method)));
 }
 

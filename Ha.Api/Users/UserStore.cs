@@ -25,7 +25,7 @@ internal sealed class UserStore
     public Replica<UserRecord> All => known;
 
     /// <summary>The users by name.</summary>
-    public IEnumerable<UserRecord> People => known.Records.OrderBy(user => user.Name, StringComparer.OrdinalIgnoreCase);
+    public IEnumerable<UserRecord> Users => known.Records.OrderBy(user => user.Name, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The record with this token, even if it has expired; null if there is none.</summary>
     /// <remarks>The hashes are those of 32 random bytes, so the time of a comparison reveals nothing.</remarks>

@@ -35,7 +35,7 @@ internal sealed class DeliveryAttempts(
             ? "The response is not valid HTTP. Check the scheme and the port of the URL."
             : error.GetBaseException().Message;
 
-    private static string? ErrorOf(WebhookAnswer response) => response switch
+    private static string? ErrorOf(WebhookResponse response) => response switch
     {
         { IsSuccess: true } => null,
         { MailReply: { } reply } => $"The mail server returned {response.Status} {reply}",
@@ -46,7 +46,7 @@ internal sealed class DeliveryAttempts(
 
 /// <param name="Response">The response; null if there was none.</param>
 /// <param name="Error">Why the attempt failed; null if it succeeded.</param>
-internal sealed record AttemptResult(WebhookAnswer? Response, string? Error)
+internal sealed record AttemptResult(WebhookResponse? Response, string? Error)
 {
     /// <summary>After this many consecutive rejections a message is a dead letter, and blocks no others.</summary>
     public const int MaxRejections = 3;

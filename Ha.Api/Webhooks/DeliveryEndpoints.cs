@@ -33,7 +33,7 @@ internal static class DeliveryEndpoints
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
         var states = QueryValues.Parse<DeliveryState>(state, "?state", errors);
-        var most = QueryValues.Limit(limit, DefaultLimit, MaxLimit, errors);
+        var max = QueryValues.Limit(limit, DefaultLimit, MaxLimit, errors);
         var before = long.MaxValue;
         if (cursor is not null && !Unsigned.TryParse(cursor, out before))
             errors.Add(new("?cursor", "Invalid cursor. Use the cursor from a page's 'nextLink'."));
@@ -43,13 +43,13 @@ internal static class DeliveryEndpoints
             if (!outbox.Webhooks.Any(webhook => webhook.Id == id)) return null;
             var query = outbox.Deliveries.AsNoTracking().Where(row => row.WebhookId == id && row.Id < before);
             if (!states.IsEmpty) query = query.Where(row => states.ToArray().Contains(row.State));
-            return query.OrderByDescending(row => row.Id).Take(most + 1).ToList();
+            return query.OrderByDescending(row => row.Id).Take(max + 1).ToList();
         });
         if (rows is null) return WebhookEndpoints.Unknown(id);
-        var shown = rows.Take(most).Select(row => row.ToDelivery()).ToImmutableArray();
+        var shown = rows.Take(max).Select(row => row.ToDelivery()).ToImmutableArray();
         var filter = string.Concat((state ?? []).Select(word => $"&state={word}"));
-        return TypedResults.Ok(new Page<WebhookDelivery>(shown, rows.Count > most
-            ? $"/api/v1/webhooks/{id}/deliveries?limit={most}{filter}&cursor={shown[^1].Id}" : null));
+        return TypedResults.Ok(new Page<WebhookDelivery>(shown, rows.Count > max
+            ? $"/api/v1/webhooks/{id}/deliveries?limit={max}{filter}&cursor={shown[^1].Id}" : null));
     }
 
     private static Results<Ok<WebhookDelivery>, ProblemResult> Redeliver(

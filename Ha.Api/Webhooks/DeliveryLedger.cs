@@ -77,7 +77,7 @@ internal sealed class DeliveryLedger : RecordReplicator<LedgerEntry>
         var now = Clock.GetUtcNow();
         return entries.Values.Concat(more).Where(entry => entry.KeptUntil > now)
             .GroupBy(static entry => (entry.Receiver, entry.Subject),
-                static (_, copies) => copies.Aggregate(static (one, other) => one.Merge(other)))
+                static (_, copies) => copies.Aggregate(static (candidate, other) => candidate.Merge(other)))
             .OrderByDescending(static entry => entry.KeptUntil)
             .ThenBy(static entry => entry.Receiver, StringComparer.Ordinal)
             .ThenBy(static entry => entry.Subject, StringComparer.Ordinal)

@@ -40,7 +40,7 @@ internal static class HappyEyeballs
 
         cancel.ThrowIfCancellationRequested();
         throw new HttpRequestException(
-            $"No connection to {string.Join(" or ", addresses.Select(one => new IPEndPoint(one, port)))}: {refusal}");
+            $"No connection to {string.Join(" or ", addresses.Select(ip => new IPEndPoint(ip, port)))}: {refusal}");
     }
 
     private static async Task CloseAsync(Task<Socket> late)
@@ -73,8 +73,8 @@ internal static class HappyEyeballs
     // Alternate the address families: if one has no route, all its addresses fail.
     private static IEnumerable<IPAddress> Alternating(IReadOnlyList<IPAddress> addresses)
     {
-        var first = addresses.Where(one => one.AddressFamily == addresses[0].AddressFamily).ToList();
-        var second = addresses.Where(one => one.AddressFamily != addresses[0].AddressFamily).ToList();
+        var first = addresses.Where(address => address.AddressFamily == addresses[0].AddressFamily).ToList();
+        var second = addresses.Where(address => address.AddressFamily != addresses[0].AddressFamily).ToList();
         for (var i = 0; i < Math.Max(first.Count, second.Count); i++)
         {
             if (i < first.Count) yield return first[i];

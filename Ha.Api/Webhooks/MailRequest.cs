@@ -18,7 +18,7 @@ internal sealed class MailRequest(WebhookOptions options, AlertSettingsStore set
     private const int MaxReply = 300;
 
     /// <exception cref="MailException">The attempt failed without a reply code.</exception>
-    public async Task<WebhookAnswer> SendAsync(string to, string messageId, string text, CancellationToken cancel)
+    public async Task<WebhookResponse> SendAsync(string to, string messageId, string text, CancellationToken cancel)
     {
         var shared = settings.MailServer;
         var server = shared ?? options.NodeMailServer() ?? throw new MailException(
@@ -38,11 +38,11 @@ internal sealed class MailRequest(WebhookOptions options, AlertSettingsStore set
             var reply = await client.SendAsync(message, cancel);
             // The server has the message, so a failed QUIT must not cause a retry.
             await client.DisconnectAsync(quit: true, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            return new WebhookAnswer((int)SmtpStatusCode.Ok, null, Clean(reply, server));
+            return new WebhookResponse((int)SmtpStatusCode.Ok, null, Clean(reply, server));
         }
         catch (Exception error) when (ReplyOf(error) is { Code: >= 400 } reply)
         {
-            return new WebhookAnswer(reply.Code, null, Clean(reply.Text, server));
+            return new WebhookResponse(reply.Code, null, Clean(reply.Text, server));
         }
         catch (Exception error) when (error is IOException or SocketException or UnauthorizedAccessException
             or ProtocolException or CommandException or SslHandshakeException or AuthenticationException

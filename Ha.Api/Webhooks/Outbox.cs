@@ -45,8 +45,8 @@ internal sealed class Outbox(
     private void Release()
     {
         var sends = SenderElection.SendsEvents(agent.State);
-        var count = sends ? held.Count : held.TakeWhile((one, at) => held.Count - at > MaxHeldBack
-            || clock.GetElapsedTime(one.ArrivedTimestamp).TotalSeconds > options.OverlapSeconds).Count();
+        var count = sends ? held.Count : held.TakeWhile((other, at) => held.Count - at > MaxHeldBack
+            || clock.GetElapsedTime(other.ArrivedTimestamp).TotalSeconds > options.OverlapSeconds).Count();
         if (count == 0) return;
         var released = held.Take(count).ToList();
         file.Use(outbox =>
@@ -65,10 +65,10 @@ internal sealed class Outbox(
         var now = clock.GetUtcNow();
         // Skip old events, so that replaying a journal causes no alert storm. Events that this node missed were sent by
         // the coordinator of that time.
-        var recent = released.Where(one => !one.Entry.WasMissed && now - one.Event.At < LedgerEntry.MaxAlertAge
-            && (notBefore is null || one.Event.At >= notBefore)).ToList();
+        var recent = released.Where(held => !held.Entry.WasMissed && now - held.Event.At < LedgerEntry.MaxAlertAge
+            && (notBefore is null || held.Event.At >= notBefore)).ToList();
         if (recent.Count == 0) return;
-        var ids = recent.Select(one => one.Event.Id).ToArray();
+        var ids = recent.Select(held => held.Event.Id).ToArray();
         foreach (var webhook in outbox.Webhooks.Where(row => row.Enabled).ToList().Where(GetsEvents))
         {
             var kinds = webhook.KindsOrAll();
@@ -77,8 +77,8 @@ internal sealed class Outbox(
                 .Select(row => row.MessageId).ToHashSet();
             var room = MaxPending - outbox.Deliveries.Count(row =>
                 row.WebhookId == webhook.Id && row.State == DeliveryState.Pending);
-            foreach (var one in recent.Where(one => one.ArrivedAt.ToMicroseconds() >= since
-                && Recovery.Wants(webhook, one.Event, kinds) && sends))
+            foreach (var one in recent.Where(held => held.ArrivedAt.ToMicroseconds() >= since
+                && Recovery.Wants(webhook, held.Event, kinds) && sends))
                 if (known.Add(one.Event.Id)) outbox.Deliveries.Add(Message(webhook, one.Event, now, room-- > 0));
             DeliveryLog.RemoveOld(outbox, webhook.Id);
         }

@@ -12,7 +12,7 @@ internal sealed class SenderReporter(
     {
         if (incidents.Receivers is not { } all) return null;
         return new(agent.State.Snapshot?.Node ?? "", all.Count(static receiver => receiver.Enabled),
-            [.. all.Where(IsFailing).Select(one => SenderElection.LabelOf(one, all)).Order(StringComparer.Ordinal)]);
+            [.. all.Where(IsFailing).Select(row => SenderElection.LabelOf(row, all)).Order(StringComparer.Ordinal)]);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)

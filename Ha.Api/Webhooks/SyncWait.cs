@@ -55,12 +55,12 @@ internal sealed class SyncWait(AgentClient agent, WebhookOptions options, TimePr
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var news = agent.Listen(eventCapacity: 0);
+        using var listener = agent.Listen(eventCapacity: 0);
         while (!stoppingToken.IsCancellationRequested)
         {
-            news.Take();
+            listener.Take();
             Settled();
-            await news.WaitAsync(ControlProtocol.AliveInterval, stoppingToken)
+            await listener.WaitAsync(ControlProtocol.AliveInterval, stoppingToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }

@@ -35,6 +35,6 @@ internal static class WebhookParts
     }
 
     private static IEnumerable<string> VirtualAddresses(ClusterSnapshot? cluster) =>
-        cluster?.Groups.SelectMany(static one => one.Resources).Select(static one => one.Vip?.Address)
+        cluster?.Groups.SelectMany(static group => group.Resources).Select(static resource => resource.Vip?.Address)
             .OfType<string>() ?? [];
 }

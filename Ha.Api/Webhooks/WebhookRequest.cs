@@ -6,7 +6,7 @@ namespace Ha.Api.Webhooks;
 /// <param name="Status">HTTP status, or the reply code of the mail server.</param>
 /// <param name="RetryAfter">The delay that the receiver requests, if any.</param>
 /// <param name="MailReply">The text of the mail server's reply; null for HTTP.</param>
-internal readonly record struct WebhookAnswer(int Status, TimeSpan? RetryAfter, string? MailReply = null)
+internal readonly record struct WebhookResponse(int Status, TimeSpan? RetryAfter, string? MailReply = null)
 {
     private const int TooEarly = 425;
 
@@ -58,16 +58,16 @@ internal sealed class WebhookRequest : IDisposable
     }
 
     /// <exception cref="HttpRequestException">There was no response.</exception>
-    public async Task<WebhookAnswer> SendAsync(
+    public async Task<WebhookResponse> SendAsync(
         WebhookRow webhook, string messageId, string body, CancellationToken cancel)
     {
         var service = AlertService.Of(webhook.Format);
         using var request = service?.Request(webhook, body) ?? Signed(webhook, messageId, body);
         using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancel);
         var wait = response.Headers.RetryAfter;
-        var answer = new WebhookAnswer((int)response.StatusCode, wait?.Delta ?? (wait?.Date - clock.GetUtcNow()));
-        return service is null || answer.IsSuccess ? answer
-            : service.Explain(answer, await ReadErrorAsync(response, cancel));
+        var reply = new WebhookResponse((int)response.StatusCode, wait?.Delta ?? (wait?.Date - clock.GetUtcNow()));
+        return service is null || reply.IsSuccess ? reply
+            : service.Explain(reply, await ReadErrorAsync(response, cancel));
     }
 
     private static async Task<JsonElement> ReadErrorAsync(HttpResponseMessage response, CancellationToken cancel)

@@ -36,7 +36,7 @@ internal sealed class WebhookSender(
         {
             try
             {
-                foreach (var id in file.Use(Waiting)) Employ(id, stoppingToken);
+                foreach (var id in file.Use(Waiting)) StartWorker(id, stoppingToken);
             }
             catch (Exception error) when (SqliteFault.IsStorageFault(error))
             {
@@ -54,7 +54,7 @@ internal sealed class WebhookSender(
             row.WebhookId == webhook.Id && row.State == DeliveryState.Pending && row.Origin != DeliveryOrigin.Incident))
             .Select(webhook => webhook.Id)];
 
-    private void Employ(string webhookId, CancellationToken stop)
+    private void StartWorker(string webhookId, CancellationToken stop)
     {
         lock (gate)
         {

@@ -42,7 +42,8 @@ public static class DocumentCompiler
             RoleHooks = document.RoleHooks,
             Vrrp = document.Vrrp is { Enabled: true } bridge ? bridge.Instances : [],
             Votes = document.Nodes.Any(node => node.Votes is not null)
-                ? [.. nodes.Select(name => document.Nodes.FirstOrDefault(one => one.Name == name)?.Votes ?? 1)] : [],
+                ? [.. nodes.Select(name => document.Nodes.FirstOrDefault(other => other.Name == name)?.Votes ?? 1)]
+                : [],
             NodesInMaintenance = [.. document.Nodes.Where(node => node.Maintenance == true).Select(node => node.Name)],
             BatchLimit = options.BatchLimit ?? 30,
             RecheckInterval = options.RecheckInterval ?? TimeSpan.FromMinutes(15),
@@ -100,7 +101,7 @@ public static class DocumentCompiler
 
     private static NodeModel Node(string name, ImmutableArray<ConfiguredNode> nodes)
     {
-        if (nodes.FirstOrDefault(one => one.Name == name) is not { } node)
+        if (nodes.FirstOrDefault(other => other.Name == name) is not { } node)
             return new NodeModel { Id = name, Name = name };
         var values = node.Attributes.ToList();
         if (node.Standby is { } standby) values.Add(KeyValuePair.Create("standby", standby ? "on" : "off"));

@@ -20,36 +20,36 @@ internal sealed class EffectiveMeta
         Add((index.CloneOf(resource) ?? (group is null ? null : index.CloneOf(group.Id)))?.Meta);
         Add(document.ResourceDefaults);
         restarts = IsRestart(document.OperationDefaults?.OnFail) && (configured?.Operations ?? [])
-            .All(one => one.Name == OperationName.Stop || IsRestart(one.OnFail));
+            .All(operation => operation.Name == OperationName.Stop || IsRestart(operation.OnFail));
     }
 
-    public int Stickiness => chain.Find(one => one.Stickiness is not null)?.Stickiness
+    public int Stickiness => chain.Find(meta => meta.Stickiness is not null)?.Stickiness
         ?? options.Failback switch { true => Score.Stay, false => Score.Infinity, null => 0 };
 
     /// <summary>Whether a resource active on several nodes keeps running on its assigned one.</summary>
-    public bool KeepsOne => chain.Find(one => one.MultipleActive is not null)?.MultipleActive
+    public bool KeepsOne => chain.Find(meta => meta.MultipleActive is not null)?.MultipleActive
         == MultipleActivePolicy.StopUnexpected;
 
-    public TimeSpan? FailbackDelay => chain.Find(one => one.FailbackDelay is not null)?.FailbackDelay;
+    public TimeSpan? FailbackDelay => chain.Find(meta => meta.FailbackDelay is not null)?.FailbackDelay;
 
-    public bool IsDisabled => chain.Find(one => one.TargetRole is not null)?.TargetRole == ResourceTarget.Stopped;
+    public bool IsDisabled => chain.Find(meta => meta.TargetRole is not null)?.TargetRole == ResourceTarget.Stopped;
 
     /// <summary>Adds the meta attributes that the resource's node needs.</summary>
     public ResourceDefinition Complete(ResourceDefinition definition) => definition with
     {
-        FailureTimeout = chain.Find(one => one.FailureTimeout is not null)?.FailureTimeout ?? TimeSpan.Zero,
+        FailureTimeout = chain.Find(meta => meta.FailureTimeout is not null)?.FailureTimeout ?? TimeSpan.Zero,
         StartFailureIsFatal = options.StartFailureIsFatal ?? true,
-        MigrationThreshold = chain.Find(one => one.MigrationThreshold is not null)?.MigrationThreshold
+        MigrationThreshold = chain.Find(meta => meta.MigrationThreshold is not null)?.MigrationThreshold
             ?? Score.Infinity,
         Restarts = restarts,
         TriesAgain = restarts
-            && chain.Find(one => one.WhenNoNodeIsLeft is not null)?.WhenNoNodeIsLeft != LastResort.Wait,
-        IsManaged = (chain.Find(one => one.IsManaged is not null)?.IsManaged ?? true) && !InMaintenance,
+            && chain.Find(meta => meta.WhenNoNodeIsLeft is not null)?.WhenNoNodeIsLeft != LastResort.Wait,
+        IsManaged = (chain.Find(meta => meta.IsManaged is not null)?.IsManaged ?? true) && !InMaintenance,
         InMaintenance = InMaintenance,
     };
 
     private bool InMaintenance =>
-        chain.Find(one => one.Maintenance is not null)?.Maintenance == true || options.MaintenanceMode == true;
+        chain.Find(meta => meta.Maintenance is not null)?.Maintenance == true || options.MaintenanceMode == true;
 
     /// <summary>Covers the settings whose change needs a restart: agent, parameters and arguments.</summary>
     public static string Digest(ConfiguredResource resource)

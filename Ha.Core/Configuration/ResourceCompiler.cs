@@ -40,7 +40,8 @@ internal static class ResourceCompiler
             Digest = EffectiveMeta.Digest(resource),
         };
         TimeSpan Timeout(OperationName name, TimeSpan preset) =>
-            resource.Operations.FirstOrDefault(one => one.Name == name)?.Timeout ?? defaults?.Timeout ?? preset;
+            resource.Operations.FirstOrDefault(operation => operation.Name == name)?.Timeout
+                ?? defaults?.Timeout ?? preset;
         var probe = Timeout(OperationName.Probe, definition.ProbeTimeout);
         return definition with
         {
@@ -49,11 +50,13 @@ internal static class ResourceCompiler
             StopTimeout = Timeout(OperationName.Stop, definition.StopTimeout),
             Monitors =
             [
-                .. Monitors(resource).Where(one => one is { Enabled: not false, Role: not ResourceTarget.Stopped })
-                    .Select(one => new MonitorDefinition(
-                        one.Interval ?? DefaultInterval, one.Timeout ?? defaults?.Timeout ?? probe, one.Depth ?? 0)
+                .. Monitors(resource).Where(
+                    operation => operation is { Enabled: not false, Role: not ResourceTarget.Stopped })
+                    .Select(operation => new MonitorDefinition(
+                        operation.Interval ?? DefaultInterval, operation.Timeout ?? defaults?.Timeout ?? probe,
+                        operation.Depth ?? 0)
                     {
-                        IsWanted = one.Enabled == true,
+                        IsWanted = operation.Enabled == true,
                     }),
             ],
         };
@@ -65,7 +68,7 @@ internal static class ResourceCompiler
         var parameters = resource.Parameters.ToList();
         if (!resource.Arguments.IsEmpty)
             parameters.Add(KeyValuePair.Create(ArgumentsParameter, string.Join("::", resource.Arguments)));
-        var others = resource.Operations.Where(one => one.Name != OperationName.Monitor);
+        var others = resource.Operations.Where(operation => operation.Name != OperationName.Monitor);
         return new ResourceModel
         {
             Id = resource.Id,
@@ -74,7 +77,7 @@ internal static class ResourceCompiler
             Digest = EffectiveMeta.Digest(resource),
             Meta = Meta(resource.Meta),
             Parameters = Set(parameters),
-            Operations = [.. others.Concat(Monitors(resource)).Select(one => Operation(resource.Id, one))],
+            Operations = [.. others.Concat(Monitors(resource)).Select(operation => Operation(resource.Id, operation))],
         };
     }
 
@@ -101,7 +104,7 @@ internal static class ResourceCompiler
     // A resource without a configured monitor gets the default one.
     private static List<ConfiguredOperation> Monitors(ConfiguredResource resource)
     {
-        var configured = resource.Operations.Where(one => one.Name == OperationName.Monitor).ToList();
+        var configured = resource.Operations.Where(operation => operation.Name == OperationName.Monitor).ToList();
         return configured.Count > 0 ? configured : [new ConfiguredOperation { Name = OperationName.Monitor }];
     }
 
@@ -214,8 +217,8 @@ internal static class VipParameters
     /// <summary>The settings that are not part of the address.</summary>
     public static ImmutableSortedDictionary<string, string> Settings(
         ImmutableSortedDictionary<string, string> values) =>
-        SortedText.Empty.AddRange(values.Where(one =>
-            one.Key is Mac or MacInterface || VirtualIpNumbers.All.Any(number => number.Name == one.Key)));
+        SortedText.Empty.AddRange(values.Where(pair =>
+            pair.Key is Mac or MacInterface || VirtualIpNumbers.All.Any(number => number.Name == pair.Key)));
 
     public static ImmutableSortedDictionary<string, string> Write(VirtualIp vip)
     {

@@ -18,8 +18,9 @@ public enum CheckVerdict
 /// <param name="State">The state on that node.</param>
 /// <param name="Detail">The result of the last relevant probe, limited in length.</param>
 /// <param name="Since">When the state last changed, by that node's wall clock.</param>
-/// <param name="Story">The last change of the verdict, completing "check web on s1 ...".</param>
-public sealed record CheckReport(string Id, CheckState State, string Detail, DateTimeOffset Since, string Story)
+/// <param name="LastChange">The last change of the verdict, completing "check web on s1 ...".</param>
+public sealed record CheckReport(string Id, CheckState State, string Detail, DateTimeOffset Since,
+    [property: JsonPropertyName("story")] string LastChange)
 {
     /// <summary>How the check counts for placement.</summary>
     [System.Text.Json.Serialization.JsonIgnore]

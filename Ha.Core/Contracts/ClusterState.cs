@@ -101,11 +101,11 @@ public sealed record ClusterState
     /// <summary>The same state with another report of one resource on one node.</summary>
     public ClusterState Replace(string node, ResourceReport report) => this with
     {
-        Nodes = [.. Nodes.Select(one => one.Name != node ? one : one with
+        Nodes = [.. Nodes.Select(situation => situation.Name != node ? situation : situation with
         {
-            Resources = one.Resources.Any(known => known.Id == report.Id)
-                ? [.. one.Resources.Select(known => known.Id == report.Id ? report : known)]
-                : one.Resources.Add(report),
+            Resources = situation.Resources.Any(known => known.Id == report.Id)
+                ? [.. situation.Resources.Select(known => known.Id == report.Id ? report : known)]
+                : situation.Resources.Add(report),
         })],
     };
 }

@@ -62,7 +62,8 @@ public enum ControlMethod
     /// Hand <see cref="ControlRequest.Message"/> to the subscribers of the other nodes' sockets → an empty reply.
     /// Delivery is not acknowledged, and a message to an unreachable node is lost.
     /// </summary>
-    Tell = 12,
+    [JsonStringEnumMemberName("tell")]
+    SendToPeers = 12,
 
     /// <summary>The heartbeat jitter that this node has measured → <see cref="ControlReply.Jitter"/>.</summary>
     Jitter = 13,

@@ -190,7 +190,7 @@ public sealed record ControlPush
     /// <summary>The heartbeat loop's liveness report, each <see cref="ControlProtocol.AliveInterval"/>.</summary>
     public AliveSign? Alive { get; init; }
 
-    /// <summary>What a client of another node's socket says (<see cref="ControlMethod.Tell"/>).</summary>
+    /// <summary>What a client of another node's socket says (<see cref="ControlMethod.SendToPeers"/>).</summary>
     public PeerMessage? Message { get; init; }
 }
 

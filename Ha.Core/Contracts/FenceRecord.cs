@@ -20,7 +20,7 @@ public enum FenceReason
 }
 
 /// <summary>The result of a request to fence a node.</summary>
-public enum FenceAnswer
+public enum FenceResponse
 {
     /// <summary>It will be fenced.</summary>
     Accepted = 0,
@@ -68,9 +68,9 @@ public enum FencePhase
 
 /// <summary>The local state of a peer, read immediately before a device is called.</summary>
 /// <param name="Generation">The last seen generation; 0 if the peer was never seen.</param>
-/// <param name="IsHeard">Whether heartbeats of that generation are arriving.</param>
+/// <param name="IsReachable">Whether heartbeats of that generation are arriving.</param>
 /// <param name="IsHealthyMember">Whether the peer also receives this node's heartbeats and is a member.</param>
-public readonly record struct PeerLiveness(uint Generation, bool IsHeard, bool IsHealthyMember);
+public readonly record struct PeerLiveness(uint Generation, bool IsReachable, bool IsHealthyMember);
 
 /// <summary>An entry of the append-only fencing history: a fence device call or a manual confirmation.</summary>
 public sealed record FenceRecord

@@ -163,7 +163,7 @@ public sealed class AppendEvent(ClusterEvent Event) : ClusterEffect
 }
 
 /// <summary>The response to the <see cref="OperatorCommanded"/> with the same ticket.</summary>
-public sealed class AnswerCommand(long Ticket, CommandAnswer Answer) : ClusterEffect
+public sealed class RespondToCommand(long Ticket, CommandAnswer Answer) : ClusterEffect
 {
     public long Ticket { get; } = Ticket;
 

@@ -126,7 +126,7 @@ public sealed class ArbiterResponded : ClusterInput
 
 /// <summary>
 /// An operator's command arrived on the control socket. Answered in the same step by
-/// <see cref="Driver.AnswerCommand"/>.
+/// <see cref="Driver.RespondToCommand"/>.
 /// </summary>
 /// <param name="ticket">Chosen by the driver, and returned in the response.</param>
 public sealed class OperatorCommanded(OperatorCommand command, long ticket) : ClusterInput

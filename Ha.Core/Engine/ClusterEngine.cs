@@ -119,7 +119,7 @@ public sealed class ClusterEngine
 
         // 2. Whether this node may run resources, and with which configuration.
         if (fencing.EvaluateAuthority() is { } loss) controller.Release(loss);
-        fencing.AskArbiter();
+        fencing.PollArbiter();
         configuration.Agree();
 
         // 3. Where the groups belong. A fenced member leaves the view, and the failover continues in the same step.
@@ -203,7 +203,7 @@ public sealed class ClusterEngine
                 fencing.Handle(input);
                 break;
             case OperatorCommanded commanded:
-                commands.Answer(commanded);
+                commands.Respond(commanded);
                 break;
             case DocumentRead read:
                 if (configuration.Take(read) is { } ready)

@@ -24,15 +24,15 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
     /// <summary>When commands that wait for the coordinator are sent again.</summary>
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
 
-    public void Answer(OperatorCommanded asked) =>
-        step.Effects.Add(new AnswerCommand(asked.Ticket, Accept(asked.Command, asked.Proposed)));
+    public void Respond(OperatorCommanded request) =>
+        step.Effects.Add(new RespondToCommand(request.Ticket, Accept(request.Command, request.Proposed)));
 
     /// <summary>
     /// Starts a command: on the coordinator, or on the receiving node if only that node can execute it.
     /// </summary>
     public void Begin(string id, OperatorCommand command, DateTimeOffset requestedAt)
     {
-        if (commands.All.Any(one => one.Id == id && one.State != CommandState.Queued)) return;
+        if (commands.All.Any(operation => operation.Id == id && operation.State != CommandState.Queued)) return;
         commands.Remember(CommandTracker.Describe(new CommandMessage(id, command, requestedAt), CommandState.Running));
         var typed = Command.Of(command);
         if (typed is Command.Fence fence)
@@ -68,7 +68,7 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
     {
         if (!transport.TryRead(message, EngineJson.Default.CommandMessage, from, out var body) || !nodes.IsCoordinator)
             return;
-        if (commands.All.Any(one => one.Id == body.OperationId)) return;
+        if (commands.All.Any(command => command.Id == body.OperationId)) return;
         // Older nodes forward commands without sanitizing them.
         body = body with { Command = OneLine.Of(body.Command) };
         if (Refuse(body.Command) is { } rejection)
@@ -126,7 +126,7 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
         {
             Node = command.Node ?? nodes.LocalName, Server = controller.Placement.Resolve(command.Server),
         };
-        if (commands.All.FirstOrDefault(one => one.Command?.Id == command.Id) is { } known)
+        if (commands.All.FirstOrDefault(operation => operation.Command?.Id == command.Id) is { } known)
             return new CommandAnswer(known.Id, null);
         if ((Refuse(command) ?? configuration.Submissions.Refuse(command, proposed)) is { } rejection)
         {
@@ -162,7 +162,7 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
                 $"{nodes.LocalName} is {(nodes.IsLeaving ? "leaving" : "not a member of")} "
                 + "the cluster; use another node, or retry when it has joined");
         if (commands.Forwarded.Count >= MaxForwarded
-            || commands.All.Count(one => !CommandTracker.IsFinal(one)) >= MaxForwarded)
+            || commands.All.Count(operation => !CommandTracker.IsFinal(operation)) >= MaxForwarded)
             return new(RejectionCode.Busy, $"{MaxForwarded} commands are in progress; retry when one has finished");
         return Command.Of(command) switch
         {

@@ -115,15 +115,16 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
     {
         var orders = controller.IsInTransition || nodes.CoordinatorReport?.Transition is not null;
         return departure.IsLeftAlone(
-            orders || local.AnyDrain || local.All.Any(one => one.Busy is { Kind: not OperationKind.Monitor }),
+            orders || local.AnyDrain || local.All.Any(resource => resource.Busy is { Kind: not OperationKind.Monitor }),
             options.Deadtime);
     }
 
     // What still may run here could not be stopped: waiting longer does not help.
     private bool HaveStopsFailed() =>
-        local.All.All(one => one.Busy is null
-            && (!one.MayRun || one.IsUnmanaged || one.StopFailure is not null || one.RetryAt == MonotonicTime.Never))
-        && local.All.Any(one => one.StopFailure is not null);
+        local.All.All(resource => resource.Busy is null
+            && (!resource.MayRun || resource.IsUnmanaged || resource.StopFailure is not null
+                || resource.RetryAt == MonotonicTime.Never))
+        && local.All.Any(resource => resource.StopFailure is not null);
 
     private void Leave()
     {
@@ -159,10 +160,10 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
 
     private void HaltNow()
     {
-        var kept = local.All.Where(one => one is { MayRun: true, IsUnmanaged: true })
-            .Select(one => one.Definition.Id).ToList();
-        var left = local.All.Where(one => one is { MayRun: true, IsUnmanaged: false })
-            .Select(one => one.Definition.Id).ToList();
+        var kept = local.All.Where(resource => resource is { MayRun: true, IsUnmanaged: true })
+            .Select(resource => resource.Definition.Id).ToList();
+        var left = local.All.Where(resource => resource is { MayRun: true, IsUnmanaged: false })
+            .Select(resource => resource.Definition.Id).ToList();
         if (left.Count + kept.Count == 0 && nodes.Peers.Any(peer => peer.IsAlive)) RepeatLeave();
         var note = kept.Count == 0 ? null : LifecycleMessages.AgentLeftResourcesRunning(kept);
         var severity = left.Count == 0 ? EventSeverity.Info : EventSeverity.Critical;

@@ -123,6 +123,6 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
 
     private bool HasReplacedUs(NodeReport report) =>
         report.View != nodes.ViewId.ToString() && report.View != ViewId.None.ToString()
-        && local.All.Any(one => one is { State: ResourceState.Started, IsUnmanaged: false }
-            && running.BelongsToOne(one.Definition.Id) && report.Runs(one.Definition.Id));
+        && local.All.Any(resource => resource is { State: ResourceState.Started, IsUnmanaged: false }
+            && running.BelongsToOne(resource.Definition.Id) && report.Runs(resource.Definition.Id));
 }

@@ -33,10 +33,10 @@ public sealed class HealthCheck
     private MonotonicTime heldUntil = new(0);
     private MonotonicTime stableSince = new(0);
 
-    public HealthCheck(CheckDefinition definition, MonotonicTime firstLook)
+    public HealthCheck(CheckDefinition definition, MonotonicTime firstProbe)
     {
         this.definition = definition;
-        nextProbe = firstLook;
+        nextProbe = firstProbe;
         onDuty = definition.Where == CheckPlace.Everywhere;
         State = onDuty ? StartState : CheckState.Unknown;
     }

@@ -22,7 +22,7 @@ public static class SecretParameters
     {
         if (text.Length == 0) return text;
         // Longest first: one secret may be a prefix of another.
-        foreach (var value in parameters.Where(static one => IsSecret(one.Key)).Select(static one => one.Value)
+        foreach (var value in parameters.Where(static pair => IsSecret(pair.Key)).Select(static pair => pair.Value)
             .OrderByDescending(static value => value.Length).ThenBy(static value => value, StringComparer.Ordinal))
         {
             if (value.Length >= MinPartLength) text = text.Replace(value, Hidden, StringComparison.Ordinal);

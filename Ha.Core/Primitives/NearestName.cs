@@ -20,7 +20,7 @@ public sealed class NearestName
         var plain = Plain(name);
         if (plain.Length is 0 or > MaxComparedLength) return null;
         string? best = null;
-        var least = int.MaxValue;
+        var min = int.MaxValue;
         foreach (var candidate in known)
         {
             if (candidate.Length > 2 * MaxComparedLength) continue;
@@ -36,8 +36,8 @@ public sealed class NearestName
                 // Transposed letters count as one typo.
                 : plain.Length == other.Length && plain.Order().SequenceEqual(other.Order()) ? 1
                 : Distance(plain, other);
-            if (distance >= least || distance > 1 + (plain.Length / 4)) continue;
-            (best, least) = (candidate, distance);
+            if (distance >= min || distance > 1 + (plain.Length / 4)) continue;
+            (best, min) = (candidate, distance);
         }
 
         return best;

@@ -21,10 +21,11 @@ internal sealed record ReportChanges(NodeReport? Rest, long ElapsedMs, ListChang
         },
         elapsedMs,
         ListChanges<ResourceReport>.Between(before.Resources, now.Resources,
-            (one, other) => IsOnlyOlder(one, other, elapsedMs)),
+            (report, other) => IsOnlyOlder(report, other, elapsedMs)),
         ListChanges<AddressMapping>.Between(before.Mappings, now.Mappings, Equals),
         ListChanges<GroupPlacement>.Between(before.Placements ?? [], now.Placements ?? [],
-            static (one, other) => one.IsSameDecision(other) && one == other with { Nodes = one.Nodes }),
+            static (placement, other) =>
+                placement.IsSameDecision(other) && placement == other with { Nodes = placement.Nodes }),
         ListChanges<CommandSnapshot>.Between(before.Operations ?? [], now.Operations ?? [], Equals),
         ListChanges<ActionSnapshot>.Between(before.Transition?.Actions ?? [], now.Transition?.Actions ?? [], Equals));
 

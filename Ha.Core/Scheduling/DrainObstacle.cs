@@ -27,7 +27,8 @@ public sealed record DrainObstacle(string Id, bool IsCheck)
         if (failing is not null) return new DrainObstacle(failing.Id, IsCheck: true);
         // A proxy may pass its clients to a service that follows the address. While that service runs nowhere, a reset
         // would gain them nothing.
-        var moved = Colocated(configuration, group, static one => one.Primary, static one => one.Dependent)
+        var moved = Colocated(configuration, group, static colocation => colocation.Primary,
+            static colocation => colocation.Dependent)
             .SelectMany(static other => other.Resources).Where(resource => runsElsewhere(resource.Id));
         // A service that is stopping closes its connections itself, and needs the address for that.
         var missing = needed.SelectMany(static other => other.Resources).Concat(moved).FirstOrDefault(resource =>
@@ -37,7 +38,8 @@ public sealed record DrainObstacle(string Id, bool IsCheck)
 
     /// <summary>A group, followed by all groups that must run on the same node for it to run.</summary>
     internal static List<ResourceGroup> Needed(ActiveConfiguration configuration, ResourceGroup group) =>
-        Colocated(configuration, group, static one => one.Dependent, static one => one.Primary);
+        Colocated(configuration, group, static colocation => colocation.Dependent,
+            static colocation => colocation.Primary);
 
     // The group itself, and all that mandatory colocations lead to in one direction, directly or not.
     private static List<ResourceGroup> Colocated(ActiveConfiguration configuration, ResourceGroup group,

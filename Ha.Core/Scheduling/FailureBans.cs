@@ -68,7 +68,8 @@ internal static class FailureBans
                 var group = configuration.GroupOf(report.Id)!;
                 found.Add((group, setback));
                 if (!group.IsClone) continue;
-                found.AddRange(FollowersOf(configuration, group).Select(one => (one, setback with { IsOwn = false })));
+                found.AddRange(FollowersOf(configuration, group)
+                    .Select(other => (other, setback with { IsOwn = false })));
             }
 
             // One ban per node for all its causes: lifting only some would move a group back and forth.
@@ -83,7 +84,7 @@ internal static class FailureBans
     private static FailureBan WithOthers(
         ActiveConfiguration configuration, FailureBan ban, IEnumerable<FailureBan> all)
     {
-        if (configuration.Groups.First(one => one.Id == ban.Group).IsClone) return ban;
+        if (configuration.Groups.First(group => group.Id == ban.Group).IsClone) return ban;
         var elsewhere = ban.ElsewhereMs;
         foreach (var other in all)
         {
@@ -96,18 +97,18 @@ internal static class FailureBans
     private static FailureBan Ban(ResourceGroup group, NodeSituation node, ImmutableArray<Setback> setbacks)
     {
         // The failure with the longest remaining backoff decides.
-        var latest = setbacks.MinBy(one => one.AgeMs - one.PauseMs)!;
+        var latest = setbacks.MinBy(setback => setback.AgeMs - setback.PauseMs)!;
         return new FailureBan
         {
             Group = group.Id,
             Node = node.Name,
-            Resources = [.. setbacks.Where(one => one.IsOwn).Select(one => one.Resource)],
+            Resources = [.. setbacks.Where(setback => setback.IsOwn).Select(setback => setback.Resource)],
             Why = latest.Why,
             AgeMs = latest.AgeMs,
             PauseMs = latest.PauseMs,
-            Works = setbacks.All(one => one.Works),
+            Works = setbacks.All(setback => setback.Works),
             RunsThere = node.Resources.Any(
-                one => one.Id == group.Resources[0].Id && one.State == ResourceState.Started),
+                report => report.Id == group.Resources[0].Id && report.State == ResourceState.Started),
         };
     }
 

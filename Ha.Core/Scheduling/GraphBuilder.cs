@@ -36,15 +36,15 @@ internal sealed class GraphBuilder(
         plan = plan with { Steps = Named(plan.Steps) };
         AddUnconditionalStops();
         AwaitProbes();
-        underWay = actions.Where(one => one.Kind != OperationKind.Announce)
-            .ToLookup(one => one.Group, StringComparer.Ordinal);
+        underWay = actions.Where(other => other.Kind != OperationKind.Announce)
+            .ToLookup(other => other.Group, StringComparer.Ordinal);
         underWayByResource = underWay.SelectMany(static group => group)
             .ToLookup(static action => action.Resource, StringComparer.Ordinal);
         var undisturbed = ParallelAddresses.Undisturbed(plan, state, configuration, Relations);
-        changed = [.. plan.Steps.Where(one => one.Kind is ActionKind.Start or ActionKind.Stop)
-            .Select(one => (one.Node, one.Resource)).Except(undisturbed)];
+        changed = [.. plan.Steps.Where(other => other.Kind is ActionKind.Start or ActionKind.Stop)
+            .Select(other => (other.Node, other.Resource)).Except(undisturbed)];
         var stuck = new SurplusOwners(configuration, state, plan).FindStuck()
-            .SelectMany(group => group.Resources).Select(one => one.Id).ToHashSet(StringComparer.Ordinal);
+            .SelectMany(group => group.Resources).Select(resource => resource.Id).ToHashSet(StringComparer.Ordinal);
         StopFormer(plan);
         foreach (var step in plan.Steps)
         {
@@ -60,9 +60,9 @@ internal sealed class GraphBuilder(
                 continue;
             }
 
-            if (kind == OperationKind.Probe && probes.TryGetValue((step.Node, step.Resource), out var asked))
+            if (kind == OperationKind.Probe && probes.TryGetValue((step.Node, step.Resource), out var requested))
             {
-                standsFor[step.Number] = [asked];
+                standsFor[step.Number] = [requested];
                 continue;
             }
 
@@ -106,8 +106,8 @@ internal sealed class GraphBuilder(
         ILookup<(string, string), PlanStep>? planned = null;
         foreach (var node in state.Nodes.Where(node => node.Presence == NodePresence.Member))
         {
-            foreach (var group in node.Resources.Where(one => one.FormerGroup.Length > 0)
-                .GroupBy(one => one.FormerGroup, StringComparer.Ordinal))
+            foreach (var group in node.Resources.Where(other => other.FormerGroup.Length > 0)
+                .GroupBy(other => other.FormerGroup, StringComparer.Ordinal))
             {
                 ImmutableArray<int> after = [];
                 var isHeld = false;
@@ -115,8 +115,8 @@ internal sealed class GraphBuilder(
                 {
                     if (stops.TryGetValue((node.Name, report.Id), out var begun)) after = [begun];
                     isHeld |= report.StopFailure is not null;
-                    planned ??= plan.Steps.Where(static one => one.Kind == ActionKind.Stop)
-                        .ToLookup(static one => (one.Node, one.Resource));
+                    planned ??= plan.Steps.Where(static other => other.Kind == ActionKind.Stop)
+                        .ToLookup(static other => (other.Node, other.Resource));
                     if (planned[(node.Name, report.Id)].FirstOrDefault() is not { After.IsEmpty: true } step) continue;
                     if (!isHeld)
                     {
@@ -138,10 +138,10 @@ internal sealed class GraphBuilder(
         {
             foreach (var report in node.Resources)
             {
-                var isAsked = report.Busy == OperationKind.Probe;
-                if (!isAsked && !IsOpen(node, report)) continue;
+                var isRequested = report.Busy == OperationKind.Probe;
+                if (!isRequested && !IsOpen(node, report)) continue;
                 probes.TryAdd((node.Name, report.Id),
-                    Add(OperationKind.Probe, node.Name, report.Id, 0, [], isAsked));
+                    Add(OperationKind.Probe, node.Name, report.Id, 0, [], isRequested));
             }
         }
     }
@@ -151,7 +151,7 @@ internal sealed class GraphBuilder(
         report is { State: ResourceState.Failed, Busy: null, StopFailure: null }
         && configuration.Find(report.Id) is { IsManaged: true, InMaintenance: false }
         && !state.Intents.Maintenance && !configuration.NodesInMaintenance.Contains(node.Name)
-        && !report.History.Any(one => !one.IsLastFailure && OperationText.IsFailure(one.Kind, one.Outcome));
+        && !report.History.Any(other => !other.IsLastFailure && OperationText.IsFailure(other.Kind, other.Outcome));
 
     // A step inherits the waits of the member before it, or each probe would be an edge of every member.
     private IEnumerable<int> InProgressBefore(PlanStep step, OperationKind kind, ImmutableArray<int> after)
@@ -162,17 +162,18 @@ internal sealed class GraphBuilder(
             action => action.Kind == kind && action.Node == step.Node && action.Group == group?.Id);
         var first = kind == OperationKind.Start ? InProgressBeforeStart(step, group, sibling)
             : group is not null ? InProgressBeforeStop(step, group, sibling) : [];
-        return first.Select(one => one.Number);
+        return first.Select(other => other.Number);
     }
 
     // A resource starts nowhere while its stop is in progress. For a clone, only the local instance counts.
     private IEnumerable<TransitionAction> InProgressBeforeStart(
         PlanStep step, ResourceGroup? group, TransitionAction? sibling) =>
         sibling is not null ? underWayByResource[step.Resource]
-            : underWay[group?.Id ?? ""].Where(one => one.Kind == OperationKind.Probe || one.Resource == step.Resource)
-                .Concat(Of(group is null ? [] : Relations.FollowedBy(group.Id)).Where(one =>
-                    one.Kind == OperationKind.Probe
-                    && (one.Node == step.Node || configuration.GroupOf(one.Resource) is { IsClone: false })));
+            : underWay[group?.Id ?? ""].Where(
+                action => action.Kind == OperationKind.Probe || action.Resource == step.Resource)
+                .Concat(Of(group is null ? [] : Relations.FollowedBy(group.Id)).Where(action =>
+                    action.Kind == OperationKind.Probe
+                    && (action.Node == step.Node || configuration.GroupOf(action.Resource) is { IsClone: false })));
 
     // The same service under its former id would be in the way: on any node, unless the new one is a clone.
     private IEnumerable<int> StopOfFormer(PlanStep step, OperationKind kind) =>
@@ -192,8 +193,8 @@ internal sealed class GraphBuilder(
         var last = sibling is null ? group.Resources.Length - 1 : configuration.PositionOf(sibling.Resource) - first;
         var followers = sibling is null ? Relations.StoppedBefore(group.Id).Where(other => other != group.Id) : [];
         return group.Resources.Take(last + 1).Skip(own + 1).SelectMany(later => underWayByResource[later.Id])
-            .Concat(underWayByResource[step.Resource].Where(static one => one.Kind == OperationKind.Probe))
-            .Concat(Of(followers)).Where(one => one.Node == step.Node);
+            .Concat(underWayByResource[step.Resource].Where(static action => action.Kind == OperationKind.Probe))
+            .Concat(Of(followers)).Where(action => action.Node == step.Node);
     }
 
     private IEnumerable<TransitionAction> Of(IEnumerable<string> groups) =>
@@ -221,10 +222,10 @@ internal sealed class GraphBuilder(
     // skips a failed monitor that allows no recovery, which would otherwise be reissued and fail in a tight loop.
     private bool IsAlreadyMonitored(PlanStep step) => step.Kind == ActionKind.Monitor
         && ReportOf(step.Node, step.Resource) is { } report
-        && report.History.Any(one => one is { Kind: OperationKind.Monitor, IsLastFailure: false }
-            && one.IntervalMs == step.IntervalMs
-            && (one.Outcome == OperationOutcome.Succeeded ? report.State == ResourceState.Started
-                : one.Digest == configuration.Find(step.Resource)?.Digest))
+        && report.History.Any(other => other is { Kind: OperationKind.Monitor, IsLastFailure: false }
+            && other.IntervalMs == step.IntervalMs
+            && (other.Outcome == OperationOutcome.Succeeded ? report.State == ResourceState.Started
+                : other.Digest == configuration.Find(step.Resource)?.Digest))
         && !changed.Contains((step.Node, step.Resource));
 
     private bool IsInProgress(PlanStep step, OperationKind kind) =>
@@ -243,14 +244,15 @@ internal sealed class GraphBuilder(
     // Announce again after the other node has released the address, because it may have announced last.
     private void AnnounceKept()
     {
-        var planned = actions.ToLookup(static one => one.Resource, StringComparer.Ordinal);
+        var planned = actions.ToLookup(static action => action.Resource, StringComparer.Ordinal);
         foreach (var group in configuration.Groups)
         {
             foreach (var resource in group.Resources)
             {
                 if (!resource.IsVip || group.IsClone) continue;
-                var ending = planned[resource.Id].Where(static one => one.Kind == OperationKind.Stop).ToList();
-                if (ending.Count == 0 || planned[resource.Id].Any(one => one.Kind == OperationKind.Start)) continue;
+                var ending = planned[resource.Id].Where(static action => action.Kind == OperationKind.Stop).ToList();
+                if (ending.Count == 0 || planned[resource.Id].Any(action => action.Kind == OperationKind.Start))
+                    continue;
                 if (KeeperOf(resource.Id, [.. ending.Select(stop => stop.Node)]) is { } keeper)
                     Add(OperationKind.Announce, keeper, resource.Id, 0, [.. ending.Select(stop => stop.Number)],
                         underWay: false);

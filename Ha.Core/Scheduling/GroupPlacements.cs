@@ -16,7 +16,7 @@ public static class GroupPlacements
     internal static ImmutableArray<GroupDecision> Explain(
         ActiveConfiguration configuration, ClusterState state, ClusterPlan plan)
     {
-        var members = plan.Placements.ToLookup(one => GroupOf(configuration, one)?.Id);
+        var members = plan.Placements.ToLookup(placement => GroupOf(configuration, placement)?.Id);
         var ends = plan.EndState.ToLookup(static place => place.Resource, StringComparer.Ordinal);
         return
         [
@@ -27,18 +27,19 @@ public static class GroupPlacements
     private static GroupDecision Read(ActiveConfiguration configuration, ResourceGroup group, List<Placement> members,
         ClusterState state, ILookup<string, ResourcePlace> endState)
     {
-        var blocked = members.Find(one => one.Blocked);
+        var blocked = members.Find(placement => placement.Blocked);
         // The first member decides, unless another cannot run, which matters more. For a clone, an unplaced instance is
         // irrelevant as long as others are placed.
-        var decisive = blocked ?? members.Find(one => (one.Node is null) != group.IsClone) ?? members.FirstOrDefault();
+        var decisive = blocked
+            ?? members.Find(placement => (placement.Node is null) != group.IsClone) ?? members.FirstOrDefault();
         var leading = group.Resources[0].Id;
         // A group that is placed but not running in the end state is blocked from starting.
         var ends = endState[leading].FirstOrDefault()?.Nodes ?? [];
         if (ends.IsEmpty && blocked is null && decisive?.Node is not null)
             return Decision([], WhyNotNow(configuration, state));
         return Decision(
-            [.. members.Where(one => one.Node is not null && (group.IsClone || IsNamed(one, leading)))
-                .Select(one => one.Node!).Distinct()],
+            [.. members.Where(placement => placement.Node is not null && (group.IsClone || IsNamed(placement, leading)))
+                .Select(placement => placement.Node!).Distinct()],
             decisive?.Describe() ?? PlacementMessages.PlacementNoResources());
 
         GroupDecision Decision(ImmutableArray<string> nodes, Message reason) =>

@@ -11,7 +11,7 @@ internal sealed class GroupRelations
     public GroupRelations(ActiveConfiguration configuration)
     {
         var named = configuration.Groups
-            .SelectMany(group => group.Resources.Select(one => one.Id).Append(group.Id).Distinct(),
+            .SelectMany(group => group.Resources.Select(resource => resource.Id).Append(group.Id).Distinct(),
                 (group, id) => (group, id))
             .ToLookup(one => one.id, one => one.group.Id, StringComparer.Ordinal);
         foreach (var one in configuration.Model.Colocations)

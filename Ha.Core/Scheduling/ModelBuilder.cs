@@ -36,7 +36,7 @@ internal static class ModelBuilder
             ],
             Orders = bans.Orders,
             Settled = state.Settled.Where(placement => placement.Node is not null)
-                .ToImmutableSortedDictionary(one => one.Group, one => one.Node!, StringComparer.Ordinal),
+                .ToImmutableSortedDictionary(other => other.Group, other => other.Node!, StringComparer.Ordinal),
             // A node that is powered off runs nothing.
             History = [.. state.Nodes.Where(node => node.Presence != NodePresence.Off)
                 .SelectMany(node => Histories(configuration, node, state.At, stopped, bans))],
@@ -48,7 +48,7 @@ internal static class ModelBuilder
     private static NodeModel DescribeNode(
         ActiveConfiguration configuration, NodeSituation node, ClusterIntents intents)
     {
-        var configured = configuration.Model.Nodes.FirstOrDefault(one => one.Name == node.Name)
+        var configured = configuration.Model.Nodes.FirstOrDefault(model => model.Name == node.Name)
             ?? new NodeModel { Id = node.Name, Name = node.Name };
         var member = node.Presence == NodePresence.Member;
         return configured with
@@ -161,7 +161,7 @@ internal static class ModelBuilder
         if (report.State is not (ResourceState.Stopped or ResourceState.Starting or ResourceState.Started))
             return report;
         ImmutableArray<OperationReport> left = [.. report.History
-            .Where(one => !one.IsLastFailure && !OperationText.IsFailure(one.Kind, one.Outcome))];
+            .Where(other => !other.IsLastFailure && !OperationText.IsFailure(other.Kind, other.Outcome))];
         return report with
         {
             History = !left.IsEmpty || report.State != ResourceState.Stopped ? left

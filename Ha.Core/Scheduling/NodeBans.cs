@@ -146,7 +146,7 @@ internal sealed class NodeBans
             if (!nowhere.TryGetValue(own.Key, out var group) || group.IsClone) continue;
             if (own.Where(IsEligible).MinBy(ban => ban.PauseMs - ban.AgeMs - (HasBegun(ban, group) ? SameTurnMs : 0))
                 is not { } next) continue;
-            foreach (var ban in own.Where(one => one.Node == next.Node)) Forgive(ban);
+            foreach (var ban in own.Where(other => other.Node == next.Node)) Forgive(ban);
             any = true;
         }
 

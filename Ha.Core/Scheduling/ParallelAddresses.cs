@@ -62,12 +62,13 @@ internal static class ParallelAddresses
         bool IsHealthy(string node, string resource) =>
             configuration.Find(resource) is { IsVip: true } definition
             && configuration.ReportOf(resource, state, node) is { State: ResourceState.Started, Busy: null } report
-            && report.History.All(one => one.IsLastFailure
-                || (one.Digest == definition.Digest && !OperationText.IsFailure(one.Kind, one.Outcome)));
+            && report.History.All(candidate => candidate.IsLastFailure
+                || (candidate.Digest == definition.Digest
+                    && !OperationText.IsFailure(candidate.Kind, candidate.Outcome)));
     }
 
     private static HashSet<(string Node, string Resource)> Of(ClusterPlan plan, ActionKind kind) =>
-        [.. plan.Steps.Where(one => one.Kind == kind).Select(one => (one.Node, one.Resource))];
+        [.. plan.Steps.Where(step => step.Kind == kind).Select(step => (step.Node, step.Resource))];
 
     private static bool IsAddress(TransitionAction action, ActiveConfiguration configuration) =>
         action.Kind is OperationKind.Start or OperationKind.Stop

@@ -33,9 +33,10 @@ internal sealed class SurplusOwners(ActiveConfiguration configuration, ClusterSt
                 : owners.Find(owner => owner.Name == PlaceOf(group.Resources[0], placements))
                     ?? Left(group, owners, stopping);
             if (!stuck && keeper is null) continue;
-            foreach (var owner in owners.Where(one => one != keeper && !IsStuck(one, group)))
+            foreach (var owner in owners.Where(situation => situation != keeper && !IsStuck(situation, group)))
             {
-                foreach (var resource in group.Resources.Reverse().OrderByDescending(one => IsKept(one, keeper)))
+                foreach (var resource in group.Resources.Reverse()
+                    .OrderByDescending(definition => IsKept(definition, keeper)))
                 {
                     if (Report(owner, resource) is { State: not ResourceState.Stopped }
                         && !IsLeftAlone(owner, resource)
@@ -52,7 +53,8 @@ internal sealed class SurplusOwners(ActiveConfiguration configuration, ClusterSt
     /// </summary>
     public List<ResourceGroup> FindStuck() =>
     [
-        .. plan.Placements.Where(static one => one.Blocked).Select(one => configuration.GroupOf(one.Group))
+        .. plan.Placements.Where(static placement => placement.Blocked)
+        .Select(placement => configuration.GroupOf(placement.Group))
             .OfType<ResourceGroup>().DistinctBy(static group => group.Id)
             .Where(group => state.Nodes.Any(node => node.Presence == NodePresence.Member && IsStuck(node, group))),
     ];
@@ -79,7 +81,7 @@ internal sealed class SurplusOwners(ActiveConfiguration configuration, ClusterSt
 
     private NodeSituation? KeeperOfStuck(ResourceGroup group, List<NodeSituation> owners) =>
         owners.Where(owner => !IsStuck(owner, group) && !owner.Leaving && !state.Intents.Standby.Contains(owner.Name))
-            .OrderByDescending(owner => group.Resources.Max(one => Report(owner, one)?.ActiveForMs ?? 0))
+            .OrderByDescending(owner => group.Resources.Max(resource => Report(owner, resource)?.ActiveForMs ?? 0))
             .FirstOrDefault();
 
     private bool Owns(NodeSituation node, ResourceGroup group, HashSet<(string Node, string Resource)> stopped) =>

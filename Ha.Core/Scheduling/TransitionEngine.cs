@@ -138,7 +138,8 @@ public sealed class TransitionEngine(
     private static int[] NumberGroups(TransitionGraph graph)
     {
         var first = new Dictionary<string, int>(StringComparer.Ordinal);
-        return [.. graph.Actions.Select(one => first.TryAdd(one.Group, one.Number) ? one.Number : first[one.Group])];
+        return [.. graph.Actions.Select(
+            action => first.TryAdd(action.Group, action.Number) ? action.Number : first[action.Group])];
     }
 
     // Groups that run on one node and are started on another one.

@@ -10,7 +10,7 @@ internal sealed class ApiEndpoint : IDisposable
     public static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
 
     // The statistics of 5,000 backend servers take about 4 MiB.
-    private const int MaxAnswerBytes = 16 * 1024 * 1024;
+    private const int MaxResponseBytes = 16 * 1024 * 1024;
 
     private readonly SocketsHttpHandler handler;
 
@@ -39,7 +39,7 @@ internal sealed class ApiEndpoint : IDisposable
         {
             BaseAddress = address,
             Timeout = RequestTimeout,
-            MaxResponseContentBufferSize = MaxAnswerBytes,
+            MaxResponseContentBufferSize = MaxResponseBytes,
         };
         Downloads = new HttpClient(handler, disposeHandler: false)
         {

@@ -8,7 +8,7 @@ namespace Ha.Web.Client;
 /// <param name="TraceId">Identifies the request in the API's log.</param>
 public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, string? TraceId = null)
 {
-    public string Sentence => Detail.Length == 0 ? Title : $"{Title}: {Detail}";
+    public string Message => Detail.Length == 0 ? Title : $"{Title}: {Detail}";
 
     /// <summary>Whether the request only timed out, so that a retry may succeed on a busy machine.</summary>
     public bool IsLate { get; init; }
@@ -90,7 +90,7 @@ public enum ApiFaultKind
     Closed,
 }
 
-internal sealed class ApiException(ApiFault fault, Exception? inner = null) : Exception(fault.Sentence, inner)
+internal sealed class ApiException(ApiFault fault, Exception? inner = null) : Exception(fault.Message, inner)
 {
     public ApiFault Fault { get; } = fault;
 }

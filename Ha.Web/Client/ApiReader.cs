@@ -27,64 +27,64 @@ public sealed class ApiReader
     /// <summary>Host and port of each API, in the order in which they are tried.</summary>
     public IEnumerable<string> Apis => apis.Select(api => api.Name);
 
-    public Task<ApiAnswer<T>> OfOneAsync<T>(string api, string path)
+    public Task<ApiResponse<T>> OfOneAsync<T>(string api, string path)
         where T : class
     {
         lock (gate)
         {
-            foreach (var old in recent.Where(one => time.GetElapsedTime(one.Value.At) >= CacheDuration).ToList())
+            foreach (var old in recent.Where(pair => time.GetElapsedTime(pair.Value.At) >= CacheDuration).ToList())
             {
                 recent.Remove(old.Key);
             }
 
-            if (recent.TryGetValue((api, path), out var known) && known.Answer is Task<ApiAnswer<T>> answer)
+            if (recent.TryGetValue((api, path), out var known) && known.Answer is Task<ApiResponse<T>> response)
             {
-                return answer;
+                return response;
             }
 
             // Other pages may share the request, so only the connection's timeouts cancel it.
-            answer = session.ReadAsync<T>(apis.First(one => one.Name == api), path, CancellationToken.None);
-            recent[(api, path)] = (time.GetTimestamp(), answer);
-            return answer;
+            response = session.ReadAsync<T>(apis.First(other => other.Name == api), path, CancellationToken.None);
+            recent[(api, path)] = (time.GetTimestamp(), response);
+            return response;
         }
     }
 
     /// <summary>Reads from one node, bypassing the shared answers.</summary>
-    public Task<ApiAnswer<T>> FreshOfOneAsync<T>(string api, string path, CancellationToken cancellationToken)
-        where T : class => session.ReadAsync<T>(apis.First(one => one.Name == api), path, cancellationToken);
+    public Task<ApiResponse<T>> FreshOfOneAsync<T>(string api, string path, CancellationToken cancellationToken)
+        where T : class => session.ReadAsync<T>(apis.First(other => other.Name == api), path, cancellationToken);
 
     /// <summary>Reads cluster-wide data from the API that feeds the page, or from the next one if that fails.</summary>
     /// <param name="body">For a query that does not fit in a URL. The request must have no side effects.</param>
-    public Task<ApiAnswer<T>> OfAnyAsync<T>(string path, CancellationToken cancellationToken, object? body = null)
+    public Task<ApiResponse<T>> OfAnyAsync<T>(string path, CancellationToken cancellationToken, object? body = null)
         where T : class => WithFailoverAsync(api => session.ReadAsync<T>(api, path, cancellationToken, body));
 
     /// <summary>Sends a change or its preview, with the same failover as a read.</summary>
-    public Task<ApiAnswer<T>> SendAsync<T>(ChangeRequest request, CancellationToken cancellationToken)
+    public Task<ApiResponse<T>> SendAsync<T>(ChangeRequest request, CancellationToken cancellationToken)
         where T : class => WithFailoverAsync(api => session.ChangeAsync<T>(api, request, cancellationToken));
 
-    private async Task<ApiAnswer<T>> WithFailoverAsync<T>(Func<ApiEndpoint, Task<ApiAnswer<T>>> send)
+    private async Task<ApiResponse<T>> WithFailoverAsync<T>(Func<ApiEndpoint, Task<ApiResponse<T>>> send)
         where T : class
     {
         var first = current();
-        var answer = await send(first);
+        var response = await send(first);
         foreach (var api in apis.Where(api => api != first))
         {
-            if (answer.Fault is not { Kind: ApiFaultKind.Unreachable or ApiFaultKind.NotReady })
+            if (response.Fault is not { Kind: ApiFaultKind.Unreachable or ApiFaultKind.NotReady })
             {
                 break;
             }
 
-            answer = await send(api);
+            response = await send(api);
         }
 
-        return answer;
+        return response;
     }
 }
 
 /// <summary>The response or fault of one API.</summary>
 /// <param name="Api">Its host and port.</param>
 /// <param name="Value">The response; null if the request failed.</param>
-public sealed record ApiAnswer<T>(string Api, T? Value, ApiFault? Fault)
+public sealed record ApiResponse<T>(string Api, T? Value, ApiFault? Fault)
     where T : class
 {
     public string? Node { get; init; }

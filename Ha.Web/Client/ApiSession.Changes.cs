@@ -8,7 +8,7 @@ internal sealed partial record ApiSession
     // A preview runs the service's validator, for which the API allows two minutes.
     private static readonly TimeSpan ChangeTimeout = TimeSpan.FromSeconds(130);
 
-    public async Task<ApiAnswer<T>> ChangeAsync<T>(
+    public async Task<ApiResponse<T>> ChangeAsync<T>(
         ApiEndpoint api, ChangeRequest change, CancellationToken cancellationToken)
         where T : class
     {
@@ -33,7 +33,7 @@ internal sealed partial record ApiSession
         }
         catch (Exception error) when (IsConnectionFailure(error, cancellationToken))
         {
-            return new ApiAnswer<T>(api.Name, null, ApiFault.OfException(error, api));
+            return new ApiResponse<T>(api.Name, null, ApiFault.OfException(error, api));
         }
     }
 }

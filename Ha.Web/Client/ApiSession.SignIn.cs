@@ -6,7 +6,7 @@ internal sealed partial record ApiSession
     public static ApiSession Anonymous { get; } = new("");
 
     /// <summary>Which of some sessions with this token have ended: all of them, if the token's own has.</summary>
-    public async Task<ApiAnswer<Page<SignOut>>> FindSignOutsAsync(ApiEndpoint api, IReadOnlyList<string> sessions)
+    public async Task<ApiResponse<Page<SignOut>>> FindSignOutsAsync(ApiEndpoint api, IReadOnlyList<string> sessions)
     {
         var path = $"api/v1/sign-outs?{string.Join('&', sessions.Select(static id => $"session={id}"))}";
         try
@@ -29,7 +29,7 @@ internal sealed partial record ApiSession
     }
 
     /// <summary>Sends a request to one API on behalf of a browser.</summary>
-    public async Task<ApiAnswer<T>> SendAsync<T>(
+    public async Task<ApiResponse<T>> SendAsync<T>(
         ApiEndpoint api, ClusterCommand request, CancellationToken cancellationToken)
         where T : class
     {

@@ -19,8 +19,8 @@ internal sealed partial record ApiSession(string Token)
     {
         try
         {
-            using var answer = await SendAsync(api, HttpMethod.Get, "api/v1/cluster", null, null, cancellationToken);
-            return answer.IsSuccessStatusCode ? null : await FaultOfAsync(api, answer, cancellationToken);
+            using var response = await SendAsync(api, HttpMethod.Get, "api/v1/cluster", null, null, cancellationToken);
+            return response.IsSuccessStatusCode ? null : await FaultOfAsync(api, response, cancellationToken);
         }
         catch (Exception error) when (IsConnectionFailure(error, cancellationToken))
         {
@@ -39,18 +39,18 @@ internal sealed partial record ApiSession(string Token)
         {
             try
             {
-                using var answer = await SendAsync(
+                using var response = await SendAsync(
                     api, command.Method, command.Path, command.Body, key, cancellationToken, command.For);
-                if (answer.IsSuccessStatusCode && answer.StatusCode != HttpStatusCode.Accepted)
+                if (response.IsSuccessStatusCode && response.StatusCode != HttpStatusCode.Accepted)
                 {
-                    var told = await answer.Content.ReadAsByteArrayAsync(cancellationToken);
+                    var reported = await response.Content.ReadAsByteArrayAsync(cancellationToken);
                     return new CommandOutcome.Done(
-                        told.Length == 0 ? null : JsonSerializer.Deserialize<JsonElement>(told, Json));
+                        reported.Length == 0 ? null : JsonSerializer.Deserialize<JsonElement>(reported, Json));
                 }
 
-                if (answer.IsSuccessStatusCode)
+                if (response.IsSuccessStatusCode)
                 {
-                    var body = await answer.Content.ReadAsStreamAsync(cancellationToken);
+                    var body = await response.Content.ReadAsStreamAsync(cancellationToken);
                     var operation = await JsonSerializer.DeserializeAsync<CommandSnapshot>(
                         body, Json, cancellationToken);
                     return operation is null
@@ -59,7 +59,7 @@ internal sealed partial record ApiSession(string Token)
                         : new CommandOutcome.Accepted(operation);
                 }
 
-                last = await FaultOfAsync(api, answer, cancellationToken);
+                last = await FaultOfAsync(api, response, cancellationToken);
                 if (last.Kind != ApiFaultKind.NotReady)
                 {
                     return new CommandOutcome.Refused(last);
@@ -74,37 +74,37 @@ internal sealed partial record ApiSession(string Token)
         return new CommandOutcome.Refused(last ?? new ApiFault(ApiFaultKind.Unreachable, "No API available", ""));
     }
 
-    public async Task<ApiAnswer<T>> ReadAsync<T>(
+    public async Task<ApiResponse<T>> ReadAsync<T>(
         ApiEndpoint api, string path, CancellationToken cancellationToken, object? body = null)
         where T : class
     {
         try
         {
             var method = body is null ? HttpMethod.Get : HttpMethod.Post;
-            using var answer = await SendAsync(api, method, path, body, null, cancellationToken);
-            return await ParseAsync<T>(api, answer, cancellationToken);
+            using var response = await SendAsync(api, method, path, body, null, cancellationToken);
+            return await ParseAsync<T>(api, response, cancellationToken);
         }
         catch (Exception error) when (IsConnectionFailure(error, cancellationToken))
         {
-            return new ApiAnswer<T>(api.Name, null, ApiFault.OfException(error, api));
+            return new ApiResponse<T>(api.Name, null, ApiFault.OfException(error, api));
         }
     }
 
     /// <summary>Reads a response as JSON, or verbatim if a byte array is requested.</summary>
-    private static async Task<ApiAnswer<T>> ParseAsync<T>(
+    private static async Task<ApiResponse<T>> ParseAsync<T>(
         ApiEndpoint api, HttpResponseMessage response, CancellationToken cancellationToken)
         where T : class
     {
         if (!response.IsSuccessStatusCode)
         {
-            return new ApiAnswer<T>(api.Name, null, await FaultOfAsync(api, response, cancellationToken));
+            return new ApiResponse<T>(api.Name, null, await FaultOfAsync(api, response, cancellationToken));
         }
 
         var value = typeof(T) == typeof(byte[])
             ? await response.Content.ReadAsByteArrayAsync(cancellationToken) as T
             : await JsonSerializer.DeserializeAsync<T>(
                 await response.Content.ReadAsStreamAsync(cancellationToken), Json, cancellationToken);
-        return new ApiAnswer<T>(api.Name, value, null)
+        return new ApiResponse<T>(api.Name, value, null)
         {
             Node = response.Headers.TryGetValues(ServedBy, out var names) ? names.First() : null,
             Version = response.Headers.ETag?.Tag.Trim('"'),
@@ -117,7 +117,7 @@ internal sealed partial record ApiSession(string Token)
 
     private async Task<HttpResponseMessage> SendAsync(
         ApiEndpoint api, HttpMethod method, string path, object? body, string? key, CancellationToken cancellationToken,
-        string? askedFor = null)
+        string? requested = null)
     {
         using var request = new HttpRequestMessage(method, path);
         request.Headers.Authorization = Token.Length == 0 ? null : new AuthenticationHeaderValue("Bearer", Token);
@@ -126,9 +126,9 @@ internal sealed partial record ApiSession(string Token)
             request.Headers.Add("Idempotency-Key", key);
         }
 
-        if (askedFor is not null)
+        if (requested is not null)
         {
-            request.Headers.TryAddWithoutValidation("X-Asked-For", askedFor);
+            request.Headers.TryAddWithoutValidation("X-Asked-For", requested);
         }
 
         if (body is DocumentText document)
@@ -150,17 +150,17 @@ internal sealed partial record ApiSession(string Token)
     }
 
     private static async Task<ApiFault> FaultOfAsync(
-        ApiEndpoint api, HttpResponseMessage answer, CancellationToken cancellationToken)
+        ApiEndpoint api, HttpResponseMessage reply, CancellationToken cancellationToken)
     {
-        var general = ApiFault.OfStatus(answer.StatusCode, api.Name) with { Status = answer.StatusCode };
-        if (answer.Content.Headers.ContentType?.MediaType != "application/problem+json")
+        var general = ApiFault.OfStatus(reply.StatusCode, api.Name) with { Status = reply.StatusCode };
+        if (reply.Content.Headers.ContentType?.MediaType != "application/problem+json")
         {
             return general;
         }
 
         try
         {
-            var body = await answer.Content.ReadAsStreamAsync(cancellationToken);
+            var body = await reply.Content.ReadAsStreamAsync(cancellationToken);
             var problem = await JsonSerializer.DeserializeAsync<Problem>(body, Json, cancellationToken);
             return problem is null
                 ? general

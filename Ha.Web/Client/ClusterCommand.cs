@@ -105,16 +105,16 @@ public sealed record ClusterCommand(HttpMethod Method, string Path, object? Body
     public static ClusterCommand TestDeadMansSwitch() =>
         new(HttpMethod.Post, "api/v1/alert-settings/dead-mans-switch/test", null);
 
-    public static ClusterCommand AddPerson(PersonSettings person) => new(HttpMethod.Post, "api/v1/people", person);
+    public static ClusterCommand AddUser(PersonSettings user) => new(HttpMethod.Post, "api/v1/people", user);
 
-    public static ClusterCommand ChangePerson(string id, PersonSettings person) =>
-        new(HttpMethod.Put, $"api/v1/people/{Uri.EscapeDataString(id)}", person);
+    public static ClusterCommand ChangeUser(string id, PersonSettings user) =>
+        new(HttpMethod.Put, $"api/v1/people/{Uri.EscapeDataString(id)}", user);
 
     /// <summary>Rotates a user's token.</summary>
     public static ClusterCommand RenewToken(string id) =>
         new(HttpMethod.Post, $"api/v1/people/{Uri.EscapeDataString(id)}/token", null);
 
-    public static ClusterCommand RemovePerson(string id) =>
+    public static ClusterCommand RemoveUser(string id) =>
         new(HttpMethod.Delete, $"api/v1/people/{Uri.EscapeDataString(id)}", null);
 
     public static ClusterCommand AddAccount(NewAccount user) => new(HttpMethod.Post, AccountsPath, user);

@@ -63,9 +63,9 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
     public ApiEndpoint Current => apis.First(api => api.Name == view.Api);
 
     /// <summary>
-    /// Returns when the view differs from <paramref name="seen"/>, or after <paramref name="atMost"/>.
+    /// Returns when the view differs from <paramref name="seen"/>, or after <paramref name="max"/>.
     /// </summary>
-    public async Task WaitForChangeAsync(ClusterView seen, TimeSpan atMost, CancellationToken cancellationToken)
+    public async Task WaitForChangeAsync(ClusterView seen, TimeSpan max, CancellationToken cancellationToken)
     {
         var change = changed.Task;
         if (!ReferenceEquals(view, seen))
@@ -74,7 +74,7 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
         }
 
         using var timer = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        await Task.WhenAny(change, Task.Delay(atMost, time, timer.Token));
+        await Task.WhenAny(change, Task.Delay(max, time, timer.Token));
         await timer.CancelAsync();
         cancellationToken.ThrowIfCancellationRequested();
     }
@@ -102,7 +102,7 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
                 return;
             }
 
-            LogLost(api.Name, fault.Sentence);
+            LogLost(api.Name, fault.Message);
             failuresInRow = time.GetElapsedTime(begun) >= HealthyAfter ? 0 : failuresInRow + 1;
             Publish(Enter(WithTrial(view, api, fault), FeedState.Connecting));
             if (failuresInRow > 0 && failuresInRow % apis.Length == 0)
@@ -118,7 +118,7 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
     {
         using var silence = new CancellationTokenSource(ConnectLimit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, silence.Token);
-        var heard = false;
+        var received = false;
         unconfirmed = null;
         try
         {
@@ -127,7 +127,7 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
                 if (Apply(message, api))
                 {
                     silence.CancelAfter(SilenceLimit);
-                    heard = true;
+                    received = true;
                 }
             }
 
@@ -135,7 +135,7 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
         }
         catch (OperationCanceledException) when (either.IsCancellationRequested)
         {
-            var limit = heard ? SilenceLimit : ConnectLimit;
+            var limit = received ? SilenceLimit : ConnectLimit;
             return new ApiFault(
                 ApiFaultKind.Silent, $"{api.Name} is not responding", $"no update for {limit.TotalSeconds:0.#} s");
         }

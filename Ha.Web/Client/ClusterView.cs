@@ -78,9 +78,9 @@ public static class EventList
         ImmutableArray<ClusterEvent> known, ImmutableArray<ClusterEvent> more) =>
     [
         .. known.Concat(more)
-            .DistinctBy(one => one.Id)
-            .OrderByDescending(one => one.At)
-            .ThenBy(one => one.Node, StringComparer.Ordinal)
+            .DistinctBy(logged => logged.Id)
+            .OrderByDescending(logged => logged.At)
+            .ThenBy(logged => logged.Node, StringComparer.Ordinal)
             .ThenByDescending(Number)
             .Take(MaxEvents),
     ];

@@ -31,7 +31,7 @@ internal sealed record CommandSequence(
         for (var began = Time.GetTimestamp(); Time.GetElapsedTime(began) < OperationTimeout;)
         {
             var view = Feed.View;
-            operation = view.Snapshot?.Operations.FirstOrDefault(one => one.Id == operation.Id) ?? operation;
+            operation = view.Snapshot?.Operations.FirstOrDefault(command => command.Id == operation.Id) ?? operation;
             if (operation.State == CommandState.Succeeded) return null;
             if (operation.FinishedAt is not null)
                 return new ApiFault(ApiFaultKind.Refused, $"Failed: {operation.Title}", operation.Detail);

@@ -12,11 +12,11 @@ public sealed record NodeConfiguration(
     public static string VersionOf(string tag) => tag.Split('@')[0];
 
     /// <summary>Reads from every API. The result has one answer per API, and no fault of its own.</summary>
-    public static async Task<ApiAnswer<ApiAnswer<NodeConfiguration>[]>> ReadAllAsync(
+    public static async Task<ApiResponse<ApiResponse<NodeConfiguration>[]>> ReadAllAsync(
         ApiReader reader, CancellationToken cancel) =>
         new("", await Task.WhenAll(reader.Apis.Select(api => ReadAsync(reader, api, cancel))), null);
 
-    private static async Task<ApiAnswer<NodeConfiguration>> ReadAsync(
+    private static async Task<ApiResponse<NodeConfiguration>> ReadAsync(
         ApiReader reader, string api, CancellationToken cancel)
     {
         var content = await reader.FreshOfOneAsync<JsonDocument>(api, "api/v1/configuration", cancel);

@@ -15,7 +15,7 @@ public sealed record Permissions(bool AreKnown, Caller? Caller)
     public bool Deny(Right right) => AreKnown && !Allow(right);
 
     /// <summary>Applies a response of <c>GET /session</c>. A failed request changes nothing.</summary>
-    public Permissions After(ApiAnswer<Caller> answer) => answer switch
+    public Permissions After(ApiResponse<Caller> response) => response switch
     {
         { Value: { } caller } => new(AreKnown: true, caller),
         { Fault.Status: HttpStatusCode.NotFound } when !AreKnown => Unrestricted,

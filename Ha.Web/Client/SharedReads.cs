@@ -22,7 +22,7 @@ public sealed class SharedReads
     /// <param name="path">The API path. Its answer is retained, so it must not contain user input.</param>
     /// <param name="interval">The minimum time between two requests.</param>
     /// <param name="api">The API to read from; null for cluster-wide data.</param>
-    public Task<ApiAnswer<T>> LatestAsync<T>(string path, DateTimeOffset now, TimeSpan interval, string? api = null)
+    public Task<ApiResponse<T>> LatestAsync<T>(string path, DateTimeOffset now, TimeSpan interval, string? api = null)
         where T : class
     {
         lock (gate)
@@ -37,7 +37,7 @@ public sealed class SharedReads
                 entries[(api, path)] = entry = new(now, read, age < interval + MaxOverdue ? entry!.Read : null);
             }
 
-            return (Task<ApiAnswer<T>>)(entry.Read.IsCompleted ? entry.Read : entry.Previous ?? entry.Read);
+            return (Task<ApiResponse<T>>)(entry.Read.IsCompleted ? entry.Read : entry.Previous ?? entry.Read);
         }
     }
 

@@ -120,17 +120,17 @@ public static class AlertPlan
         (_, _) => ClusterCommand.Redeliver(webhook.Id, delivery.Id, api)) { TakesReason = false };
 
     /// <summary>The label of a minimum severity, including one that only the API can set.</summary>
-    public static string NameOf(EventSeverity least) =>
-        Severities.FirstOrDefault(severity => severity.Least == least).Name
-        ?? (least == EventSeverity.Critical ? "critical errors" : "all severities");
+    public static string NameOf(EventSeverity min) =>
+        Severities.FirstOrDefault(severity => severity.Least == min).Name
+        ?? (min == EventSeverity.Critical ? "critical errors" : "all severities");
 
     public static string NameOf(WebhookContent content) => content == WebhookContent.Events ? "events" : "incidents";
 
-    private static string Subscription(WebhookContent content, EventSeverity least) => content == WebhookContent.Events
-        ? $"The receiver gets one message for each event ({NameOf(least)}), and one when a problem is resolved."
-        : $"The receiver gets one alert when an incident ({NameOf(least)}) opens, gets worse or is resolved.";
+    private static string Subscription(WebhookContent content, EventSeverity min) => content == WebhookContent.Events
+        ? $"The receiver gets one message for each event ({NameOf(min)}), and one when a problem is resolved."
+        : $"The receiver gets one alert when an incident ({NameOf(min)}) opens, gets worse or is resolved.";
 
-    private static string? Failed(JsonElement answer) =>
-        answer.Deserialize<WebhookTestResult>(ApiSession.Json) is { Delivered: false } result
+    private static string? Failed(JsonElement response) =>
+        response.Deserialize<WebhookTestResult>(ApiSession.Json) is { Delivered: false } result
             ? $"Test failed: {result.Error ?? $"status {result.Status}"}" : null;
 }

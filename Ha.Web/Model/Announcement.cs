@@ -12,11 +12,11 @@ public static class Announcement
             return null;
         }
 
-        var sentences = after.Groups
+        var messages = after.Groups
             .Select(group => OfGroup(before.Groups.FirstOrDefault(old => old.Id == group.Id), group))
             .Concat(after.Nodes.Select(node => OfNode(before.Nodes.FirstOrDefault(old => old.Name == node.Name), node)))
             .OfType<string>();
-        var text = string.Join(" ", sentences);
+        var text = string.Join(" ", messages);
         return text.Length == 0 ? null : text;
     }
 

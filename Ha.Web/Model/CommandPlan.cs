@@ -188,9 +188,9 @@ public sealed record CommandPlan(
     public static CommandPlan? Against(ClusterSnapshot cluster, VerdictProblem problem) => problem.Action switch
     {
         VerdictAction.EndMaintenance => EndMaintenance(cluster),
-        VerdictAction.TryAgain => cluster.Groups.FirstOrDefault(one => one.Id == problem.Target) is { } group
+        VerdictAction.TryAgain => cluster.Groups.FirstOrDefault(other => other.Id == problem.Target) is { } group
             ? TryAgain(group) : null,
-        VerdictAction.SetOnline => cluster.Nodes.FirstOrDefault(one => one.Name == problem.Target) is { } node
+        VerdictAction.SetOnline => cluster.Nodes.FirstOrDefault(peer => peer.Name == problem.Target) is { } node
             ? Online(cluster, node) : null,
         null => null,
     };

@@ -16,8 +16,8 @@ public sealed record EventPage(ImmutableArray<FoldedEvent> Entries, int Hidden, 
     /// <summary>Reads events until the page is full and its oldest entry has all its repeats.</summary>
     /// <param name="query">The filters, and where the page begins.</param>
     /// <param name="read">Requests a path from the API.</param>
-    public static async Task<ApiAnswer<EventPage>> ReadAsync(
-        HistoryQuery query, Func<string, Task<ApiAnswer<Page<ClusterEvent>>>> read)
+    public static async Task<ApiResponse<EventPage>> ReadAsync(
+        HistoryQuery query, Func<string, Task<ApiResponse<Page<ClusterEvent>>>> read)
     {
         ImmutableArray<ClusterEvent> events = [];
         for (var batches = 1; ; batches++)
@@ -63,6 +63,6 @@ public sealed record EventPage(ImmutableArray<FoldedEvent> Entries, int Hidden, 
 
     private static ImmutableArray<FoldedEvent> Fold(HistoryQuery query, IEnumerable<JournalEntry> events) =>
         query.ShowRoutine
-            ? [.. events.Select(static one => new FoldedEvent(one))]
-            : EventRepeats.Fold(events.Where(one => !query.Hides(one.Event)));
+            ? [.. events.Select(static entry => new FoldedEvent(entry))]
+            : EventRepeats.Fold(events.Where(entry => !query.Hides(entry.Event)));
 }

@@ -2,9 +2,9 @@ namespace Ha.Web.Model;
 
 /// <summary>One HAProxy resource as all nodes report it, by the names in its configuration.</summary>
 /// <param name="Nodes">All nodes, in the order of ha.cf.</param>
-/// <param name="Told">The status from each node that responded.</param>
+/// <param name="Reported">The status from each node that responded.</param>
 public sealed record HaproxyOnNodes(
-    ResourceSnapshot Resource, ImmutableArray<string> Nodes, ImmutableArray<HaproxyStatus> Told)
+    ResourceSnapshot Resource, ImmutableArray<string> Nodes, ImmutableArray<HaproxyStatus> Reported)
 {
     public const string Type = "builtin:haproxy";
 
@@ -13,15 +13,17 @@ public sealed record HaproxyOnNodes(
 
     /// <summary>Whether its files differ between the nodes, or from what is loaded.</summary>
     public bool FilesDiffer => Resource.ConfigurationDrift is not null
-        || Told.Any(static one => one is { IsRunning: true, Configuration.IsLoaded: false })
-        || Told.Select(static one => one.Configuration.Hash).OfType<string>().Distinct().Skip(1).Any();
+        || Reported.Any(static status => status is { IsRunning: true, Configuration.IsLoaded: false })
+        || Reported.Select(static status => status.Configuration.Hash).OfType<string>().Distinct().Skip(1).Any();
 
     /// <summary>Frontends of all nodes, in the order of the configuration.</summary>
-    public IEnumerable<string> Frontends => Told.SelectMany(one => one.Frontends).Select(one => one.Name).Distinct();
+    public IEnumerable<string> Frontends =>
+        Reported.SelectMany(status => status.Frontends).Select(frontend => frontend.Name).Distinct();
 
     /// <summary>Backends that have servers.</summary>
     public IEnumerable<string> Backends =>
-        Told.SelectMany(one => one.Backends).Where(one => !one.Servers.IsEmpty).Select(one => one.Name).Distinct();
+        Reported.SelectMany(status => status.Backends).Where(backend => !backend.Servers.IsEmpty)
+            .Select(backend => backend.Name).Distinct();
 
     /// <summary>The servers of all backends, in the order of the configuration.</summary>
     public ImmutableArray<ServerLine> Servers => field.IsDefault ? field = CollectServers() : field;
@@ -30,7 +32,7 @@ public sealed record HaproxyOnNodes(
         [.. cluster.Groups.SelectMany(group => group.Resources).Where(resource => resource.Type == Type)];
 
     /// <summary>The status on one node; null if the node did not respond.</summary>
-    public HaproxyStatus? On(string node) => Told.FirstOrDefault(one => one.Node == node);
+    public HaproxyStatus? On(string node) => Reported.FirstOrDefault(status => status.Node == node);
 
     /// <summary>Why a node lists no state for a frontend or server.</summary>
     public string Absence(string node) => On(node) switch
@@ -41,13 +43,13 @@ public sealed record HaproxyOnNodes(
 
     /// <summary>Null if HAProxy is not running on the node or has no such frontend.</summary>
     public HaproxyFrontend? Frontend(string node, string name) =>
-        On(node)?.Frontends.FirstOrDefault(one => one.Name == name);
+        On(node)?.Frontends.FirstOrDefault(frontend => frontend.Name == name);
 
     public HaproxyBackend? Backend(string node, string name) =>
-        On(node)?.Backends.FirstOrDefault(one => one.Name == name);
+        On(node)?.Backends.FirstOrDefault(backend => backend.Name == name);
 
     /// <summary>Whether a frontend takes no clients on a node where it runs.</summary>
-    public bool IsTrouble(string frontend) =>
+    public bool RejectsClients(string frontend) =>
         Nodes.Any(node => Frontend(node, frontend) is { } there && !HaproxyAppearance.IsOpen(there));
 
     private ImmutableArray<ServerLine> CollectServers()

@@ -19,7 +19,7 @@ public sealed record HistoryQuery
     public string? Search { get; init; }
 
     /// <summary>The minimum severity of events; Info: all.</summary>
-    public EventSeverity Least { get; init; }
+    public EventSeverity MinSeverity { get; init; }
 
     /// <summary>The reporting node; null for any.</summary>
     public string? Node { get; init; }
@@ -49,13 +49,13 @@ public sealed record HistoryQuery
     /// <summary>Whether a filter applies to the list.</summary>
     public bool IsNarrow => (From, To) != default || (View == HistoryView.Incidents
         ? (State, IncidentKind) != default
-        : (Search, Node, Subject, Kind) != default || Least != EventSeverity.Info);
+        : (Search, Node, Subject, Kind) != default || MinSeverity != EventSeverity.Info);
 
     public string Link => QueryHelpers.AddQueryString("history", NonNull(new Dictionary<string, string?>
     {
         ["view"] = View == HistoryView.Incidents ? null : Word<HistoryView>(View),
         ["q"] = Search,
-        ["least"] = Least == EventSeverity.Info ? null : Word<EventSeverity>(Least),
+        ["least"] = MinSeverity == EventSeverity.Info ? null : Word<EventSeverity>(MinSeverity),
         ["node"] = Node,
         ["subject"] = Subject,
         ["kind"] = Word(Kind),
@@ -91,7 +91,7 @@ public sealed record HistoryQuery
         {
             View = Choice<HistoryView>(One("view")) ?? default,
             Search = One("q"),
-            Least = Choice<EventSeverity>(One("least")) ?? default,
+            MinSeverity = Choice<EventSeverity>(One("least")) ?? default,
             Node = One("node"),
             Subject = One("subject"),
             Kind = Choice<EventKind>(One("kind")),
@@ -107,9 +107,9 @@ public sealed record HistoryQuery
     /// <summary>The API path of this many events, beginning at the cursor.</summary>
     public string EventsPath(int limit)
     {
-        IEnumerable<KeyValuePair<string, StringValues>> severities = Least == EventSeverity.Info ? [] :
+        IEnumerable<KeyValuePair<string, StringValues>> severities = MinSeverity == EventSeverity.Info ? [] :
         [
-            new("severity", Enum.GetValues<EventSeverity>().Where(severity => severity >= Least)
+            new("severity", Enum.GetValues<EventSeverity>().Where(severity => severity >= MinSeverity)
                 .Select(static severity => Word<EventSeverity>(severity)).ToArray()),
         ];
         var path = QueryHelpers.AddQueryString($"{Api}events", severities);
@@ -134,7 +134,7 @@ public sealed record HistoryQuery
             ? this with { Cursor = cursor } : null;
 
     private static Dictionary<string, string?> NonNull(Dictionary<string, string?> values) =>
-        values.Where(one => one.Value is not null).ToDictionary();
+        values.Where(pair => pair.Value is not null).ToDictionary();
 
     private static string? Word<TEnum>(TEnum? value)
         where TEnum : struct, Enum => value is null ? null : JsonNamingPolicy.CamelCase.ConvertName($"{value}");

@@ -28,19 +28,21 @@ public sealed record LastDay(DateTimeOffset Now, ImmutableArray<ClusterEvent> Ev
             ["limit"] = $"{MaxEvents}",
         });
 
-    public int Failures(string resource, string node) => Events.Count(one => one.Subject == resource && one.Node == node
-        && one.Kind is EventKind.OperationFailed or EventKind.ResourceDisturbed);
+    public int Failures(string resource,
+        string node) => Events.Count(logged => logged.Subject == resource && logged.Node == node
+        && logged.Kind is EventKind.OperationFailed or EventKind.ResourceDisturbed);
 
     /// <summary>How often packets of a node were missed by the others.</summary>
-    public int Losses(string node) => Events.Count(one => one.Subject == node && one.Kind == EventKind.PacketsLost);
+    public int Losses(string node) =>
+        Events.Count(logged => logged.Subject == node && logged.Kind == EventKind.PacketsLost);
 
     /// <summary>The worst state of a check on a node in each time slot, oldest first.</summary>
-    public ImmutableArray<CheckState> Looks(string check, CheckOnNode present)
+    public ImmutableArray<CheckState> CheckStates(string check, CheckOnNode present)
     {
-        var changes = Events.Where(one => one.Subject == check && one.Node == present.Node
-                && one.Kind is EventKind.CheckFailed or EventKind.CheckFlapping or EventKind.CheckRecovered)
-            .OrderBy(one => one.At)
-            .Select(one => (one.At, State: StateAfter(one.Kind))).ToList();
+        var changes = Events.Where(logged => logged.Subject == check && logged.Node == present.Node
+                && logged.Kind is EventKind.CheckFailed or EventKind.CheckFlapping or EventKind.CheckRecovered)
+            .OrderBy(logged => logged.At)
+            .Select(logged => (logged.At, State: StateAfter(logged.Kind))).ToList();
         // A recovery implies an earlier failure. Without events, the current state has applied since its start.
         var state = changes.Count > 0
             ? changes[0].State == CheckState.Healthy ? CheckState.Unhealthy : CheckState.Healthy

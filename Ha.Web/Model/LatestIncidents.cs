@@ -14,7 +14,7 @@ public sealed record LatestIncidents(ImmutableArray<Incident> Open, ImmutableArr
     private static readonly TimeSpan ShownFor = TimeSpan.FromHours(24);
 
     /// <summary>Reads the two states separately, so that newer incidents cannot displace an open one.</summary>
-    public static async Task<ApiAnswer<LatestIncidents>> ReadAsync(
+    public static async Task<ApiResponse<LatestIncidents>> ReadAsync(
         ApiReader reader, CancellationToken cancellationToken)
     {
         var open = await reader.OfAnyAsync<Page<Incident>>(OpenPath, cancellationToken);

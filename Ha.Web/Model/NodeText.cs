@@ -42,17 +42,19 @@ public static class NodeText
 
     /// <summary>The node's readiness for each group that it does not run.</summary>
     public static IEnumerable<FailoverCandidate> CandidatesOf(ClusterSnapshot cluster, NodeSnapshot node) =>
-        cluster.Groups.SelectMany(group => FailoverCandidates.Of(cluster, group)).Where(one => one.Node == node.Name);
+        cluster.Groups.SelectMany(group => FailoverCandidates.Of(cluster, group))
+            .Where(candidate => candidate.Node == node.Name);
 
     /// <summary>The command that put the node in standby; null if it is not in standby or that is unknown.</summary>
     public static CommandSnapshot? StandbyOf(ClusterSnapshot cluster, NodeSnapshot node) =>
-        node.Mode != NodeMode.Standby ? null : cluster.Operations.FirstOrDefault(one =>
-            one is { Kind: CommandKind.Standby, State: CommandState.Succeeded } && one.Command?.Node == node.Name);
+        node.Mode != NodeMode.Standby ? null : cluster.Operations.FirstOrDefault(command =>
+            command is { Kind: CommandKind.Standby, State: CommandState.Succeeded }
+                && command.Command?.Node == node.Name);
 
     /// <summary>
     /// Snapshots are pushed on changes, not per heartbeat, so the time is useful only once heartbeats stop.
     /// </summary>
-    public static string Heard(NodeSnapshot node, Moment now) => (node, node.LastHeardAt) switch
+    public static string LastSeen(NodeSnapshot node, Moment now) => (node, node.LastHeardAt) switch
     {
         ({ State: NodeState.Online }, _) when node.Links.Any(link => link.State == LinkState.Up) => "on time",
         (_, { } at) => now.Ago(at),

@@ -3,8 +3,8 @@ namespace Ha.Web.Model;
 /// <summary>How long the next move of a group can be expected to take.</summary>
 public static class OutageText
 {
-    /// <param name="answer">The group's last moves; null while loading.</param>
-    public static string Of(ApiAnswer<Page<GroupMove>>? answer) => answer switch
+    /// <param name="response">The group's last moves; null while loading.</param>
+    public static string Of(ApiResponse<Page<GroupMove>>? response) => response switch
     {
         null => "…",
         { Value: null } => "unknown (failed to load earlier moves)",
@@ -14,17 +14,17 @@ public static class OutageText
     };
 
     /// <summary>Describes the failure detection time, as a lead-in to the duration of the move.</summary>
-    public static string Noticed(GroupSnapshot group, ClusterSnapshot cluster, SimulationRequest? supposed)
+    public static string Noticed(GroupSnapshot group, ClusterSnapshot cluster, SimulationRequest? assumed)
     {
         var lost = cluster.Nodes.FirstOrDefault(node =>
-            supposed?.FailNodes?.Contains(node.Name) == true && group.ActiveOn.Contains(node.Name));
+            assumed?.FailNodes?.Contains(node.Name) == true && group.ActiveOn.Contains(node.Name));
         return lost is not null
             ? $"{Moment.Span(TimeSpan.FromMilliseconds(lost.DeadtimeMs))} to detect the failure of {lost.Name}, then "
-            : supposed?.FailResources is { IsEmpty: false } ? "after detection, " : "";
+            : assumed?.FailResources is { IsEmpty: false } ? "after detection, " : "";
     }
 
     private static long Median(ImmutableArray<GroupMove> moves) =>
-        moves.Select(static one => one.DurationMs).Order().ElementAt(moves.Length / 2);
+        moves.Select(static move => move.DurationMs).Order().ElementAt(moves.Length / 2);
 
     // Rounds up, because "0.0 s" would read as a guarantee of no outage.
     private static string Span(long milliseconds) => milliseconds < 10_000

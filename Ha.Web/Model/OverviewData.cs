@@ -7,17 +7,17 @@ public sealed class OverviewData
 
     private readonly List<Task> pending = [];
 
-    public ApiAnswer<Page<ServiceStatus>>? Services { get; private set; }
+    public ApiResponse<Page<ServiceStatus>>? Services { get; private set; }
 
     /// <summary>The answers of the nodes that have responded or failed so far.</summary>
-    public ImmutableArray<ApiAnswer<HaproxyOverview>> Haproxy { get; private set; } = [];
+    public ImmutableArray<ApiResponse<HaproxyOverview>> Haproxy { get; private set; } = [];
 
     /// <summary>The cluster's traffic or, without <c>builtin:haproxy</c>, the heartbeats of each node.</summary>
-    public ImmutableArray<ApiAnswer<StatisticsReport>> Reports { get; private set; } = [];
+    public ImmutableArray<ApiResponse<StatisticsReport>> Reports { get; private set; } = [];
 
-    public ApiAnswer<OwnerHistory>? Owners { get; private set; }
+    public ApiResponse<OwnerHistory>? Owners { get; private set; }
 
-    public ApiAnswer<Availability>? Availability { get; private set; }
+    public ApiResponse<Availability>? Availability { get; private set; }
 
     /// <summary>The reads that have no answer yet.</summary>
     public IReadOnlyList<Task> Pending => pending;
@@ -45,7 +45,7 @@ public sealed class OverviewData
         if (Owners?.Value is { } day && OwnerBar.ShorterRange(day) is { } range)
             Owners = Read<OwnerHistory>($"statistics/owners?range={range.Name}", SampleInterval);
 
-        ApiAnswer<T>? Read<T>(string path, TimeSpan every, string? api = null)
+        ApiResponse<T>? Read<T>(string path, TimeSpan every, string? api = null)
             where T : class
         {
             var read = SharedReads.Of(reader).LatestAsync<T>($"api/v1/{path}", now, every, api);
@@ -55,6 +55,6 @@ public sealed class OverviewData
         }
     }
 
-    private static ImmutableArray<ApiAnswer<T>> Arrived<T>(IEnumerable<ApiAnswer<T>?> answers)
-        where T : class => [.. answers.OfType<ApiAnswer<T>>()];
+    private static ImmutableArray<ApiResponse<T>> Arrived<T>(IEnumerable<ApiResponse<T>?> responses)
+        where T : class => [.. responses.OfType<ApiResponse<T>>()];
 }

@@ -33,7 +33,7 @@ public sealed record OverviewTile(string Id, string Title, double? Value, string
 
     /// <summary>The tiles of a cluster with <c>builtin:haproxy</c>.</summary>
     public static ImmutableArray<OverviewTile> OfTraffic(
-        ImmutableArray<ApiAnswer<StatisticsReport>> reports, List<TopologyService> services)
+        ImmutableArray<ApiResponse<StatisticsReport>> reports, List<TopologyService> services)
     {
         var link = new StatisticsQuery(StatisticsSubject.Cluster, Range).Link;
         var backends = services.Select(static service => service.Backend).OfType<HaproxyBackend>().ToList();
@@ -55,7 +55,7 @@ public sealed record OverviewTile(string Id, string Title, double? Value, string
 
     /// <summary>The tiles of any other cluster. Heartbeat figures are those of the worst node.</summary>
     public static ImmutableArray<OverviewTile> OfCluster(
-        ImmutableArray<ApiAnswer<StatisticsReport>> reports, ClusterSnapshot cluster)
+        ImmutableArray<ApiResponse<StatisticsReport>> reports, ClusterSnapshot cluster)
     {
         var node = cluster.Nodes.FirstOrDefault(static node => !node.IsLocal)?.Name ?? cluster.Node;
         var link = new StatisticsQuery(StatisticsSubject.Node(node), Range).Link;
@@ -78,9 +78,9 @@ public sealed record OverviewTile(string Id, string Title, double? Value, string
         ];
     }
 
-    private OverviewTile With(StatisticsMetric metric, ImmutableArray<ApiAnswer<StatisticsReport>> answers)
+    private OverviewTile With(StatisticsMetric metric, ImmutableArray<ApiResponse<StatisticsReport>> responses)
     {
-        var reports = answers.Select(static answer => answer.Value).OfType<StatisticsReport>().ToList();
+        var reports = responses.Select(static response => response.Value).OfType<StatisticsReport>().ToList();
         var series = reports.Select(report => report.ValuesOf(metric)).ToList();
         ImmutableArray<double?> history =
         [
@@ -92,7 +92,7 @@ public sealed record OverviewTile(string Id, string Title, double? Value, string
         {
             Value = history.TakeLast(CurrentSteps).LastOrDefault(static value => value is not null),
             History = history,
-            Note = answers switch
+            Note = responses switch
             {
                 _ when !history.IsEmpty => $"{Math.Ceiling(history.Length * reports[0].StepSeconds / 60.0)} min",
                 [] => "Loading",

@@ -50,7 +50,8 @@ public sealed record ServerPlan(HaproxyOnNodes Haproxy, ImmutableArray<ServerLin
     private List<(string Name, List<string> Left)> Remaining() =>
     [
         .. Servers.GroupBy(server => server.Backend).Select(changed => (changed.Key, Haproxy.Servers
-            .Where(other => other.Backend == changed.Key && other.IsServing && !changed.Any(one => one.Id == other.Id))
+            .Where(other => other.Backend == changed.Key && other.IsServing
+            && !changed.Any(line => line.Id == other.Id))
             .Select(other => other.Name).ToList())),
     ];
 

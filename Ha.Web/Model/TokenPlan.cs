@@ -31,35 +31,35 @@ public static class TokenPlan
             "The token is shown once. It works on all nodes.",
         ],
         $"API token for {name}",
-        (_, _) => ClusterCommand.AddPerson(new PersonSettings { Name = name, Rights = rights, ExpiresAt = expiresAt }))
+        (_, _) => ClusterCommand.AddUser(new PersonSettings { Name = name, Rights = rights, ExpiresAt = expiresAt }))
     {
         TakesReason = false, Secret = "token",
     };
 
-    public static CommandPlan Change(Person person, ImmutableArray<Right> rights) => new(
-        $"Change the permissions of {person.Name}?",
+    public static CommandPlan Change(Person user, ImmutableArray<Right> rights) => new(
+        $"Change the permissions of {user.Name}?",
         "Save",
-        [$"Current: {TextOf(person.Rights)}.", $"New: {TextOf(rights)}."],
-        $"Permissions of {person.Name} updated.",
-        (_, _) => ClusterCommand.ChangePerson(person.Id, new PersonSettings { Name = person.Name, Rights = rights }))
+        [$"Current: {TextOf(user.Rights)}.", $"New: {TextOf(rights)}."],
+        $"Permissions of {user.Name} updated.",
+        (_, _) => ClusterCommand.ChangeUser(user.Id, new PersonSettings { Name = user.Name, Rights = rights }))
     {
         TakesReason = false,
     };
 
-    public static CommandPlan Renew(Person person) => new(
-        $"Rotate the token of {person.Name}?",
+    public static CommandPlan Renew(Person user) => new(
+        $"Rotate the token of {user.Name}?",
         "Rotate token",
         [
             "The old token is revoked immediately on all nodes, and its sessions end.",
-            person.ExpiresAt is null ? "The new token never expires." : "The new token has the same lifetime.",
+            user.ExpiresAt is null ? "The new token never expires." : "The new token has the same lifetime.",
         ],
-        $"New API token for {person.Name}",
-        (_, _) => ClusterCommand.RenewToken(person.Id)) { TakesReason = false, Secret = "token" };
+        $"New API token for {user.Name}",
+        (_, _) => ClusterCommand.RenewToken(user.Id)) { TakesReason = false, Secret = "token" };
 
-    public static CommandPlan Remove(Person person) => new(
-        $"Delete the token {person.Name}?",
+    public static CommandPlan Remove(Person user) => new(
+        $"Delete the token {user.Name}?",
         "Delete",
         ["The token is revoked immediately on all nodes, and its sessions end.", "Audit log entries are kept."],
-        $"Token {person.Name} deleted.",
-        (_, _) => ClusterCommand.RemovePerson(person.Id)) { TakesReason = false };
+        $"Token {user.Name} deleted.",
+        (_, _) => ClusterCommand.RemoveUser(user.Id)) { TakesReason = false };
 }

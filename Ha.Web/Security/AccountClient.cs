@@ -43,36 +43,36 @@ internal sealed class AccountClient(ImmutableArray<ApiEndpoint> apis, TimeProvid
     public Task<Caller?> CallerAsync(string token) => FirstAsync<Caller>(new(token), "api/v1/session");
 
     /// <summary>Sends a step of a sign-in: a POST if it has a body.</summary>
-    public Task<ApiAnswer<T>> SignInAsync<T>(HttpContext context, string step, object? body = null)
+    public Task<ApiResponse<T>> SignInAsync<T>(HttpContext context, string step, object? body = null)
         where T : class => SendAsync<T>(ApiSession.Anonymous, context,
         new(body is null ? HttpMethod.Get : HttpMethod.Post, $"auth/v1/{step}", body));
 
     /// <summary>Sends a request about the signed-in user's account.</summary>
-    public Task<ApiAnswer<T>> OwnAccountAsync<T>(HttpContext context, HttpMethod method, string path, object? body)
+    public Task<ApiResponse<T>> OwnAccountAsync<T>(HttpContext context, HttpMethod method, string path, object? body)
         where T : class =>
         SendAsync<T>(new(Session.Token(context.User)), context, new(method, $"api/v1/account{path}", body));
 
     public void Dispose() => limiter.Dispose();
 
-    private async Task<ApiAnswer<T>> SendAsync<T>(ApiSession session, HttpContext context, ClusterCommand request)
+    private async Task<ApiResponse<T>> SendAsync<T>(ApiSession session, HttpContext context, ClusterCommand request)
         where T : class
     {
         using var lease = limiter.AttemptAcquire(AddressOf(context));
         if (!lease.IsAcquired)
             return new("", null, new(ApiFaultKind.RateLimited, "Too many requests", "Wait a minute and retry."));
-        List<ApiAnswer<T>> failures = [];
+        List<ApiResponse<T>> failures = [];
         var first = responsive;
         foreach (var api in apis.OrderBy(api => api != first))
         {
-            var answer = await session.SendAsync<T>(
+            var response = await session.SendAsync<T>(
                 api, request with { For = AddressOf(context) }, context.RequestAborted);
             // An older release rejects the routes that it lacks with 401.
-            if (answer.Fault is not
-                { Status: null or HttpStatusCode.Unauthorized or HttpStatusCode.ServiceUnavailable }) return answer;
-            failures.Add(answer);
+            if (response.Fault is not
+                { Status: null or HttpStatusCode.Unauthorized or HttpStatusCode.ServiceUnavailable }) return response;
+            failures.Add(response);
         }
 
-        return failures.MaxBy(static answer => (int?)answer.Fault!.Status ?? 0)!;
+        return failures.MaxBy(static response => (int?)response.Fault!.Status ?? 0)!;
     }
 
     // Requests that are still in progress at the end continue until their own timeout.
@@ -87,8 +87,8 @@ internal sealed class AccountClient(ImmutableArray<ApiEndpoint> apis, TimeProvid
             await foreach (var request in Task.WhenEach(
                 apis.Select(api => session.ReadAsync<T>(api, path, CancellationToken.None))))
             {
-                if (await request is not { Value: { } value } answer) continue;
-                responsive = apis.First(api => api.Name == answer.Api);
+                if (await request is not { Value: { } value } response) continue;
+                responsive = apis.First(api => api.Name == response.Api);
                 return value;
             }
 

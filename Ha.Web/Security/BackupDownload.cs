@@ -58,7 +58,7 @@ internal static class BackupDownload
             }
         }
 
-        return Failure(last?.Sentence ?? "", StatusCodes.Status502BadGateway);
+        return Failure(last?.Message ?? "", StatusCodes.Status502BadGateway);
     }
 
     private static IResult Failure(string reason, int status) =>

@@ -64,17 +64,17 @@ internal sealed partial class ClusterSignOuts(ImmutableArray<ApiEndpoint> apis, 
 
     private async Task CheckAsync(string token, ClaimsPrincipal[] users)
     {
-        var answers = await QueryAllAsync(
+        var responses = await QueryAllAsync(
             api => new ApiSession(token).FindSignOutsAsync(api, [.. users.Select(Session.Id)]),
-            static answer => answer.Fault?.Kind != ApiFaultKind.Unreachable);
-        if (answers.Count == apis.Length
-            && answers.TrueForAll(static answer => answer.Fault?.Kind == ApiFaultKind.TokenRefused))
+            static response => response.Fault?.Kind != ApiFaultKind.Unreachable);
+        if (responses.Count == apis.Length
+            && responses.TrueForAll(static response => response.Fault?.Kind == ApiFaultKind.TokenRefused))
         {
             // The token is revoked, and each further query would count as a wrong token.
             foreach (var page in openPages.Where(page => Session.Token(page.Value) == token)) Close(page.Key);
         }
 
-        var ended = answers.SelectMany(static answer => answer.Value?.Items ?? []).ToHashSet();
+        var ended = responses.SelectMany(static response => response.Value?.Items ?? []).ToHashSet();
         try
         {
             foreach (var user in users.Where(user => ended.Contains(new SignOut(Session.Id(user)))))
@@ -136,9 +136,9 @@ internal sealed partial class ClusterSignOuts(ImmutableArray<ApiEndpoint> apis, 
     }
 
     // Requests that are still in progress at the end continue until their own timeout.
-    private async Task<List<T>> QueryAllAsync<T>(Func<ApiEndpoint, Task<T>> ask, Func<T, bool> isAnswer)
+    private async Task<List<T>> QueryAllAsync<T>(Func<ApiEndpoint, Task<T>> query, Func<T, bool> isResponse)
     {
-        var requests = apis.Select(ask).ToList();
+        var requests = apis.Select(query).ToList();
         await Task.WhenAny(WaitAsync(), Task.Delay(MaxWait, time));
         return [.. requests.Where(static request => request.IsCompletedSuccessfully)
             .Select(static request => request.Result)];
@@ -146,7 +146,7 @@ internal sealed partial class ClusterSignOuts(ImmutableArray<ApiEndpoint> apis, 
         async Task WaitAsync()
         {
             await foreach (var request in Task.WhenEach(requests))
-                if (isAnswer(await request)) break;
+                if (isResponse(await request)) break;
             await Task.WhenAny(Task.WhenAll(requests), Task.Delay(MaxWaitForOthers, time));
         }
     }

@@ -32,7 +32,7 @@ internal static class EndedSessions
         {
             ReadChanges();
             Ended[id] = ends;
-            foreach (var over in Ended.Where(one => one.Value <= now.ToUnixTimeSeconds()).ToList())
+            foreach (var over in Ended.Where(pair => pair.Value <= now.ToUnixTimeSeconds()).ToList())
             {
                 Ended.Remove(over.Key);
             }
@@ -44,7 +44,7 @@ internal static class EndedSessions
 
             var temporary = $"{file}.{Guid.NewGuid():N}";
             File.WriteAllLines(temporary,
-                Ended.Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.Key} {one.Value}")));
+                Ended.Select(pair => string.Create(CultureInfo.InvariantCulture, $"{pair.Key} {pair.Value}")));
             File.Move(temporary, file, overwrite: true);
         }
     }

@@ -15,7 +15,7 @@ internal static class RecordDownload
 
     private static async Task<IResult> SendAsync(string api, HttpContext context, FeedPool feeds)
     {
-        if (feeds.Apis.FirstOrDefault(one => one.Name == api) is not { } endpoint)
+        if (feeds.Apis.FirstOrDefault(other => other.Name == api) is not { } endpoint)
         {
             return Results.NotFound();
         }
@@ -25,22 +25,22 @@ internal static class RecordDownload
         try
         {
             // Streamed, because it may be larger than any other response.
-            var answer = await endpoint.Http.SendAsync(
+            var response = await endpoint.Http.SendAsync(
                 request, HttpCompletionOption.ResponseHeadersRead, context.RequestAborted);
-            context.Response.RegisterForDispose(answer);
-            if (answer.StatusCode == HttpStatusCode.Forbidden)
+            context.Response.RegisterForDispose(response);
+            if (response.StatusCode == HttpStatusCode.Forbidden)
             {
                 return Results.Text("The audit log requires the permission 'administer'. Ask an administrator for it.",
                     statusCode: StatusCodes.Status403Forbidden);
             }
 
-            if (!answer.IsSuccessStatusCode)
+            if (!response.IsSuccessStatusCode)
             {
-                return Refusal(ApiFault.OfStatus(answer.StatusCode, api));
+                return Refusal(ApiFault.OfStatus(response.StatusCode, api));
             }
 
-            var node = answer.Headers.TryGetValues(ServedBy, out var names) ? names.First() : endpoint.Address.Host;
-            return Results.Stream(await answer.Content.ReadAsStreamAsync(context.RequestAborted),
+            var node = response.Headers.TryGetValues(ServedBy, out var names) ? names.First() : endpoint.Address.Host;
+            return Results.Stream(await response.Content.ReadAsStreamAsync(context.RequestAborted),
                 "text/csv; charset=utf-8", $"audit-{node}.csv");
         }
         catch (Exception error) when (error is HttpRequestException
@@ -51,5 +51,5 @@ internal static class RecordDownload
     }
 
     private static IResult Refusal(ApiFault fault) =>
-        Results.Text($"Audit log export failed. {fault.Sentence}", statusCode: StatusCodes.Status502BadGateway);
+        Results.Text($"Audit log export failed. {fault.Message}", statusCode: StatusCodes.Status502BadGateway);
 }

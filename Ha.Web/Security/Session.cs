@@ -30,29 +30,29 @@ internal static class Session
         Principal(session.Token!, now, from, session.Name, session.Session!, new Claim(UserClaim, "true"));
 
     /// <summary>Whether the session began with a password or single sign-on, and not with an API token.</summary>
-    public static bool IsOfUser(ClaimsPrincipal person) => person.FindFirst(UserClaim) is not null;
+    public static bool IsOfUser(ClaimsPrincipal user) => user.FindFirst(UserClaim) is not null;
 
     /// <summary>The page to open after signing in. A crafted link may point to another host.</summary>
     public static string LocalUrl(string? requested) => RedirectHttpResult.IsLocalUrl(requested) ? requested! : "/";
 
     /// <exception cref="InvalidOperationException">No user is signed in.</exception>
-    public static string Token(ClaimsPrincipal person) =>
-        person.FindFirstValue(TokenClaim) ?? throw new InvalidOperationException("No user is signed in.");
+    public static string Token(ClaimsPrincipal user) =>
+        user.FindFirstValue(TokenClaim) ?? throw new InvalidOperationException("No user is signed in.");
 
     /// <summary>The address that the user signed in from; null if unknown.</summary>
-    public static string? From(ClaimsPrincipal person) =>
-        person.FindFirstValue(FromClaim) is { Length: > 0 } from ? from : null;
+    public static string? From(ClaimsPrincipal user) =>
+        user.FindFirstValue(FromClaim) is { Length: > 0 } from ? from : null;
 
     /// <summary>Also applies to a page that was opened before the session ended.</summary>
-    public static bool HasEnded(ClaimsPrincipal person, DateTimeOffset now) =>
-        Ends(person) is not { } ends || now.ToUnixTimeSeconds() >= ends || EndedSessions.Contains(Id(person));
+    public static bool HasEnded(ClaimsPrincipal user, DateTimeOffset now) =>
+        Ends(user) is not { } ends || now.ToUnixTimeSeconds() >= ends || EndedSessions.Contains(Id(user));
 
     /// <summary>Ends the session for every page and every copy of its cookie.</summary>
-    public static void End(ClaimsPrincipal person, DateTimeOffset now)
+    public static void End(ClaimsPrincipal user, DateTimeOffset now)
     {
-        if (Ends(person) is { } ends)
+        if (Ends(user) is { } ends)
         {
-            EndedSessions.Add(Id(person), ends, now);
+            EndedSessions.Add(Id(user), ends, now);
         }
     }
 
@@ -67,7 +67,7 @@ internal static class Session
             await cookie.HttpContext.RequestServices.GetRequiredService<ClusterSignOuts>().CheckAsync(user);
         }
 
-        if (cookie.Principal is not { } person || HasEnded(person, time.GetUtcNow()))
+        if (cookie.Principal is not { } account || HasEnded(account, time.GetUtcNow()))
         {
             cookie.RejectPrincipal();
             await cookie.HttpContext.SignOutAsync();
@@ -82,10 +82,10 @@ internal static class Session
             new(EndsClaim, (now + Lifetime).ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture)), .. more,
         ], CookieAuthenticationDefaults.AuthenticationScheme));
 
-    private static long? Ends(ClaimsPrincipal person) =>
-        long.TryParse(person.FindFirstValue(EndsClaim), CultureInfo.InvariantCulture, out var ends) ? ends : null;
+    private static long? Ends(ClaimsPrincipal user) =>
+        long.TryParse(user.FindFirstValue(EndsClaim), CultureInfo.InvariantCulture, out var ends) ? ends : null;
 
     // Cookies of earlier releases have no id: those of one second end together.
-    public static string Id(ClaimsPrincipal person) =>
-        person.FindFirstValue(IdClaim) ?? person.FindFirstValue(EndsClaim) ?? "";
+    public static string Id(ClaimsPrincipal user) =>
+        user.FindFirstValue(IdClaim) ?? user.FindFirstValue(EndsClaim) ?? "";
 }

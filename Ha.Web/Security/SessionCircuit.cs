@@ -26,8 +26,8 @@ internal sealed class SessionCircuit(AuthenticationStateProvider signedIn, Clust
     public override Func<CircuitInboundActivityContext, Task> CreateInboundActivityHandler(
         Func<CircuitInboundActivityContext, Task> next) => async activity =>
     {
-        var person = (await signedIn.GetAuthenticationStateAsync()).User;
-        if (person.Identity is not { IsAuthenticated: true } || !Session.HasEnded(person, time.GetUtcNow()))
+        var user = (await signedIn.GetAuthenticationStateAsync()).User;
+        if (user.Identity is not { IsAuthenticated: true } || !Session.HasEnded(user, time.GetUtcNow()))
         {
             await next(activity);
         }

@@ -92,7 +92,7 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
 
         return faults.Exists(fault => fault.Kind == ApiFaultKind.TokenRefused)
             ? WrongToken
-            : new SignInRefusal("Cannot connect to any node's API.", [.. faults.Select(fault => fault.Sentence)]);
+            : new SignInRefusal("Cannot connect to any node's API.", [.. faults.Select(fault => fault.Message)]);
     }
 }
 

@@ -30,8 +30,8 @@ internal static class SingleSignOn
 
     private static async Task<IResult> StartAsync(string? returnUrl, AccountClient client, HttpContext context)
     {
-        var answer = await client.SignInAsync<AuthorizationServer>(context, "provider");
-        if (answer.Value is not { } server) return Failed(FailureOf(answer.Fault), returnUrl);
+        var response = await client.SignInAsync<AuthorizationServer>(context, "provider");
+        if (response.Value is not { } server) return Failed(FailureOf(response.Fault), returnUrl);
         await ProviderFlow.BeginAsync(context, server, Session.LocalUrl(returnUrl));
         return Results.Empty;
     }
@@ -41,8 +41,8 @@ internal static class SingleSignOn
         if ((await client.MethodsAsync()) is { SingleSignOn: null }
             || await ProviderFlow.CompleteAsync(context) is not var (grant, returnUrl))
             return Failed(SingleSignOnFailure.Incomplete, null);
-        var answer = await client.SignInAsync<SignInResult>(context, "provider", grant);
-        if (answer.Value is not { } session) return Failed(FailureOf(answer.Fault), returnUrl);
+        var response = await client.SignInAsync<SignInResult>(context, "provider", grant);
+        if (response.Value is not { } session) return Failed(FailureOf(response.Fault), returnUrl);
         await context.SignInAsync(Session.Begin(session, time.GetUtcNow(), AccountClient.AddressOf(context)));
         return Results.LocalRedirect(Session.LocalUrl(returnUrl));
     }

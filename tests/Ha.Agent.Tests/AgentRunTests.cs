@@ -9,7 +9,7 @@ namespace Ha.Agent.Tests;
 public sealed class AgentRunTests
 {
     [Fact]
-    public void ConfigurationIsWrong_Exit6_EveryMistakeIsNamed_AndNothingIsTouched()
+    public void ConfigurationIsWrong_Exit6_EveryErrorIsNamed_AndNothingIsTouched()
     {
         using var node = new LonelyNode();
         File.WriteAllText(Path.Combine(node.ConfigDirectory, "ha.cf"), "keepalive soon\nfrobnicate yes\n");

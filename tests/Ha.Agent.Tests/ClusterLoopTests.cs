@@ -9,7 +9,7 @@ namespace Ha.Agent.Tests;
 public sealed class ClusterLoopTests
 {
     [Fact]
-    public void LoopOverslept_EngineLearnsOfThePauseBeforeTheWaitingPacketsAndJudgesTimeAfterThem()
+    public void LoopOverslept_EngineLearnsOfThePauseBeforeTheWaitingPacketsAndEvaluatesTimeAfterThem()
     {
         using var loop = new ScriptedLoop();
         loop.Turn();

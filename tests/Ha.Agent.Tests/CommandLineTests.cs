@@ -147,13 +147,13 @@ public sealed class CommandLineTests
     [Theory]
     [InlineData("stauts", "did you mean 'status'?")]
     [InlineData("status --jsn", "did you mean '--json'?")]
-    public async Task WordIsMistyped_TheOneThatWasMeantIsNamed(string typed, string answer)
+    public async Task WordIsMistyped_TheOneThatWasMeantIsNamed(string typed, string response)
     {
         await using var agent = new ControlFixture();
         var (code, _, error) = AgentProgram.Run(agent, typed.Split(' '));
 
         Assert.Equal(2, code);
-        Assert.Contains(answer, error, StringComparison.Ordinal);
+        Assert.Contains(response, error, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -7,7 +7,7 @@ namespace Ha.Agent.Tests;
 public sealed class ConfigurationVerbTests
 {
     [Fact]
-    public void ConfigurationIsEdited_MistakesAreShown_AndItHoldsAfterAYes()
+    public void ConfigurationIsEdited_ErrorsAreShown_AndItHoldsAfterAYes()
     {
         using var node = new LonelyNode();
         var agent = node.Start();
@@ -38,7 +38,7 @@ public sealed class ConfigurationVerbTests
     [InlineData("rm \"$1\"", 0, "")]
     [InlineData("sed -i 's/\"options\": {/\"options\": { \"batchLimit\": 7,/' \"$1\"; exit 1", 1,
         "your edits are in")]
-    public void EditorFails_NothingChanges_AndWhatWasWrittenIsKept(string body, int expected, string said)
+    public void EditorFails_NothingChanges_AndWhatWasWrittenIsKept(string body, int expected, string received)
     {
         using var node = new LonelyNode();
         var agent = node.Start();
@@ -51,7 +51,8 @@ public sealed class ConfigurationVerbTests
         var (code, output, error) = node.Answer("y\n", editor, "config", "edit");
 
         Assert.Equal(expected, code);
-        Assert.Contains(said.Length > 0 ? said : "nothing was changed", output + error, StringComparison.Ordinal);
+        Assert.Contains(received.Length > 0 ? received : "nothing was changed", output + error,
+            StringComparison.Ordinal);
         Assert.StartsWith("1.0 ", node.Ask("config", "history").Output, StringComparison.Ordinal);
         Assert.Equal(0, LonelyNode.Terminate(agent));
     }
@@ -72,14 +73,14 @@ public sealed class ConfigurationVerbTests
             }
             """);
 
-        var answers = new[]
+        var responses = new[]
         {
             node.Ask("config", "check", file), node.Ask("config", "set", file, "--expect", "1.0", "--wait"),
         };
-        Assert.All(answers, said =>
+        Assert.All(responses, output =>
         {
-            Assert.Equal(0, said.Code);
-            Assert.Contains("interface nosuch0", said.Output + said.Error, StringComparison.Ordinal);
+            Assert.Equal(0, output.Code);
+            Assert.Contains("interface nosuch0", output.Output + output.Error, StringComparison.Ordinal);
         });
         Assert.Equal(0, LonelyNode.Terminate(agent));
     }

@@ -157,8 +157,8 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
 
     ConfigurationHistory INodeQueries.Configurations => ConfigurationHistory.Empty;
 
-    ImmutableArray<JournalEntry> INodeQueries.ReadEvents(long after, int most) =>
-        [.. events.Skip((int)after).Take(most)];
+    ImmutableArray<JournalEntry> INodeQueries.ReadEvents(long after, int max) =>
+        [.. events.Skip((int)after).Take(max)];
 
     ClusterSituation INodeQueries.Describe(PublishedState published) => ExampleCluster.Situation(published);
 
@@ -172,7 +172,7 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
         return Results;
     }
 
-    ImmutableArray<FenceDeviceState> INodeQueries.AskFenceDevices(string node) => [];
+    ImmutableArray<FenceDeviceState> INodeQueries.QueryFenceDevices(string node) => [];
 
     JitterReport INodeQueries.ReadJitter() => Jitter!;
 
@@ -203,7 +203,7 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
             {
                 if (input is not OperatorCommanded commanded) continue;
                 lock (gate) arrived.Add(commanded.Command);
-                commands.Answered(new AnswerCommand(commanded.Ticket, OnCommand(commanded.Command)));
+                commands.Complete(new RespondToCommand(commanded.Ticket, OnCommand(commanded.Command)));
             }
 
             if (!Hangs && (Publication.TakeFreshWanted() | Publication.TakeStateWanted()))

@@ -133,13 +133,13 @@ public sealed class ControlSocketTests
     }
 
     [Fact]
-    public async Task DocumentOfNothingButMistakes_IsRefusedBeforeTheHeartbeatLoopGetsIt()
+    public async Task DocumentOfNothingButErrors_IsRefusedBeforeTheHeartbeatLoopGetsIt()
     {
         await using var agent = new ControlFixture { Hangs = true };
         using var client = agent.Connect();
         var parameters = string.Join(',', Enumerable.Range(0, 250_000).Select(static i => $"\"p{i}\":\"\""));
 
-        var answer = client.Request(new ControlRequest
+        var response = client.Request(new ControlRequest
         {
             Id = 0,
             Method = ControlMethod.Command,
@@ -151,8 +151,8 @@ public sealed class ControlSocketTests
             },
         }).Answer!;
 
-        Assert.Equal(RejectionCode.InvalidConfiguration, answer.Rejection!.Code);
-        Assert.Contains("100000", answer.Rejection.Detail, StringComparison.Ordinal);
+        Assert.Equal(RejectionCode.InvalidConfiguration, response.Rejection!.Code);
+        Assert.Contains("100000", response.Rejection.Detail, StringComparison.Ordinal);
         Assert.Empty(agent.Commands);
     }
 

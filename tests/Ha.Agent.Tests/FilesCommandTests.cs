@@ -150,6 +150,6 @@ public sealed class FilesCommandTests
     private static RolloutStep Step(RolloutAction action, StepState state) =>
         new() { Node = "s1", Action = action, State = state };
 
-    private static int Edit(ScriptedAgent agent, string answers) => new FilesCommand(agent.Client, null).Edit(
-        Config, new(new StringReader(answers), agent.Output, agent.Errors) { Editor = "sed -i s/old/new/" });
+    private static int Edit(ScriptedAgent agent, string responses) => new FilesCommand(agent.Client, null).Edit(
+        Config, new(new StringReader(responses), agent.Output, agent.Errors) { Editor = "sed -i s/old/new/" });
 }

@@ -52,7 +52,7 @@ public sealed class HaproxyCommandTests
     }
 
     [Fact]
-    public async Task NothingConfigured_SaysSo_AndAnUnknownResourceIsAMistake()
+    public async Task NothingConfigured_SaysSo_AndAnUnknownResourceIsAnError()
     {
         await using var agent = new ControlFixture();
         var (code, output, _) = AgentProgram.Run(agent, "haproxy");

@@ -73,9 +73,9 @@ public sealed class JitterCommandTests
         var (code, output, _) = AgentProgram.Run(agent, "jitter", "--json");
 
         Assert.Equal(0, code);
-        var told = JsonSerializer.Deserialize(output, HaJson.Default.JitterReport)!;
+        var reported = JsonSerializer.Deserialize(output, HaJson.Default.JitterReport)!;
         Assert.Equal(JsonSerializer.Serialize(Measured, HaJson.Default.JitterReport),
-            JsonSerializer.Serialize(told, HaJson.Default.JitterReport));
+            JsonSerializer.Serialize(reported, HaJson.Default.JitterReport));
     }
 
     [Fact]
@@ -93,7 +93,7 @@ public sealed class JitterCommandTests
     }
 
     [Fact]
-    public void Help_IsPrinted_AMistakeIsUsage_AndWithoutAnAgentTheExitCodeIs3()
+    public void Help_IsPrinted_AnErrorIsUsage_AndWithoutAnAgentTheExitCodeIs3()
     {
         Assert.Equal(0, AgentProgram.RunIn("/tmp", ["jitter", "--help"]).Code);
         Assert.Equal(2, AgentProgram.RunIn("/tmp", ["jitter", "s2"]).Code);

@@ -80,7 +80,7 @@ internal sealed class LonelyNode : IDisposable
     }
 
     /// <summary>Runs a verb that asks, with an editor of its own.</summary>
-    public (int Code, string Output, string Error) Answer(string answers, string editor, params string[] arguments)
+    public (int Code, string Output, string Error) Answer(string responses, string editor, params string[] arguments)
     {
         var start = new ProcessStartInfo(AgentProgram.Path,
         [
@@ -94,7 +94,7 @@ internal sealed class LonelyNode : IDisposable
         start.Environment["VISUAL"] = editor;
         start.Environment["TMPDIR"] = Root;
         using var process = Process.Start(start)!;
-        process.StandardInput.Write(answers);
+        process.StandardInput.Write(responses);
         process.StandardInput.Close();
         var error = process.StandardError.ReadToEndAsync();
         var output = process.StandardOutput.ReadToEnd();
@@ -104,9 +104,9 @@ internal sealed class LonelyNode : IDisposable
 
     public ClusterSnapshot WaitUntilItAnswers(Process agent)
     {
-        ClusterSnapshot? answer = null;
-        Wait.Until(() => (answer = AskForSnapshot(agent)) is not null, "the agent answers");
-        return answer!;
+        ClusterSnapshot? response = null;
+        Wait.Until(() => (response = AskForSnapshot(agent)) is not null, "the agent answers");
+        return response!;
     }
 
     private ClusterSnapshot? AskForSnapshot(Process agent)

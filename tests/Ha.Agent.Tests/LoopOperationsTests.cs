@@ -13,12 +13,12 @@ public sealed class LoopOperationsTests
     {
         const int many = 512;
         using var loop = new ScriptedLoop();
-        var told = new List<long>();
+        var reported = new List<long>();
         loop.Turn();
         loop.OnStep = (input, _) =>
         {
             if (input is not OperationsCompleted several) return;
-            told.AddRange(several.Results.Select(static one => one.Number));
+            reported.AddRange(several.Results.Select(static one => one.Number));
             loop.Pass(TimeSpan.FromMilliseconds(30));
         };
         OnAnotherThread(() =>
@@ -30,7 +30,7 @@ public sealed class LoopOperationsTests
         var steps = Enumerable.Repeat("OperationsCompleted", 4);
         Assert.Equal(["TimeAdvanced", .. steps, "TimeAdvanced", .. steps, "TimeAdvanced"],
             loop.Inputs.Select(static input => input.Split(' ')[0]));
-        Assert.Equal(Enumerable.Range(1, many).Select(static number => (long)number), told);
+        Assert.Equal(Enumerable.Range(1, many).Select(static number => (long)number), reported);
     }
 
     [Fact]

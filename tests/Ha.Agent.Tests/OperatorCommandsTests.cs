@@ -127,9 +127,9 @@ public sealed class OperatorCommandsTests
         Assert.Contains("did not finish within 1 s and is still running", error, StringComparison.Ordinal);
     }
 
-    private static ClusterEvent Warning(string subject, string sentence, DateTimeOffset at) =>
+    private static ClusterEvent Warning(string subject, string text, DateTimeOffset at) =>
         ExampleCluster.Entry(1).Event with
         {
-            Node = "s2", Kind = EventKind.ConfigurationWarning, Subject = subject, Sentence = sentence, At = at,
+            Node = "s2", Kind = EventKind.ConfigurationWarning, Subject = subject, Sentence = text, At = at,
         };
 }

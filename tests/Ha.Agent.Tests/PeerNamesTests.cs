@@ -44,11 +44,11 @@ public sealed class PeerNamesTests
     [Fact]
     public void NameServerComesLater_EachNameIsAskedForUntilItIsKnown()
     {
-        var (booted, asked) = (false, 0);
+        var (booted, requested) = (false, 0);
         using var names = new PeerNames(
             [new BroadcastMedium("eth0", 694), Four, Six], Ask, TimeSpan.FromMilliseconds(1));
 
-        Wait.Until(() => Volatile.Read(ref asked) >= 4, "it is asked again and again");
+        Wait.Until(() => Volatile.Read(ref requested) >= 4, "it is asked again and again");
         Assert.Null(names.Find(Four));
         Volatile.Write(ref booted, true);
         Wait.Until(() => names.Find(Four) is not null && names.Find(Six) is not null, "both are known");
@@ -58,7 +58,7 @@ public sealed class PeerNamesTests
 
         IPAddress? Ask(string name, AddressFamily family)
         {
-            Interlocked.Increment(ref asked);
+            Interlocked.Increment(ref requested);
             if (!Volatile.Read(ref booted)) return null;
             return IPAddress.Parse(family == AddressFamily.InterNetwork ? "10.0.0.2" : "fd00::2");
         }

@@ -61,12 +61,12 @@ public sealed class ResultsCommandTests
         var (code, output, _) = AgentProgram.Run(agent, "results", "haproxy", "--json");
 
         Assert.Equal(0, code);
-        var told = JsonSerializer.Deserialize(output, HaJson.Default.ImmutableArrayResourceResults);
-        Assert.Equal(known[0].Results.AsEnumerable(), Assert.Single(told).Results);
+        var reported = JsonSerializer.Deserialize(output, HaJson.Default.ImmutableArrayResourceResults);
+        Assert.Equal(known[0].Results.AsEnumerable(), Assert.Single(reported).Results);
     }
 
     [Fact]
-    public async Task NothingDoneYet_SaysSo_AndAnUnknownResourceIsAMistake()
+    public async Task NothingDoneYet_SaysSo_AndAnUnknownResourceIsAnError()
     {
         await using var agent = new ControlFixture();
         var configured = agent.Snapshot.Groups[0].Resources[0].Id;

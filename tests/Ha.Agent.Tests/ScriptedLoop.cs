@@ -62,10 +62,10 @@ internal sealed class ScriptedLoop : IDisposable, IEffectSink
 
     public Action<RunOperation> OnRun { get; set; } = static _ => { };
 
-    public static ClusterEvent Event(string sentence) => new()
+    public static ClusterEvent Event(string text) => new()
     {
         Id = "s1/1/1", Node = "s1", At = DateTimeOffset.UnixEpoch, MonotonicMicroseconds = 0,
-        Kind = EventKind.AgentStarted, Severity = EventSeverity.Info, Subject = "s1", Sentence = sentence,
+        Kind = EventKind.AgentStarted, Severity = EventSeverity.Info, Subject = "s1", Sentence = text,
     };
 
     public void Pass(TimeSpan time) => now += time;
@@ -126,7 +126,7 @@ internal sealed class ScriptedLoop : IDisposable, IEffectSink
         Inputs.Add(effect switch
         {
             AppendEvent append => $"event {append.Event.Sentence}",
-            AnswerCommand response => $"answer {response.Ticket}",
+            RespondToCommand response => $"answer {response.Ticket}",
             _ => effect.GetType().Name,
         });
     }

@@ -43,7 +43,7 @@ public sealed class ServiceWatchTests : IDisposable
     public void BackendThatNobodyIsLedTo_WakesNobody_UntilAClientIs()
     {
         s1.Haproxies = [Live(sessions: 5, ("blue", true), ("green", false)) with { Resource = "first" }];
-        s1.WaitForLooks(3);
+        s1.WaitForProbes(3);
         Assert.Empty(s1.Snapshot.EmptyBackends);
 
         s1.Haproxies = [Live(sessions: 6, ("blue", true), ("green", false)) with { Resource = "first" }];
@@ -63,9 +63,9 @@ public sealed class ServiceWatchTests : IDisposable
         foreach (var node in new[] { s1, s2 })
         {
             node.WaitUntilVerdictIs(VerdictLevel.Down);
-            WatchingNode.Until(() => node.Snapshot is { ServiceProbes: [var probe], ClientLooks: [var look] }
+            WatchingNode.Until(() => node.Snapshot is { ServiceProbes: [var probe], ClientLooks: [var attempt] }
                 && probe.Problem is { } problem
-                && look == new ClientLook("s2", ProbedCluster.Group, "s1", problem), () => node.Said);
+                && attempt == new ClientLook("s2", ProbedCluster.Group, "s1", problem), () => node.Said);
             node.WaitForProblem("on s1", node.Snapshot.ServiceProbes[0].Problem!);
         }
     }
@@ -132,7 +132,7 @@ public sealed class ServiceWatchTests : IDisposable
         private readonly Publication publication = new();
         private readonly ServiceWatch watch;
         private readonly Lock gate = new();
-        private volatile int looks;
+        private volatile int probes;
 
         public WatchingNode(string name)
         {
@@ -141,7 +141,7 @@ public sealed class ServiceWatchTests : IDisposable
             var ports = new PortSearch(new(() => Configuration, static _ => null, []), static (_, _) => false);
             var sources = new ServiceSources(() =>
             {
-                looks++;
+                probes++;
                 return Haproxies;
             }, static _ => true, static _ => [], new ProbePlanner(() => Configuration, ports, Post));
             watch = new ServiceWatch(publication, sources, Post, new Shortages(name, static _ => true),
@@ -164,10 +164,10 @@ public sealed class ServiceWatchTests : IDisposable
 
         public string Said => VerdictRules.Of(Snapshot, Snapshot.TakenAt).Sentence;
 
-        public void WaitForLooks(int more)
+        public void WaitForProbes(int more)
         {
-            var before = looks;
-            Until(() => looks >= before + more, () => "it does not look");
+            var before = probes;
+            Until(() => probes >= before + more, () => "it does not look");
         }
 
         public void WaitForProblem(params string[] terms) => Until(
@@ -200,7 +200,8 @@ public sealed class ServiceWatchTests : IDisposable
         private bool Post(ClusterInput input)
         {
             ObjectDisposedException.ThrowIf(IsQueueClosed, this);
-            if (input is SendSideMessage told) Other?.watch.Takes(new SideMessageReceived(name, told.Topic, told.Text));
+            if (input is SendSideMessage reported)
+                Other?.watch.Takes(new SideMessageReceived(name, reported.Topic, reported.Text));
             return true;
         }
 

@@ -21,7 +21,7 @@ public sealed class SimulateTests
     }
 
     [Fact]
-    public async Task SuppositionsAreCombined_AndPrintedAsJson()
+    public async Task AssumptionsAreCombined_AndPrintedAsJson()
     {
         await using var agent = new ControlFixture();
         var (code, output, error) = AgentProgram.Run(agent, "simulate", "--json", "--fail-resource", "haproxy@s1",
@@ -57,7 +57,7 @@ public sealed class SimulateTests
     }
 
     [Fact]
-    public async Task ConfigurationIsRefused_Exit6WithEveryMistake()
+    public async Task ConfigurationIsRefused_Exit6WithEveryError()
     {
         using var folder = new TemporaryFolder();
         var file = Path.Combine(folder.Path, "new.json");
@@ -109,7 +109,7 @@ public sealed class SimulateTests
     }
 
     [Fact]
-    public async Task NobodyDecides_Exit1()
+    public async Task NoNodeDecides_Exit1()
     {
         await using var agent = new ControlFixture();
         agent.Publish(ExampleCluster.Snapshot() with { View = null });

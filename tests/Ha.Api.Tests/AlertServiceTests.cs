@@ -101,9 +101,9 @@ public sealed class AlertServiceTests : IAsyncLifetime
     {
         mock.Respond = _ => new(429, body, header);
 
-        var answer = await SendAsync(format, "text");
+        var response = await SendAsync(format, "text");
 
-        Assert.Equal((false, false, seconds), (answer.IsRefusal, answer.IsGone, answer.RetryAfter?.TotalSeconds));
+        Assert.Equal((false, false, seconds), (response.IsRefusal, response.IsGone, response.RetryAfter?.TotalSeconds));
     }
 
     [Theory]
@@ -134,7 +134,7 @@ public sealed class AlertServiceTests : IAsyncLifetime
             (request.Target, (string)JsonNode.Parse(request.Body)!["event_action"]!));
     }
 
-    private async Task<WebhookAnswer> SendAsync(WebhookFormat format, string sentence,
+    private async Task<WebhookResponse> SendAsync(WebhookFormat format, string text,
         EventSeverity severity = EventSeverity.Error, string query = "", string secret = "")
     {
         using var request = new WebhookRequest(
@@ -143,7 +143,7 @@ public sealed class AlertServiceTests : IAsyncLifetime
             "wh-1", mock.Origin + PathOf(format) + query, secret, true, null, severity, "[]", 0, 0) { Format = format };
         var message = new WebhookMessage
         {
-            Type = "ha.event", Timestamp = Sample.Noon, Data = Sample.Event(1, severity: severity, sentence: sentence),
+            Type = "ha.event", Timestamp = Sample.Noon, Data = Sample.Event(1, severity: severity, text: text),
         };
         return await request.SendAsync(
             webhook.ToRow(), "s1/5/1", WebhookBody.Of(format, message, "reference"), CancellationToken.None);

@@ -79,7 +79,7 @@ public sealed class AlertSettingsTests(SharedApi shared)
         await AssertNoSecretAsync(api);
 
         using var user = api.NewClient(
-            (await PeopleTests.AddAsync(api.Client, """{"name":"anna","rights":["operate"]}""")).Token);
+            (await TokenUserTests.AddAsync(api.Client, """{"name":"anna","rights":["operate"]}""")).Token);
         using var read = await user.GetAsync(Path);
         using var written = await user.PutAsync($"{Path}/mail-server", CommandTests.Json(Login));
         Assert.All([read, written], response => Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode));

@@ -20,14 +20,14 @@ public sealed class AuditPagingTests
         await using (var s1 = await ApiApplication.StartAsync())
         {
             Store(s1).Prune();
-            await PeopleTests.AddAsync(s1.Client, """{"name":"missed","rights":["operate"]}""");
+            await TokenUserTests.AddAsync(s1.Client, """{"name":"missed","rights":["operate"]}""");
             s1.Agent.Peers.Add(s2.Agent);
             s2.Agent.Peers.Add(s1.Agent);
             s2.Agent.Show(Sample.Cluster(2, node: "s2") with { View = new("2.s1", "s1", ["s1", "s2"]) });
             await HasAsync(s2, 1);
-            await PeopleTests.AddAsync(s2.Client, """{"name":"there"}""");
+            await TokenUserTests.AddAsync(s2.Client, """{"name":"there"}""");
             await HasAsync(s1, 2);
-            await PeopleTests.AddAsync(s1.Client, """{"name":"here"}""");
+            await TokenUserTests.AddAsync(s1.Client, """{"name":"here"}""");
             await HasAsync(s2, 3);
             first = await ReadAsync(s1, $"{Audit}?limit=1&order=time");
             s2.Agent.Partition();

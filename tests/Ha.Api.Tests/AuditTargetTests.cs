@@ -23,7 +23,7 @@ public sealed class AuditTargetTests : IAsyncLifetime
     [Fact]
     public async Task UserEntries_HaveTheNameAndThePermissions_ButNoToken()
     {
-        var user = await PeopleTests.AddAsync(api.Client, """{"name":"anna","rights":["operate"]}""");
+        var user = await TokenUserTests.AddAsync(api.Client, """{"name":"anna","rights":["operate"]}""");
         var created = await NextEntryAsync();
         var path = $"users/{user.Id}";
         using var anna = api.NewClient(user.Token);
@@ -47,7 +47,7 @@ public sealed class AuditTargetTests : IAsyncLifetime
     [Fact]
     public async Task ReceiverEntries_HaveTheHost_ButNeitherUrlNorSecret()
     {
-        using var reader = api.NewClient((await PeopleTests.AddAsync(api.Client, """{"name":"viewer"}""")).Token);
+        using var reader = api.NewClient((await TokenUserTests.AddAsync(api.Client, """{"name":"viewer"}""")).Token);
         await NextEntryAsync();
         var created = await SendAsync("POST", "webhooks",
             """{"url":"http://127.0.0.1:9/hidden1?key=hidden2","enabled":false}""");
@@ -90,7 +90,7 @@ public sealed class AuditTargetTests : IAsyncLifetime
     [Fact]
     public async Task EverythingThatAReaderCauses_IsAMinorEntry()
     {
-        using var reader = api.NewClient((await PeopleTests.AddAsync(api.Client, """{"name":"viewer"}""")).Token);
+        using var reader = api.NewClient((await TokenUserTests.AddAsync(api.Client, """{"name":"viewer"}""")).Token);
         var created = await NextEntryAsync();
         var denied = await SendAsync("DELETE", "users/x", client: reader);
         var signedOut = await SendAsync("PUT", "sign-outs/x", client: reader);

@@ -22,7 +22,7 @@ public sealed class BackupTests
 
         foreach (var right in (string[])["administer", "configure"])
         {
-            var user = await PeopleTests.AddAsync(api.Client, $$"""{"name":"{{right}}","rights":["{{right}}"]}""");
+            var user = await TokenUserTests.AddAsync(api.Client, $$"""{"name":"{{right}}","rights":["{{right}}"]}""");
             using var client = api.NewClient(user.Token);
             await ApiApplication.ProblemAsync(await PostAsync(client), HttpStatusCode.Forbidden, "forbidden");
         }
@@ -52,7 +52,7 @@ public sealed class BackupTests
     {
         const string Route = "/api/v1/support-bundles";
         await using var api = await ApiApplication.StartAsync();
-        var user = await PeopleTests.AddAsync(api.Client, """{"name":"anna","rights":["operate","administer"]}""");
+        var user = await TokenUserTests.AddAsync(api.Client, """{"name":"anna","rights":["operate","administer"]}""");
         using var lesser = api.NewClient(user.Token);
         var archive = api.StateFile("archive");
         await File.WriteAllTextAsync(archive, "bundle");

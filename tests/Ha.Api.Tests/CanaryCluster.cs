@@ -77,8 +77,8 @@ internal static class CanaryCluster
         "on s1, start of db failed: /usr/lib/ocf/pgsql start exited with 1 (failed): kanarFromAFile",
     ];
 
-    public static IEnumerable<ClusterEvent> Events() => Sentences.Select((sentence, index) =>
-        Sample.Event(index + 1, EventKind.CheckFailed, subject: Script, sentence: sentence) with
+    public static IEnumerable<ClusterEvent> Events() => Sentences.Select((text, index) =>
+        Sample.Event(index + 1, EventKind.CheckFailed, subject: Script, text: text) with
         {
             At = DateTimeOffset.UtcNow,
             Data = ImmutableSortedDictionary<string, string>.Empty.Add("target", CheckUrl).Add("output", Printed),

@@ -156,7 +156,7 @@ public sealed class CatalogMaskingTests
         HealthCheckMessages.HealthCheckChanged("web", "s1", HealthCheckMessages.HealthCheckFailed(3, result.Text));
 
     private static ClusterEvent Event(Message message) =>
-        Sample.Event(1, EventKind.CheckFailed, sentence: message.Text) with { Data = message.ToEventData(null) };
+        Sample.Event(1, EventKind.CheckFailed, text: message.Text) with { Data = message.ToEventData(null) };
 
     private static string Describe(ClusterEvent happened) => $"{happened.Sentence} {string.Join(' ', happened.Data)}";
 

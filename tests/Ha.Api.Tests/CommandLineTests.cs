@@ -20,7 +20,7 @@ public sealed class CommandLineTests
     [InlineData("token")]
     [InlineData("tokens", "--new")]
     [InlineData("--new")]
-    public async Task WrongUsage_IsSaidOnStderrWithExitCode2(params string[] args)
+    public async Task WrongUsage_IsReportedOnStderrWithExitCode2(params string[] args)
     {
         using var output = new StringWriter();
         using var errors = new StringWriter();
@@ -31,7 +31,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task WrongSettings_AreAllSaidAtOnceWithExitCode6()
+    public async Task WrongSettings_AreAllReportedAtOnceWithExitCode6()
     {
         using var errors = new StringWriter();
 

@@ -91,7 +91,7 @@ public sealed class ConfigurationTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task MistakesThatTheAgentFinds_AreReportedWithTheirPlaces()
+    public async Task ErrorsThatTheAgentFinds_AreReportedWithTheirPlaces()
     {
         api.Agent.Answer = _ => new CommandAnswer(null, new CommandRejection(
             RejectionCode.InvalidConfiguration, "2 mistakes") { Errors = [new("/nodes/0", "x"), new("/checks", "y")] });

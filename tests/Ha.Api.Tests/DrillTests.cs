@@ -18,21 +18,21 @@ public sealed class DrillTests
     public async Task DrillBegins_ItsAddressReturnsTheReportWhenItIsOver()
     {
         await using var api = await ApiApplication.StartAsync();
-        DrillRequest? asked = null;
+        DrillRequest? requested = null;
         api.Agent.OnDrill = request =>
         {
-            asked = request;
+            requested = request;
             return Begun;
         };
 
-        using var answer = await api.Client.PostAsync(
+        using var response = await api.Client.PostAsync(
             Path, CommandTests.Json("""{"kind":"move","group":"web","reason":"each month"}"""));
 
-        Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
-        Assert.Equal($"{Path}/s2-1", answer.Headers.Location?.ToString());
-        var begun = (await answer.Content.ReadFromJsonAsync(HaJson.Default.DrillReport))!;
+        Assert.Equal(HttpStatusCode.Created, response.StatusCode);
+        Assert.Equal($"{Path}/s2-1", response.Headers.Location?.ToString());
+        var begun = (await response.Content.ReadFromJsonAsync(HaJson.Default.DrillReport))!;
         Assert.Equal(("operator", null), (begun.Actor, begun.EndedAt));
-        Assert.Equal((DrillKind.Move, "web", "each month"), (asked!.Kind, asked.Group, asked.Reason));
+        Assert.Equal((DrillKind.Move, "web", "each month"), (requested!.Kind, requested.Group, requested.Reason));
 
         var over = begun with { Tried = 900, Failed = 1, LongestMs = 7.2, ServedBy = "s1" };
         api.Agent.Append(Event(1, EventKind.DrillBegan, begun), Event(2, EventKind.DrillEnded, over));

@@ -52,9 +52,9 @@ public sealed class EventTests(SharedApi shared) : IClassFixture<SharedApi>
         {
             api.Agent.Append(
                 Sample.Event(1),
-                Sample.Event(2, EventKind.NodeDead, severity: EventSeverity.Error, sentence: "s2 was silent for 30 s."),
+                Sample.Event(2, EventKind.NodeDead, severity: EventSeverity.Error, text: "s2 was silent for 30 s."),
                 Sample.Event(3, EventKind.GroupActive, node: "s2", subject: "web"),
-                Sample.Event(4, sentence: "100% of the packets are lost."));
+                Sample.Event(4, text: "100% of the packets are lost."));
         }
 
         await CountAsync(api, 4);

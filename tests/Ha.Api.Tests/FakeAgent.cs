@@ -162,9 +162,9 @@ internal sealed class FakeAgent : IAsyncDisposable
     }
 
     // Not under the gate of the one that speaks: two may speak to each other at once.
-    private void Hear(PeerMessage told) => _ = Task.Run(() =>
+    private void Receive(PeerMessage reported) => _ = Task.Run(() =>
     {
-        lock (gate) Push(new ControlPush { Message = told });
+        lock (gate) Push(new ControlPush { Message = reported });
     });
 
     public void ReplaceJournal(params ReadOnlySpan<ClusterEvent> events)
@@ -252,8 +252,8 @@ internal sealed class FakeAgent : IAsyncDisposable
                     };
                 case ControlMethod.Command:
                     Commands.Add(request.Command!);
-                    return Answer(request.Command!) is { } answer
-                        ? new ControlReply { Id = request.Id, Answer = answer } : null;
+                    return Answer(request.Command!) is { } response
+                        ? new ControlReply { Id = request.Id, Answer = response } : null;
                 case ControlMethod.Haproxy:
                     return new ControlReply { Id = request.Id, Haproxy = Haproxies };
                 case ControlMethod.HaproxyReload:
@@ -311,10 +311,11 @@ internal sealed class FakeAgent : IAsyncDisposable
                 case ControlMethod.AlertSender:
                     alertSenderReports = alertSenderReports.Add(request.AlertSender!);
                     return new ControlReply { Id = request.Id };
-                case ControlMethod.Tell:
-                    var told = request.Message! with { Node = snapshot.Node };
+                case ControlMethod.SendToPeers:
+                    var reported = request.Message! with { Node = snapshot.Node };
                     foreach (var peer in Peers.Where(peer =>
-                        request.Message.Node is null || request.Message.Node == peer.snapshot.Node)) peer.Hear(told);
+                        request.Message.Node is null || request.Message.Node == peer.snapshot.Node))
+                        peer.Receive(reported);
                     return new ControlReply { Id = request.Id };
                 case ControlMethod.Subscribe:
                 default:

@@ -12,7 +12,7 @@ public sealed class GroupMovesTests(SharedApi shared)
     public async Task LastMoves_AreMeasuredFromTheFirstOrderUntilTheGroupRan()
     {
         await using var api = await ApiApplication.StartAsync();
-        Assert.Empty(await AskAsync(api));
+        Assert.Empty(await LoadAsync(api));
 
         api.Agent.Append(
             Sample.Event(1, EventKind.TransitionStarted, subject: "cluster") with { TransitionId = "3.s1/1" },
@@ -22,9 +22,9 @@ public sealed class GroupMovesTests(SharedApi shared)
             Sample.Event(11, EventKind.GroupActive, subject: "other") with { TransitionId = "3.s1/1" },
             Sample.Event(11, EventKind.GroupActive, node: "s2", subject: Sample.Group) with { TransitionId = "9.s2/1" },
             Sample.Event(15, EventKind.GroupActive, subject: Sample.Group) with { TransitionId = "3.s1/1" });
-        await Until.TrueAsync(async () => (await AskAsync(api)).Length == 2, "both moves are in the history");
+        await Until.TrueAsync(async () => (await LoadAsync(api)).Length == 2, "both moves are in the history");
 
-        var moves = await AskAsync(api);
+        var moves = await LoadAsync(api);
 
         Assert.Equal([5000L, 2000L], moves.Select(one => one.DurationMs));
         Assert.Equal(Sample.Noon.AddSeconds(15), moves[0].At);
@@ -39,6 +39,6 @@ public sealed class GroupMovesTests(SharedApi shared)
             await api.Client.GetAsync("/api/v1/groups/other/moves"), HttpStatusCode.NotFound, "unknown-group");
     }
 
-    private static async Task<ImmutableArray<GroupMove>> AskAsync(ApiApplication api) =>
+    private static async Task<ImmutableArray<GroupMove>> LoadAsync(ApiApplication api) =>
         (await api.GetAsync(Path, ApiJson.Shared.PageGroupMove)).Items;
 }

@@ -28,11 +28,11 @@ public sealed class HaproxyFilesTests : IDisposable
             new(4, 4, "    mode http"), new(5, 5, "frontend www"), new(6, 6, "    bind *:80"),
             new(7, null, "    default_backend app"), new(null, 7, "    default_backend old"),
         ];
-        foreach (var asked in new[] { one, two })
+        foreach (var request in new[] { one, two })
         {
-            await StateOfAsync(asked);
+            await StateOfAsync(request);
             ImmutableArray<HaproxyDifference> found = [];
-            await Until.TrueAsync(async () => !(found = await AskAsync(asked)).IsEmpty, "the other node answers");
+            await Until.TrueAsync(async () => !(found = await LoadAsync(request)).IsEmpty, "the other node answers");
             var difference = Assert.Single(found);
 
             Assert.Equal(("haproxy", "s2", "s1"), (difference.Resource, difference.Node, difference.ComparedWith));
@@ -52,7 +52,7 @@ public sealed class HaproxyFilesTests : IDisposable
 
         await WriteAsync("haproxy.cfg", Common + "    stats auth anna:hunter2\n");
         api.Agent.Haproxies = [Status("s1", file, "bbbb", isLoaded: false)];
-        var difference = Assert.Single(await AskAsync(api));
+        var difference = Assert.Single(await LoadAsync(api));
 
         Assert.Equal((file, "s1", null, null),
             (difference.Path, difference.Node, difference.ComparedWith, difference.Remark));
@@ -99,7 +99,7 @@ public sealed class HaproxyFilesTests : IDisposable
         Prepare(api, null, "s1", Status("s1", file, "aaaa"), drift: "s2 has another configuration");
         await StateOfAsync(api);
 
-        var difference = Assert.Single(await AskAsync(api));
+        var difference = Assert.Single(await LoadAsync(api));
 
         Assert.Equal("s2 did not send its files. Check that ha-api is running there.", difference.Remark);
     }
@@ -183,7 +183,7 @@ public sealed class HaproxyFilesTests : IDisposable
         async () => (await api.GetAsync("/api/v1/cluster", HaJson.Default.ClusterSnapshot)).Version == 2,
         "the API knows its HAProxy");
 
-    private static async Task<ImmutableArray<HaproxyDifference>> AskAsync(ApiApplication api) =>
+    private static async Task<ImmutableArray<HaproxyDifference>> LoadAsync(ApiApplication api) =>
         (await api.GetAsync(Path, ApiJson.Shared.PageHaproxyDifference)).Items;
 
     private static HaproxyStatus Status(string node, string path, string hash, bool isLoaded = true) =>

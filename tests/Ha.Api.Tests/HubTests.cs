@@ -92,11 +92,11 @@ public sealed class HubTests
         await using var asleep = await HubClient.ConnectAsync(api, read: false);
         await using var hub = await HubClient.ConnectAsync(api);
         await hub.SnapshotAsync();
-        var sentence = new string('x', 2000);
+        var text = new string('x', 2000);
 
         for (var number = 1; number <= 4000; number++)
         {
-            api.Agent.Append(Sample.Event(number, sentence: sentence));
+            api.Agent.Append(Sample.Event(number, text: text));
             if (number % 500 == 0) while ((await hub.EventAsync()).Position < number) { }
         }
     }

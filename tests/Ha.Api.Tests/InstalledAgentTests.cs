@@ -72,7 +72,7 @@ public sealed class InstalledAgentTests : IAsyncLifetime
     [Fact]
     public async Task WithoutThePermissionConfigure_NothingReachesTheAgent()
     {
-        var user = await PeopleTests.AddAsync(api.Client, """{"name":"anna","rights":["operate"]}""");
+        var user = await TokenUserTests.AddAsync(api.Client, """{"name":"anna","rights":["operate"]}""");
         using var client = api.NewClient(user.Token);
 
         foreach (var path in new[] { "resource-agents", "resource-agents/a", "fence-agents", "fence-agents/a" })

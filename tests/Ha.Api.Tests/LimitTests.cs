@@ -20,16 +20,16 @@ public sealed class LimitTests
     {
         await using var api = await ApiApplication.StartAsync(["--Api:AnonymousIdleSeconds=1"]);
         using var known = await ConnectAsync(api);
-        await AskAsync(known,
+        await LoadAsync(known,
             "GET /api/v1/nodes HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer " + api.Token + "\r\n\r\n");
         using var silent = await ConnectAsync(api);
         using var probing = await ConnectAsync(api);
-        await AskAsync(probing, "GET /health/live HTTP/1.1\r\nHost: a\r\n\r\n");
+        await LoadAsync(probing, "GET /health/live HTTP/1.1\r\nHost: a\r\n\r\n");
 
         await AwaitEndAsync(silent);
         await AwaitEndAsync(probing);
 
-        await AskAsync(known, "GET /health/live HTTP/1.1\r\nHost: a\r\n\r\n");
+        await LoadAsync(known, "GET /health/live HTTP/1.1\r\nHost: a\r\n\r\n");
     }
 
     [Fact]
@@ -139,7 +139,7 @@ public sealed class LimitTests
         return client;
     }
 
-    private static async Task AskAsync(TcpClient client, string request)
+    private static async Task LoadAsync(TcpClient client, string request)
     {
         await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes(request));
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));

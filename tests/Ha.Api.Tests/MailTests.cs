@@ -70,9 +70,9 @@ public sealed class MailTests : IDisposable
     {
         await StartAsync("starttls", password);
 
-        var answer = await SendAsync();
+        var response = await SendAsync();
 
-        Assert.Equal((code, isRefusal, $"***: {Reply}"), (answer.Status, answer.IsRefusal, answer.MailReply));
+        Assert.Equal((code, isRefusal, $"***: {Reply}"), (response.Status, response.IsRefusal, response.MailReply));
         Assert.Equal(["login PLAIN tls"], await StopAsync());
     }
 
@@ -83,9 +83,9 @@ public sealed class MailTests : IDisposable
 
         foreach (var code in new[] { 410, 421, 432, 450, 451, 452, 454, 455, 500, 503, 521, 530, 550, 554 })
         {
-            var answer = await SendAsync($"{code}@example.com");
+            var response = await SendAsync($"{code}@example.com");
             Assert.Equal((code, code >= 500, false, Reply),
-                (answer.Status, answer.IsRefusal, answer.IsGone, answer.MailReply));
+                (response.Status, response.IsRefusal, response.IsGone, response.MailReply));
         }
     }
 
@@ -205,7 +205,7 @@ public sealed class MailTests : IDisposable
         AlertSettingsTests.PutAsync(
             api, "mail-server", JsonSerializer.Serialize(settings, HaJson.Default.MailServerSettings));
 
-    private Task<WebhookAnswer> SendAsync(string to = "night@example.com") =>
+    private Task<WebhookResponse> SendAsync(string to = "night@example.com") =>
         new MailRequest(options, node.Store, new TargetGuard(options, static () => []))
             .SendAsync($"mailto:{to}", "s1/5/1", "❌ node s1 is dead", CancellationToken.None);
 

@@ -27,7 +27,7 @@ public sealed class MaskingTests : IAsyncLifetime
         api = await ApiApplication.StartAsync(
             ["--Webhooks:AllowLoopback=true", "--Webhooks:SyncWaitMs=0"], before: application =>
             CanaryCluster.Plant(application.Agent, $"{application.RuntimeDirectory}/haproxy.cfg"));
-        user = await PeopleTests.AddAsync(api.Client, """{"name":"viewer"}""");
+        user = await TokenUserTests.AddAsync(api.Client, """{"name":"viewer"}""");
         reader = api.NewClient(user.Token);
         var secrets = api.Parts.GetRequiredService<KnownSecrets>();
         await Until.TrueAsync(async () =>
@@ -73,7 +73,8 @@ public sealed class MaskingTests : IAsyncLifetime
         seen["retyped"] = await PostAsync($"{Configuration}/check",
             seen[Configuration].Replace("ocf:heartbeat:pgsql", "builtin:vip").Replace("\"http\"", "\"file\""));
 
-        Assert.Empty(seen.Where(answer => HasCanary(answer.Value)).Select(answer => $"{answer.Key}: {answer.Value}"));
+        Assert.Empty(seen.Where(response => HasCanary(response.Value))
+            .Select(response => $"{response.Key}: {response.Value}"));
         // The canaries do reach these routes, and the reader gets an answer from each.
         Assert.True(withCanary.Count >= 20, string.Join('\n', withCanary));
         Assert.All(withCanary.Except(["/api/v1/files/diff"]), // it needs the permission configure
@@ -119,7 +120,7 @@ public sealed class MaskingTests : IAsyncLifetime
         var mask = await api.Parts.GetRequiredService<KnownSecrets>().MaskAsync(CancellationToken.None);
         var events = CanaryCluster.Sentences
             .Select(static title => IncidentMessages.IncidentCritical("incident1", title, CanaryCluster.Script))
-            .Select(static message => Sample.Event(1, EventKind.CheckFailed, sentence: message.Text) with
+            .Select(static message => Sample.Event(1, EventKind.CheckFailed, text: message.Text) with
             {
                 Data = message.ToEventData(null),
             }).ToList();
@@ -199,7 +200,7 @@ public sealed class MaskingTests : IAsyncLifetime
     public async Task OperatorUsesAnAlias_AndTheAuditLogMasksTheRealId()
     {
         using var admin = api.NewClient(
-            (await PeopleTests.AddAsync(api.Client, """{"name":"anna","rights":["operate","administer"]}""")).Token);
+            (await TokenUserTests.AddAsync(api.Client, """{"name":"anna","rights":["operate","administer"]}""")).Token);
 
         var accepted = await BodyAsync(admin.PostAsync($"/api/v1/groups/{Alias}/cleanup", null));
 
@@ -213,7 +214,7 @@ public sealed class MaskingTests : IAsyncLifetime
     [Fact]
     public async Task OpenHubConnection_IsMaskedOnceThePermissionIsRevoked()
     {
-        var anna = await PeopleTests.AddAsync(api.Client, """{"name":"anna","rights":["configure"]}""");
+        var anna = await TokenUserTests.AddAsync(api.Client, """{"name":"anna","rights":["configure"]}""");
         await using var hub = await HubClient.ConnectAsync(api, token: anna.Token);
         Assert.True(HasCanary((await hub.NextAsync("Snapshot")).ToString()));
 

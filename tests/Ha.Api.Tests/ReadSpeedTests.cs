@@ -37,14 +37,14 @@ public sealed class ReadSpeedTests(ITestOutputHelper output)
     {
         using var first = newClient(token);
         var times = new ConcurrentBag<(string Path, double Ms)>();
-        var people = new List<Person>();
+        var users = new List<Person>();
         var run = Guid.NewGuid().ToString("N")[..8];
-        while (people.Count < Askers)
+        while (users.Count < Askers)
         {
             using var made = await first.PostAsync("/api/v1/people",
-                CommandTests.Json($$"""{"name":"reader {{run}} {{people.Count}}"}"""));
+                CommandTests.Json($$"""{"name":"reader {{run}} {{users.Count}}"}"""));
             made.EnsureSuccessStatusCode();
-            people.Add((await made.Content.ReadFromJsonAsync(HaJson.Default.Person))!);
+            users.Add((await made.Content.ReadFromJsonAsync(HaJson.Default.Person))!);
         }
 
         output.WriteLine($"before: {await LatenessAsync(first)}");
@@ -52,17 +52,17 @@ public sealed class ReadSpeedTests(ITestOutputHelper output)
         await AskAllAsync(span / 2, []);
         await AskAllAsync(span, times);
         output.WriteLine($"after:  {await LatenessAsync(first)}");
-        foreach (var person in people) (await first.DeleteAsync($"/api/v1/people/{person.Id}")).Dispose();
+        foreach (var user in users) (await first.DeleteAsync($"/api/v1/people/{user.Id}")).Dispose();
 
-        output.WriteLine($"in {span.TotalSeconds} s: {Tell(times)}");
+        output.WriteLine($"in {span.TotalSeconds} s: {Report(times)}");
         foreach (var path in times.GroupBy(static one => one.Path).OrderBy(static one => one.Key))
-            output.WriteLine($"{path.Key}: {Tell(path)}");
+            output.WriteLine($"{path.Key}: {Report(path)}");
 
         Task AskAllAsync(TimeSpan time, ConcurrentBag<(string, double)> into) => Task.WhenAll(
-            people.Select((person, number) => AskAsync(newClient(person.Token!), number, time, into)));
+            users.Select((user, number) => LoadAsync(newClient(user.Token!), number, time, into)));
     }
 
-    private static string Tell(IEnumerable<(string Path, double Ms)> times)
+    private static string Report(IEnumerable<(string Path, double Ms)> times)
     {
         var sorted = times.Select(static one => one.Ms).Order().ToList();
         return $"{sorted.Count} reads, median {sorted[sorted.Count / 2]:0.0} ms, "
@@ -70,26 +70,26 @@ public sealed class ReadSpeedTests(ITestOutputHelper output)
     }
 
     // Each at its time, whether the last one was answered or not.
-    private static async Task AskAsync(
+    private static async Task LoadAsync(
         HttpClient client, int number, TimeSpan span, ConcurrentBag<(string Path, double Ms)> times)
     {
         using var own = client;
         using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1.0 / EachPerSecond));
-        var asked = new List<Task>();
+        var request = new List<Task>();
         await Task.Delay(TimeSpan.FromMilliseconds(number * 1000.0 / EachPerSecond / Askers));
         for (var i = 0; i < span.TotalSeconds * EachPerSecond && await timer.WaitForNextTickAsync(); i++)
-            asked.Add(ReadAsync(own, Paths[(i + number) % Paths.Length], times));
-        await Task.WhenAll(asked);
+            request.Add(ReadAsync(own, Paths[(i + number) % Paths.Length], times));
+        await Task.WhenAll(request);
     }
 
     private static async Task ReadAsync(
         HttpClient client, string path, ConcurrentBag<(string Path, double Ms)> times)
     {
         var began = Stopwatch.GetTimestamp();
-        using var answer = await client.GetAsync(path);
-        await answer.Content.ReadAsByteArrayAsync();
+        using var response = await client.GetAsync(path);
+        await response.Content.ReadAsByteArrayAsync();
         times.Add((path, Stopwatch.GetElapsedTime(began).TotalMilliseconds));
-        answer.EnsureSuccessStatusCode();
+        response.EnsureSuccessStatusCode();
     }
 
     private static async Task<string> LatenessAsync(HttpClient client) =>

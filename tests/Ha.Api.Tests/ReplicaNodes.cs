@@ -148,7 +148,7 @@ internal sealed class ReleasedNode(string name) : ReplicaNode(name)
         removed[id] = now;
     }
 
-    public override List<PeerMessage> BeginRound() => [UserList(asks: true), WebhookList(asks: true)];
+    public override List<PeerMessage> BeginRound() => [UserList(requests: true), WebhookList(requests: true)];
 
     public override List<PeerMessage> Receive(PeerMessage message)
     {
@@ -158,7 +158,7 @@ internal sealed class ReleasedNode(string name) : ReplicaNode(name)
             foreach (var user in list.People.Where(user =>
                 !users.TryGetValue(user.Id, out var own) || own.ChangedAt < user.ChangedAt)) users[user.Id] = user;
             return list.Asks && !users.Values.SequenceEqual(list.People)
-                ? [UserList(asks: false) with { Node = message.Node }] : [];
+                ? [UserList(requests: false) with { Node = message.Node }] : [];
         }
 
         if (message.Topic != "webhooks") return [];
@@ -168,7 +168,7 @@ internal sealed class ReleasedNode(string name) : ReplicaNode(name)
             && (!webhooks.TryGetValue(webhook.Id, out var own) || own.ChangedAt < webhook.ChangedAt)))
             AddWebhook(webhook);
         return theirs.Asks && !(webhooks.Values.SequenceEqual(theirs.Webhooks) && removed.Count == theirs.Removed.Count)
-            ? [WebhookList(asks: false) with { Node = message.Node }] : [];
+            ? [WebhookList(requests: false) with { Node = message.Node }] : [];
     }
 
     private static string NamesOf(ImmutableArray<Right> rights) =>
@@ -177,9 +177,9 @@ internal sealed class ReleasedNode(string name) : ReplicaNode(name)
     private void Keep(LegacyUser user, long now) =>
         users[user.Id] = user with { ChangedAt = Math.Max(now, user.ChangedAt + 1) };
 
-    private PeerMessage UserList(bool asks) =>
-        new("people", JsonSerializer.Serialize(new([.. users.Values], asks), ApiJson.Shared.LegacyUsers));
+    private PeerMessage UserList(bool requests) =>
+        new("people", JsonSerializer.Serialize(new([.. users.Values], requests), ApiJson.Shared.LegacyUsers));
 
-    private PeerMessage WebhookList(bool asks) => new("webhooks",
-        JsonSerializer.Serialize(new([.. webhooks.Values], removed, asks), ApiJson.Shared.LegacyWebhooks));
+    private PeerMessage WebhookList(bool requests) => new("webhooks",
+        JsonSerializer.Serialize(new([.. webhooks.Values], removed, requests), ApiJson.Shared.LegacyWebhooks));
 }

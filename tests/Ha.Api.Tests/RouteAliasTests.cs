@@ -49,7 +49,7 @@ public sealed class RouteAliasTests(SharedApi shared)
         await using var api = await ApiApplication.StartAsync();
         // Without the permission 'configure', the responses pass through the mask.
         using var admin = api.NewClient(
-            (await PeopleTests.AddAsync(api.Client, """{"name":"admin","rights":["administer"]}""")).Token);
+            (await TokenUserTests.AddAsync(api.Client, """{"name":"admin","rights":["administer"]}""")).Token);
 
         await ManageAUserAsync(api, admin, Users, People);
         await ManageAUserAsync(api, admin, People, Users);

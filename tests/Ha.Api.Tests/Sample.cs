@@ -92,7 +92,7 @@ internal static class Sample
 
     public static ClusterEvent Event(
         int number, EventKind kind = EventKind.NodeHeard, string node = "s1",
-        EventSeverity severity = EventSeverity.Info, string subject = "s2", string? sentence = null) => new()
+        EventSeverity severity = EventSeverity.Info, string subject = "s2", string? text = null) => new()
     {
         Id = $"{node}/5/{number}",
         Node = node,
@@ -101,7 +101,7 @@ internal static class Sample
         Kind = kind,
         Severity = severity,
         Subject = subject,
-        Sentence = sentence ?? $"Event number {number}.",
+        Sentence = text ?? $"Event number {number}.",
         Data = ImmutableSortedDictionary<string, string>.Empty.Add("number", $"{number}"),
     };
 }

@@ -25,9 +25,9 @@ public sealed class SecurityDocumentTests(SharedApi shared)
         {
             var path = line.Replace("GET ", "", StringComparison.Ordinal)
                 .Replace("{id}", "web", StringComparison.Ordinal).Replace("{code}", "busy", StringComparison.Ordinal);
-            using var answer = await shared.Api.Anonymous.GetAsync(path);
-            Assert.True(answer.StatusCode is HttpStatusCode.OK or HttpStatusCode.ServiceUnavailable
-                or HttpStatusCode.MovedPermanently or HttpStatusCode.Found, $"{line}: {answer.StatusCode}");
+            using var response = await shared.Api.Anonymous.GetAsync(path);
+            Assert.True(response.StatusCode is HttpStatusCode.OK or HttpStatusCode.ServiceUnavailable
+                or HttpStatusCode.MovedPermanently or HttpStatusCode.Found, $"{line}: {response.StatusCode}");
         }
     }
 

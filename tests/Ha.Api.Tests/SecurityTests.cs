@@ -59,19 +59,19 @@ public sealed class SecurityTests(SharedApi shared) : IClassFixture<SharedApi>
         await using var api = await ApiApplication.StartAsync();
         using var guessing = api.NewClient("ha_wrong");
 
-        var answers = new List<HttpStatusCode>();
-        while (answers.Count < 15 || (answers[^1] != HttpStatusCode.TooManyRequests && answers.Count < 200))
+        var responses = new List<HttpStatusCode>();
+        while (responses.Count < 15 || (responses[^1] != HttpStatusCode.TooManyRequests && responses.Count < 200))
         {
             using var response = await guessing.GetAsync(Cluster);
-            answers.Add(response.StatusCode);
+            responses.Add(response.StatusCode);
             if (response.StatusCode == HttpStatusCode.TooManyRequests) Assert.NotNull(response.Headers.RetryAfter);
         }
 
-        Assert.Equal(HttpStatusCode.Unauthorized, answers[0]);
-        Assert.Equal(HttpStatusCode.TooManyRequests, answers[^1]);
+        Assert.Equal(HttpStatusCode.Unauthorized, responses[0]);
+        Assert.Equal(HttpStatusCode.TooManyRequests, responses[^1]);
         Assert.Equal(HttpStatusCode.OK, (await api.Client.GetAsync(Cluster)).StatusCode);
-        var told = api.Logged.Count(line => line.Contains("no valid token", StringComparison.Ordinal));
-        Assert.InRange(told, 1, answers.Count - 1);
+        var reported = api.Logged.Count(line => line.Contains("no valid token", StringComparison.Ordinal));
+        Assert.InRange(reported, 1, responses.Count - 1);
     }
 
     [Fact]
@@ -123,11 +123,11 @@ public sealed class SecurityTests(SharedApi shared) : IClassFixture<SharedApi>
             (await other.GetAsync(Cluster)).IsSuccessStatusCode, "the changed file is read");
 
         // A new one is made in the same place, for those who may read it.
-        var (made, said) = (new StringWriter(), new StringWriter());
+        var (made, output) = (new StringWriter(), new StringWriter());
         Assert.Equal(0, await Startup.RunAsync(CommandLine.Parse(["token", "--new", "--token-file", file,
-            "--state-dir", api.StateFile("unused"), "--runtime-dir", api.StateFile("no-agent")]), made, said));
+            "--state-dir", api.StateFile("unused"), "--runtime-dir", api.StateFile("no-agent")]), made, output));
         Assert.Equal(await File.ReadAllTextAsync(file), made.ToString());
-        Assert.Contains("copy that file to the other nodes", said.ToString(), StringComparison.Ordinal);
+        Assert.Contains("copy that file to the other nodes", output.ToString(), StringComparison.Ordinal);
         using var renewed = api.NewClient(made.ToString().Trim());
         await Until.TrueAsync(async () =>
             (await renewed.GetAsync(Cluster)).IsSuccessStatusCode, "the renewed token is accepted");

@@ -35,7 +35,7 @@ public sealed class SimulationTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task NothingIsSupposed_NothingIsToBeDone()
+    public async Task NothingIsAssumed_NothingIsToBeDone()
     {
         var simulation = await SimulateAsync("{}");
 
@@ -56,7 +56,7 @@ public sealed class SimulationTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task NobodyDecidesNow_SaysToAskAgain()
+    public async Task NoNodeDecidesNow_SaysToAskAgain()
     {
         api.Agent.Situation = Situation(null);
 
@@ -66,7 +66,7 @@ public sealed class SimulationTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task DocumentWithAMistake_IsReportedWithItsPlaceAndHarmsNothing()
+    public async Task DocumentWithAnError_IsReportedWithItsPlaceAndHarmsNothing()
     {
         var check = await CheckAsync("""{"resources":[{"id":"web","type":"heartbeat:haproxy","colour":"red"}]}""");
 

@@ -27,10 +27,10 @@ public sealed class StopSignalsTests
     {
         public async Task StartAsync(CancellationToken cancellationToken)
         {
-            var heard = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            using var signal = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => heard.TrySetResult());
+            var received = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            using var signal = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => received.TrySetResult());
             using var kill = Process.Start("kill", ["-TERM", $"{Environment.ProcessId}"]);
-            await heard.Task;
+            await received.Task;
             await kill.WaitForExitAsync(cancellationToken);
         }
 

@@ -6,7 +6,7 @@ namespace Ha.Api.Tests;
 internal static class Until
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(240);
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan Inspect = TimeSpan.FromMilliseconds(10);
 
     public static async Task TrueAsync(Func<Task<bool>> condition, string what)
     {
@@ -14,7 +14,7 @@ internal static class Until
         while (!await condition())
         {
             if (watch.Elapsed > Limit) throw new TimeoutException($"Not within {Limit.TotalSeconds} s: {what}");
-            await Task.Delay(Look);
+            await Task.Delay(Inspect);
         }
     }
 

@@ -28,13 +28,13 @@ public sealed partial class WebhookTests
         Assert.Equal(("https://other.example.com/", false, EventSeverity.Info, 0),
             (shown.Url, shown.Enabled, shown.MinimumSeverity, shown.Kinds.Length));
         Assert.Single((await api.GetAsync(Path, ApiJson.Shared.PageWebhook)).Items);
-        string[] answers =
+        string[] responses =
         [
             await created.Content.ReadAsStringAsync(), await changed.Content.ReadAsStringAsync(),
             await api.Client.GetStringAsync(Path),
         ];
-        foreach (var answer in answers)
-            Assert.DoesNotContain(Secret, answer, StringComparison.Ordinal);
+        foreach (var response in responses)
+            Assert.DoesNotContain(Secret, response, StringComparison.Ordinal);
 
         Assert.Equal(HttpStatusCode.NoContent, (await api.Client.DeleteAsync(address)).StatusCode);
         foreach (var path in new[] { address, address + "/deliveries" })

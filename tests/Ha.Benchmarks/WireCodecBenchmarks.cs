@@ -45,7 +45,7 @@ public class WireCodecBenchmarks
     public int Decode() => decoder.TryDecode(datagram, out var message) == DecodeResult.Ok ? message.FieldCount : 0;
 
     [Benchmark(Description = "verify, decode, read fields, judge")]
-    public bool DecodeAndJudge()
+    public bool DecodeAndCheck()
     {
         decoder.TryDecode(datagram, out var message);
         message.TryGetHex(FieldNames.Sequence, out _);

@@ -11,14 +11,14 @@ internal static class Allocated
     /// </summary>
     public static long Least(Action work)
     {
-        var least = long.MaxValue;
-        for (var pass = 0; pass < Passes && least > 0; pass++)
+        var min = long.MaxValue;
+        for (var pass = 0; pass < Passes && min > 0; pass++)
         {
             var before = GC.GetAllocatedBytesForCurrentThread();
             work();
-            least = Math.Min(least, GC.GetAllocatedBytesForCurrentThread() - before);
+            min = Math.Min(min, GC.GetAllocatedBytesForCurrentThread() - before);
         }
 
-        return least;
+        return min;
     }
 }

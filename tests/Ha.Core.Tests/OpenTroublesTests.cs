@@ -3,7 +3,7 @@ using Ha.Core.Tests.Verdict;
 
 namespace Ha.Core.Tests;
 
-/// <summary>Problems that have ended are not listed: <see cref="OpenTroubles"/>.</summary>
+/// <summary>Problems that have ended are not listed: <see cref="OpenProblemEvents"/>.</summary>
 public sealed class OpenTroublesTests
 {
     private long position;
@@ -13,7 +13,7 @@ public sealed class OpenTroublesTests
     [InlineData(EventKind.ConfigurationWarning, EventKind.ConfigurationMended)]
     public void ProblemEnds_ThoseOfOtherSubjectsRemain(EventKind trouble, EventKind end)
     {
-        var open = OpenTroubles.Of([
+        var open = OpenProblemEvents.Of([
             Entry(trouble, EventSeverity.Warning, "one"), Entry(trouble, EventSeverity.Warning, "other"),
             Entry(end, EventSeverity.Info, "one"),
         ]);
@@ -24,7 +24,7 @@ public sealed class OpenTroublesTests
     [Fact]
     public void ProblemRecurs_IsOpenAgain()
     {
-        var open = OpenTroubles.Of([
+        var open = OpenProblemEvents.Of([
             Entry(EventKind.NodeDead, EventSeverity.Error, "s2"), Entry(EventKind.NodeHeard, EventSeverity.Info, "s2"),
             Entry(EventKind.NodeDead, EventSeverity.Error, "s2"),
         ]);
@@ -35,7 +35,7 @@ public sealed class OpenTroublesTests
     [Fact]
     public void EveryKindOfEvent_HasADefinedEnd() => Assert.All(Enum.GetValues<EventKind>(), static kind =>
     {
-        Assert.True(TroubleEnds.All.TryGetValue(kind, out var end), $"{kind} is missing from TroubleEnds");
+        Assert.True(EventResolutions.All.TryGetValue(kind, out var end), $"{kind} is missing from EventResolutions");
         Assert.True(!end.Events.IsEmpty || end.Lifetime is not null, $"nothing ends {kind}");
     });
 
@@ -47,8 +47,8 @@ public sealed class OpenTroublesTests
         JournalEntry[] events = [Entry(kind, EventSeverity.Critical, subject)];
         var healthy = ExampleSnapshot.Cluster();
 
-        Assert.Empty(OpenTroubles.Of(events, healthy));
-        Assert.Single(OpenTroubles.Of(events,
+        Assert.Empty(OpenProblemEvents.Of(events, healthy));
+        Assert.Single(OpenProblemEvents.Of(events,
             healthy with { Nodes = [ExampleSnapshot.Node("s1"), ExampleSnapshot.Node("s2", NodeState.Dead)] }));
     }
 
@@ -56,7 +56,7 @@ public sealed class OpenTroublesTests
     public void MomentaryEvent_IsListedForAMinute()
     {
         var entry = Entry(EventKind.PacketsLost, EventSeverity.Warning, "s2");
-        int OpenAfter(int seconds) => OpenTroubles
+        int OpenAfter(int seconds) => OpenProblemEvents
             .Of([entry], ExampleSnapshot.Cluster() with { TakenAt = entry.Event.At.AddSeconds(seconds) }).Length;
 
         Assert.Equal((1, 0), (OpenAfter(59), OpenAfter(60)));
@@ -74,8 +74,8 @@ public sealed class OpenTroublesTests
 
         Assert.All(ends, end =>
         {
-            Assert.Empty(OpenTroubles.Of([problem, end]));
-            Assert.Single(OpenTroubles.Of([problem, end with { Event = end.Event with { Node = "s2" } }]));
+            Assert.Empty(OpenProblemEvents.Of([problem, end]));
+            Assert.Single(OpenProblemEvents.Of([problem, end with { Event = end.Event with { Node = "s2" } }]));
         });
     }
 
@@ -89,7 +89,7 @@ public sealed class OpenTroublesTests
             return entry with { Event = entry.Event with { Data = data } };
         }
 
-        var open = OpenTroubles.Of([
+        var open = OpenProblemEvents.Of([
             Finding(EventKind.ConfigurationWarning, EventSeverity.Warning, "a.pem"),
             Finding(EventKind.ConfigurationWarning, EventSeverity.Warning, "b.pem"),
             Finding(EventKind.ConfigurationMended, EventSeverity.Info, "a.pem"),
@@ -105,8 +105,8 @@ public sealed class OpenTroublesTests
         var cluster = ExampleSnapshot.Cluster()
             with { TakenAt = conflict.Event.At.AddSeconds(9), IncidentsVersion = 1 };
 
-        Assert.Empty(OpenTroubles.Of([conflict], cluster));
-        Assert.Single(OpenTroubles.Of([conflict], cluster with { Duplicates = [new("s1", "vip", "", "", "s2")] }));
+        Assert.Empty(OpenProblemEvents.Of([conflict], cluster));
+        Assert.Single(OpenProblemEvents.Of([conflict], cluster with { Duplicates = [new("s1", "vip", "", "", "s2")] }));
     }
 
     private JournalEntry Entry(EventKind kind, EventSeverity severity, string subject) => new(

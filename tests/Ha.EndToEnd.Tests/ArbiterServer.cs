@@ -70,8 +70,8 @@ internal sealed class ArbiterServer : IDisposable
         {
             WorkingDirectory = folder, RedirectStandardError = true, UseShellExecute = false,
         })!;
-        var said = program.StandardError.ReadToEnd();
+        var output = program.StandardError.ReadToEnd();
         program.WaitForExit();
-        Assert.True(program.ExitCode == 0, said);
+        Assert.True(program.ExitCode == 0, output);
     }
 }

@@ -24,7 +24,7 @@ public sealed class ArbiterTests(ITestOutputHelper output) : ClusterScenario(out
 
         HeartbeatsAreCut_TheHolderGoesOn_TheOtherDoesNotBegin();
         ArbiterFails_TheServiceStays_AndBothNodesWarn(arbiter);
-        HeartbeatsAreCutAsWell_NobodyServes_UntilTheArbiterIsBack(arbiter);
+        HeartbeatsAreCutAsWell_NoNodeServes_UntilTheArbiterIsBack(arbiter);
 
         var owner = Cluster.Nodes.Single(node => Cluster.Lab.Vip.Holders.Contains(node.Node.Name));
         var other = owner == S1 ? S2 : S1;
@@ -61,7 +61,7 @@ public sealed class ArbiterTests(ITestOutputHelper output) : ClusterScenario(out
             ArbiterMessages.ArbiterUnreachable(node, hasFencing: false, "https://").Text;
     }
 
-    private void HeartbeatsAreCutAsWell_NobodyServes_UntilTheArbiterIsBack(ArbiterServer arbiter)
+    private void HeartbeatsAreCutAsWell_NoNodeServes_UntilTheArbiterIsBack(ArbiterServer arbiter)
     {
         CutHeartbeats();
         WaitUntil(() => Cluster.Lab.Vip.Holders.Count == 0, "somebody goes on without any authority");

@@ -50,17 +50,17 @@ public sealed class BadDayTests(ITestOutputHelper output) : ClusterScenario(outp
 
     private void LaterConflictIsReportedWithoutAnArpStorm()
     {
-        var stranger = Cluster.Lab.Gateway;
+        var foreign = Cluster.Lab.Gateway;
         using var wire = PacketCapture.AtPortOf(S1.Node, frame => frame.IsGratuitousArp(Laboratory.VirtualAddress)
             && frame.Bytes.AsSpan(6, 6).SequenceEqual(HardwareAddress(S1.Node)));
         var from = LabClock.Now;
         for (var i = 0; i < Claims; i++)
         {
-            PacketCapture.Inject(stranger, GratuitousArp(stranger));
+            PacketCapture.Inject(foreign, GratuitousArp(foreign));
             Last(0.05);
         }
         WaitUntil(() => S1.Saw(EventKind.AddressConflict, one => one.Is(nameof(VirtualIpMessages.VipConflictWithHost))
-            && one.Fact("hardware") == stranger.HardwareAddress), "no event reports the conflict");
+            && one.Fact("hardware") == foreign.HardwareAddress), "no event reports the conflict");
 
         // Once s1 has answered, the client knows again where the address is.
         Probe.WaitUntilServedBy(S1.Node, Soon);

@@ -46,7 +46,7 @@ public sealed class ChangeoverTests(ITestOutputHelper output)
 
         pair.Stop(pair.S2);
         pair.StartOurs(pair.S2);
-        WaitUntilHeard(pair, by: "s2");
+        WaitUntilReceived(pair, by: "s2");
         pair.Move(pair.S2, () => pair.Heartbeat(pair.S1).Standby("all"));
         pair.Stop(pair.S1);
         pair.StartOurs(pair.S1);
@@ -56,7 +56,7 @@ public sealed class ChangeoverTests(ITestOutputHelper output)
         from = LabClock.Now;
         pair.Stop(pair.S2);
         pair.StartHeartbeat(pair.S2);
-        WaitUntilHeard(pair, by: "s1");
+        WaitUntilReceived(pair, by: "s1");
         pair.Command(pair.S1, "standby");
         pair.WaitUntilServedBy(pair.S2);
         pair.Stop(pair.S1);
@@ -65,7 +65,7 @@ public sealed class ChangeoverTests(ITestOutputHelper output)
         Print(pair, from, "both run Heartbeat again");
     }
 
-    private static void WaitUntilHeard(MixedPair pair, string by)
+    private static void WaitUntilReceived(MixedPair pair, string by)
     {
         var node = pair.Lab.Nodes.Single(one => one.Name == by);
         var other = pair.Lab.Other(node);

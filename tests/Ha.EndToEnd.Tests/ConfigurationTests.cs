@@ -82,10 +82,10 @@ public sealed class ConfigurationTests(ITestOutputHelper output) : ClusterScenar
             """));
         S1.Node.Write(File, document.ToJsonString());
 
-        Assert.All([S1.Cli("config", "check", File), S1.Cli("config", "set", File)], said =>
+        Assert.All([S1.Cli("config", "check", File), S1.Cli("config", "set", File)], output =>
         {
-            AssertDone(said);
-            Assert.Contains("s2: storage: interface storage0 ", said.Output + said.Error,
+            AssertDone(output);
+            Assert.Contains("s2: storage: interface storage0 ", output.Output + output.Error,
                 StringComparison.Ordinal);
         });
 

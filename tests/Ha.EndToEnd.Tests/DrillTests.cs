@@ -19,7 +19,8 @@ public sealed class DrillTests(ITestOutputHelper output) : ClusterScenario(outpu
         Try("move", S1);
         Try("kill-haproxy", S2);
         Try("cut", S2);
-        WaitUntil(() => S1.Node.Try("nft", "list", "tables").Output.Trim().Length == 0, "the cut leaves its table behind");
+        WaitUntil(() => S1.Node.Try("nft", "list", "tables").Output.Trim().Length == 0,
+            "the cut leaves its table behind");
         // Whoever kills it starts it again: here that is the test, and not systemd.
         var agent = S1.Node.Processes(HaNode.AgentProcess).Single();
         var again = new Thread(() =>
@@ -50,9 +51,9 @@ public sealed class DrillTests(ITestOutputHelper output) : ClusterScenario(outpu
         AssertNoChangeOfOwner(from);
     }
 
-    private void Try(string kind, HaNode asked)
+    private void Try(string kind, HaNode request)
     {
-        var done = asked.Cli("drill", kind, "--force", "--json", "--reason", "each month");
+        var done = request.Cli("drill", kind, "--force", "--json", "--reason", "each month");
         Print(done.Output + done.Error);
         Assert.True(done.ExitCode == 0, $"{kind}: {done.Output}{done.Error}");
         var report = JsonSerializer.Deserialize(done.Output, HaJson.Default.DrillReport)!;

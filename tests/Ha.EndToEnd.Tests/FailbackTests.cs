@@ -32,8 +32,8 @@ public sealed class FailbackTests(ITestOutputHelper output) : ClusterScenario(ou
         using var clients = new ConnectedClients(Cluster.Lab, 5);
         Cluster.Lab.Switch.PortUp(S1.Node);
         WaitUntilAtRest();
-        var answers = clients.Answers;
-        WaitUntil(() => clients.Cut > 0 || clients.Answers > answers + 20, "connected clients get no answer");
+        var responses = clients.Answers;
+        WaitUntil(() => clients.Cut > 0 || clients.Answers > responses + 20, "connected clients get no answer");
         Assert.True(clients.Cut == 0, $"{clients.Cut} connections were cut: {clients.Problem}");
     }
 

@@ -280,8 +280,8 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterScenario(
 
     private void GoesOn(ConnectedClients clients, HaNode on)
     {
-        var answers = clients.Answers;
-        WaitUntil(() => clients.Cut > 0 || clients.Answers > answers + 20, "connected clients get no answer");
+        var responses = clients.Answers;
+        WaitUntil(() => clients.Cut > 0 || clients.Answers > responses + 20, "connected clients get no answer");
         Assert.True(clients.Cut == 0, $"{clients.Cut} connections were cut: {clients.Problem}");
         Assert.Equal([on.Node.Name], clients.Nodes);
     }

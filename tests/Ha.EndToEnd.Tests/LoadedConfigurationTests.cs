@@ -28,11 +28,11 @@ public sealed class LoadedConfigurationTests(ITestOutputHelper output) : Cluster
         WaitUntil(() => S2.Cli("online", "s1", "--wait").ExitCode == 0, "the address may not come back");
         Probe.WaitUntilServedBy(S1.Node, Soon);
 
-        LinkOnTheWayIsSetAnew();
+        LinkOnTheWayIsReset();
         NodeDiesRightAfterItWasReloaded();
     }
 
-    private void LinkOnTheWayIsSetAnew()
+    private void LinkOnTheWayIsReset()
     {
         S2.Node.Run("sh", "-c", "mkdir -p /etc/site/one /etc/site/two; mv /etc/haproxy/haproxy.cfg /etc/site/one/; "
             + "ln -s one /etc/site/current; ln -s ../site/current/haproxy.cfg /etc/haproxy/haproxy.cfg; "

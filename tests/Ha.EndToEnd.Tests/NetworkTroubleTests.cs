@@ -82,7 +82,7 @@ public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterScena
     }
 
     [Fact]
-    public void PacketsOfAnEarlierLifeReplayed_AreRejected()
+    public void PacketsOfAnEarlierGenerationReplayed_AreRejected()
     {
         BuildAndServe(Calm);
         var old = new List<Frame>();
@@ -143,8 +143,9 @@ public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterScena
         {
             Assert.False(node.Agent!.HasEnded, node.Transcript);
             Assert.False(node.Saw(EventKind.NodeDead), node.Transcript);
-            var told = node.Events.Count(e => e.Kind is EventKind.MalformedPacket or EventKind.AuthenticationFailed);
-            Assert.InRange(told, 1, 20);
+            var reported = node.Events.Count(
+                e => e.Kind is EventKind.MalformedPacket or EventKind.AuthenticationFailed);
+            Assert.InRange(reported, 1, 20);
         }
     }
 

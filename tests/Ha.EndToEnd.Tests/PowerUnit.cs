@@ -20,7 +20,7 @@ internal sealed class PowerUnit : IDisposable
     private readonly IReadOnlyList<HaNode> nodes;
     private readonly TcpListener listener;
     private readonly Thread thread;
-    private readonly ManualResetEventSlim answers = new(initialState: true);
+    private readonly ManualResetEventSlim responses = new(initialState: true);
     private readonly Lock gate = new();
     private readonly List<string> requests = [];
 
@@ -54,17 +54,17 @@ internal sealed class PowerUnit : IDisposable
     {
         set
         {
-            if (value) answers.Set();
-            else answers.Reset();
+            if (value) responses.Set();
+            else responses.Reset();
         }
     }
 
     public void Dispose()
     {
-        answers.Set();
+        responses.Set();
         listener.Dispose();
         thread.Join();
-        answers.Dispose();
+        responses.Dispose();
     }
 
     private void Serve()
@@ -84,7 +84,7 @@ internal sealed class PowerUnit : IDisposable
                 }
 
                 if (action != "status") lock (gate) requests.Add($"{action} {plug}");
-                answers.Wait();
+                responses.Wait();
                 writer.WriteLine(Switch(nodes.Single(node => node.Node.Name == plug), action));
             }
         }

@@ -65,11 +65,11 @@ public sealed class RecipeTests(ITestOutputHelper output) : ClusterScenario(outp
         Undisturbed("Back up");
         var backup = File.ReadAllBytes(S2.Node.PathOf("/root/backup.tar.gz"));
 
-        MakeAnew(S2);
+        Recreate(S2);
         Undisturbed("Replace a node");
         WaitUntil(() => S1.View("s2") is { State: NodeState.Online }, "the other machine does not join");
 
-        MakeAnew(S2);
+        Recreate(S2);
         File.WriteAllBytes(S2.Node.PathOf("/root/backup.tar.gz"), backup);
         Undisturbed("Restore a node");
         WaitUntil(() => S1.View("s2") is { State: NodeState.Online }, "the restored machine does not join");
@@ -167,7 +167,7 @@ public sealed class RecipeTests(ITestOutputHelper output) : ClusterScenario(outp
     }
 
     // The machine is gone, and another one stands in its place.
-    private void MakeAnew(HaNode node)
+    private void Recreate(HaNode node)
     {
         node.Node.Die();
         Directory.Delete(node.Node.Disk, recursive: true);

@@ -37,9 +37,9 @@ public sealed class ReportingRuleTests
     [InlineData(14, true, 0)]
     [InlineData(16, true, 1)]
     [InlineData(40, false, 0)]
-    public void Health_OfAnotherMemberMustNotStayWell(double wellUntil, bool isMember, int violations)
+    public void Health_OfAnotherMemberMustNotStayHealthy(double healthyUntil, bool isMember, int violations)
     {
-        var other = Health("s2", 0, wellUntil, Well) with { Members = isMember ? ["s1", "s2"] : ["s2"] };
+        var other = Health("s2", 0, healthyUntil, Well) with { Members = isMember ? ["s1", "s2"] : ["s2"] };
 
         Assert.Equal(violations, HealthRule.Check(LongOutage, [Health("s1", 12, 40, Down), other]).Count());
     }

@@ -20,9 +20,9 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterScenario(output
         BuildAndServe(Quick);
         using var api = StartApi(S1);
 
-        var answer = api.Post("/api/v1/takeovers", """{"to":"s2","reason":"moved by a test"}""");
-        Assert.Equal(HttpStatusCode.Accepted, answer.Status);
-        var operation = Ended(api, answer.Location!);
+        var response = api.Post("/api/v1/takeovers", """{"to":"s2","reason":"moved by a test"}""");
+        Assert.Equal(HttpStatusCode.Accepted, response.Status);
+        var operation = Ended(api, response.Location!);
 
         Assert.Equal(CommandState.Succeeded, operation.State);
         Assert.Equal("moved by a test", operation.Reason);
@@ -43,15 +43,15 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterScenario(output
         Cluster.StartAndServe();
         using var api = StartApi(S1);
 
-        var answer = api.Post("/api/v1/takeovers", """{"to":"s2"}""");
-        Assert.Equal(HttpStatusCode.Accepted, answer.Status);
+        var response = api.Post("/api/v1/takeovers", """{"to":"s2"}""");
+        Assert.Equal(HttpStatusCode.Accepted, response.Status);
         Assert.NotEqual(0, S1.Node.Kill(ApiProcess));
         Assert.True(Cluster.Lab.Vip.IsOnlyOn(S1.Node), "the takeover was over before the API was killed");
         S1.Node.Write("/run/go-on", "");
         Probe.WaitUntilServedBy(S2.Node, Soon);
 
         using var again = StartApi(S1);
-        Assert.Equal(CommandState.Succeeded, Ended(again, answer.Location!).State);
+        Assert.Equal(CommandState.Succeeded, Ended(again, response.Location!).State);
     }
 
     [Fact]
@@ -86,7 +86,7 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterScenario(output
         S1.Node.Die();
         foreach (var kind in (string[])["nodeDead", "groupActive"])
         {
-            WaitUntil(() => receiver.Messages.Any(m => Tells(m, kind)), "no webhook tells of " + kind);
+            WaitUntil(() => receiver.Messages.Any(m => Reports(m, kind)), "no webhook tells of " + kind);
         }
 
         Assert.All(receiver.Messages, message => Assert.True(message.IsSignedWith(secret), message.Body));
@@ -108,8 +108,8 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterScenario(output
         CommandSnapshot? operation = null;
         WaitUntil(() =>
         {
-            operation = api.TryGet(location) is { Status: HttpStatusCode.OK } answer
-                ? answer.As(HaJson.Default.CommandSnapshot)
+            operation = api.TryGet(location) is { Status: HttpStatusCode.OK } response
+                ? response.As(HaJson.Default.CommandSnapshot)
                 : null;
             return operation?.State is CommandState.Succeeded or CommandState.Failed;
         }, $"the operation {location} does not end");
@@ -117,11 +117,11 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterScenario(output
     }
 
     private static HashSet<string> EventKinds(RestClient api) =>
-        api.TryGet("/api/v1/events?limit=500") is { Status: HttpStatusCode.OK } answer
-            ? [.. JsonDocument.Parse(answer.Body).RootElement.GetProperty("items").EnumerateArray()
+        api.TryGet("/api/v1/events?limit=500") is { Status: HttpStatusCode.OK } response
+            ? [.. JsonDocument.Parse(response.Body).RootElement.GetProperty("items").EnumerateArray()
                 .Select(item => item.GetProperty("kind").GetString()!)]
             : [];
 
-    private static bool Tells(WebhookMessage message, string kind) =>
+    private static bool Reports(WebhookMessage message, string kind) =>
         message.Body.Contains($"\"kind\":\"{kind}\"", StringComparison.Ordinal);
 }

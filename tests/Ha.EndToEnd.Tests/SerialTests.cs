@@ -13,7 +13,7 @@ public sealed class SerialTests(ITestOutputHelper output) : ClusterScenario(outp
 
     [Fact]
     [Trait(Category.Name, Category.Smoke)]
-    public void NetworkIsCutButTheCableLives_NobodyTakesOver_AndAPulledCableIsReportedAndComesBack()
+    public void NetworkIsCutButTheCableWorks_NoNodeTakesOver_AndAPulledCableIsReportedAndComesBack()
     {
         Build(Calm);
         using var cable = new SerialCable(S1.Node, S2.Node);

@@ -88,7 +88,7 @@ public sealed class SideBySideTests : IDisposable
     {
         Step("a service dies here", KillService);
         Step("Heartbeat's address is gone, which it does not see", () => TakeAddresses(Other));
-        Step("hb_standby local", () => Pair.Tell(() => Pair.Heartbeat(Other).Standby("local"),
+        Step("hb_standby local", () => Pair.Report(() => Pair.Heartbeat(Other).Standby("local"),
             () => HasOwn(Other, Ours), "Heartbeat's groups do not come"), without: Other);
         Step("ha-agent online", () => Pair.Command(Ours, "online", Other.Name, "--wait"), returns: true);
         foreach (var node in (LabNode[])[Ours, Other])
@@ -199,9 +199,9 @@ public sealed class SideBySideTests : IDisposable
         Pair.Lab.Switch.Cut(Other);
         WaitUntilDead(Other);
         Pair.WaitUntil(() => Pair.Heartbeat(Other).StatusOf(Ours.Name) == "dead", "Heartbeat misses nobody");
-        var life = Pair.Ours(Ours).View(Other.Name)?.Generation;
+        var incarnation = Pair.Ours(Ours).View(Other.Name)?.Generation;
         Pair.Lab.Switch.Heal();
         Pair.WaitUntil(() => Pair.Ours(Ours).View(Other.Name) is { State: NodeState.Online } now
-            && now.Generation != life, "Heartbeat does not start itself again");
+            && now.Generation != incarnation, "Heartbeat does not start itself again");
     }
 }

@@ -26,7 +26,7 @@ public sealed class TroublesTests(ITestOutputHelper output)
         using var ring = new Ring(pauses);
         foreach (var trouble in troubles)
         {
-            var verdict = ring.Judge(trouble);
+            var verdict = ring.Evaluate(trouble);
             output.WriteLine(verdict.ToString());
             Assert.Empty(verdict.Broken);
         }
@@ -38,7 +38,8 @@ public sealed class TroublesTests(ITestOutputHelper output)
         using var pauses = new MachinePauses();
         using var ring = new Ring(pauses);
 
-        var verdict = ring.Judge(Warm("firewall-reload", Place.Both) with { Topology = Topology.Named("firewall")! });
+        var verdict = ring.Evaluate(
+            Warm("firewall-reload", Place.Both) with { Topology = Topology.Named("firewall")! });
 
         output.WriteLine(verdict.ToString());
         Assert.Empty(verdict.Broken);
@@ -61,7 +62,7 @@ public sealed class TroublesTests(ITestOutputHelper output)
 
         Assert.All(faults, (fault, number) =>
         {
-            var verdict = ring.Judge(fault with { Number = number + 1 });
+            var verdict = ring.Evaluate(fault with { Number = number + 1 });
             output.WriteLine(verdict.ToString());
             Assert.Empty(verdict.Broken);
         });

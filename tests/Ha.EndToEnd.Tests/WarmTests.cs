@@ -24,7 +24,7 @@ public sealed class WarmTests(ITestOutputHelper output) : ClusterScenario(output
             "the configurations are not compared");
 
         WeightReachesBothNodes();
-        DriftIsToldAndHoldsUpAPlannedMove();
+        DriftIsReportedAndBlocksASwitchover();
         KilledHaproxyComesBack_TheOtherServesMeanwhile();
         NodeDeathMovesTheAddressOnly();
     }
@@ -37,7 +37,7 @@ public sealed class WarmTests(ITestOutputHelper output) : ClusterScenario(output
             Eventually(() => WeightOn(node) == 5, $"the HAProxy of {node.Node.Name} does not know the weight");
     }
 
-    private void DriftIsToldAndHoldsUpAPlannedMove()
+    private void DriftIsReportedAndBlocksASwitchover()
     {
         var before = S2.Node.Read("/etc/haproxy/haproxy.cfg");
         S2.Node.Write("/etc/haproxy/haproxy.cfg", before + "# another line\n");
@@ -82,9 +82,9 @@ public sealed class WarmTests(ITestOutputHelper output) : ClusterScenario(output
 
     private static int? WeightOn(HaNode node)
     {
-        var answer = node.Cli("haproxy", "--json");
-        if (answer.ExitCode != 0) return null;
-        return JsonSerializer.Deserialize(answer.Output, HaJson.Default.HaproxyOverview)!.Live
+        var response = node.Cli("haproxy", "--json");
+        if (response.ExitCode != 0) return null;
+        return JsonSerializer.Deserialize(response.Output, HaJson.Default.HaproxyOverview)!.Live
             .SelectMany(one => one.Backends).Where(one => one.Name == "hello")
             .SelectMany(one => one.Servers).FirstOrDefault(one => one.Name == "gateway")?.Weight;
     }

@@ -22,7 +22,7 @@ public abstract class MachineScenario(ITestOutputHelper output) : IDisposable
     private static readonly TimeSpan Soon = TimeSpan.FromMinutes(15);
 
     /// <summary>Each look at a machine costs it time that it needs for what is waited for.</summary>
-    private static readonly TimeSpan BetweenLooks = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>How long a node may be silent before its peer declares it dead.</summary>
     protected static readonly TimeSpan Deadtime = TimeSpan.FromSeconds(20);
@@ -67,7 +67,7 @@ public abstract class MachineScenario(ITestOutputHelper output) : IDisposable
         while (!condition())
         {
             if (LabClock.Now > end) throw new TimeoutException($"not within {Soon}: {otherwise}");
-            LabClock.Pause(BetweenLooks);
+            LabClock.Pause(PollInterval);
         }
     }
 

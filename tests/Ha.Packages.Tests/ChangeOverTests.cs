@@ -37,8 +37,8 @@ public sealed class ChangeOverTests(ITestOutputHelper output) : PackageScenario
         // An administrator's own settings: nobody can be asked about them here.
         S1.Host.Write("/etc/default/ha-api", "ASPNETCORE_URLS=https://*:9443\n");
 
-        var said = S1.Install();
-        Assert.Contains("'ha-agent check-config' accepts it", said, StringComparison.Ordinal);
+        var output = S1.Install();
+        Assert.Contains("'ha-agent check-config' accepts it", output, StringComparison.Ordinal);
         S1.Shell("chown -R ha-api:ha /var/lib/ha-api && chown -R ha-web:ha-web /var/lib/ha-web");
         S1.Run(["systemctl", "disable", "--now", "--quiet", "haproxy"]);
         S1.Run(["systemctl", "enable", "--now", "--quiet", .. Own]);
@@ -76,7 +76,7 @@ public sealed class ChangeOverTests(ITestOutputHelper output) : PackageScenario
         WaitUntilServedBy(S1);
         var from = LabClock.Now;
         Follow(S2, "Migrating the passive node");
-        WaitUntilSaid(S2, "Linux-HA Heartbeat", "ACTIVE on s1");
+        WaitUntilReported(S2, "Linux-HA Heartbeat", "ACTIVE on s1");
         Assert.Empty(probe.Recording.Broken(from));
 
         var standby = Follow(S1, "Migrating the active node", lines: 1);
@@ -84,7 +84,7 @@ public sealed class ChangeOverTests(ITestOutputHelper output) : PackageScenario
         Print(probe, ref from, standby);
         Follow(S1, "Migrating the active node", after: 1);
         // auto_failback is on: it comes home.
-        WaitUntilSaid(S1, "Node s2  ONLINE", "ACTIVE on s1");
+        WaitUntilReported(S1, "Node s2  ONLINE", "ACTIVE on s1");
         WaitUntilServedBy(S1);
         Print(probe, ref from, "s1 changes over, and its groups return");
         Assert.Equal(before, S1.Shell(Files));
@@ -94,7 +94,7 @@ public sealed class ChangeOverTests(ITestOutputHelper output) : PackageScenario
         Print(probe, ref from, back);
         Follow(S1, "Rollback to Heartbeat", after: 1);
         WaitUntilServedBy(S1);
-        WaitUntilSaid(S2, "Linux-HA Heartbeat", "ACTIVE on s1");
+        WaitUntilReported(S2, "Linux-HA Heartbeat", "ACTIVE on s1");
         Print(probe, ref from, "s1 goes back, and its groups return");
         Follow(S2, "Rollback to Heartbeat");
         LabClock.WaitUntil(() => S2.Try("cl_status", "rscstatus").Output == "local\n", Soon,
@@ -123,7 +123,7 @@ public sealed class ChangeOverTests(ITestOutputHelper output) : PackageScenario
         from = LabClock.Now;
     }
 
-    private static void WaitUntilSaid(Server server, params string[] words) => LabClock.WaitUntil(
-        () => server.Try("ha-agent", "status", "--verbose").Output is var said && words.All(said.Contains), Soon,
+    private static void WaitUntilReported(Server server, params string[] words) => LabClock.WaitUntil(
+        () => server.Try("ha-agent", "status", "--verbose").Output is var output && words.All(output.Contains), Soon,
         () => server.Try("ha-agent", "status", "--verbose").Output);
 }

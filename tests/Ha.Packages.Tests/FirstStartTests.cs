@@ -13,8 +13,8 @@ public sealed class FirstStartTests(ITestOutputHelper output) : PackageScenario
     {
         BootBoth();
         var began = LabClock.Now;
-        var said = FollowReadme();
-        Assert.Contains("Handed over: haproxy.service no longer starts at boot", said, StringComparison.Ordinal);
+        var received = FollowReadme();
+        Assert.Contains("Handed over: haproxy.service no longer starts at boot", received, StringComparison.Ordinal);
         WaitUntilServedBy(S1);
         output.WriteLine($"apt install to a served address: {LabClock.Milliseconds(began, LabClock.Now) / 1000:0} s");
         Eventually(() => S2.Try("systemctl", "is-active", "haproxy").Output == "active\n", S2.StatusText);
@@ -30,12 +30,13 @@ public sealed class FirstStartTests(ITestOutputHelper output) : PackageScenario
 
         // A unit that somebody enables at boot beside the cluster is told while that is so.
         const string Advice = "run `systemctl disable haproxy.service`";
-        bool IsTold(params string[] words) => S1.Run(["ha-agent", .. words]).Contains(Advice, StringComparison.Ordinal);
+        bool IsReported(params string[] words) =>
+            S1.Run(["ha-agent", .. words]).Contains(Advice, StringComparison.Ordinal);
         S1.Run("systemctl", "enable", "--quiet", "haproxy");
-        Assert.True(IsTold("check-config"));
-        LabClock.WaitUntil(() => IsTold("status", "--verbose"), Soon, () => S1.Run("ha-agent", "status"));
+        Assert.True(IsReported("check-config"));
+        LabClock.WaitUntil(() => IsReported("status", "--verbose"), Soon, () => S1.Run("ha-agent", "status"));
         S1.Run("systemctl", "disable", "--quiet", "haproxy");
-        LabClock.WaitUntil(() => !IsTold("status", "--verbose"), Soon, () => S1.Run("ha-agent", "status"));
+        LabClock.WaitUntil(() => !IsReported("status", "--verbose"), Soon, () => S1.Run("ha-agent", "status"));
 
         // An upgrade of the node that serves: nobody notices.
         using (var probe = new Probe(Lab))

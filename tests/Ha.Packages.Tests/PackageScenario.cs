@@ -119,10 +119,10 @@ public abstract class PackageScenario : IDisposable
         .Split("**Two servers in five minutes.**")[1].Split("```\n")[1].Trim().Split('\n');
 
     /// <summary>The same, asked for step by step on a terminal.</summary>
-    protected string SetUpBothByAnswers(string answers = "s2\n\n192.168.1.100/24\nhaproxy\n")
+    protected string SetUpBothByAnswers(string responses = "s2\n\n192.168.1.100/24\nhaproxy\n")
     {
         using var terminal = S1.Start("script", "--quiet", "--return", "--command", "ha-agent setup", "/dev/null");
-        terminal.StandardInput.Write(answers);
+        terminal.StandardInput.Write(responses);
         terminal.StandardInput.Flush();
         return S2.Join(terminal);
     }
@@ -130,9 +130,9 @@ public abstract class PackageScenario : IDisposable
     /// <summary>Who answers on the virtual address; empty: nobody.</summary>
     protected string ServedBy()
     {
-        var answer = Lab.Client.Try("curl", "-s", "-m", "1", "-o", "/dev/null", "-w", "%header{x-served-by}",
+        var response = Lab.Client.Try("curl", "-s", "-m", "1", "-o", "/dev/null", "-w", "%header{x-served-by}",
             $"http://{Laboratory.VirtualAddress}/");
-        return answer.ExitCode == 0 ? answer.Output : "";
+        return response.ExitCode == 0 ? response.Output : "";
     }
 
     protected void WaitUntilServedBy(Server server) => LabClock.WaitUntil(() => ServedBy() == server.Host.Name, Soon,

@@ -94,9 +94,9 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output) : PackageScena
         foreach (var (server, other) in new[] { (S1, "s2"), (S2, "s1") })
         {
             // Released versions have no 'status --verbose'; these two commands print the same lines in all versions.
-            LabClock.WaitUntil(() => server.Try("sh", "-c", "ha-agent nodes; ha-agent resources").Output is var said
-                && said.Contains($"Node {other}  ONLINE", StringComparison.Ordinal)
-                && said.Contains("ACTIVE on s1", StringComparison.Ordinal),
+            LabClock.WaitUntil(() => server.Try("sh", "-c", "ha-agent nodes; ha-agent resources").Output is var output
+                && output.Contains($"Node {other}  ONLINE", StringComparison.Ordinal)
+                && output.Contains("ACTIVE on s1", StringComparison.Ordinal),
                 Soon, () => server.Try("ha-agent", "status").Output);
         }
     }

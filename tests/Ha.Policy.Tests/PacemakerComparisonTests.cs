@@ -53,7 +53,7 @@ public sealed class PacemakerComparisonTests(ITestOutputHelper output)
 
     private void NearlyAllAreEqual(ImmutableArray<PolicyCase> cases)
     {
-        var summary = Report.Summary(cases, most: 10);
+        var summary = Report.Summary(cases, max: 10);
         output.WriteLine(summary);
         Assert.True(cases.Count(one => one.HasEqualActions) >= cases.Length * 99 / 100, summary);
     }

@@ -59,7 +59,7 @@ if (Value("--show") is { } shown)
 if (Value("--cases") is { } count and > 0 and <= 10_000_000)
 {
     var cases = PolicyCase.RunAll(Value("--from") ?? 1, (int)count, run);
-    Console.Out.WriteLine(Report.Summary(cases, most: 500));
+    Console.Out.WriteLine(Report.Summary(cases, max: 500));
     return cases.Count(one => one.HasEqualActions) >= cases.Length * 99L / 100 ? 0 : 1;
 }
 

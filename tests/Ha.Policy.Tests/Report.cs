@@ -8,7 +8,7 @@ namespace Ha.Policy.Tests;
 internal static class Report
 {
     /// <summary>The shares that are equal, and the first cases that are not.</summary>
-    public static string Summary(ImmutableArray<PolicyCase> cases, int most)
+    public static string Summary(ImmutableArray<PolicyCase> cases, int max)
     {
         var differing = cases.Where(one => !one.HasEqualActions).ToList();
         var text = new StringBuilder();
@@ -18,8 +18,8 @@ internal static class Report
         var invalid = cases.Count(one => one.Expected.IsInvalid);
         text.AppendLine($"{invalid} plans are reported as invalid by Pacemaker itself; "
             + $"{differing.Count(one => one.Expected.IsInvalid)} of them differ");
-        foreach (var one in differing.Take(most)) text.AppendLine(one.Difference());
-        foreach (var one in cases.Where(one => one.HasEqualActions && !one.HasEqualPlaces).Take(most))
+        foreach (var one in differing.Take(max)) text.AppendLine(one.Difference());
+        foreach (var one in cases.Where(one => one.HasEqualActions && !one.HasEqualPlaces).Take(max))
             text.AppendLine("only places: " + one.Difference());
         return text.ToString();
     }

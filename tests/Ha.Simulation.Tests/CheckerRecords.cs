@@ -54,7 +54,7 @@ internal sealed class CheckerRecords
             for (var pair = 0; pair < Profile.Nodes * Profile.Nodes; pair++)
             {
                 var (to, from) = (pair / Profile.Nodes, pair % Profile.Nodes);
-                if (to != from && !cutOff.Contains(to) && !cutOff.Contains(from)) Hear(to, from);
+                if (to != from && !cutOff.Contains(to) && !cutOff.Contains(from)) Receive(to, from);
             }
 
             Checker.Inspect(Now, Micros.Second / 2, quiet: true);
@@ -64,7 +64,7 @@ internal sealed class CheckerRecords
     }
 
     /// <summary>One node processes a status of the other.</summary>
-    public void Hear(int receiver, int sender) =>
+    public void Receive(int receiver, int sender) =>
         Hearing.StatusProcessed(Now, receiver, sender, currentLife: true, generation: 1, ++lastStatus);
 
     /// <summary>Nobody hears anybody, and it is later.</summary>
@@ -77,8 +77,8 @@ internal sealed class CheckerRecords
     public OperationRun Ask(int node, OperationKind kind, ResourceDefinition resource)
     {
         var number = ++numbers[node];
-        var asked = new RunOperation(number, resource, kind, resource.Timeout(kind), Urgent: false);
-        Checker.OperationAsked(Now, node, asked);
+        var request = new RunOperation(number, resource, kind, resource.Timeout(kind), Urgent: false);
+        Checker.OperationAsked(Now, node, request);
         return new OperationRun
         {
             Number = number, Generation = 1, Resource = resource, ResourceIndex = Checker.Cluster.IndexOf(resource.Id),

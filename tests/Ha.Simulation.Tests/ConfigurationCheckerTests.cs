@@ -71,7 +71,7 @@ public sealed class ConfigurationCheckerTests
         books.Checker.Configuration.Runs(books.Now, 0, one);
         books.Checker.Configuration.Runs(books.Now, 1, other);
         books.Talk(1);
-        Tell(books);
+        Report(books);
         books.Talk(90);
 
         var broken = CheckerRecords.Broken(() => books.Do(0, OperationKind.Start, books.Vip));
@@ -81,7 +81,7 @@ public sealed class ConfigurationCheckerTests
     }
 
     [Fact]
-    public void NodesThatDoNotHearEachOther_MayDiffer()
+    public void NodesThatDoNotReachEachOther_MayDiffer()
     {
         var books = Known();
         var (one, other) = Divergent(books);
@@ -92,16 +92,16 @@ public sealed class ConfigurationCheckerTests
     }
 
     [Fact]
-    public void MistakenDocumentAccepted_IsFound()
+    public void ErrornDocumentAccepted_IsFound()
     {
         var books = Known();
-        var mistaken = new DocumentEdit(EditKind.Mistaken, 0, On: true).Apply(books.Profile.Document(), books.Profile);
+        var invalid = new DocumentEdit(EditKind.Mistaken, 0, On: true).Apply(books.Profile.Document(), books.Profile);
         var effects = new EffectList();
-        effects.Add(new AnswerCommand(1, new CommandAnswer("n1-1-1", null)));
+        effects.Add(new RespondToCommand(1, new CommandAnswer("n1-1-1", null)));
         var command = new OperatorCommand
         {
             Id = "change-1", Kind = CommandKind.Configure, Actor = "simulation", ExpectedVersion = "1.0",
-            Document = Core.Configuration.Documents.ConfigurationText.Write(mistaken),
+            Document = Core.Configuration.Documents.ConfigurationText.Write(invalid),
         };
 
         var broken = CheckerRecords.Broken(() => books.Checker.Steps.StepDone(
@@ -119,7 +119,7 @@ public sealed class ConfigurationCheckerTests
         return (one, other);
     }
 
-    private static void Tell(CheckerRecords books)
+    private static void Report(CheckerRecords books)
     {
         var effects = new EffectList();
         effects.Add(new AppendEvent(new ClusterEvent

@@ -14,11 +14,11 @@ public sealed class HealthCheckerTests
     private static readonly SimulationProfile Checked = new() { Checks = [Check] };
 
     [Fact]
-    public void GroupStaysWhereItsCheckAlwaysFailsThoughAnotherNodeIsWell_IsFound()
+    public void GroupStaysWhereItsCheckAlwaysFailsThoughAnotherNodeIsHealthy_IsFound()
     {
         var books = Served();
 
-        var broken = CheckerRecords.Broken(() => Look(books, seconds: 40, trouble: [1000, 0]));
+        var broken = CheckerRecords.Broken(() => Inspect(books, seconds: 40, trouble: [1000, 0]));
 
         Assert.Equal("L1 unhealthy", broken.Rule);
     }
@@ -28,7 +28,7 @@ public sealed class HealthCheckerTests
     [InlineData(1000, 100)]
     [InlineData(0, 1000)]
     public void CheckThatPassesNowAndThenOrFailsElsewhereToo_KeepsTheGroupWhereItIs(int here, int elsewhere) =>
-        Look(Served(), seconds: 40, trouble: [here, elsewhere]);
+        Inspect(Served(), seconds: 40, trouble: [here, elsewhere]);
 
     [Fact]
     public void GroupThatFailedElsewhere_MayStay()
@@ -36,7 +36,7 @@ public sealed class HealthCheckerTests
         var books = Served();
         books.Do(1, OperationKind.Probe, books.Vip, OperationOutcome.Failed);
 
-        Look(books, seconds: 40, trouble: [1000, 0]);
+        Inspect(books, seconds: 40, trouble: [1000, 0]);
     }
 
     private static CheckerRecords Served()
@@ -45,7 +45,7 @@ public sealed class HealthCheckerTests
         return books.Do(0, OperationKind.Start, books.Vip).Do(0, OperationKind.Start, books.Haproxy).Talk(60);
     }
 
-    private static void Look(CheckerRecords books, int seconds, int[] trouble)
+    private static void Inspect(CheckerRecords books, int seconds, int[] trouble)
     {
         for (var second = 0; second < seconds; second++)
         {

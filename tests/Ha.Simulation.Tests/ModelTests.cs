@@ -40,11 +40,11 @@ public sealed class ModelTests
     [InlineData(FaultKind.DeviceFails, FenceOutcome.Failed)]
     [InlineData(FaultKind.DeviceCut, FenceOutcome.Failed)]
     [InlineData(FaultKind.DeviceLies, FenceOutcome.Succeeded)]
-    public void IllDevice_DoesNothing(FaultKind kind, FenceOutcome told)
+    public void IllDevice_DoesNothing(FaultKind kind, FenceOutcome reported)
     {
         var call = Fence(Ill(new Fault(kind, 0, 1, Amount: 1000)), 1);
 
-        Assert.Equal((told, -1), (call.Outcome, call.ActsAt));
+        Assert.Equal((reported, -1), (call.Outcome, call.ActsAt));
     }
 
     [Fact]
@@ -60,13 +60,13 @@ public sealed class ModelTests
     public void MonitorOfADevice_TouchesNoPower()
     {
         var fencing = new SimulatedFencing(["pdu"], new SplitMix64(3));
-        var asked = new FenceNode
+        var request = new FenceNode
         {
             Number = 1, Target = "n1", Device = Device("pdu", "n1"), Action = FenceAction.Monitor,
             Timeout = TimeSpan.FromSeconds(9),
         };
 
-        Assert.Equal(-1, fencing.Begin(0, 0, 1, asked, 0).ActsAt);
+        Assert.Equal(-1, fencing.Begin(0, 0, 1, request, 0).ActsAt);
     }
 
     [Fact]
@@ -169,7 +169,7 @@ public sealed class ModelTests
     }
 
     [Fact]
-    public void ArbiterThatIsStopped_HearsTheQuestionWhenItGoesOn()
+    public void ArbiterThatIsStopped_ReceivesTheQuestionWhenItGoesOn()
     {
         var arbiter = new SimulatedArbiter(TimeSpan.FromSeconds(10), new SplitMix64(1));
         arbiter.Begin(0, new Fault(FaultKind.ArbiterPaused, 0, 5 * Micros.Second));
@@ -183,28 +183,28 @@ public sealed class ModelTests
     }
 
     [Fact]
-    public void Disk_CountsLives_AlsoWhenItIsFull()
+    public void Disk_CountsGenerations_AlsoWhenItIsFull()
     {
         var disk = new SimulatedDisk(7, new SplitMix64(1));
 
-        Assert.Equal((8u, 9u), (disk.BeginLife(5), disk.BeginLife(5)));
+        Assert.Equal((8u, 9u), (disk.BeginGeneration(5), disk.BeginGeneration(5)));
         disk.IsFull = true;
-        Assert.Equal((10u, 11u), (disk.BeginLife(5), disk.BeginLife(5)));
+        Assert.Equal((10u, 11u), (disk.BeginGeneration(5), disk.BeginGeneration(5)));
     }
 
     [Fact]
-    public void WhateverADiskHasLost_ANewLifeIsNeverOlderThanTheClock()
+    public void WhateverADiskHasLost_ANewGenerationIsNeverOlderThanTheClock()
     {
         var disk = new SimulatedDisk(7, new SplitMix64(1)) { LosesUnsynced = true };
-        for (var life = 0; life < 5; life++) disk.BeginLife(1000);
+        for (var incarnation = 0; incarnation < 5; incarnation++) disk.BeginGeneration(1000);
 
         disk.LosePower();
-        Assert.Equal(2000u, disk.BeginLife(2000));
+        Assert.Equal(2000u, disk.BeginGeneration(2000));
         disk.Tear();
-        Assert.Equal(3000u, disk.BeginLife(3000));
+        Assert.Equal(3000u, disk.BeginGeneration(3000));
         disk.LosePower();
         disk.RestoreSnapshot(3);
-        Assert.Equal(4000u, disk.BeginLife(4000));
+        Assert.Equal(4000u, disk.BeginGeneration(4000));
     }
 
     internal static FenceDevice Device(string id, params string[] nodes) => new()
@@ -237,6 +237,6 @@ public sealed class ModelTests
         },
         target: 1);
 
-    private static ArbiterQuestion Ask(int node, bool want = true, long number = 1) =>
+    private static ArbiterRequest Ask(int node, bool want = true, long number = 1) =>
         new(number, node, 1, want, long.MaxValue);
 }

@@ -18,7 +18,7 @@ public sealed class SafetyCheckerTests
     }
 
     [Fact]
-    public void ProbeOfAnEarlierLife_DoesNotCount()
+    public void ProbeOfAnEarlierGeneration_DoesNotCount()
     {
         var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Checker.LifeEnded(books.Now, 0);
@@ -31,7 +31,7 @@ public sealed class SafetyCheckerTests
     }
 
     [Fact]
-    public void StartOnSecondNodeWhileBothHearEachOther_IsFound()
+    public void StartOnSecondNodeWhileBothReachEachOther_IsFound()
     {
         var books = new CheckerRecords().Talk(1).ProbeAll();
         books.Do(0, OperationKind.Start, books.Vip).Talk(60);
@@ -132,7 +132,7 @@ public sealed class SafetyCheckerTests
         for (var second = 0; second < 8; second++)
         {
             books.Silence(1);
-            books.Hear(0, 1);
+            books.Receive(0, 1);
         }
 
         Assert.True(books.Hearing.MayHoldForLost(books.Now, 0, 1));
@@ -141,7 +141,7 @@ public sealed class SafetyCheckerTests
     }
 
     [Fact]
-    public void SecondCopyOfAStatus_IsNoSignOfLife()
+    public void SecondCopyOfAStatus_IsNoHeartbeat()
     {
         var books = new CheckerRecords().Talk(1);
         books.Hearing.StatusProcessed(books.Now, 0, 1, currentLife: true, generation: 1, sequence: 900);
@@ -152,7 +152,7 @@ public sealed class SafetyCheckerTests
     }
 
     [Fact]
-    public void StatusThatWasPlayedAgainAndThenComes_IsNoSignOfLife()
+    public void StatusThatWasPlayedAgainAndThenComes_IsNoHeartbeat()
     {
         var books = new CheckerRecords().Talk(1);
         books.Silence(4);
@@ -213,7 +213,7 @@ public sealed class SafetyCheckerTests
     }
 
     [Fact]
-    public void GroupThatNobodyRunsWithoutAReason_IsFound()
+    public void GroupThatNoNodeRunsWithoutAReason_IsFound()
     {
         var books = new CheckerRecords().Talk(1).ProbeAll();
 

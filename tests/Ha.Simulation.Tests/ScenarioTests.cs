@@ -75,7 +75,7 @@ public abstract class ScenarioTests(ulong firstSeed, ulong lastSeed)
     }
 
     [Fact]
-    public void LastNodeStops_HaltEndsItsLife()
+    public void LastNodeStops_HaltEndsItsGeneration()
     {
         // Seed 26: a report followed the halt.
         Run(TwoNodes,
@@ -165,7 +165,7 @@ public abstract class ScenarioTests(ulong firstSeed, ulong lastSeed)
     }
 
     [Fact]
-    public void ReturningNodeHearsARunningView_JoinsWithoutWaitingForTheAbsent()
+    public void ReturningNodeReceivesARunningView_JoinsWithoutWaitingForTheAbsent()
     {
         // Seed 90: it waited its initdead for a node that the others knew to have left, with its own old resources
         // running.
@@ -201,7 +201,7 @@ public abstract class ScenarioTests(ulong firstSeed, ulong lastSeed)
     }
 
     [Fact]
-    public void ReplayedPacketsOfOlderLives_ChangeNothing()
+    public void ReplayedPacketsOfOlderGenerations_ChangeNothing()
     {
         Fault[] faults =
         [

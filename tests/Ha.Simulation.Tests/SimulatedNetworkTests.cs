@@ -28,7 +28,7 @@ public sealed class SimulatedNetworkTests
     }
 
     [Fact]
-    public void IsolatedNode_IsNeitherHeardNorHears()
+    public void IsolatedNode_IsNeitherReceivedNorReceives()
     {
         var network = Network(new Fault(FaultKind.Isolate, 0, 1, Node: 1));
 
@@ -150,7 +150,7 @@ public sealed class SimulatedNetworkTests
     }
 
     [Fact]
-    public void Replay_DeliversCopiesOfEarlierLives()
+    public void Replay_DeliversCopiesOfEarlierGenerations()
     {
         var network = Network(remember: true);
         Send(network, generation: 5);

@@ -14,7 +14,7 @@ public sealed class StateDirectoryTests
         CheckerRecords.Edited(Profile, new DocumentEdit(EditKind.BatchLimit, 1, On: true));
 
     [Fact]
-    public void KilledInTheMiddleOfAWrite_TheNextLifeFindsWhatWasThere()
+    public void KilledInTheMiddleOfAWrite_TheNextGenerationFindsWhatWasThere()
     {
         var directory = new StateDirectory(First, new SplitMix64(1));
         directory.Write(0, Second, full: false);
@@ -24,7 +24,7 @@ public sealed class StateDirectoryTests
     }
 
     [Fact]
-    public void WrittenInTime_TheNextLifeFindsIt()
+    public void WrittenInTime_TheNextGenerationFindsIt()
     {
         var directory = new StateDirectory(First, new SplitMix64(1));
         directory.Write(0, Second, full: false);

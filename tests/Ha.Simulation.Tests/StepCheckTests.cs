@@ -23,7 +23,7 @@ public sealed class StepCheckTests
     [Fact]
     public void CommandAnsweredUnderAnotherTicket_IsFound()
     {
-        var broken = Broken(new OperatorCommanded(Sound, 5), new AnswerCommand(6, new CommandAnswer("op", null)));
+        var broken = Broken(new OperatorCommanded(Sound, 5), new RespondToCommand(6, new CommandAnswer("op", null)));
 
         Assert.Contains("ticket", broken.Sentence, StringComparison.Ordinal);
     }
@@ -31,7 +31,7 @@ public sealed class StepCheckTests
     [Fact]
     public void AnswerThatNobodyAskedFor_IsFound()
     {
-        var broken = Broken(TimeAdvanced.Instance, new AnswerCommand(6, new CommandAnswer("op", null)));
+        var broken = Broken(TimeAdvanced.Instance, new RespondToCommand(6, new CommandAnswer("op", null)));
 
         Assert.Equal("answers", broken.Rule);
     }
@@ -41,7 +41,7 @@ public sealed class StepCheckTests
     {
         var command = Sound with { Node = "nobody" };
 
-        var broken = Broken(new OperatorCommanded(command, 5), new AnswerCommand(5, new CommandAnswer("op", null)));
+        var broken = Broken(new OperatorCommanded(command, 5), new RespondToCommand(5, new CommandAnswer("op", null)));
 
         Assert.Contains("malformed", broken.Sentence, StringComparison.Ordinal);
     }
@@ -146,18 +146,18 @@ public sealed class StepCheckTests
     public void OperationsThatFailAsFastAsTheyAreTriedAgain_AreReported()
     {
         var books = new CheckerRecords();
-        void Tell(int from, int to)
+        void Report(int from, int to)
         {
             for (var number = from; number <= to; number++)
                 Check(books, TimeAdvanced.Instance, replayed: false,
                     new AppendEvent(Event(number) with { Kind = EventKind.OperationFailed }));
         }
 
-        var most = 2 * StepRule.AllEventsPerMinuteLimit;
-        Tell(1, most);
+        var max = 2 * StepRule.AllEventsPerMinuteLimit;
+        Report(1, max);
 
         Assert.Equal("S13 event volume", CheckerRecords.Broken(
-            () => Tell(most + 1, most + 1)).Rule);
+            () => Report(max + 1, max + 1)).Rule);
     }
 
     private static ClusterEvent Event(int number) => new()

@@ -50,23 +50,24 @@ public sealed class ViewCheckerTests
     }
 
     [Fact]
-    public void CoordinatorsNextLife_MayUseItsIdsAgain()
+    public void CoordinatorsNextGeneration_MayUseItsIdsAgain()
     {
         views.Saw(1, 0, 7, Snapshot("4.0", "n1", ["n1", "n2"]));
 
-        views.Saw(9, 0, 8, Snapshot("4.0", "n1", ["n1"], life: 8));
+        views.Saw(9, 0, 8, Snapshot("4.0", "n1", ["n1"], incarnation: 8));
     }
 
     [Fact]
-    public void NodeLearnsOfTheCoordinatorsNextLife_ItsOwnViewIsStillTheEarlierOne()
+    public void NodeLearnsOfTheCoordinatorsNextGeneration_ItsOwnViewIsStillTheEarlierOne()
     {
         views.Saw(1, 1, 7, Snapshot("4.0", "n1", ["n1", "n2"]));
-        views.Saw(8, 0, 8, Snapshot("4.0", "n1", ["n1"], life: 8));
+        views.Saw(8, 0, 8, Snapshot("4.0", "n1", ["n1"], incarnation: 8));
 
-        views.Saw(9, 1, 7, Snapshot("4.0", "n1", ["n1", "n2"], life: 8));
+        views.Saw(9, 1, 7, Snapshot("4.0", "n1", ["n1", "n2"], incarnation: 8));
     }
 
-    private static ClusterSnapshot Snapshot(string id, string coordinator, string[] members, long life = 7) => new()
+    private static ClusterSnapshot Snapshot(string id, string coordinator, string[] members,
+        long incarnation = 7) => new()
     {
         Version = 1, Node = "n1", Generation = 7, Cluster = "", TakenAt = default, Promise = "", Groups = [],
         Operations = [], Warnings = [], View = new ViewSnapshot(id, coordinator, [.. members]),
@@ -75,7 +76,8 @@ public sealed class ViewCheckerTests
             new NodeSnapshot
             {
                 Name = coordinator, State = NodeState.Online, Mode = NodeMode.Active, IsLocal = true,
-                IsCoordinator = true, Product = NodeProduct.HaAppliance, HeartbeatStatus = "active", Generation = life,
+                IsCoordinator = true, Product = NodeProduct.HaAppliance, HeartbeatStatus = "active",
+                Generation = incarnation,
                 DeadtimeMs = 1000, Reason = "", Links = [],
             },
         ],

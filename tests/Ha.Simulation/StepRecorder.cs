@@ -66,11 +66,11 @@ public sealed class StepRecorder
     {
         RunOperation run => $"run {run.Number} {run.Kind} {run.Resource.Id} {run.Timeout} {run.Urgent} {run.Depth}",
         FenceNode fence => $"fence {fence.Number} {fence.Target} {fence.Device.Id} {fence.Action} {fence.Timeout}",
-        QueryArbiter ask => $"ask {ask.Number} {ask.Want} {ask.Timeout}",
+        QueryArbiter request => $"ask {request.Number} {request.Want} {request.Timeout}",
         RenewAuthority renew => $"renew {renew.Until}",
         AppendEvent append => $"event {append.Event.Id} {append.Event.Kind} {append.Event.Subject} "
             + append.Event.Sentence,
-        AnswerCommand answer => $"answer {answer.Ticket} {answer.Answer}",
+        RespondToCommand response => $"answer {response.Ticket} {response.Answer}",
         Halt halt => $"halt {halt.Clean} {halt.Detail}",
         _ => effect.GetType().Name,
     };

@@ -101,8 +101,8 @@ public sealed class Trace
             OperationRun { WaitsFor.IsNone: false } run =>
                 $"< {run.Kind} {run.Resource.Id} (#{run.Number}) waits for {run.WaitsFor}",
             OperationRun run => $"< {run.Kind} {run.Resource.Id} (#{run.Number}) {run.Outcome}",
-            CommandAnswer answer => answer.Rejection is { } refused
-                ? $"refused: {refused.Code}: {refused.Detail}" : $"accepted as {answer.OperationId}",
+            CommandAnswer response => response.Rejection is { } refused
+                ? $"refused: {refused.Code}: {refused.Detail}" : $"accepted as {response.OperationId}",
             Fault fault => entry.Detail == 0 ? $"FAULT {fault}" : $"fault over: {fault}",
             _ => $"{entry.Item}{(entry.Detail == 0 ? "" : $" {entry.Detail}")}",
         };

@@ -14,7 +14,7 @@ public sealed class AppearanceTests
     [InlineData(NodeState.Leaving, "Leaving", Tone.Busy, Shape.Half)]
     [InlineData(NodeState.HalfConnected, "One-way", Tone.Bad, Shape.Square)]
     public void NodeState_HasItsWordColourAndShape(NodeState state, string text, Tone tone, Shape shape) =>
-        AssertLooks(NodeAppearance.Of(Peer() with { State = state }), text, tone, shape);
+        AssertProbes(NodeAppearance.Of(Peer() with { State = state }), text, tone, shape);
 
     [Theory]
     [InlineData(NodeMode.Active, LinkState.Up, "Online")]
@@ -23,7 +23,7 @@ public sealed class AppearanceTests
     [InlineData(NodeMode.Active, LinkState.Dead, "Degraded")]
     [InlineData(NodeMode.Active, LinkState.OneWay, "Degraded")]
     [InlineData(NodeMode.Standby, LinkState.Up, "Standby")]
-    public void OnlineNode_IsJudgedByItsModeAndLinks(NodeMode mode, LinkState second, string text)
+    public void OnlineNode_IsEvaluatedByItsModeAndLinks(NodeMode mode, LinkState second, string text)
     {
         var node = Peer();
         var link = SampleCluster.Link("bcast eth1", second, SampleCluster.Then);
@@ -39,7 +39,7 @@ public sealed class AppearanceTests
     [InlineData(LinkState.Dead, "Down", Tone.Bad, Shape.Square)]
     [InlineData(LinkState.OneWay, "One-way", Tone.Warning, Shape.Triangle)]
     public void LinkState_HasItsWordColourAndShape(LinkState state, string text, Tone tone, Shape shape) =>
-        AssertLooks(NodeAppearance.Of(state), text, tone, shape);
+        AssertProbes(NodeAppearance.Of(state), text, tone, shape);
 
     [Theory]
     [InlineData(GroupState.Unknown, "Unknown", Tone.Unknown, Shape.Diamond)]
@@ -51,7 +51,7 @@ public sealed class AppearanceTests
     [InlineData(GroupState.Blocked, "Blocked", Tone.Bad, Shape.Square)]
     [InlineData(GroupState.Partial, "Partial", Tone.Warning, Shape.Triangle)]
     public void GroupState_HasItsWordColourAndShape(GroupState state, string text, Tone tone, Shape shape) =>
-        AssertLooks(GroupAppearance.Of(state), text, tone, shape);
+        AssertProbes(GroupAppearance.Of(state), text, tone, shape);
 
     [Theory]
     [InlineData(ResourceState.Unknown, "Unknown", Tone.Unknown, Shape.Diamond)]
@@ -61,7 +61,7 @@ public sealed class AppearanceTests
     [InlineData(ResourceState.Stopping, "Stopping", Tone.Busy, Shape.Half)]
     [InlineData(ResourceState.Failed, "Failed", Tone.Bad, Shape.Square)]
     public void ResourceState_HasItsWordColourAndShape(ResourceState state, string text, Tone tone, Shape shape) =>
-        AssertLooks(GroupAppearance.Of(state), text, tone, shape);
+        AssertProbes(GroupAppearance.Of(state), text, tone, shape);
 
     [Theory]
     [InlineData(StepState.Pending, "Pending", Tone.Neutral, Shape.Ring)]
@@ -70,7 +70,7 @@ public sealed class AppearanceTests
     [InlineData(StepState.Failed, "Failed", Tone.Bad, Shape.Square)]
     [InlineData(StepState.Cancelled, "Canceled", Tone.Neutral, Shape.Cross)]
     public void StepState_HasItsWordColourAndShape(StepState state, string text, Tone tone, Shape shape) =>
-        AssertLooks(ProgressAppearance.Of(state), text, tone, shape);
+        AssertProbes(ProgressAppearance.Of(state), text, tone, shape);
 
     [Theory]
     [InlineData(CommandState.Queued, "Queued", true)]
@@ -89,7 +89,7 @@ public sealed class AppearanceTests
     [InlineData(EventSeverity.Error, "Error", Tone.Bad, Shape.Square)]
     [InlineData(EventSeverity.Critical, "Critical", Tone.Bad, Shape.Cross)]
     public void Severity_HasItsWordColourAndShape(EventSeverity severity, string text, Tone tone, Shape shape) =>
-        AssertLooks(ProgressAppearance.Of(severity), text, tone, shape);
+        AssertProbes(ProgressAppearance.Of(severity), text, tone, shape);
 
     [Theory]
     [InlineData(GroupState.Active, new[] { "s1" }, "s1", "on s1")]
@@ -157,9 +157,9 @@ public sealed class AppearanceTests
     private static NodeSnapshot Peer(string name = "s2") =>
         SampleCluster.Node(name, writtenBy: name == "s1" ? "s2" : "s1", SampleCluster.Then);
 
-    private static void AssertLooks(Appearance look, string text, Tone tone, Shape shape)
+    private static void AssertProbes(Appearance appearance, string text, Tone tone, Shape shape)
     {
-        Assert.Equal((text, tone, shape), (look.Text, look.Tone, look.Shape));
-        Assert.EndsWith(".", look.Meaning, StringComparison.Ordinal);
+        Assert.Equal((text, tone, shape), (appearance.Text, appearance.Tone, appearance.Shape));
+        Assert.EndsWith(".", appearance.Meaning, StringComparison.Ordinal);
     }
 }

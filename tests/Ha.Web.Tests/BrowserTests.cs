@@ -50,13 +50,13 @@ public sealed class BrowserTests(Browser browser, DashboardSite site) : Dashboar
             }
         };
         await Browser.SignInAsync(page, Token);
-        var answer = await page.GotoAsync("/");
-        var policy = await answer!.HeaderValueAsync("content-security-policy");
+        var response = await page.GotoAsync("/");
+        var policy = await response!.HeaderValueAsync("content-security-policy");
 
         Assert.Contains("default-src 'none'", policy, StringComparison.Ordinal);
         Assert.DoesNotContain("unsafe", policy, StringComparison.Ordinal);
-        Assert.Contains("no-store", await answer.HeaderValueAsync("cache-control"), StringComparison.Ordinal);
-        Assert.Equal("nosniff", await answer.HeaderValueAsync("x-content-type-options"));
+        Assert.Contains("no-store", await response.HeaderValueAsync("cache-control"), StringComparison.Ordinal);
+        Assert.Equal("nosniff", await response.HeaderValueAsync("x-content-type-options"));
         Assert.Empty(outside);
         Assert.Empty(violations);
         Assert.Equal(404, (await page.GotoAsync("/no-such-page"))!.Status);

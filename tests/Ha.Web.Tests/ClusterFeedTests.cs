@@ -52,11 +52,11 @@ public sealed class ClusterFeedTests : IAsyncDisposable
         await ConnectedTo("s2:8443");
         await Waiting.ForAsync(() => feed.View.Api == "s2:8443", "trying s2");
         Assert.Equal("s1", feed.View.Snapshot!.Node);
-        Assert.Equal("s1:8443 is not responding: no update for 1.7 s", feed.View.Apis[0].Fault!.Sentence);
+        Assert.Equal("s1:8443 is not responding: no update for 1.7 s", feed.View.Apis[0].Fault!.Message);
     }
 
     [Fact]
-    public async Task HistoryPages_AreNoSignOfLife()
+    public async Task HistoryPages_AreNoHeartbeat()
     {
         await LiveOn("s1:8443", "s1");
         time.Advance(TimeSpan.FromSeconds(1.5));

@@ -10,7 +10,7 @@ public sealed class ConfigurationPageTests(Browser browser, DashboardSite site) 
 
     [Fact]
     [Trait(Category.Name, Category.Smoke)]
-    public async Task DocumentIsEdited_MistakesAreReportedWhileTyping_AndTheDifferenceBeforeItHolds()
+    public async Task DocumentIsEdited_ErrorsAreReportedWhileTyping_AndTheDifferenceBeforeItHolds()
     {
         Prepare();
         Answer(_ => FakeApi.Accepted(

@@ -36,8 +36,8 @@ public abstract class DashboardScenario(Browser browser, DashboardSite site) : I
     }
 
     /// <summary>Both answer commands so.</summary>
-    private protected void Answer(Func<FakeApi.ReceivedCommand, Microsoft.AspNetCore.Http.IResult> answer) =>
-        First.OnCommand = Second.OnCommand = answer;
+    private protected void Answer(Func<FakeApi.ReceivedCommand, Microsoft.AspNetCore.Http.IResult> response) =>
+        First.OnCommand = Second.OnCommand = response;
 
     /// <summary>Somebody who is signed in opens a page.</summary>
     private protected async Task<IPage> OpenAsync(string path, ColorScheme scheme = ColorScheme.Light)

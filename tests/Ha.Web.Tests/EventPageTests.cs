@@ -153,12 +153,12 @@ public sealed class EventPageTests
         return pages;
     }
 
-    private Task<ApiAnswer<Page<ClusterEvent>>> RespondAsync(string path)
+    private Task<ApiResponse<Page<ClusterEvent>>> RespondAsync(string path)
     {
         requests++;
         beforeRequest?.Invoke(requests);
         var query = new QueryCollection(QueryHelpers.ParseQuery(path.Split('?')[1]));
-        return Task.FromResult<ApiAnswer<Page<ClusterEvent>>>(requests == failingRequest
+        return Task.FromResult<ApiResponse<Page<ClusterEvent>>>(requests == failingRequest
             ? new("s1:8443", null, new ApiFault(ApiFaultKind.NotReady, "Storage unavailable", "", "0af7"))
             : new("s1:8443", FakeApi.EventsOf([.. Enumerable.Reverse(history)], query), null));
     }

@@ -170,7 +170,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
             apis, ClusterCommand.TakeOver("s2", ""), "key-1", CancellationToken.None);
 
         var fault = Assert.IsType<CommandOutcome.Refused>(outcome).Fault;
-        Assert.Equal("The node is in standby: Set it active first.", fault.Sentence);
+        Assert.Equal("The node is in standby: Set it active first.", fault.Message);
         Assert.Empty(second.Commands);
     }
 

@@ -70,11 +70,11 @@ public sealed class FeedPoolTests : IAsyncLifetime, IDisposable
     [Fact]
     public void Session_EndsAfterTwelveHoursWhateverIsDone()
     {
-        var person = Session.Begin("secret", SampleCluster.Then);
+        var user = Session.Begin("secret", SampleCluster.Then);
 
-        Assert.Equal("secret", Session.Token(person));
-        Assert.False(Session.HasEnded(person, SampleCluster.Then.AddHours(11.9)));
-        Assert.True(Session.HasEnded(person, SampleCluster.Then.AddHours(12)));
+        Assert.Equal("secret", Session.Token(user));
+        Assert.False(Session.HasEnded(user, SampleCluster.Then.AddHours(11.9)));
+        Assert.True(Session.HasEnded(user, SampleCluster.Then.AddHours(12)));
         Assert.True(Session.HasEnded(new ClaimsPrincipal(), SampleCluster.Then));
     }
 

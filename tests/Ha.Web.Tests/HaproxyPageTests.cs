@@ -43,7 +43,7 @@ public sealed class HaproxyPageTests(Browser browser, DashboardSite site) : Dash
 
     [Fact]
     [Trait(Category.Name, Category.Smoke)]
-    public async Task ServerIsDrainedForAnHour_ThePlanComesFirst_AndTheWishIsShown()
+    public async Task ServerIsDrainedForAnHour_ThePlanComesFirst_AndThePreferenceIsShown()
     {
         var now = DateTimeOffset.UtcNow;
         Answer(_ => FakeApi.Accepted(

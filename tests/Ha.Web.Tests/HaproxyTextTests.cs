@@ -77,8 +77,8 @@ public sealed class HaproxyTextTests
     [Fact]
     public void FilesThatWereNotReadYet_AreAWarning() => Assert.Equal(
         (Tone.Warning, "Changed"),
-        HaproxyAppearance.Of(SampleHaproxy.On("s1").Configuration with { IsLoaded = false }) is var look
-            ? (look.Tone, look.Text) : default);
+        HaproxyAppearance.Of(SampleHaproxy.On("s1").Configuration with { IsLoaded = false }) is var appearance
+            ? (appearance.Tone, appearance.Text) : default);
 
     private static HaproxyOnNodes Of(params ImmutableArray<HaproxyServer> servers) => new(
         SampleHaproxy.Cluster(SampleCluster.Then).Groups[0].Resources[1], ["s1", "s2"],

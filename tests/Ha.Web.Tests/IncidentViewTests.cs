@@ -69,7 +69,7 @@ public sealed class IncidentViewTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task ArchiveFails_NoPanelClaimsThatAllIsWell()
+    public async Task ArchiveFails_NoPanelClaimsThatAllIsHealthy()
     {
         api.HistoryFailure = () => FakeApi.Problem(507, "Storage unavailable", "The disk is full.");
 

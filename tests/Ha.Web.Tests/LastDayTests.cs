@@ -9,29 +9,29 @@ public sealed class LastDayTests
 
     [Fact]
     public void NothingHappened_ItWasAllDayAsItIs() =>
-        Assert.All(Day().Looks("web", Healthy), state => Assert.Equal(CheckState.Healthy, state));
+        Assert.All(Day().CheckStates("web", Healthy), state => Assert.Equal(CheckState.Healthy, state));
 
     [Fact]
     public void ItBeganToLookAnHourAgo_BeforeThatNobodyKnows() => Assert.Equal(
         [.. Enumerable.Repeat(CheckState.Unknown, 46), CheckState.Healthy, CheckState.Healthy],
-        Day().Looks("web", Healthy with { Since = SampleCluster.Then.AddMinutes(-59) }).ToList());
+        Day().CheckStates("web", Healthy with { Since = SampleCluster.Then.AddMinutes(-59) }).ToList());
 
     [Fact]
     public void ItFailedForAMoment_TheHalfHourIsBad()
     {
         var day = Day(Change(-45, EventKind.CheckFailed), Change(-44, EventKind.CheckRecovered));
 
-        var looks = day.Looks("web", Healthy);
+        var probes = day.CheckStates("web", Healthy);
 
-        Assert.Equal((46, 1), (looks.IndexOf(CheckState.Unhealthy), looks.Count(one => one != CheckState.Healthy)));
+        Assert.Equal((46, 1), (probes.IndexOf(CheckState.Unhealthy), probes.Count(one => one != CheckState.Healthy)));
     }
 
     [Fact]
-    public void ItRecoveredToday_ItWasUnwellBefore()
+    public void ItRecoveredToday_ItWasUnhealthyBefore()
     {
-        var looks = Day(Change(-45, EventKind.CheckRecovered)).Looks("web", Healthy);
+        var probes = Day(Change(-45, EventKind.CheckRecovered)).CheckStates("web", Healthy);
 
-        Assert.Equal((CheckState.Unhealthy, CheckState.Healthy), (looks[0], looks[^1]));
+        Assert.Equal((CheckState.Unhealthy, CheckState.Healthy), (probes[0], probes[^1]));
     }
 
     [Fact]

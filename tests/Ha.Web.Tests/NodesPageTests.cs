@@ -54,13 +54,13 @@ public sealed class NodesPageTests(Browser browser, DashboardSite site) : Dashbo
     [Fact]
     public async Task NodeInStandby_SaysWhoWantedItAndWhy()
     {
-        var asked = SampleCluster.Operation("op-1", CommandState.Succeeded, SampleCluster.Then) with
+        var request = SampleCluster.Operation("op-1", CommandState.Succeeded, SampleCluster.Then) with
         {
             Command = new OperatorCommand { Id = "op-1", Kind = CommandKind.Standby, Node = "s1", Actor = "operator" },
         };
 
         var html = await OfAsync<NodesView>(
-            Live(SampleCluster.AtRest().WithStandby("s1", "s2") with { Operations = [asked] }), name: "Nodes");
+            Live(SampleCluster.AtRest().WithStandby("s1", "s2") with { Operations = [request] }), name: "Nodes");
 
         Assert.Contains("Standby set by operator", html, StringComparison.Ordinal);
         Assert.Contains(": patching", html, StringComparison.Ordinal);

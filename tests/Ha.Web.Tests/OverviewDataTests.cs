@@ -93,7 +93,7 @@ public sealed class OverviewDataTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task LongUnusedAnswer_IsNotShownAgain()
     {
-        Task<ApiAnswer<Page<ServiceStatus>>> ReadAsync(DateTimeOffset now) => SharedReads.Of(reader)
+        Task<ApiResponse<Page<ServiceStatus>>> ReadAsync(DateTimeOffset now) => SharedReads.Of(reader)
             .LatestAsync<Page<ServiceStatus>>("api/v1/services", now, TimeSpan.FromSeconds(3));
         Assert.Equal(2, (await ReadAsync(Then)).Value?.Items.Length);
         api.Balancer.Services = [];

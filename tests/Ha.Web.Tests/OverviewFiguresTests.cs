@@ -60,6 +60,7 @@ public sealed class OverviewFiguresTests
     private static OwnerHistory Day(params ImmutableArray<OwnerPeriod> periods) =>
         new(Then.AddDays(-1), Then, [new("a", periods)]);
 
-    private static ApiAnswer<StatisticsReport> Report(StatisticsMetric metric, params ImmutableArray<double?> values) =>
+    private static ApiResponse<StatisticsReport> Report(StatisticsMetric metric,
+        params ImmutableArray<double?> values) =>
         new("s1:8443", new("cluster", Then, Then, 10, [new(metric, values)], []), null);
 }

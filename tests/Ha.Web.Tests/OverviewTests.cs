@@ -11,7 +11,7 @@ public sealed class OverviewTests
     private static readonly ClusterSnapshot AtRest = SampleCluster.AtRest();
 
     [Fact]
-    public async Task NothingHeardYet_SaysWhatItWaitsFor()
+    public async Task NothingReceivedYet_SaysWhatItWaitsFor()
     {
         var html = await RenderAsync(Live(null) with { State = FeedState.Connecting });
 

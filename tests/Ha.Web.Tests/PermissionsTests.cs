@@ -28,6 +28,6 @@ public sealed class PermissionsTests
         Assert.True(reader.After(Failure(status)).Deny(Right.Operate));
     }
 
-    private static ApiAnswer<Caller> Failure(HttpStatusCode status) =>
+    private static ApiResponse<Caller> Failure(HttpStatusCode status) =>
         new("s1:8443", null, ApiFault.OfStatus(status, "s1:8443") with { Status = status });
 }

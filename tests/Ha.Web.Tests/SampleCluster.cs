@@ -221,7 +221,7 @@ internal static class SampleCluster
     };
 
     public static ClusterEvent Event(
-        int number, string sentence, EventSeverity severity = EventSeverity.Info, DateTimeOffset? at = null,
+        int number, string text, EventSeverity severity = EventSeverity.Info, DateTimeOffset? at = null,
         EventKind kind = EventKind.GroupActive, string node = "s1", string subject = "192.168.1.100/24/eth0:0") => new()
     {
         Id = $"{node}/7/{number}",
@@ -231,7 +231,7 @@ internal static class SampleCluster
         Kind = kind,
         Severity = severity,
         Subject = subject,
-        Sentence = sentence,
+        Sentence = text,
     };
 
     /// <summary>An event of a current node, with the code and the facts of its message.</summary>

@@ -93,9 +93,9 @@ public sealed class SessionTests(Browser browser, DashboardSite site) : Dashboar
         signIn.Headers.Add("Cookie", form.Headers.GetValues("Set-Cookie").Single().Split(';')[0]);
         signIn.Headers.ExpectContinue = true;
 
-        using var answer = await client.SendAsync(signIn);
+        using var response = await client.SendAsync(signIn);
 
-        Assert.Equal(leadsTo, answer.Headers.Location?.OriginalString);
+        Assert.Equal(leadsTo, response.Headers.Location?.OriginalString);
     }
 
     private async Task<(IPage Page, string Cookies)> SignInAsync()
@@ -116,7 +116,7 @@ public sealed class SessionTests(Browser browser, DashboardSite site) : Dashboar
         using var client = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false });
         using var request = new HttpRequestMessage(HttpMethod.Get, dashboard ?? Dashboard.Address);
         request.Headers.Add("Cookie", cookies);
-        using var answer = await client.SendAsync(request);
-        return answer.StatusCode;
+        using var response = await client.SendAsync(request);
+        return response.StatusCode;
     }
 }

@@ -24,9 +24,9 @@ public sealed class SlowSignInTests : IDisposable
         var refusal = await gate.CheckAsync("ha_0123456789abcdef", "127.0.0.1", CancellationToken.None);
 
         Assert.EndsWith("request timed out", Assert.Single(refusal!.Details), StringComparison.Ordinal);
-        var asked = 0;
-        for (; silent.Pending(); asked++) silent.AcceptSocket().Dispose();
-        Assert.InRange(asked, 2, 3);
+        var requested = 0;
+        for (; silent.Pending(); requested++) silent.AcceptSocket().Dispose();
+        Assert.InRange(requested, 2, 3);
     }
 
     [Theory]

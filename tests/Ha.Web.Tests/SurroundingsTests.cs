@@ -109,7 +109,7 @@ public sealed class SurroundingsTests(Browser browser, DashboardSite site) : Das
 
     private static async Task ServeAsync(TcpListener listener, string page)
     {
-        var answer = Encoding.ASCII.GetBytes("HTTP/1.1 200 OK\r\nContent-Type: text/html\r\nConnection: close\r\n"
+        var response = Encoding.ASCII.GetBytes("HTTP/1.1 200 OK\r\nContent-Type: text/html\r\nConnection: close\r\n"
             + $"Content-Length: {page.Length}\r\n\r\n{page}");
         try
         {
@@ -117,7 +117,7 @@ public sealed class SurroundingsTests(Browser browser, DashboardSite site) : Das
             {
                 using var client = await listener.AcceptTcpClientAsync();
                 var stream = client.GetStream();
-                if (await stream.ReadAsync(new byte[8192]) > 0) await stream.WriteAsync(answer);
+                if (await stream.ReadAsync(new byte[8192]) > 0) await stream.WriteAsync(response);
             }
         }
         catch (Exception error) when (error is SocketException or InvalidOperationException or IOException)

@@ -25,7 +25,7 @@ public sealed class WhatClientsGetTests(Browser browser, DashboardSite site) : D
     }
 
     [Fact]
-    public async Task HaproxyDiesDuringMaintenance_NothingIsCalledWellAndMaintenanceCanBeEnded()
+    public async Task HaproxyDiesDuringMaintenance_NothingIsCalledHealthyAndMaintenanceCanBeEnded()
     {
         var now = DateTimeOffset.UtcNow;
         var running = SampleCluster.Operation("op-2", CommandState.Running, now, "end maintenance mode", "");

@@ -63,8 +63,8 @@ public sealed class WhatIfPageTests(Browser browser, DashboardSite site) : Dashb
         await page.GetByRole(AriaRole.Button, new() { Name = "Run drill" }).ClickAsync();
 
         await Assertions.Expect(page.GetByText("Drill started.")).ToBeVisibleAsync();
-        var asked = Assert.Single(First.Commands.Concat(Second.Commands));
-        Assert.Equal(("drill", "move"), (asked.What, asked.Body.GetProperty("kind").GetString()));
+        var request = Assert.Single(First.Commands.Concat(Second.Commands));
+        Assert.Equal(("drill", "move"), (request.What, request.Body.GetProperty("kind").GetString()));
         First.Drills = Second.Drills = [Tried(DateTimeOffset.UtcNow)];
         await Assertions.Expect(page.GetByText("longest client wait 7 ms, 0 of 900 connections failed"))
             .ToBeVisibleAsync();
@@ -73,7 +73,7 @@ public sealed class WhatIfPageTests(Browser browser, DashboardSite site) : Dashb
     }
 
     [Fact]
-    public void Address_SaysWhatIsSupposed()
+    public void Address_SaysWhatIsAssumed()
     {
         var query = WhatIfQuery.Parse("http://localhost/what-if?fail=s1&broken=haproxy%40s2&unknown=x");
 

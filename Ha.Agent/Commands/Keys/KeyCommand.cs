@@ -71,19 +71,19 @@ internal sealed class KeyCommand(AgentPaths paths)
     private List<string> Others()
     {
         var nodes = ControlClient.ReadSnapshot(paths).Nodes;
-        if (nodes.FirstOrDefault(static one => one.State != NodeState.Online) is { } away)
+        if (nodes.FirstOrDefault(static peer => peer.State != NodeState.Online) is { } away)
         {
             throw new SetupException($"{away.Name} is not online and would be locked out by the new key. "
                 + $"Start it, or remove it from the cluster (ha-agent node remove {away.Name})");
         }
 
-        if (nodes.FirstOrDefault(static one => one.Product == NodeProduct.Heartbeat) is { } old)
+        if (nodes.FirstOrDefault(static peer => peer.Product == NodeProduct.Heartbeat) is { } old)
         {
             throw new SetupException($"{old.Name} runs Heartbeat, which lacks sha256. Change the key manually "
                 + "(docs/configuration.md, authkeys), with sha1");
         }
 
-        return [.. nodes.Where(static one => !one.IsLocal).Select(static one => one.Name)];
+        return [.. nodes.Where(static peer => !peer.IsLocal).Select(static peer => peer.Name)];
     }
 
     private void Invite(KeyRendezvous meeting, JoinCode code, List<string> others, int port)
@@ -128,7 +128,7 @@ internal sealed class KeyCommand(AgentPaths paths)
         while (line.ReceiveKeys() is { } authKeys)
         {
             var refusal = ApplyKeys(authKeys);
-            line.Answer(refusal);
+            line.Respond(refusal);
             if (refusal is not null) throw new SetupException(refusal);
         }
 
@@ -145,8 +145,9 @@ internal sealed class KeyCommand(AgentPaths paths)
             TargetHost = SetupCertificates.InvitationName, EnabledSslProtocols = SslProtocols.Tls13,
         });
         var hash = tls.RemoteCertificate!.GetCertHash(HashAlgorithmName.SHA256);
-        var ask = new JoinAsk(files.Node, code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(files.Node)));
-        JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(ask, JoinMessages.Default.JoinAsk));
+        var request = new JoinApplication(files.Node,
+            code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(files.Node)));
+        JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(request, JoinMessages.Default.JoinApplication));
         return new KeyRotationChannel(tls, code, hash, host);
     }
 
@@ -160,7 +161,7 @@ internal sealed class KeyCommand(AgentPaths paths)
             if (reading.Configuration is null)
             {
                 return "its configuration would be invalid with the new authkeys: "
-                    + reading.Findings.First(static one => one.Severity == FindingSeverity.Error);
+                    + reading.Findings.First(static finding => finding.Severity == FindingSeverity.Error);
             }
 
             change.Write();

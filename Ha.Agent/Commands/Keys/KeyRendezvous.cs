@@ -26,10 +26,10 @@ internal sealed class KeyRendezvous(JoinCode code) : IDisposable
         listener.Start(backlog: 16);
     }
 
-    /// <param name="tell">Receives progress messages for the operator.</param>
+    /// <param name="report">Receives progress messages for the operator.</param>
     /// <exception cref="SetupException">Not all nodes have connected.</exception>
     public IReadOnlyList<KeyRotationChannel> Await(
-        IReadOnlyCollection<string> nodes, TimeSpan lifetime, Action<string> tell)
+        IReadOnlyCollection<string> nodes, TimeSpan lifetime, Action<string> report)
     {
         var began = Stopwatch.GetTimestamp();
         while (lines.Count < nodes.Count)
@@ -41,13 +41,13 @@ internal sealed class KeyRendezvous(JoinCode code) : IDisposable
             try
             {
                 lines.Add(Meet(client, missing));
-                tell($"{lines[^1].Node} has connected");
+                report($"{lines[^1].Node} has connected");
             }
             catch (Exception e) when (e is IOException or AuthenticationException or SocketException or JsonException
                 or InvalidDataException)
             {
                 client.Dispose();
-                tell($"{from} connected, but is not an expected node: {e.Message}");
+                report($"{from} connected, but is not an expected node: {e.Message}");
             }
         }
 
@@ -83,17 +83,18 @@ internal sealed class KeyRendezvous(JoinCode code) : IDisposable
         {
             ServerCertificate = certificate, EnabledSslProtocols = SslProtocols.Tls13,
         });
-        var ask = JsonSerializer.Deserialize(JoinMessages.Read(tls, MaxRequestLength), JoinMessages.Default.JoinAsk)
+        var request = JsonSerializer.Deserialize(JoinMessages.Read(tls, MaxRequestLength),
+            JoinMessages.Default.JoinApplication)
             ?? throw new InvalidDataException("the message is empty");
         var hash = certificate.GetCertHash(HashAlgorithmName.SHA256);
         if (!CryptographicOperations.FixedTimeEquals(
-            code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(ask.Node)), ask.Proof))
+            code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(request.Node)), request.Proof))
             throw new SetupException("a client sent a wrong code, so the code is revoked; no key was changed");
-        var line = new KeyRotationChannel(tls, code, hash, ask.Node);
-        if (!missing.Contains(ask.Node))
+        var line = new KeyRotationChannel(tls, code, hash, request.Node);
+        if (!missing.Contains(request.Node))
         {
-            line.Answer($"expected {string.Join(" and ", missing)}, not {ask.Node}");
-            throw new InvalidDataException($"its name is {ask.Node}");
+            line.Respond($"expected {string.Join(" and ", missing)}, not {request.Node}");
+            throw new InvalidDataException($"its name is {request.Node}");
         }
 
         client.ReceiveTimeout = client.SendTimeout = (int)KeyRotationChannel.MaxChange.TotalMilliseconds;

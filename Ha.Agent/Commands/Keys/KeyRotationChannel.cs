@@ -16,7 +16,7 @@ internal sealed class KeyRotationChannel(SslStream tls, JoinCode code, byte[] ce
 
     public string Node { get; } = node;
 
-    public void SendKeys(byte[] authKeys) => Write(new JoinAnswer(null, Prove(authKeys), authKeys));
+    public void SendKeys(byte[] authKeys) => Write(new JoinResponse(null, Prove(authKeys), authKeys));
 
     public void End() => SendKeys([]);
 
@@ -25,7 +25,7 @@ internal sealed class KeyRotationChannel(SslStream tls, JoinCode code, byte[] ce
     {
         try
         {
-            Answer(why);
+            Respond(why);
         }
         catch (IOException)
         {
@@ -56,15 +56,15 @@ internal sealed class KeyRotationChannel(SslStream tls, JoinCode code, byte[] ce
     }
 
     /// <summary>Confirms that this node has applied the file, or sends the error.</summary>
-    public void Answer(string? refusal) => Write(new JoinAnswer(refusal, null, null));
+    public void Respond(string? refusal) => Write(new JoinResponse(refusal, null, null));
 
     public void Dispose() => tls.Dispose();
 
     private byte[] Prove(byte[] content) => code.Proof(JoinRole.Inviting, certificate, content);
 
-    private void Write(JoinAnswer message) =>
-        JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(message, JoinMessages.Default.JoinAnswer));
+    private void Write(JoinResponse message) =>
+        JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(message, JoinMessages.Default.JoinResponse));
 
-    private JoinAnswer Read() => JsonSerializer.Deserialize(JoinMessages.Read(tls), JoinMessages.Default.JoinAnswer)
+    private JoinResponse Read() => JsonSerializer.Deserialize(JoinMessages.Read(tls), JoinMessages.Default.JoinResponse)
         ?? throw new InvalidDataException("the message is empty");
 }

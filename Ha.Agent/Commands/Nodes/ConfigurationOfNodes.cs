@@ -30,8 +30,8 @@ internal static class ConfigurationOfNodes
         var document = Present(paths);
         var without = document with
         {
-            Nodes = [.. document.Nodes.Where(one => one.Name != node)],
-            Locations = [.. document.Locations.Where(one => one.Node != node)],
+            Nodes = [.. document.Nodes.Where(other => other.Name != node)],
+            Locations = [.. document.Locations.Where(location => location.Node != node)],
         };
         if (without.Nodes.Length != document.Nodes.Length || without.Locations.Length != document.Locations.Length)
             Change(paths, without, $"{node} was removed", output);

@@ -93,7 +93,7 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
     // A running node would declare the peers dead that stop sending to it.
     private static void MustBeGone(ClusterSnapshot snapshot, string node)
     {
-        var state = snapshot.Nodes.FirstOrDefault(one => one.Name == node)?.State ?? NodeState.Unknown;
+        var state = snapshot.Nodes.FirstOrDefault(peer => peer.Name == node)?.State ?? NodeState.Unknown;
         if (state is NodeState.Unknown or NodeState.Left or NodeState.Dead) return;
         throw new SetupException($"{node} is still running. On {node}, run `systemctl disable --now ha-agent`, which "
             + "first moves its services to another node. Then retry");
@@ -109,7 +109,7 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
     // All addresses that belong to no other node.
     private static ImmutableArray<string> AddressesOf(HaCf cluster, ClusterSnapshot snapshot, string node)
     {
-        var others = snapshot.Nodes.Where(one => one.Name != node).SelectMany(static one => one.Links)
+        var others = snapshot.Nodes.Where(peer => peer.Name != node).SelectMany(static peer => peer.Links)
             .Where(static link => link.PacketsReceived > 0).Select(static link => link.Medium).ToList();
         if (others.Count == 0 && cluster.Nodes.Length > 2)
         {
@@ -117,8 +117,8 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
                 "cannot match addresses to nodes, because no other node is reachable. Start them first");
         }
 
-        return [node, .. cluster.Media.OfType<UnicastMedium>().Where(one => !others.Contains(one.ToString()))
-            .Select(static one => one.Peer).Distinct()];
+        return [node, .. cluster.Media.OfType<UnicastMedium>().Where(medium => !others.Contains(medium.ToString()))
+            .Select(static medium => medium.Peer).Distinct()];
     }
 
     // The cluster configuration changes first, while both versions are valid with every ha.cf.

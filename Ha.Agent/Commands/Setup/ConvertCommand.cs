@@ -64,9 +64,9 @@ internal static class ConvertCommand
     {
         var problems = new List<string>();
         var findings = new OtherNodes(problems.Add).CollectFindings(paths, converted);
-        problems.AddRange(findings.Where(static answer => answer.Finding.Severity == FindingSeverity.Error
-                || answer.Finding.Pointer.StartsWith("/resources", StringComparison.Ordinal))
-            .Select(static answer => $"{answer.Node}: {answer.Finding.Problem}"));
+        problems.AddRange(findings.Where(static response => response.Finding.Severity == FindingSeverity.Error
+                || response.Finding.Pointer.StartsWith("/resources", StringComparison.Ordinal))
+            .Select(static response => $"{response.Node}: {response.Finding.Problem}"));
         if (problems.Count == 0) return;
         throw Refusal("not every node can run the new configuration. Install this version of ha-appliance, and "
             + $"HAProxy, on all nodes first:\n  {string.Join("\n  ", problems)}");

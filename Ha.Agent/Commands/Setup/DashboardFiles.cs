@@ -49,8 +49,8 @@ internal sealed partial class DashboardFiles(
     /// <param name="added">An address of the new node; null if there is none.</param>
     public static ImmutableArray<string> Changed(IEnumerable<string> apis, IEnumerable<string> removed, string? added)
     {
-        string[] news = added is null ? [] : [ApiOf(added)];
-        return [.. apis.Except(removed.Select(ApiOf), StringComparer.Ordinal).Union(news, StringComparer.Ordinal)
+        string[] created = added is null ? [] : [ApiOf(added)];
+        return [.. apis.Except(removed.Select(ApiOf), StringComparer.Ordinal).Union(created, StringComparer.Ordinal)
             .TakeLast(MaxApis)];
     }
 

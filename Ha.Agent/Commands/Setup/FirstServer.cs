@@ -10,7 +10,7 @@ namespace Ha.Agent.Commands.Setup;
 /// <summary>Sets the first server of a cluster up, and invites the second.</summary>
 internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
 {
-    private static readonly TimeSpan AnswerLimit = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan ResponseTimeout = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Checks everything, then writes and starts.</summary>
     public int Run(SetupRequest request)
@@ -113,7 +113,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
             throw new SetupException($"--address {text}: already assigned to this host; choose an unused address");
         if (!HostNetwork.IsOnLink(address))
             throw new SetupException($"--address {text}: this host has no interface in that subnet");
-        if (Answers(address))
+        if (Responds(address))
         {
             throw new SetupException($"--address {text}: another host already uses it. Choose an unused address, "
                 + "or stop the cluster that owns it");
@@ -122,12 +122,12 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         return address;
     }
 
-    private static bool Answers(IPAddress address)
+    private static bool Responds(IPAddress address)
     {
         try
         {
             using var ping = new Ping();
-            return ping.Send(address, (int)AnswerLimit.TotalMilliseconds).Status == IPStatus.Success;
+            return ping.Send(address, (int)ResponseTimeout.TotalMilliseconds).Status == IPStatus.Success;
         }
         catch (PingException)
         {

@@ -11,7 +11,8 @@ namespace Ha.Agent.Commands.Setup;
 /// </summary>
 /// <param name="nodes">The nodes that may join.</param>
 /// <param name="access">Reads the new member's files; a <see cref="SetupException"/> rejects the join.</param>
-internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> nodes, Func<JoinAsk, ClusterAccess> access)
+internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> nodes,
+    Func<JoinApplication, ClusterAccess> access)
     : IDisposable
 {
     public const int Port = 8442;
@@ -32,9 +33,9 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
 
     public int OpenPort => ((IPEndPoint)listener!.LocalEndpoint).Port;
 
-    /// <param name="tell">Receives progress messages for the operator.</param>
+    /// <param name="report">Receives progress messages for the operator.</param>
     /// <returns>The node that joined; null if the invitation ended without one.</returns>
-    public string? Await(TimeSpan lifetime, Action<string> tell)
+    public string? Await(TimeSpan lifetime, Action<string> report)
     {
         var began = Stopwatch.GetTimestamp();
         while (true)
@@ -42,7 +43,7 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
             var left = lifetime - Stopwatch.GetElapsedTime(began);
             if (left <= TimeSpan.Zero || Accept(left) is not { } client)
             {
-                tell($"no node joined within {ValueText.Duration(lifetime)}, so the code has expired");
+                report($"no node joined within {ValueText.Duration(lifetime)}, so the code has expired");
                 return null;
             }
 
@@ -51,18 +52,18 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
                 var from = (client.Client.RemoteEndPoint as IPEndPoint)?.Address.ToString() ?? "an unknown address";
                 try
                 {
-                    if (Answer(client) is { } joined) return joined;
+                    if (Respond(client) is { } joined) return joined;
                 }
                 catch (WrongCodeException)
                 {
-                    tell($"{from} sent a wrong code, so this code is no longer valid");
+                    report($"{from} sent a wrong code, so this code is no longer valid");
                     return null;
                 }
                 catch (Exception e) when (e is IOException or AuthenticationException or SocketException
                     or JsonException or InvalidDataException)
                 {
                     // A port scanner or a broken connection. The code was not disclosed.
-                    tell($"{from} connected but did not join: {e.Message}");
+                    report($"{from} connected but did not join: {e.Message}");
                 }
             }
         }
@@ -88,7 +89,7 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
     }
 
     // Returns null if the node may retry: it knows the code, but cannot join in its current state.
-    private string? Answer(TcpClient client)
+    private string? Respond(TcpClient client)
     {
         client.ReceiveTimeout = client.SendTimeout = (int)WaitTimeout.TotalMilliseconds;
         using var tls = new SslStream(client.GetStream());
@@ -96,39 +97,41 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
         {
             ServerCertificate = certificate, EnabledSslProtocols = SslProtocols.Tls13,
         });
-        var ask = JsonSerializer.Deserialize(JoinMessages.Read(tls, MaxRequestLength), JoinMessages.Default.JoinAsk)
+        var request = JsonSerializer.Deserialize(JoinMessages.Read(tls, MaxRequestLength),
+            JoinMessages.Default.JoinApplication)
             ?? throw new InvalidDataException("the message is empty");
         var hash = certificate.GetCertHash(HashAlgorithmName.SHA256);
-        var expected = code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(ask.Node));
-        if (!CryptographicOperations.FixedTimeEquals(expected, ask.Proof)) throw new WrongCodeException();
-        if (!nodes.Contains(ask.Node))
+        var expected = code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(request.Node));
+        if (!CryptographicOperations.FixedTimeEquals(expected, request.Proof)) throw new WrongCodeException();
+        if (!nodes.Contains(request.Node))
         {
             var expectedNames = string.Join(" or ", nodes);
-            Send(tls, new JoinAnswer($"its name is {ask.Node}, but the cluster expects {expectedNames}; rename it "
+            Send(tls, new JoinResponse(
+                $"its name is {request.Node}, but the cluster expects {expectedNames}; rename it "
                 + "(hostnamectl hostname NAME), or repeat the setup with its real name", null, null));
-            throw new InvalidDataException($"it is called {ask.Node}, not {expectedNames}");
+            throw new InvalidDataException($"it is called {request.Node}, not {expectedNames}");
         }
 
-        var content = JsonSerializer.SerializeToUtf8Bytes(Grant(tls, ask), JoinMessages.Default.ClusterAccess);
-        Send(tls, new JoinAnswer(null, code.Proof(JoinRole.Inviting, hash, content), content));
-        return ask.Node;
+        var content = JsonSerializer.SerializeToUtf8Bytes(Grant(tls, request), JoinMessages.Default.ClusterAccess);
+        Send(tls, new JoinResponse(null, code.Proof(JoinRole.Inviting, hash, content), content));
+        return request.Node;
     }
 
-    private ClusterAccess Grant(SslStream tls, JoinAsk ask)
+    private ClusterAccess Grant(SslStream tls, JoinApplication request)
     {
         try
         {
-            return access(ask);
+            return access(request);
         }
         catch (Exception e) when (e is SetupException or StateException)
         {
-            Send(tls, new JoinAnswer(e.Message, null, null));
+            Send(tls, new JoinResponse(e.Message, null, null));
             throw new InvalidDataException(e.Message, e);
         }
     }
 
-    private static void Send(SslStream tls, JoinAnswer answer) =>
-        JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(answer, JoinMessages.Default.JoinAnswer));
+    private static void Send(SslStream tls, JoinResponse response) =>
+        JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(response, JoinMessages.Default.JoinResponse));
 
     private sealed class WrongCodeException : Exception;
 }

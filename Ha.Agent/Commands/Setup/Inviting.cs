@@ -28,7 +28,7 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         };
         var here = ways.Count > 0 ? ways[0].Way.Own : null;
         var code = JoinCode.New();
-        using var invitation = new Invitation(code, others, ask => Complete(access, configuration, ask));
+        using var invitation = new Invitation(code, others, request => Complete(access, configuration, request));
         Open(invitation, here, port);
         var host = here?.ToString() ?? files.Node;
         Console.Out.WriteLine();
@@ -61,14 +61,14 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
     /// change them while the invitation waits.
     /// </summary>
     /// <exception cref="SetupException">The joining node could not run the configuration.</exception>
-    public ClusterAccess Complete(ClusterAccess access, BootstrapConfiguration bootstrap, JoinAsk ask)
+    public ClusterAccess Complete(ClusterAccess access, BootstrapConfiguration bootstrap, JoinApplication request)
     {
         var current = ConfigurationFiles.Read(paths.StateDirectory, bootstrap, TimeProvider.System).History.Current
             ?? throw new SetupException($"the configuration of {files.Node} has errors; see `ha-agent check-config`");
         var imported = bootstrap.Import();
         var isImported = current.Hash == ConfigurationText.Hash(imported);
         var resources = current.Document.Resources;
-        if (ask.AcceptsConfiguration)
+        if (request.AcceptsConfiguration)
         {
             return access with
             {
@@ -86,7 +86,8 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
             && current.Document.Services.IsEmpty && current.Document.Vrrp is null
             && !current.Document.Checks.Any(static check => check.Type == CheckKind.Service);
         return isImported || canFetch ? access : throw new SetupException(
-            $"{ask.Node} has an older ha-appliance, which cannot run this cluster's configuration; install the package "
+            $"{request.Node} has an older ha-appliance, which cannot run this cluster's configuration; "
+            + "install the package "
             + $"that {files.Node} has, and run the same line again");
     }
 

@@ -35,8 +35,8 @@ internal sealed class JoinCode
     /// <param name="certificate">SHA-256 of the certificate of the connection.</param>
     public byte[] Proof(JoinRole role, ReadOnlySpan<byte> certificate, ReadOnlySpan<byte> content)
     {
-        byte[] said = [(byte)role, .. certificate, .. SHA256.HashData(content)];
-        return HMACSHA256.HashData(Encoding.ASCII.GetBytes(letters), said);
+        byte[] received = [(byte)role, .. certificate, .. SHA256.HashData(content)];
+        return HMACSHA256.HashData(Encoding.ASCII.GetBytes(letters), received);
     }
 
     public override string ToString() =>

@@ -2,7 +2,7 @@ namespace Ha.Agent.Commands.Setup;
 
 /// <summary>The first message: the joining node's name and its proof of the code.</summary>
 /// <param name="Proof">Over the name.</param>
-internal sealed record JoinAsk(string Node, byte[] Proof)
+internal sealed record JoinApplication(string Node, byte[] Proof)
 {
     /// <summary>Whether it reads <see cref="ClusterAccess.Configuration"/> and the service's files. Released versions
     /// omit this member.</summary>
@@ -13,7 +13,7 @@ internal sealed record JoinAsk(string Node, byte[] Proof)
 /// <param name="Refusal">The reason for a rejection; null if the node may join.</param>
 /// <param name="Proof">Over <paramref name="Content"/>.</param>
 /// <param name="Content">A <see cref="ClusterAccess"/> as JSON.</param>
-internal sealed record JoinAnswer(string? Refusal, byte[]? Proof, byte[]? Content);
+internal sealed record JoinResponse(string? Refusal, byte[]? Proof, byte[]? Content);
 
 /// <summary>The files and keys that make a server a member.</summary>
 internal sealed record ClusterAccess
@@ -55,8 +55,8 @@ internal sealed record DashboardKeys(
 /// <remarks>The generated fast path would write a null byte array as an empty one.</remarks>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, GenerationMode = JsonSourceGenerationMode.Metadata)]
-[JsonSerializable(typeof(JoinAsk))]
-[JsonSerializable(typeof(JoinAnswer))]
+[JsonSerializable(typeof(JoinApplication))]
+[JsonSerializable(typeof(JoinResponse))]
 [JsonSerializable(typeof(ClusterAccess))]
 internal sealed partial class JoinMessages : JsonSerializerContext
 {

@@ -16,7 +16,7 @@ internal static class JoinRequest
         try
         {
             using var client = Connect(host, port);
-            return Ask(client, code, node);
+            return Exchange(client, code, node);
         }
         catch (Exception e) when (e is SocketException or OperationCanceledException)
         {
@@ -49,7 +49,7 @@ internal static class JoinRequest
         }
     }
 
-    private static ClusterAccess Ask(TcpClient client, JoinCode code, string node)
+    private static ClusterAccess Exchange(TcpClient client, JoinCode code, string node)
     {
         // Any certificate is accepted, because the proofs authenticate it.
         using var tls = new SslStream(client.GetStream(), leaveInnerStreamOpen: false,
@@ -59,17 +59,17 @@ internal static class JoinRequest
             TargetHost = SetupCertificates.InvitationName, EnabledSslProtocols = SslProtocols.Tls13,
         });
         var hash = tls.RemoteCertificate!.GetCertHash(HashAlgorithmName.SHA256);
-        var ask = new JoinAsk(node, code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(node)))
+        var request = new JoinApplication(node, code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(node)))
         {
             AcceptsConfiguration = true,
         };
-        JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(ask, JoinMessages.Default.JoinAsk));
-        var answer = JsonSerializer.Deserialize(JoinMessages.Read(tls), JoinMessages.Default.JoinAnswer)
+        JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(request, JoinMessages.Default.JoinApplication));
+        var response = JsonSerializer.Deserialize(JoinMessages.Read(tls), JoinMessages.Default.JoinResponse)
             ?? throw new InvalidDataException("the response is empty");
-        if (answer.Refusal is { } refusal) throw new SetupException($"this node cannot join: {refusal}");
-        var content = answer.Content ?? throw new InvalidDataException("the response has no content");
+        if (response.Refusal is { } refusal) throw new SetupException($"this node cannot join: {refusal}");
+        var content = response.Content ?? throw new InvalidDataException("the response has no content");
         var expected = code.Proof(JoinRole.Inviting, hash, content);
-        if (answer.Proof is null || !CryptographicOperations.FixedTimeEquals(expected, answer.Proof))
+        if (response.Proof is null || !CryptographicOperations.FixedTimeEquals(expected, response.Proof))
         {
             throw new SetupException("the responding host does not know the code, so it is not the server that "
                 + "printed it; nothing that it sent was used");

@@ -53,7 +53,7 @@ internal sealed class NodeFiles(AgentPaths paths)
             foreach (var ((name, mode), text) in Files.Zip([haResources, authKeys, haCf]))
                 DurableFile.Replace(Path.Combine(staging, name), Encoding.Latin1.GetBytes(text), mode);
             var reading = BootstrapFiles.Read(staging, Node, HostFactsReader.Read(paths.ConfigDirectory));
-            reading = reading with { Findings = [.. reading.Findings.Select(one => InPlace(one, staging))] };
+            reading = reading with { Findings = [.. reading.Findings.Select(finding => InPlace(finding, staging))] };
             if (reading.Configuration is not { } bootstrap) throw Refusal(reading.Findings);
             if (cluster is not null) WriteCluster(cluster, bootstrap);
             foreach (var (name, _) in Files)

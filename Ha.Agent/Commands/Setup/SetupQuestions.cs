@@ -90,7 +90,7 @@ internal static class SetupQuestions
         {
             Console.Out.Write(otherwise is { Length: > 0 } ? $"{question} [{otherwise}]: " : $"{question}: ");
             var answer = Console.In.ReadLine() ?? throw new SetupException("nothing was changed");
-            if (answer.Trim() is { Length: > 0 } said) return said;
+            if (answer.Trim() is { Length: > 0 } typed) return typed;
             if (otherwise is not null) return otherwise;
         }
     }

@@ -42,9 +42,9 @@ internal abstract class AlertService
         webhook.Secret, body);
 
     /// <summary>Adds what the service's error means. The error's text is never used: it may quote the URL.</summary>
-    /// <param name="answer">The status and headers.</param>
+    /// <param name="response">The status and headers.</param>
     /// <param name="error">The response body; undefined if it is not JSON.</param>
-    public abstract WebhookAnswer Explain(WebhookAnswer answer, JsonElement error);
+    public abstract WebhookResponse Explain(WebhookResponse response, JsonElement error);
 
     protected abstract TokenUrl? Split(string url);
 

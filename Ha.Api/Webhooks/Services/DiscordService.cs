@@ -27,13 +27,13 @@ internal sealed class DiscordService : AlertService
     }
 
     // Discord restricts clients that keep calling a deleted webhook. The code distinguishes its 404 from a proxy's.
-    public override WebhookAnswer Explain(WebhookAnswer answer, JsonElement error) =>
-        answer.Status == StatusCodes.Status404NotFound && Number(error, "code") is UnknownWebhook
-            ? answer with { IsDeleted = true, Remedy = "The webhook was deleted in Discord. Enter a new URL." }
-            : answer with
+    public override WebhookResponse Explain(WebhookResponse response, JsonElement error) =>
+        response.Status == StatusCodes.Status404NotFound && Number(error, "code") is UnknownWebhook
+            ? response with { IsDeleted = true, Remedy = "The webhook was deleted in Discord. Enter a new URL." }
+            : response with
             {
-                RetryAfter = answer.RetryAfter ?? Seconds(Number(error, "retry_after")),
-                Remedy = answer.Status is StatusCodes.Status401Unauthorized or StatusCodes.Status404NotFound
+                RetryAfter = response.RetryAfter ?? Seconds(Number(error, "retry_after")),
+                Remedy = response.Status is StatusCodes.Status401Unauthorized or StatusCodes.Status404NotFound
                     ? "Copy the webhook URL from Discord again." : null,
             };
 

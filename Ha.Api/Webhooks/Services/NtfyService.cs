@@ -23,9 +23,9 @@ internal sealed class NtfyService : AlertService
         },
     }.ToJsonString();
 
-    public override WebhookAnswer Explain(WebhookAnswer answer, JsonElement error) =>
-        answer.Status is StatusCodes.Status401Unauthorized or StatusCodes.Status403Forbidden
-            ? answer with { Remedy = "Enter an access token that may publish to the topic." } : answer;
+    public override WebhookResponse Explain(WebhookResponse response, JsonElement error) =>
+        response.Status is StatusCodes.Status401Unauthorized or StatusCodes.Status403Forbidden
+            ? response with { Remedy = "Enter an access token that may publish to the topic." } : response;
 
     protected override TokenUrl? Split(string url) => TokenUrl.Parse(url);
 

@@ -38,10 +38,10 @@ internal sealed class PagerdutyService : AlertService
     public override string Body(AlertText text) =>
         new JsonObject { ["payload"] = new JsonObject { ["summary"] = Summary(text) } }.ToJsonString();
 
-    public override WebhookAnswer Explain(WebhookAnswer answer, JsonElement error) =>
-        answer.Status == StatusCodes.Status400BadRequest
-            ? answer with { Remedy = "Check the routing key, and that the URL is that of the account's region." }
-            : answer;
+    public override WebhookResponse Explain(WebhookResponse response, JsonElement error) =>
+        response.Status == StatusCodes.Status400BadRequest
+            ? response with { Remedy = "Check the routing key, and that the URL is that of the account's region." }
+            : response;
 
     protected override TokenUrl? Split(string url) => TokenUrl.Parse(url);
 

@@ -23,12 +23,12 @@ internal sealed class TelegramService : AlertService
         }.ToJsonString();
     }
 
-    public override WebhookAnswer Explain(WebhookAnswer answer, JsonElement error) => answer with
+    public override WebhookResponse Explain(WebhookResponse response, JsonElement error) => response with
     {
-        RetryAfter = Seconds(Number(error, "parameters", "retry_after")) ?? answer.RetryAfter,
+        RetryAfter = Seconds(Number(error, "parameters", "retry_after")) ?? response.RetryAfter,
         Remedy = Number(error, "parameters", "migrate_to_chat_id") is { } chat
             ? $"The group has become a supergroup. Change the chat ID to {(long)chat}."
-            : answer.Status switch
+            : response.Status switch
             {
                 StatusCodes.Status400BadRequest => "Check the chat ID, and that the bot was added to the chat.",
                 StatusCodes.Status401Unauthorized or StatusCodes.Status404NotFound => "Check the bot token.",

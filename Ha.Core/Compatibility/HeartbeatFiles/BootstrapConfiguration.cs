@@ -72,7 +72,7 @@ public sealed record BootstrapConfiguration
         ClusterName = HaCf.ClusterName,
         Ping = new PingSettings
         {
-            Nodes = [.. HaCf.PingNodes.Select(one => one.Name)],
+            Nodes = [.. HaCf.PingNodes.Select(node => node.Name)],
             Deadping = HaCf.Deadping,
             MovesGroups = HaCf.MovesByConnectivity,
         },

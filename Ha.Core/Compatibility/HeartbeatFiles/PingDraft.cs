@@ -114,6 +114,6 @@ internal sealed class PingDraft(
     {
         if (nodes.Contains(address.Host.ToLowerInvariant())) return true;
         var found = foundAt.GetValueOrDefault(address, address.Host);
-        return host.IsOwnAddress(found) || media.All.OfType<UnicastMedium>().Any(one => one.Peer == found);
+        return host.IsOwnAddress(found) || media.All.OfType<UnicastMedium>().Any(medium => medium.Peer == found);
     }
 }

@@ -51,7 +51,7 @@ internal sealed class ProgramsDraft(HostFacts host, PingDraft ping, ValueCheck c
     {
         var name = value.Text.Split('=', 2)[0];
         if (!value.Text.Contains('=', StringComparison.Ordinal) || name.Length == 0
-            || !name.All(static one => char.IsAsciiLetterOrDigit(one) || one == '_'))
+            || !name.All(static letter => char.IsAsciiLetterOrDigit(letter) || letter == '_'))
         {
             check.Ignore(value, $"{Quote(value.Text)} is not a variable assignment",
                 "use `env NAME=VALUE`, without spaces");

@@ -43,7 +43,7 @@ internal sealed class SerialDraft(HostFacts host, MediaDraft media, ValueCheck c
             return;
         }
 
-        if (rate != baud && media.All.Any(one => one is SerialMedium))
+        if (rate != baud && media.All.Any(medium => medium is SerialMedium))
         {
             findings.Warning(value.Line, value.Name,
                 $"the rate does not apply to the serial links defined above it, which use {baud} baud",

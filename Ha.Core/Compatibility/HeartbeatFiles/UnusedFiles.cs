@@ -41,15 +41,16 @@ public static class UnusedFiles
         var imported = HaresourcesImport.Import(files.Groups, files.HaCf.Nodes, files.HaCf.AutoFailback);
         var here = imported.Resources.ToLookup(Meaning);
         var there = document.Resources.ToLookup(Meaning);
-        var differences = imported.Resources.Where(one => !there.Contains(Meaning(one)))
-            .Select(one => $"{Quote(one.Id)} is only in haresources").ToList();
+        var differences = imported.Resources.Where(resource => !there.Contains(Meaning(resource)))
+            .Select(resource => $"{Quote(resource.Id)} is only in haresources").ToList();
         // Resources added to the configuration on purpose do not count; imported ones keep their haresources name.
-        differences.AddRange(document.Resources.Where(one => !here.Contains(Meaning(one)) && IsWord(one))
-            .Select(one => $"{Quote(one.Id)} is only in the cluster configuration"));
+        differences.AddRange(document.Resources.Where(resource => !here.Contains(Meaning(resource)) && IsWord(resource))
+            .Select(resource => $"{Quote(resource.Id)} is only in the cluster configuration"));
         foreach (var group in files.Groups)
         {
-            if (group.PreferredNode is not { } node || document.Locations.FirstOrDefault(one => one.Resource == group.Id
-                && one is { Node: not null, Score: > 0 })?.Node is not { } other || other == node) continue;
+            if (group.PreferredNode is not { } node
+                || document.Locations.FirstOrDefault(location => location.Resource == group.Id
+                && location is { Node: not null, Score: > 0 })?.Node is not { } other || other == node) continue;
             differences.Add($"{Quote(group.Id)} prefers {node} in haresources but {other} in the configuration");
         }
 

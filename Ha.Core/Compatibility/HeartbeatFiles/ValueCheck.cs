@@ -79,11 +79,11 @@ internal sealed class ValueCheck(FileFindings findings)
         }
     }
 
-    public int? Number(DirectiveValue value, int least, int most, string what = "value")
+    public int? Number(DirectiveValue value, int min, int max, string what = "value")
     {
-        if (Unsigned.TryParse(value.Text, out int number) && number >= least && number <= most) return number;
-        Error(value, $"the {what} {Quote(value.Text)} is not an integer from {least} to {most}",
-            $"use digits only, in the range {least} to {most}");
+        if (Unsigned.TryParse(value.Text, out int number) && number >= min && number <= max) return number;
+        Error(value, $"the {what} {Quote(value.Text)} is not an integer from {min} to {max}",
+            $"use digits only, in the range {min} to {max}");
         return null;
     }
 

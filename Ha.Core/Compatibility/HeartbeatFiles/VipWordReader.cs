@@ -108,9 +108,9 @@ internal sealed class VipWordReader(HostFacts host, FileFindings findings)
         IpText.TryParseV4(text, out var mask) ? IpText.PrefixLength(mask) is > 0 and var length ? length : null
             : Prefix(text, 32);
 
-    private static int? Prefix(string text, int most) =>
+    private static int? Prefix(string text, int max) =>
         text.Length <= 3 && Unsigned.TryParse(text, out int length)
-            && length >= 1 && length <= most
+            && length >= 1 && length <= max
             ? length : null;
 
     // Networks of one or two addresses (RFC 3021) have neither.

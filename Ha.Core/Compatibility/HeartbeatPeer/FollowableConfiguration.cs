@@ -25,7 +25,7 @@ internal static class FollowableConfiguration
         {
             if (location is { Rule: null, ScoreAttribute: null, Score: > 0 } && configuration.Groups.Any(group =>
                 group.PreferredNode == location.Node && (group.Id == location.Resource
-                    || group.Resources.Any(one => one.Id == location.Resource)))) continue;
+                    || group.Resources.Any(resource => resource.Id == location.Resource)))) continue;
             return HandoverMessages.HandoverObstacleLocation(location.Id).Text;
         }
 

@@ -20,7 +20,7 @@ internal sealed partial class ResourceSharing
     {
         if (!IsByName || phase == Phase.Leaving) return;
         Hold(HeldSets.None, HeldSets.All);
-        phase = Phase.Asking;
+        phase = Phase.Querying;
         named.Awaited.UnionWith(seen.OwnGroups);
         nextRequest = seen.Now + RequestInterval;
     }
@@ -30,16 +30,16 @@ internal sealed partial class ResourceSharing
         named.Begin(seen.OwnGroups, seen.TheirGroups);
         named.NextGrant = seen.Now + MaxWait;
         // The peer may still run groups from an earlier generation, and releases them on request.
-        if (!seen.Complete.HasFlag(HeldSets.Local)) phase = Phase.Asking;
+        if (!seen.Complete.HasFlag(HeldSets.Local)) phase = Phase.Querying;
     }
 
     private void AdvanceByName()
     {
         if (!wasActive && seen.PeerIsActive) named.NextGrant = seen.Now + MaxWait;
         wasActive = seen.PeerIsActive;
-        if (phase == Phase.Asking && seen.PeerIsActive && seen.MayTake) RequestByName();
+        if (phase == Phase.Querying && seen.PeerIsActive && seen.MayTake) RequestByName();
         var isAlone = !seen.PeerIsActive && seen.Now - waitsSince >= MaxWait;
-        if (phase == Phase.Asking && (named.Awaited.Count == 0 || isAlone))
+        if (phase == Phase.Querying && (named.Awaited.Count == 0 || isAlone))
         {
             Hold(Ours, Ours.HasFlag(HeldSets.Foreign) ? HeldSets.None : HeldSets.Foreign);
             Settle();

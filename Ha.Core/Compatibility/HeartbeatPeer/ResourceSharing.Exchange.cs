@@ -85,10 +85,10 @@ internal sealed partial class ResourceSharing
             case ResourceMessageKind.Offers when phase == Phase.Settled && seen.MayTake
                 && exchange is null or { Step: Step.Demanded or Step.Offered or Step.Accepted }:
                 // If both nodes offer, neither would accept, so this node withdraws its offer.
-                var asked = exchange is { Step: not Step.Offered } demand ? demand.Operation : null;
+                var requested = exchange is { Step: not Step.Offered } demand ? demand.Operation : null;
                 if (exchange is { Step: Step.Offered }) EndExchange(HandoverMessages.HandoverCollided(peer));
                 reported.IsStable = false;
-                Begin(Step.Accepted, sets, asked, ScriptTimeout);
+                Begin(Step.Accepted, sets, requested, ScriptTimeout);
                 Send(new(ResourceMessageKind.Accepts, message.Sets));
                 break;
             case ResourceMessageKind.Accepts when exchange is { Step: Step.Offered } offer:

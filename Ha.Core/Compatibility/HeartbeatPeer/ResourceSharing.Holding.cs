@@ -29,7 +29,7 @@ internal sealed partial class ResourceSharing
         reported.IsLeaving = false;
         if (stable) OnPeerStable();
         // The peer has just started too, and waits for this report before it acquires its own groups.
-        if (turns || (!stable && phase == Phase.Asking)) Send(Statement);
+        if (turns || (!stable && phase == Phase.Querying)) Send(Statement);
     }
 
     // A stable Heartbeat takes nothing more by itself, not even its own groups.

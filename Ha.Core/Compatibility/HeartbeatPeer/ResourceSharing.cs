@@ -26,7 +26,7 @@ internal sealed partial class ResourceSharing
     private readonly Queue<ResourceMessage> messages = [];
     private readonly Queue<Message> warnings = [];
     private SharingSituation seen;
-    private uint? life;
+    private uint? generation;
     private ReportedState reported = new();
     private Phase phase;
     private bool hasSettled;
@@ -50,7 +50,7 @@ internal sealed partial class ResourceSharing
         Unmet,
 
         /// <summary>The peer's groups are not known yet.</summary>
-        Asking,
+        Querying,
 
         /// <summary>Each node knows which groups it owns.</summary>
         Settled,
@@ -65,7 +65,7 @@ internal sealed partial class ResourceSharing
     public HeldSets Theirs { get; private set; }
 
     /// <summary>Whether ownership is known. While a peer starts, the previous ownership applies.</summary>
-    public bool MayDecide => phase == Phase.Settled || (phase == Phase.Asking && hasSettled);
+    public bool MayDecide => phase == Phase.Settled || (phase == Phase.Querying && hasSettled);
 
     /// <summary>Groups can move only while both nodes are stable.</summary>
     public bool IsAtRest => phase == Phase.Settled && reported.IsStable && exchange is null;
@@ -75,7 +75,7 @@ internal sealed partial class ResourceSharing
 
     /// <summary>The peer is active, but does not report its groups.</summary>
     public bool IsUnanswered => !IsByName &&
-        phase == Phase.Asking && seen.PeerIsActive && !reported.HasSpoken && seen.Now - waitsSince >= MaxWait;
+        phase == Phase.Querying && seen.PeerIsActive && !reported.HasSpoken && seen.Now - waitsSince >= MaxWait;
 
     /// <summary>Increases with each change that is visible to operators.</summary>
     public long Version { get; private set; }
@@ -87,7 +87,7 @@ internal sealed partial class ResourceSharing
     {
         seen = situation;
         if (phase == Phase.Leaving) return;
-        if (life != seen.PeerLife) BeginGeneration();
+        if (generation != seen.PeerGeneration) BeginGeneration();
         HandOverUnservedGroups();
         if (IsByName)
         {
@@ -97,7 +97,7 @@ internal sealed partial class ResourceSharing
         {
             RequestResourceReport();
             AdvanceExchange();
-            if (phase == Phase.Asking && MaySettle()) Settle();
+            if (phase == Phase.Querying && MaySettle()) Settle();
             TakeUnownedGroups();
             FailBack();
         }
@@ -108,8 +108,8 @@ internal sealed partial class ResourceSharing
     /// <summary>The peer has died or left: all groups belong here, as far as this node may act.</summary>
     public void PeerGone()
     {
-        if (phase == Phase.Leaving || (phase == Phase.Settled && life is null)) return;
-        life = null;
+        if (phase == Phase.Leaving || (phase == Phase.Settled && generation is null)) return;
+        generation = null;
         phase = Phase.Settled;
         hasSettled = true;
         EndExchange(HandoverMessages.HandoverPeerGone(peer));
@@ -121,7 +121,7 @@ internal sealed partial class ResourceSharing
     public void Receive(in ResourceMessage message)
     {
         if (message.IsTakenOver) IsPeerTakingOver = false;
-        if (phase is Phase.Leaving || life is null) return;
+        if (phase is Phase.Leaving || generation is null) return;
         if (IsByName)
         {
             ReceiveByName(message);
@@ -150,7 +150,7 @@ internal sealed partial class ResourceSharing
     public void Leave()
     {
         if (phase == Phase.Leaving) return;
-        if (life is not null && !IsByName)
+        if (generation is not null && !IsByName)
         {
             // Even if the peer already owns the groups, because it reruns its scripts.
             IsPeerTakingOver = true;
@@ -174,7 +174,7 @@ internal sealed partial class ResourceSharing
 
     private void BeginGeneration()
     {
-        life = seen.PeerLife;
+        generation = seen.PeerGeneration;
         // A new generation owns nothing until it reports; a peer that was only partitioned is queried again.
         Theirs = HeldSets.None;
         reported = new ReportedState();
@@ -185,7 +185,7 @@ internal sealed partial class ResourceSharing
         if (phase == Phase.Unmet) Hold(seen.Running, HeldSets.None);
         // In standby, claim only running groups, or the peer would wait for the others.
         if (!seen.MayTake) Hold(Ours & seen.Running, HeldSets.None);
-        if (phase == Phase.Unmet || !Ours.HasFlag(HeldSets.Local)) phase = Phase.Asking;
+        if (phase == Phase.Unmet || !Ours.HasFlag(HeldSets.Local)) phase = Phase.Querying;
         if (IsByName) BeginGenerationByName();
     }
 
@@ -222,9 +222,9 @@ internal sealed partial class ResourceSharing
     private MonotonicTime FindNextDeadline()
     {
         var next = exchange?.Until ?? MonotonicTime.Never;
-        var asks = IsByName ? phase == Phase.Asking : !reported.HasSpoken;
-        if (seen.PeerIsActive && asks) next = MonotonicTime.Min(next, nextRequest);
-        if (phase == Phase.Asking && seen.Now < waitsSince + MaxWait)
+        var requests = IsByName ? phase == Phase.Querying : !reported.HasSpoken;
+        if (seen.PeerIsActive && requests) next = MonotonicTime.Min(next, nextRequest);
+        if (phase == Phase.Querying && seen.Now < waitsSince + MaxWait)
             next = MonotonicTime.Min(next, waitsSince + MaxWait);
         if (named.Ungranted.Count > 0 && seen.Now < named.NextGrant) next = MonotonicTime.Min(next, named.NextGrant);
         if (unserved is { } idle && seen.Now < idle.GiveAt) next = MonotonicTime.Min(next, idle.GiveAt);

@@ -6,7 +6,7 @@ internal readonly record struct SharingSituation
     public required MonotonicTime Now { get; init; }
 
     /// <summary>The peer's current generation.</summary>
-    public required uint PeerLife { get; init; }
+    public required uint PeerGeneration { get; init; }
 
     /// <summary>Until its status is <c>active</c>, the peer acquires nothing and ignores resource messages.</summary>
     public required bool PeerIsActive { get; init; }

@@ -3,7 +3,7 @@ namespace Ha.Core.Compatibility.Keepalived;
 /// <summary>A line of keepalived.conf with its block. Reading a setting records its outcome in the report.</summary>
 internal sealed class Statement(string file, int line, ImmutableArray<string> tokens, ImportReport report)
 {
-    private readonly HashSet<string> asked = new(StringComparer.Ordinal);
+    private readonly HashSet<string> queried = new(StringComparer.Ordinal);
 
     public string File => file;
 
@@ -21,11 +21,11 @@ internal sealed class Statement(string file, int line, ImmutableArray<string> to
 
     /// <summary>A keyword that is valid in this block and resembles the given one.</summary>
     public string? Suggest(string keyword, IEnumerable<string> others) =>
-        report.Names.Find(keyword, asked.Order(StringComparer.Ordinal).Concat(others));
+        report.Names.Find(keyword, queried.Order(StringComparer.Ordinal).Concat(others));
 
     public List<Statement> All(params string[] keywords)
     {
-        asked.UnionWith(keywords);
+        queried.UnionWith(keywords);
         return Children.FindAll(child => keywords.Contains(child.Keyword));
     }
 

@@ -94,12 +94,12 @@ internal sealed class TrackImport
         var line = block.Take("process", "a check of type process");
         if (line?.Text() is not { } name) return null;
         if (line.Tokens.Length > 2) line.NotSupported("only the name is compared; use a check with 'pgrep -f'");
-        var least = block.Take("quorum", "the parameter least")?.Number(1, 1000);
+        var min = block.Take("quorum", "the parameter least")?.Number(1, 1000);
         var delay = block.Take("delay", "rise and fall")?.Seconds(0, 49);
         int Probes(string keyword, string target) =>
             1 + (int)Math.Ceiling((block.Take(keyword, target)?.Seconds(0, 49) ?? delay ?? default) / PollInterval);
         return Polled(
-            CheckKind.Process, (CheckParameters.Name, name.Split('/')[^1]), (CheckParameters.MinProcesses, $"{least}"))
+            CheckKind.Process, (CheckParameters.Name, name.Split('/')[^1]), (CheckParameters.MinProcesses, $"{min}"))
             with { Rise = Probes("fork_delay", "rise"), Fall = Probes("terminate_delay", "fall") };
     }
 

@@ -248,7 +248,7 @@ internal sealed record ResourceSet(XElement Element, List<string> Resources, boo
         {
             if (document.Resolve(element) is not { } set) continue;
             List<string> resources = [.. CibDocument.Children(set, "resource_ref")
-                .Select(one => (string?)one.Attribute("id")).OfType<string>()
+                .Select(child => (string?)child.Attribute("id")).OfType<string>()
                 .SelectMany(one => document.ExpandId(one))];
             sets.Add(new ResourceSet(set, resources, document.Flag(set, "sequential", true),
                 document.Flag(set, "require-all", true)));

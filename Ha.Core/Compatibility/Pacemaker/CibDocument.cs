@@ -87,13 +87,14 @@ internal sealed class CibDocument
         foreach (var tag in Children(Section(configuration, "tags"), "tag"))
         {
             if ((string?)tag.Attribute("id") == id)
-                return [.. Children(tag, "obj_ref").Select(one => (string?)one.Attribute("id")).OfType<string>()];
+                return [.. Children(tag, "obj_ref").Select(element => (string?)element.Attribute("id"))
+                    .OfType<string>()];
         }
 
         if (ById(id)?.Name.LocalName != "template") return [id];
         return [.. Section(configuration, "resources").Descendants()
-            .Where(one => (string?)one.Attribute("template") == id)
-            .Select(one => (string?)one.Attribute("id")).OfType<string>()];
+            .Where(element => (string?)element.Attribute("template") == id)
+            .Select(element => (string?)element.Attribute("id")).OfType<string>()];
     }
 
     public XElement? ById(string id) => byId.GetValueOrDefault(id);
@@ -111,7 +112,7 @@ internal sealed class CibDocument
         }
 
         ReportUnknown(element, "nvpair", "rule");
-        var rule = Children(element, "rule").Select(Resolve).FirstOrDefault(one => one is not null);
+        var rule = Children(element, "rule").Select(Resolve).FirstOrDefault(child => child is not null);
         return new AttributeSet((string?)element.Attribute("id") ?? "", Score(element, "score", 0),
             rule is null ? null : CibRules.Read(this, rule), values.ToImmutable());
     }

@@ -31,7 +31,7 @@ internal static class CibNodes
                 Id = id, Name = name, IsCoordinator = id == coordinator,
                 Attributes = document.Sets(element, "instance_attributes"),
             };
-            var state = states.FirstOrDefault(one => (string?)one.Attribute("id") == id);
+            var state = states.FirstOrDefault(child => (string?)child.Attribute("id") == id);
             nodes.Add(state is null ? node : Join(document, node, state));
         }
 

@@ -73,7 +73,8 @@ internal static class CibResources
         foreach (var operation in sources.Skip(1).SelectMany(source => Operations(document, source)))
         {
             // The primitive's own operations override those of its template.
-            if (!operations.Take(own).Any(one => one.Name == operation.Name && one.IntervalMs == operation.IntervalMs))
+            if (!operations.Take(own)
+                .Any(other => other.Name == operation.Name && other.IntervalMs == operation.IntervalMs))
                 operations.Add(operation);
         }
 
@@ -119,8 +120,9 @@ internal static class CibResources
         }
 
         // Attributes of the element itself win over its attribute sets.
-        var own = element.Attributes().Where(one => one.Name.LocalName is not ("id" or "name" or "interval"))
-            .Select(one => KeyValuePair.Create(one.Name.LocalName, one.Value));
+        var own = element.Attributes()
+            .Where(attribute => attribute.Name.LocalName is not ("id" or "name" or "interval"))
+            .Select(attribute => KeyValuePair.Create(attribute.Name.LocalName, attribute.Value));
         return new OperationModel
         {
             Id = (string?)element.Attribute("id") ?? "", Name = name, IntervalMs = milliseconds,

@@ -9,7 +9,7 @@ internal static class CibStatus
     public static ImmutableArray<XElement> NodeStates(CibDocument document, XElement status)
     {
         document.ReportUnknown(status, "node_state", "tickets");
-        foreach (var ticket in CibDocument.Children(status, "tickets").SelectMany(one => one.Elements()))
+        foreach (var ticket in CibDocument.Children(status, "tickets").SelectMany(element => element.Elements()))
             document.Findings.Add(ticket, "was ignored because tickets are not supported");
         return [.. CibDocument.Children(status, "node_state")];
     }
@@ -23,7 +23,7 @@ internal static class CibStatus
             foreach (var element in CibDocument.Children(resources, "lrm_resource"))
             {
                 if ((string?)element.Attribute("id") is not { } id) continue;
-                var records = CibDocument.Children(element, "lrm_rsc_op").Select(one => Record(document, one))
+                var records = CibDocument.Children(element, "lrm_rsc_op").Select(child => Record(document, child))
                     .OfType<OperationRecord>();
                 histories.Add(new ResourceHistory
                 {
@@ -32,8 +32,8 @@ internal static class CibStatus
                     Agent = new AgentName((string?)element.Attribute("class") ?? "",
                         (string?)element.Attribute("provider") ?? "", (string?)element.Attribute("type") ?? ""),
                     // A recurring operation keeps its call id, so the time of the last change breaks ties.
-                    Operations = [.. records.OrderBy(one => one.CallId < 0 ? int.MaxValue : one.CallId)
-                        .ThenBy(one => one.LastChange ?? DateTimeOffset.UnixEpoch)],
+                    Operations = [.. records.OrderBy(record => record.CallId < 0 ? int.MaxValue : record.CallId)
+                        .ThenBy(record => record.LastChange ?? DateTimeOffset.UnixEpoch)],
                 });
             }
         }
@@ -46,10 +46,10 @@ internal static class CibStatus
         var counts = ImmutableArray.CreateBuilder<FailCount>();
         foreach (var state in states)
         {
-            var pairs = CibDocument.Children(state, "transient_attributes").SelectMany(one => one.Descendants())
-                .Where(one => one.Name.LocalName == "nvpair")
-                .Select(one => (
-                    Name: (string?)one.Attribute("name") ?? "", Value: (string?)one.Attribute("value") ?? ""))
+            var pairs = CibDocument.Children(state, "transient_attributes").SelectMany(element => element.Descendants())
+                .Where(element => element.Name.LocalName == "nvpair")
+                .Select(element => (
+                    Name: (string?)element.Attribute("name") ?? "", Value: (string?)element.Attribute("value") ?? ""))
                 // The last duplicate wins.
                 .Reverse().DistinctBy(one => one.Name).Reverse().ToList();
             foreach (var (name, value) in pairs)

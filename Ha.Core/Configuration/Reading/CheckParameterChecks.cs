@@ -31,16 +31,16 @@ internal sealed class CheckParameterChecks(DocumentFindings findings)
         foreach (var (name, value) in check.Parameters)
         {
             var here = Pointer.To(pointer, name);
-            if (known.FirstOrDefault(one => one.Name == name) is { } parameter)
+            if (known.FirstOrDefault(other => other.Name == name) is { } parameter)
                 Value(here, parameter, value);
             else
                 findings.Error(here, $"a health check of type {kind} has no parameter {Quote(name)}",
-                    findings.Nearest(name, known.Select(one => one.Name)) is { } near ? $"rename it to `\"{near}\"`"
+                    findings.Nearest(name, known.Select(other => other.Name)) is { } near ? $"rename it to `\"{near}\"`"
                         : known.IsEmpty ? "remove it"
-                        : $"remove it (allowed parameters: {string.Join(", ", known.Select(one => one.Name))})");
+                        : $"remove it (allowed parameters: {string.Join(", ", known.Select(other => other.Name))})");
         }
 
-        foreach (var missing in known.Where(one => one.Required && !check.Parameters.ContainsKey(one.Name)))
+        foreach (var missing in known.Where(other => other.Required && !check.Parameters.ContainsKey(other.Name)))
         {
             findings.Missing(pointer, $"required parameter {Quote(missing.Name)} is missing",
                 $"add `\"{missing.Name}\"`, for example `\"{missing.Example}\"`");
@@ -152,9 +152,9 @@ internal sealed class CheckParameterChecks(DocumentFindings findings)
 
     private void Dns(string pointer, ImmutableSortedDictionary<string, string> values)
     {
-        if (!values.TryGetValue(CheckParameters.Answer, out var answer) || !IsAddress(answer)) return;
+        if (!values.TryGetValue(CheckParameters.Answer, out var response) || !IsAddress(response)) return;
         var record = values.GetValueOrDefault(CheckParameters.Record, "a");
-        if (record != (answer.Contains(':', StringComparison.Ordinal) ? "aaaa" : "a"))
+        if (record != (response.Contains(':', StringComparison.Ordinal) ? "aaaa" : "a"))
             findings.Error(Pointer.To(pointer, CheckParameters.Answer),
                 $"the expected address does not match record type {record}",
                 "correct the address or `record` (for types other than a and aaaa, any response is accepted)");

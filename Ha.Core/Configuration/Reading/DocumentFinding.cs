@@ -34,7 +34,7 @@ internal sealed class DocumentFindings
     /// <summary>The known name that was most likely meant; null when none is near.</summary>
     public string? Nearest(string name, IEnumerable<string> known) => more ? null : nearest.Find(name, known);
 
-    public bool Has(string pointer) => all.Exists(one => one.Pointer == pointer);
+    public bool Has(string pointer) => all.Exists(finding => finding.Pointer == pointer);
 
     public void Error(string pointer, string problem, string advice)
     {
@@ -46,7 +46,7 @@ internal sealed class DocumentFindings
     public void Missing(string pointer, string problem, string advice)
     {
         var within = pointer + "/";
-        if (!all.Exists(one => one.Pointer.StartsWith(within, StringComparison.Ordinal)))
+        if (!all.Exists(finding => finding.Pointer.StartsWith(within, StringComparison.Ordinal)))
             Error(pointer, problem, advice);
     }
 

@@ -65,8 +65,8 @@ public sealed class ProposedConfiguration
     internal static CommandRejection RefusalOf(ConfigurationReading reading)
     {
         ImmutableArray<ProblemError> errors = [.. reading.Findings
-            .Where(one => one.Severity == FindingSeverity.Error)
-            .Select(one => new ProblemError(one.Pointer, $"{one.Problem}; {one.Advice}"))];
+            .Where(finding => finding.Severity == FindingSeverity.Error)
+            .Select(finding => new ProblemError(finding.Pointer, $"{finding.Problem}; {finding.Advice}"))];
         return new(RejectionCode.InvalidConfiguration,
             $"the configuration has {errors.Length} {(errors.Length == 1 ? "error" : "errors")} "
                 + $"and was not applied: {FirstErrors(reading)}") { Errors = errors };
@@ -74,7 +74,7 @@ public sealed class ProposedConfiguration
 
     internal static string FirstErrors(ConfigurationReading reading)
     {
-        var errors = reading.Findings.Where(one => one.Severity == FindingSeverity.Error).ToList();
+        var errors = reading.Findings.Where(finding => finding.Severity == FindingSeverity.Error).ToList();
         return string.Join("; ", errors.Take(3)) + (errors.Count > 3 ? $"; and {errors.Count - 3} more" : "");
     }
 }

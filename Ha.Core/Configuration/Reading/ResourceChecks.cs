@@ -168,7 +168,7 @@ internal static class ResourceChecks
         string at, ConfiguredResource resource, OperationDefaults? defaults, DocumentFindings findings)
     {
         if (resource.Meta?.FailureTimeout is not { } expiry || expiry == TimeSpan.Zero) return;
-        var longest = resource.Operations.Select(one => one.Timeout).Append(defaults?.Timeout)
+        var longest = resource.Operations.Select(other => other.Timeout).Append(defaults?.Timeout)
             .Max() ?? TimeSpan.FromSeconds(60);
         if (expiry > longest) return;
         findings.Warning(at + "/meta/failureTimeout",

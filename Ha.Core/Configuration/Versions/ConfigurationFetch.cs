@@ -28,13 +28,13 @@ internal sealed class ConfigurationFetch
     public MonotonicTime Progress { get; private set; }
 
     /// <summary>When to request the missing chunks again.</summary>
-    public MonotonicTime AskAgain { get; private set; }
+    public MonotonicTime RetryAt { get; private set; }
 
     /// <summary>The number of the <see cref="Driver.ReadDocument"/> that validates it; 0 during the download.</summary>
     public long Reading { get; private set; }
 
     /// <summary>Stops the retries, because the download is complete.</summary>
-    public void BeginReading(long number) => (Reading, AskAgain) = (number, MonotonicTime.Never);
+    public void BeginReading(long number) => (Reading, RetryAt) = (number, MonotonicTime.Never);
 
     /// <summary>Whether all requested chunks have arrived.</summary>
     public bool IsAnswered => awaited == 0;
@@ -45,7 +45,7 @@ internal sealed class ConfigurationFetch
         var all = transfer.Fetch(Peer, Version, Hash);
         var request = all with { Missing = [.. all.Missing.Take(Window)] };
         awaited = request.Missing.Length;
-        AskAgain = now + pause;
+        RetryAt = now + pause;
         return request;
     }
 

@@ -113,7 +113,8 @@ public sealed record ConfigurationHistory
     public ConfigurationOffer? Offer() => Current is not { } current ? null
         : new(current.Version, current.Hash,
             [.. Records.Reverse().Skip(1).Select(record => new ConfigurationAncestor(record.Version, record.Hash))
-                .Concat(current.Ancestors).Distinct().OrderByDescending(one => one.Version).Take(MaxAncestors)]);
+                .Concat(current.Ancestors).Distinct().OrderByDescending(ancestor => ancestor.Version)
+                .Take(MaxAncestors)]);
 
     public ConfigurationRelation Compare(ConfigurationOffer offer)
     {

@@ -17,7 +17,8 @@ internal static class ConfigurationChoice
 {
     /// <param name="members">All members, the coordinator first.</param>
     public static RunningContent Choose(IReadOnlyCollection<RunningContent> members) => members
-        .OrderBy(one => one.CanFollow).ThenByDescending(one => one.Serves).ThenByDescending(one => one.Runs.Version)
+        .OrderBy(content => content.CanFollow).ThenByDescending(content => content.Serves)
+        .ThenByDescending(content => content.Runs.Version)
         .First();
 
     public static bool IsSame(ConfigurationOffer one, ConfigurationOffer other) =>

@@ -68,7 +68,7 @@ internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep s
         {
             if (offer.Version == newest.Offer.Version ? offer.Hash == newest.Offer.Hash
                 : offer.Version <= Imported || ancestors.Count == 0
-                    || offer.Version < ancestors.Min(one => one.Version)
+                    || offer.Version < ancestors.Min(ancestor => ancestor.Version)
                     || ancestors.Contains(new ConfigurationAncestor(offer.Version, offer.Hash))) continue;
             var other = new ConfigurationAncestor(offer.Version, offer.Hash);
             // A version that is already listed adds nothing to compare.
@@ -80,7 +80,7 @@ internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep s
                     Peer = node,
                     Other = other,
                 }
-                : found.Other == other || found.Further.Any(one => one.Has == other) ? found
+                : found.Other == other || found.Further.Any(candidate => candidate.Has == other) ? found
                 : found with { Further = found.Further.Add(new ConflictingNode(node, other)) };
         }
 

@@ -32,7 +32,7 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
     public ConfigurationOrigin? Origin => History.Current is { } current
         ? new(current.Actor, current.At, current.Reason) : null;
 
-    public MonotonicTime NextDeadline => fetch?.AskAgain ?? MonotonicTime.Never;
+    public MonotonicTime NextDeadline => fetch?.RetryAt ?? MonotonicTime.Never;
 
     private ReadOnlyMemory<byte> DocumentText
     {
@@ -84,7 +84,7 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
 
     public void RepeatFetches()
     {
-        if (fetch is { } wanted && step.At >= wanted.AskAgain)
+        if (fetch is { } wanted && step.At >= wanted.RetryAt)
         {
             if (step.At - wanted.Progress > FetchTimeout
                 && events.MayRepeat(EventKind.ConfigurationRefused, wanted.Peer, out var more))
@@ -93,19 +93,19 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
                     ReplicationMessages.ReplicationStalled(wanted.Peer, wanted.Version.ToString(), more));
             }
 
-            documents.Ask(wanted);
+            documents.SendRequest(wanted);
         }
     }
 
-    public void AnswerFetch(Peer from, ConfigurationRequest request)
+    public void ServeFetch(Peer from, ConfigurationRequest request)
     {
         if (request.Missing.IsDefault) return;
-        var (version, hash, asked) = Given is { } given && given.Hash == request.Hash
+        var (version, hash, requested) = Given is { } given && given.Hash == request.Hash
             ? (given.Version, given.Hash, given.Text)
             : Borrowed is { } other && other.Offer.Hash == request.Hash
             ? (other.Offer.Version, other.Offer.Hash, other.Text)
             : (OwnOffer.Version, OwnOffer.Hash, DocumentText);
-        if (!asked.IsEmpty) documents.Answer(from, request, version, hash, asked);
+        if (!requested.IsEmpty) documents.Serve(from, request, version, hash, requested);
     }
 
     /// <returns>False if it is not the document that is being fetched.</returns>
@@ -148,7 +148,7 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
             && FindPeer(nodes.AgreedView, fetch.Peer) is not null) return;
         if (FindPeer(nodes.AgreedView, wanted.Node) is null) return;
         fetch = new ConfigurationFetch(wanted.Node, offer.Version, offer.Hash, step.At);
-        documents.Ask(fetch);
+        documents.SendRequest(fetch);
     }
 
     private Peer? FindPeer(MembershipView among, string name) =>

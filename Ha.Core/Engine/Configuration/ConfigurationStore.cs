@@ -96,7 +96,7 @@ internal sealed class ConfigurationStore
     public void ReceiveRequest(Peer from, in HeartbeatMessage message)
     {
         if (transport.TryRead(message, EngineJson.Default.ConfigurationRequest, from, out var request))
-            replication.AnswerFetch(from, request);
+            replication.ServeFetch(from, request);
     }
 
     public void ReceiveChunk(Peer from, in HeartbeatMessage message)

@@ -29,7 +29,7 @@ internal sealed class ContentChoice(EngineStep step, NodeTable nodes, MessageSen
 
         if (!nodes.HaveAllReports()) return null;
         var members = RunningContents(own);
-        if (Current is not null && members.Exists(one => ConfigurationChoice.IsSame(one.Runs, Current.Offer)))
+        if (Current is not null && members.Exists(content => ConfigurationChoice.IsSame(content.Runs, Current.Offer)))
             return Current;
         var chosen = ConfigurationChoice.Choose(members);
         Current = new HeldContent(chosen.Node, chosen.Runs);
@@ -42,7 +42,7 @@ internal sealed class ContentChoice(EngineStep step, NodeTable nodes, MessageSen
         var found = new List<RunningContent>
         {
             new(nodes.LocalName, own,
-                Serves([.. local.All.Select(one => one.Report(step.At))]), CanFollow: true),
+                Serves([.. local.All.Select(resource => resource.Report(step.At))]), CanFollow: true),
         };
         foreach (var peer in nodes.Peers)
         {
@@ -53,7 +53,7 @@ internal sealed class ContentChoice(EngineStep step, NodeTable nodes, MessageSen
         return found;
     }
 
-    private bool Serves(ImmutableArray<ResourceReport> resources) => resources.Any(one =>
-        one.State is ResourceState.Started or ResourceState.Failed
-        && running.Active.GroupOf(one.Id) is not { IsClone: true });
+    private bool Serves(ImmutableArray<ResourceReport> resources) => resources.Any(report =>
+        report.State is ResourceState.Started or ResourceState.Failed
+        && running.Active.GroupOf(report.Id) is not { IsClone: true });
 }

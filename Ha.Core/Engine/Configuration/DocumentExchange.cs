@@ -16,7 +16,7 @@ internal sealed class DocumentExchange(EngineOptions options, EngineStep step, N
 
     public ClusterFacts Facts => new(nodes.Names, options.Deadtime, options.Keepalive, options.HasWatchdog);
 
-    public void Ask(ConfigurationFetch wanted)
+    public void SendRequest(ConfigurationFetch wanted)
     {
         var request = wanted.NextRequest(step.At, options.RepeatPause);
         if (nodes.Peers.FirstOrDefault(peer => peer.Name == wanted.Peer) is not { } holder) return;
@@ -26,7 +26,7 @@ internal sealed class DocumentExchange(EngineOptions options, EngineStep step, N
         sender.Send(holder);
     }
 
-    public void Answer(
+    public void Serve(
         Peer to, ConfigurationRequest request, ConfigurationVersion version, string hash, ReadOnlyMemory<byte> document)
     {
         var few = request with { Missing = [.. request.Missing.Take(ConfigurationFetch.Window)] };
@@ -47,7 +47,7 @@ internal sealed class DocumentExchange(EngineOptions options, EngineStep step, N
         switch (result.Outcome)
         {
             case ChunkOutcome.Kept when wanted.IsAnswered:
-                Ask(wanted);
+                SendRequest(wanted);
                 break;
             case ChunkOutcome.Complete:
                 return result.Text;

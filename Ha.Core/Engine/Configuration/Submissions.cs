@@ -17,7 +17,7 @@ internal sealed class Submissions(
 {
     private const string ChangeInProgress = "another configuration change is in progress; retry when it has finished";
 
-    public MonotonicTime NextDeadline => commands.Awaited?.Fetch.AskAgain ?? MonotonicTime.Never;
+    public MonotonicTime NextDeadline => commands.Awaited?.Fetch.RetryAt ?? MonotonicTime.Never;
 
     public CommandRejection? Refuse(OperatorCommand command, ProposedConfiguration? proposed)
     {
@@ -28,7 +28,8 @@ internal sealed class Submissions(
         if (command.ExpectedVersion is null)
             return new(RejectionCode.Malformed, "a configuration change requires the version that it is based on");
         if (replication.Given is not null
-            && commands.All.Any(one => one.Id == replication.Given.Operation && !CommandTracker.IsFinal(one)))
+            && commands.All.Any(operation =>
+                operation.Id == replication.Given.Operation && !CommandTracker.IsFinal(operation)))
             return new(RejectionCode.Busy, ChangeInProgress);
         proposed ??= ProposedConfiguration.Read(document, documents.Facts, replication.History.Current?.Document);
         if (proposed.Refusal is { } invalid) return invalid;
@@ -60,16 +61,16 @@ internal sealed class Submissions(
         var wanted = new ConfigurationFetch(
             from.Name, VersionOf(message.Command.ExpectedVersion), message.DocumentHash ?? "", step.At);
         commands.Awaited = new AwaitedDocument(message, wanted);
-        documents.Ask(wanted);
+        documents.SendRequest(wanted);
     }
 
     /// <summary>Requests a missing configuration again, or fails its command on timeout.</summary>
     public void Repeat()
     {
-        if (commands.Awaited is not { } waiting || step.At < waiting.Fetch.AskAgain) return;
+        if (commands.Awaited is not { } waiting || step.At < waiting.Fetch.RetryAt) return;
         if (nodes.IsCoordinator && step.At - waiting.Fetch.Progress <= ConfigurationReplication.FetchTimeout)
         {
-            documents.Ask(waiting.Fetch);
+            documents.SendRequest(waiting.Fetch);
             return;
         }
 
@@ -134,7 +135,8 @@ internal sealed class Submissions(
             is { } unfollowed) return unfollowed;
         if (replication.Given is not null
             && commands.All.Any(
-                one => one.Id == replication.Given.Operation && !CommandTracker.IsFinal(one))) return null;
+                operation => operation.Id == replication.Given.Operation && !CommandTracker.IsFinal(operation)))
+                return null;
         // The coordinator may lack a version that was active during its absence.
         replication.Given = kept is null ? null : new SubmittedDocument(
             "", VersionOf(command.ExpectedVersion), kept.Hash, ConfigurationText.Write(kept.Document));
@@ -186,9 +188,9 @@ internal sealed class Submissions(
 
         // An earlier version may not be valid with the current ha.cf.
         var kept = new ConfigurationFetch(nodes.LocalName, version, "", step.At);
-        var asked = new CommandMessage(id, command, commands.All.First(one => one.Id == id).RequestedAt);
-        commands.Awaited = new AwaitedDocument(asked, kept);
-        commands.Remember(CommandTracker.Describe(asked, CommandState.Queued));
+        var request = new CommandMessage(id, command, commands.All.First(operation => operation.Id == id).RequestedAt);
+        commands.Awaited = new AwaitedDocument(request, kept);
+        commands.Remember(CommandTracker.Describe(request, CommandState.Queued));
         documents.Read(kept, text, heldBefore: true, replication.History.Current?.Document);
     }
 

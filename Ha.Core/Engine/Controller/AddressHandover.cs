@@ -20,7 +20,8 @@ internal sealed class AddressHandover(EngineOptions options, RunningConfiguratio
         var opposite = isStop ? OperationKind.Start : OperationKind.Stop;
         var graph = transition.Running.Graph;
         if (!ReferenceEquals(index.Graph, graph))
-            index = (graph, graph.Actions.ToLookup(static one => (one.Kind, one.Resource), static one => one.Node));
+            index = (graph, graph.Actions.ToLookup(static candidate => (candidate.Kind, candidate.Resource),
+                static candidate => candidate.Node));
         var other = index.Nodes![(opposite, action.Resource)].FirstOrDefault(node => node != action.Node);
         if (isStop) return other is not null && MayDrain(action, cluster.State(now)) ? other : null;
         if (other is not null && Drains(other, action.Resource)) return other;

@@ -262,7 +262,7 @@ internal sealed class ClusterController
 
     private string? WhyNothingIsDecided() =>
         Cluster.FindUndecided() is { } undecided ? Cluster.WhyUndecided(undecided).Text
-        : stalls.FindUnconfirmed() is { } unheard ? stalls.WhyUnconfirmed(unheard) : fencing.WhyNothingMayStart();
+        : stalls.FindUnconfirmed() is { } silent ? stalls.WhyUnconfirmed(silent) : fencing.WhyNothingMayStart();
 
     // While the state of some nodes is unknown, only the services on the others are kept running.
     private void KeepRunning(ImmutableArray<OpenNode> open)

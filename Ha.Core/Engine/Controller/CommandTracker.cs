@@ -71,9 +71,9 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     /// <summary>On a new coordinator, fails the commands that were still queued on the old one.</summary>
     public void TakeOver()
     {
-        foreach (var operation in All.Where(one => one.State == CommandState.Queued
-            && one.Id != Awaited?.Message.OperationId
-            && Forwarded.All(command => command.OperationId != one.Id)).ToList())
+        foreach (var operation in All.Where(other => other.State == CommandState.Queued
+            && other.Id != Awaited?.Message.OperationId
+            && Forwarded.All(command => command.OperationId != other.Id)).ToList())
         {
             End(operation.Id, CommandState.Failed, CommandResultMessages.CommandResultCoordinatorChanged());
         }
@@ -84,10 +84,10 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
             ? steps : steps.Add(new CommandStep(action.Title, StepState.Running, step.Now.Wall, null, "")));
 
     public void NoteStepEnd(TransitionAction action, bool succeeded, string detail) =>
-        UpdateSteps([action], (steps, one) =>
+        UpdateSteps([action], (steps, other) =>
         {
             var index = steps.ToList()
-                .FindLastIndex(step => step.Title == one.Title && step.State == StepState.Running);
+                .FindLastIndex(step => step.Title == other.Title && step.State == StepState.Running);
             return index < 0 ? steps : steps.SetItem(index, steps[index] with
             {
                 State = succeeded ? StepState.Succeeded : StepState.Failed,
@@ -115,7 +115,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
 
     public void Remember(CommandSnapshot operation)
     {
-        All.RemoveAll(one => one.Id == operation.Id);
+        All.RemoveAll(command => command.Id == operation.Id);
         All.Insert(0, operation);
         if (All.Count > ClusterSnapshot.MaxOperations)
             All.RemoveAt(All.FindLastIndex(IsFinal) is var last and >= 0 ? last : All.Count - 1);
@@ -129,7 +129,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     /// <summary>Ends a command. A failed command leaves no intent behind.</summary>
     public void End(string id, CommandState state, Message result)
     {
-        var index = All.FindIndex(one => one.Id == id);
+        var index = All.FindIndex(operation => operation.Id == id);
         if (index < 0) return;
         var ended = All[index] with { State = state, Detail = result.Text, FinishedAt = step.Now.Wall };
         All[index] = ended;
@@ -150,9 +150,9 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     /// <summary>Replaces this node's list with the coordinator's.</summary>
     public void Follow(ImmutableArray<CommandSnapshot> known)
     {
-        All.RemoveAll(one => !manual.IsOwn(one.Id));
+        All.RemoveAll(command => !manual.IsOwn(command.Id));
         All.AddRange(known);
-        Forwarded.RemoveAll(one => known.Any(operation => operation.Id == one.OperationId));
+        Forwarded.RemoveAll(command => known.Any(operation => operation.Id == command.OperationId));
     }
 
     // Fence and start-alone commands are listed only by the node that runs them.
@@ -173,11 +173,11 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     }
 
     // Omits commands that await something else: fence devices, a Heartbeat peer, or the end of a drain.
-    private List<CommandSnapshot> Running() => [.. All.Where(one =>
-        one.State == CommandState.Running && !manual.IsInProgress(one.Id)
-        && sharing.Agreement?.IsInProgress(one.Id) != true
-        && !(one.Command is { Kind: CommandKind.Standby, Node: { } node } && cluster.HasClientsLeft(node)
-            && !switchovers.IsRolledBack(one.Id)))];
+    private List<CommandSnapshot> Running() => [.. All.Where(command =>
+        command.State == CommandState.Running && !manual.IsInProgress(command.Id)
+        && sharing.Agreement?.IsInProgress(command.Id) != true
+        && !(command.Command is { Kind: CommandKind.Standby, Node: { } node } && cluster.HasClientsLeft(node)
+            && !switchovers.IsRolledBack(command.Id)))];
 
     private void ForgetEnded() => switchovers.Forget(
         id => !All.Exists(operation => operation.Id == id && operation.State == CommandState.Running));
@@ -188,7 +188,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         if (command is Command.Reconfigure) return FindRejections();
         foreach (var group in CommandRules.GroupsConcerned(command, running.Active.Groups))
         {
-            var reason = placements.FirstOrDefault(one => one.Group == group.Id)?.Reason
+            var reason = placements.FirstOrDefault(placement => placement.Group == group.Id)?.Reason
                 ?? PlacementMessages.PlacementPending().Text;
             var missing = command switch
             {
@@ -198,7 +198,8 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
                     CommandResultMessages.CommandResultNotRunning(group.Id, node, reason),
                 Command.Move { To: var node } when !cluster.IsComplete(group.Id, node) =>
                     CommandResultMessages.CommandResultNotRunning(group.Id, node, reason),
-                Command.Cleanup when placements.Any(one => one.Group == group.Id && (one.Node is null || one.Blocked))
+                Command.Cleanup when placements.Any(
+                    placement => placement.Group == group.Id && (placement.Node is null || placement.Blocked))
                     => CommandResultMessages.CommandResultStillFailed(group.Id, reason),
                 _ => null,
             };

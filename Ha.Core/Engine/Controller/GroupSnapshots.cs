@@ -19,7 +19,7 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
         var placement = ReadPlacement(group.Id, place);
         var resources = ImmutableArray.CreateRange(group.Resources, ReadResource);
         ImmutableArray<string> active = [.. nodes.Names.Where(node =>
-            resources.Any(one => one.Nodes.Any(on => on.Node == node && IsRunning(on.State))))];
+            resources.Any(resource => resource.Nodes.Any(on => on.Node == node && IsRunning(on.State))))];
         var state = StateOf(group, resources, active, placement);
         var since = times.OfGroup(group.Id, state, active, now.Wall);
         var instanceStart = group.IsClone ? times.OfClone(group.Id, nodes.Names, resources, now.Wall) : null;
@@ -61,7 +61,7 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
         var decided = nodes.IsCoordinator ? scheduler.Placements : nodes.CoordinatorReport?.Placements ?? [];
         // In configured order, unless they were decided for another version.
         if (place < decided.Length && decided[place].Group == group) return decided[place];
-        return decided.FirstOrDefault(one => one.Group == group)
+        return decided.FirstOrDefault(placement => placement.Group == group)
             ?? new GroupPlacement(group, [], Blocked: false, WhyUndecided().Text);
     }
 
@@ -100,7 +100,7 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
     private static GroupState StateOf(ResourceGroup group, ImmutableArray<ResourceSnapshot> resources,
         ImmutableArray<string> active, GroupPlacement placement)
     {
-        var states = resources.SelectMany(one => one.Nodes).Select(on => on.State).ToList();
+        var states = resources.SelectMany(resource => resource.Nodes).Select(on => on.State).ToList();
         if (states.Any(state => state is ResourceState.Starting or ResourceState.Stopping)) return GroupState.Moving;
         if (active.Length > 1 && !group.IsClone) return GroupState.Conflict;
         if (states.Contains(ResourceState.Failed)) return placement.Blocked ? GroupState.Blocked : GroupState.Failed;
@@ -113,7 +113,7 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
         // A clone is whole when it runs wherever it belongs, anything else when all of it runs where it is.
         var where = group.IsClone ? [.. active.Union(placement.Nodes)] : active;
         var complete = where.All(node => resources
-            .All(one => one.Nodes.Any(on => on.Node == node && on.State == ResourceState.Started)));
+            .All(resource => resource.Nodes.Any(on => on.Node == node && on.State == ResourceState.Started)));
         return complete ? GroupState.Active : GroupState.Partial;
     }
 }

@@ -22,15 +22,16 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
         var reported = ImmutableArray.CreateBuilder<HealthBan>();
         foreach (var group in bans.Select(ban => ban.Group).Distinct())
         {
-            if (placements.FirstOrDefault(one => one.Group == group) is not { Node: { } node } placement) continue;
+            if (placements.FirstOrDefault(other => other.Group == group) is not { Node: { } node } placement) continue;
             // No event while it is unknown whether another node is healthier.
             if (bans.FirstOrDefault(ban => ban.Group == group && ban.Node == node)
                 is not { Cause: HealthBanCause.Unhealthy } ban
-                || waiting.Any(one => one.Group == group && one.Cause == HealthBanCause.Failing)) continue;
+                || waiting.Any(other => other.Group == group && other.Cause == HealthBanCause.Failing)) continue;
             var reason = PlacementMessages.PlacementCheckOverruled(placement.Reason, ban.Check);
             placements = placements.Replace(placement, placement with { Reason = reason.Text });
             reported.Add(ban);
-            if (overruled.Any(one => one.Group == group && one.Node == node && one.Check == ban.Check)) continue;
+            if (overruled.Any(other => other.Group == group && other.Node == node && other.Check == ban.Check))
+                continue;
             events.Emit(EventKind.CheckOverruled, EventSeverity.Critical, group,
                 GroupStateMessages.GroupCheckOverruled(group, node, ban.Check));
         }
@@ -41,7 +42,8 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
 
     public GroupPlacement WithNextTry(GroupPlacement placement, ImmutableArray<ScheduledRetry> all)
     {
-        if (all.IsEmpty || all.Where(one => one.Group == placement.Group).MinBy(one => one.WaitMs) is not { } next)
+        if (all.IsEmpty || all.Where(retry => retry.Group == placement.Group).MinBy(retry => retry.WaitMs)
+            is not { } next)
             return placement;
         return placement with
         {
@@ -53,7 +55,7 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
     /// <summary>Wakes the coordinator when a try is due.</summary>
     public void PlanNextTry(ImmutableArray<ScheduledRetry> all)
     {
-        if (step.At >= nextTry && all.FirstOrDefault(one => one.WaitMs == 0) is { } due)
+        if (step.At >= nextTry && all.FirstOrDefault(retry => retry.WaitMs == 0) is { } due)
             step.NoteCause(TransitionMessages.TransitionRetryDueCause(due.Group, due.Node));
         nextTry = MonotonicTime.Never;
         foreach (var one in all)
@@ -103,7 +105,7 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
             if (Retries.Contains(placement.Group) || !ended.Graph.Actions.Any(action =>
                 action.Group == placement.Group && PlanSummary.Changes(action))) continue;
             // A newer configuration may have removed the group.
-            if (running.Active.Groups.FirstOrDefault(one => one.Id == placement.Group) is not { } group) continue;
+            if (running.Active.Groups.FirstOrDefault(other => other.Id == placement.Group) is not { } group) continue;
             var missing = Missing(group, placement);
             if (placement.Node is not null && missing.Length > 0)
             {
@@ -124,7 +126,7 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
     }
 
     private bool RunsWhereItBelongs(GroupPlacement placement) =>
-        running.Active.Groups.First(one => one.Id == placement.Group).Resources
+        running.Active.Groups.First(group => group.Id == placement.Group).Resources
             .All(resource => placement.Nodes.All(node =>
                 cluster.ReportOf(options.Nodes.IndexOf(node), resource.Id) is { State: ResourceState.Started }));
 

@@ -30,9 +30,9 @@ internal sealed class HeartbeatMoves(NodeTable nodes, RunningConfiguration runni
 
         if (command.Kind == CommandKind.Move)
         {
-            var moved = running.Active.Groups.First(one => one.Id == command.Group);
-            if (running.Active.Groups.FirstOrDefault(one =>
-                one != moved && sharing.SetOf(one) == sharing.SetOf(moved)) is { } other)
+            var moved = running.Active.Groups.First(group => group.Id == command.Group);
+            if (running.Active.Groups.FirstOrDefault(group =>
+                group != moved && sharing.SetOf(group) == sharing.SetOf(moved)) is { } other)
             {
                 return new(RejectionCode.NotReady, $"{command.Group} cannot move without {other.Id}: {peer.Name} runs "
                     + "Heartbeat, which moves all groups of a node together. Use `ha-agent takeover` or "
@@ -96,7 +96,7 @@ internal sealed class HeartbeatMoves(NodeTable nodes, RunningConfiguration runni
             (sets, isTaking) = (isHere ? HeldSets.Local : HeldSets.Foreign, isHere);
         if (command.Kind == CommandKind.Move)
         {
-            sets = sharing.SetOf(running.Active.Groups.First(one => one.Id == command.Group));
+            sets = sharing.SetOf(running.Active.Groups.First(group => group.Id == command.Group));
             isTaking = command.To == nodes.LocalName;
         }
 

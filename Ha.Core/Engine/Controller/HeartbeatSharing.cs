@@ -59,8 +59,8 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
 
     public void Receive(Peer peer, in HeartbeatMessage message)
     {
-        if (peer != Peer || !ResourceMessage.TryRead(message, out var said)) return;
-        Agreement!.Receive(said);
+        if (peer != Peer || !ResourceMessage.TryRead(message, out var received)) return;
+        Agreement!.Receive(received);
     }
 
     public ImmutableArray<string> HeldByPeer() => Peer is null ? []
@@ -82,7 +82,7 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
     public GroupPlacement Place(GroupPlacement placement)
     {
         if (Peer is not { } peer || Agreement!.Ours == HeldSets.All
-            || running.Active.Groups.FirstOrDefault(one => one.Id == placement.Group) is not { } group
+            || running.Active.Groups.FirstOrDefault(other => other.Id == placement.Group) is not { } group
             || Agreement.Ours.HasFlag(SetOf(group))) return placement;
         var isThere = Agreement.Theirs.HasFlag(SetOf(group));
         return new GroupPlacement(group.Id, isThere ? [peer.Name] : [], Blocked: false,
@@ -182,7 +182,7 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
 
         return new SharingSituation
         {
-            Now = step.At, PeerLife = peer.Generation, PeerIsActive = peer.Status == HeartbeatStatus.Active,
+            Now = step.At, PeerGeneration = peer.Generation, PeerIsActive = peer.Status == HeartbeatStatus.Active,
             Running = runs, Complete = complete, Unserved = unserved, FailsBack = failsBack,
             OwnGroups = ownGroups, TheirGroups = theirGroups,
             MayTake = !intents.Current.Standby.Contains(nodes.LocalName) && !intents.HandsOff,
@@ -215,7 +215,7 @@ internal sealed class HeartbeatSharing(EngineOptions options, EngineStep step, N
             && (placement.NextTryOn is not null || (placement.Node is null && WaitsHere(group))));
 
     private bool WaitsHere(ResourceGroup group) =>
-        group.Resources.Any(one => executor.Resources.Find(one.Id) is { WaitsFor.Length: > 0 });
+        group.Resources.Any(resource => executor.Resources.Find(resource.Id) is { WaitsFor.Length: > 0 });
 
     private ImmutableArray<string> NamesOf(HeldSets set) =>
         [.. running.Active.Groups.Where(group => SetOf(group) == set).Select(group => group.Id)];

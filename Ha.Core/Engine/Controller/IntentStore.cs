@@ -54,7 +54,7 @@ internal sealed class IntentStore(EngineStep step, NodeTable nodes, EventLog eve
                 IntentMessages.IntentMaintenanceExpired());
         }
 
-        foreach (var node in Current.StandbyUntil.Where(one => one.Value <= step.Now.Wall).Select(one => one.Key))
+        foreach (var node in Current.StandbyUntil.Where(pair => pair.Value <= step.Now.Wall).Select(pair => pair.Key))
         {
             left = CommandRules.EndStandby(left, node, running.Active.Groups);
             step.NoteCause(IntentMessages.IntentStandbyExpiredCause(node));
@@ -97,8 +97,8 @@ internal sealed class IntentStore(EngineStep step, NodeTable nodes, EventLog eve
         ImmutableArray<ClusterIntents> known =
             [Current, .. nodes.Peers.Where(nodes.IsMember).Select(static peer => peer.Report!.Intents)];
         // Both sides of a partition may have issued the same version with different content.
-        var newest = known.MaxBy(static one => one.Version)!;
-        if (known.Any(one => !one.SameAs(newest))) Change(newest);
+        var newest = known.MaxBy(static intents => intents.Version)!;
+        if (known.Any(intents => !intents.SameAs(newest))) Change(newest);
         // The previous coordinator may have started monitors after an end of maintenance that no member knows of.
         executor.UpdateUnmanaged();
         ScheduleEnd();

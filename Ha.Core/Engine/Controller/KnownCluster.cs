@@ -32,16 +32,17 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
     }
 
     public ImmutableArray<ResourceDefinition> Resources(string group) =>
-        running.Active.Groups.First(one => one.Id == group).Resources;
+        running.Active.Groups.First(other => other.Id == group).Resources;
 
     /// <summary>Whether anything of a group may run on a node.</summary>
     public bool IsActive(string group, string node) =>
         Resources(group)
-            .Any(one => ReportOf(nodes.IndexOf(node), one.Id) is { State: not ResourceState.Stopped });
+            .Any(resource => ReportOf(nodes.IndexOf(node), resource.Id) is { State: not ResourceState.Stopped });
 
     /// <summary>Whether all of a group runs on a node.</summary>
     public bool IsComplete(string group, string node) =>
-        Resources(group).All(one => ReportOf(nodes.IndexOf(node), one.Id) is { State: ResourceState.Started });
+        Resources(group).All(resource =>
+            ReportOf(nodes.IndexOf(node), resource.Id) is { State: ResourceState.Started });
 
     public ClusterState State(ClusterTime at) => new()
     {
@@ -86,7 +87,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
 
     /// <summary>Whether a node is draining connections.</summary>
     public bool HasClientsLeft(string node) => node == nodes.LocalName ? executor.Resources.AnyDrain
-        : nodes.Find(nodes.IndexOf(node))?.Report?.Resources.Any(static one => one.Drain is not null) == true;
+        : nodes.Find(nodes.IndexOf(node))?.Report?.Resources.Any(static report => report.Drain is not null) == true;
 
     /// <summary>Whether a member reports the resource as running, starting, stopping or failed.</summary>
     public bool MayBeActiveOn(string node, string resource)
@@ -130,11 +131,11 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
         {
             if (nodes.IsMember(peer) && peer.Report is { } report
                 && (report.Intents.Version != executor.Intents.Version
-                    || report.Resources.Any(one => one.Busy is not null)))
+                    || report.Resources.Any(other => other.Busy is not null)))
                 return false;
         }
 
-        return executor.Resources.All.All(one => one.Report(step.At).Busy is null);
+        return executor.Resources.All.All(resource => resource.Report(step.At).Busy is null);
     }
 
     public ResourceReport? ReportOf(string node, string resource) => ReportOf(nodes.IndexOf(node), resource);
@@ -155,10 +156,10 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
     // A member that has rejected the configuration cannot probe the new resources.
     private ImmutableArray<ResourceReport> ResourcesOf(Peer peer)
     {
-        var told = (peer.Report ?? peer.Past.Report)?.Resources ?? [];
-        if (!Refuses(peer.Index)) return told;
-        return [.. told, .. running.Active.Groups.SelectMany(group => group.Resources)
-            .Where(resource => told.All(one => one.Id != resource.Id))
+        var reported = (peer.Report ?? peer.Past.Report)?.Resources ?? [];
+        if (!Refuses(peer.Index)) return reported;
+        return [.. reported, .. running.Active.Groups.SelectMany(group => group.Resources)
+            .Where(resource => reported.All(report => report.Id != resource.Id))
             .Select(resource => new ResourceReport
             {
                 Id = resource.Id,

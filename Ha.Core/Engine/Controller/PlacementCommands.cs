@@ -73,7 +73,7 @@ internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, Runnin
             return new(RejectionCode.WrongBelief,
                 $"group {command.Group} is not active on {from}; check its current location before moving it");
         if (nodes.AgreedView.Members.Any(member => cluster.Resources(command.Group)
-            .Any(one => cluster.ReportOf(member.Node, one.Id)?.StopFailure is not null)))
+            .Any(resource => cluster.ReportOf(member.Node, resource.Id)?.StopFailure is not null)))
         {
             return new(RejectionCode.Blocked, $"group {command.Group} is blocked by a failed stop; fix the cause, then "
                 + $"run 'ha-agent cleanup {command.Group}'");

@@ -34,7 +34,7 @@ internal sealed class PlanningPace(EngineOptions options, EngineStep step, NodeT
     /// <summary>A large transition needs no new plan while all results are as planned.</summary>
     public bool MayContinue()
     {
-        if (!work.IsLarge || step.Plans.HasNews || linkLostAt is not null || step.At >= trustedUntil) return false;
+        if (!work.IsLarge || step.Plans.HasChanges || linkLostAt is not null || step.At >= trustedUntil) return false;
         step.RequestPlanBy(trustedUntil);
         return true;
     }

@@ -61,9 +61,10 @@ internal sealed class Scheduler(EngineStep step, RunningConfiguration running, R
     /// <summary>Takes from a partial plan only the placements of the groups that it may change.</summary>
     public void Update(ClusterState state, TransitionPlan decided, Func<string, bool> mayChange)
     {
-        var before = Placements.ToDictionary(one => one.Group);
+        var before = Placements.ToDictionary(placement => placement.Group);
         Placements = [.. GroupPlacements.Read(running.Active, state, decided.Plan)
-            .Select(one => mayChange(one.Group) || !before.TryGetValue(one.Group, out var kept) ? one : kept)];
+            .Select(placement => mayChange(placement.Group) || !before.TryGetValue(placement.Group, out var kept)
+            ? placement : kept)];
     }
 
     // Such a group has no node in the plan, but has not failed.

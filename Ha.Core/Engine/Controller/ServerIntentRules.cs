@@ -36,7 +36,7 @@ internal static class ServerIntentRules
             return Command.Malformed("a weight cannot be both set and reset to its configured value");
         if (change.Until is { } until && until <= at)
             return Command.Malformed($"the end time {until:u} is in the past");
-        return intents.Servers.Sum(one => one.Value.Length) >= ServerIntent.MaxInCluster
+        return intents.Servers.Sum(pair => pair.Value.Length) >= ServerIntent.MaxInCluster
             && Known(change, intents) is null
             && Merge(null, change, "", "", at) is not null
             ? new(RejectionCode.TooManyIntents, $"{ServerIntent.MaxInCluster} servers already have overrides, "
@@ -49,7 +49,7 @@ internal static class ServerIntentRules
         var change = command.Change;
         var resource = change.Resource!;
         var merged = Merge(Known(change, intents), change, command.Actor, command.Reason, at);
-        var others = intents.ServersOf(resource).Where(one => !IsOf(one, change));
+        var others = intents.ServersOf(resource).Where(intent => !IsOf(intent, change));
         return With(intents, resource, merged is null ? others : others.Append(merged));
     }
 
@@ -58,10 +58,10 @@ internal static class ServerIntentRules
         var left = intents;
         foreach (var resource in intents.Servers.Keys)
         {
-            left = With(left, resource, intents.ServersOf(resource).Select(one => Clean(one with
+            left = With(left, resource, intents.ServersOf(resource).Select(intent => Clean(intent with
             {
-                State = one.Until <= at ? null : one.State,
-                Weight = one.WeightUntil <= at ? null : one.Weight,
+                State = intent.Until <= at ? null : intent.State,
+                Weight = intent.WeightUntil <= at ? null : intent.Weight,
             })).OfType<ServerIntent>());
         }
 
@@ -70,26 +70,26 @@ internal static class ServerIntentRules
 
     public static ClusterIntents WithoutUnknown(ClusterIntents intents, ImmutableArray<ResourceGroup> groups)
     {
-        var unknown = intents.Servers.Keys.Where(id => Haproxies(groups).All(one => one.Id != id)).ToList();
+        var unknown = intents.Servers.Keys.Where(id => Haproxies(groups).All(resource => resource.Id != id)).ToList();
         return unknown.Count == 0 ? intents : intents with { Servers = intents.Servers.RemoveRange(unknown) };
     }
 
     public static DateTimeOffset? NextEnd(ClusterIntents intents) =>
         intents.Servers.Keys.SelectMany(one => intents.ServersOf(one))
-            .SelectMany(one => new[] { one.Until, one.WeightUntil }).Min();
+            .SelectMany(intent => new[] { intent.Until, intent.WeightUntil }).Min();
 
     private static IEnumerable<ResourceDefinition> Haproxies(ImmutableArray<ResourceGroup> groups) =>
-        groups.SelectMany(group => group.Resources).Where(one => one.IsHaproxy);
+        groups.SelectMany(group => group.Resources).Where(resource => resource.IsHaproxy);
 
     private static CommandRejection? CheckResource(string? id, ImmutableArray<ResourceGroup> groups)
     {
-        var known = Haproxies(groups).Select(one => one.Id).ToList();
+        var known = Haproxies(groups).Select(definition => definition.Id).ToList();
         var choice = known.Count == 0 ? "no builtin:haproxy resource is configured"
             : $"builtin:haproxy resources: {string.Join(", ", known)}";
         if (id is null)
             return Command.Malformed($"specify the HAProxy resource; {choice}");
         if (known.Contains(id)) return null;
-        var other = groups.SelectMany(group => group.Resources).FirstOrDefault(one => one.Id == id);
+        var other = groups.SelectMany(group => group.Resources).FirstOrDefault(definition => definition.Id == id);
         return other is null
             ? new(RejectionCode.UnknownResource, $"unknown resource {id}; {choice}")
             : new(RejectionCode.WrongResourceType,
@@ -105,7 +105,7 @@ internal static class ServerIntentRules
         intent.Backend == change.Backend && intent.Server == change.Server;
 
     private static ServerIntent? Known(ServerChange change, ClusterIntents intents) =>
-        intents.ServersOf(change.Resource!).FirstOrDefault(one => IsOf(one, change));
+        intents.ServersOf(change.Resource!).FirstOrDefault(intent => IsOf(intent, change));
 
     private static ServerIntent? Merge(
         ServerIntent? known, ServerChange change, string actor, string reason, DateTimeOffset at)
@@ -137,7 +137,8 @@ internal static class ServerIntentRules
     private static ClusterIntents With(ClusterIntents intents, string resource, IEnumerable<ServerIntent> servers)
     {
         ImmutableArray<ServerIntent> ordered = [.. servers
-            .OrderBy(one => one.Backend, StringComparer.Ordinal).ThenBy(one => one.Server, StringComparer.Ordinal)];
+            .OrderBy(intent => intent.Backend, StringComparer.Ordinal)
+            .ThenBy(intent => intent.Server, StringComparer.Ordinal)];
         return intents with
         {
             Servers = ordered.IsEmpty ? intents.Servers.Remove(resource) : intents.Servers.SetItem(resource, ordered),

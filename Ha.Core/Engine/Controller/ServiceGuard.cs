@@ -67,12 +67,13 @@ internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running
         var others = state.Nodes.Where(node =>
             node.Presence == NodePresence.Member && !IsOpen(open, node.Name)).ToList();
         // An unprobed resource may be running, and an unknown one may be the same service under another name.
-        var allKnown = open.All(node => node.IsKnown && node.Resources.All(one =>
-            one.State != ResourceState.Unknown && (!MayRun(one) || configuration.Find(one.Id) is not null)));
+        var allKnown = open.All(node => node.IsKnown && node.Resources.All(candidate =>
+            candidate.State != ResourceState.Unknown
+                && (!MayRun(candidate) || configuration.Find(candidate.Id) is not null)));
         foreach (var group in configuration.Groups)
         {
-            var isThere = open.Any(node => node.MayServe || group.Resources.Any(one =>
-                node.Resources.Any(report => report.Id == one.Id && MayRun(report))));
+            var isThere = open.Any(node => node.MayServe || group.Resources.Any(resource =>
+                node.Resources.Any(report => report.Id == resource.Id && MayRun(report))));
             if (isThere) kept.Remove(group.Id);
             else if (group.IsClone || allKnown || others.Count(node => Holds(node, group)) == 1) kept.Add(group.Id);
         }
@@ -81,7 +82,8 @@ internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running
         var serving = others.Where(node => node.Resources.Any(MayRun)).Select(node => node.Name);
         return state with
         {
-            Nodes = [.. state.Nodes.Select(node => open.FirstOrDefault(one => one.Name == node.Name) is { } other
+            Nodes = [.. state.Nodes.Select(
+                node => open.FirstOrDefault(candidate => candidate.Name == node.Name) is { } other
                 ? node with
                 {
                     Presence = NodePresence.Off, Resources = [], Checks = [],
@@ -114,8 +116,8 @@ internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running
             open ??= ImmutableArray.CreateBuilder<OpenNode>();
             // What it was ordered to start may run there, although its report does not say so yet.
             var ordered = transition.MayStartOn(peer);
-            open.Add(new OpenNode(peer.Name, [.. ((peer.Report ?? peer.Past.Report)?.Resources ?? []).Select(one =>
-                    ordered.Contains(one.Id) ? one with { Busy = OperationKind.Start } : one)],
+            open.Add(new OpenNode(peer.Name, [.. ((peer.Report ?? peer.Past.Report)?.Resources ?? []).Select(report =>
+                    ordered.Contains(report.Id) ? report with { Busy = OperationKind.Start } : report)],
                 IsKnown: isMember && hasReported && !isRecalled,
                 MayServe: peer.MayHaveStarted || (!isMember && peer.Report is null && peer.AnnouncedView.Exists),
                 Why: !isMember ? NodeReasonKind.NotJoined
@@ -131,7 +133,7 @@ internal sealed class ServiceGuard(NodeTable nodes, RunningConfiguration running
         report.State is not (ResourceState.Stopped or ResourceState.Unknown) || report.Busy == OperationKind.Start;
 
     // No resource of the group was stopped on purpose, so no other node has an action to start it.
-    private static bool Holds(NodeSituation node, ResourceGroup group) => group.Resources.All(one =>
-        node.Resources.Any(told => told.Id == one.Id && told.StopFailure is null
-            && told.State is ResourceState.Started or ResourceState.Failed));
+    private static bool Holds(NodeSituation node, ResourceGroup group) => group.Resources.All(resource =>
+        node.Resources.Any(reported => reported.Id == resource.Id && reported.StopFailure is null
+            && reported.State is ResourceState.Started or ResourceState.Failed));
 }

@@ -9,18 +9,18 @@ internal sealed class AddressClaims(EngineOptions options, EngineStep step, Node
     private static readonly TimeSpan MinConfirmationTime = TimeSpan.FromSeconds(2);
 
     private readonly ClaimWatch watch = new(MinConfirmationTime + options.Keepalive);
-    private bool haveNews;
+    private bool haveChanges;
 
     public MonotonicTime NextDeadline => watch.Next;
 
     /// <summary>The owners as this node sees them.</summary>
     public ImmutableArray<AddressMapping> Mappings { get; private set; } = [];
 
-    public bool IsDue => haveNews || watch.Next <= step.At;
+    public bool IsDue => haveChanges || watch.Next <= step.At;
 
     public void Note(AddressesMapped seen)
     {
-        var kept = Mappings.ToDictionary(one => one.Resource, StringComparer.Ordinal);
+        var kept = Mappings.ToDictionary(other => other.Resource, StringComparer.Ordinal);
         foreach (var mapping in seen.Mappings)
         {
             kept.Remove(mapping.Resource);
@@ -28,9 +28,9 @@ internal sealed class AddressClaims(EngineOptions options, EngineStep step, Node
             else kept.Add(mapping.Resource, mapping);
         }
 
-        Mappings = [.. kept.Values.OrderBy(one => one.Resource, StringComparer.Ordinal)];
+        Mappings = [.. kept.Values.OrderBy(other => other.Resource, StringComparer.Ordinal)];
         step.RequestReport();
-        haveNews = true;
+        haveChanges = true;
     }
 
     /// <summary>Whether this node has asked for an address, and no host answers.</summary>
@@ -44,12 +44,12 @@ internal sealed class AddressClaims(EngineOptions options, EngineStep step, Node
         return false;
     }
 
-    public void NoteReport() => haveNews = true;
+    public void NoteReport() => haveChanges = true;
 
     /// <summary>Announces an owned address again if no peer sees it here.</summary>
     public void Verify()
     {
-        haveNews = false;
+        haveChanges = false;
         if (Mappings.IsEmpty) return;
         var sightings = Sightings();
         foreach (var mapping in Mappings)

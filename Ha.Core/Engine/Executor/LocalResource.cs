@@ -193,7 +193,7 @@ internal sealed record PendingOrder(OperationKind Kind, long IntervalMs, string 
     public string? Counterpart { get; init; }
 }
 
-/// <param name="IsNews">False for a monitor that found what it had found before.</param>
+/// <param name="IsChange">False for a monitor that found what it had found before.</param>
 internal sealed record EndedOperation(
     LocalResource Resource, LocalOperation Operation, OperationOutcome Outcome, TimeSpan Duration, bool WillRetry,
-    bool IsNews);
+    bool IsChange);

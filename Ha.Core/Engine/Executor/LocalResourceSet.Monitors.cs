@@ -26,7 +26,7 @@ internal sealed partial class LocalResourceSet
     private void RunOrderedWatch(LocalResource resource, PendingOrder order, EffectList effects)
     {
         var definition = resource.Definition.Monitors
-            .FirstOrDefault(one => (long)one.Interval.TotalMilliseconds == order.IntervalMs);
+            .FirstOrDefault(monitor => (long)monitor.Interval.TotalMilliseconds == order.IntervalMs);
         if (definition is null || resource.State == ResourceState.Stopped)
         {
             // The action predates a new configuration, or a probe that found the resource stopped.
@@ -69,10 +69,10 @@ internal sealed partial class LocalResourceSet
             resource.RecheckAt = NextProbe(resource, now);
         }
 
-        var watch = resource.Watches.Find(one => one.IntervalMs == operation.IntervalMs);
+        var watch = resource.Watches.Find(other => other.IntervalMs == operation.IntervalMs);
         var failed = done.Outcome != OperationOutcome.Succeeded;
-        var news = watch is not null && !resource.History.Knows(operation.IntervalMs, done.Outcome);
-        if (news)
+        var isChange = watch is not null && !resource.History.Knows(operation.IntervalMs, done.Outcome);
+        if (isChange)
         {
             Changed = true;
             if (failed) Setbacks++;
@@ -91,7 +91,7 @@ internal sealed partial class LocalResourceSet
         }
 
         Continue(resource, now, effects);
-        return new EndedOperation(resource, operation, done.Outcome, done.Duration, WillRetry: false, news);
+        return new EndedOperation(resource, operation, done.Outcome, done.Duration, WillRetry: false, isChange);
     }
 
     private TimeSpan Jitter(LocalResource resource, Watch watch) =>

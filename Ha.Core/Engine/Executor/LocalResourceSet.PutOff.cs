@@ -46,10 +46,10 @@ internal sealed partial class LocalResourceSet
                     operation.Kind, resource.Definition.Id, OperationText.Shorten(done.WaitsFor.Description.Text)).Text;
                 resource.ScheduleRetry(operation, now + RetryInterval);
                 // Peers wait for this node to join, so it reports the state as unknown.
-                JudgeProbes();
+                EvaluateProbes();
                 Changed = true;
                 return new EndedOperation(
-                    resource, operation, done.Outcome, done.Duration, WillRetry: true, IsNews: false);
+                    resource, operation, done.Outcome, done.Duration, WillRetry: true, IsChange: false);
             case OperationKind.Announce:
                 End(resource, operation, OperationOutcome.Succeeded);
                 break;
@@ -58,13 +58,13 @@ internal sealed partial class LocalResourceSet
         }
 
         Continue(resource, now, effects);
-        return new EndedOperation(resource, operation, done.Outcome, done.Duration, WillRetry: false, IsNews: false);
+        return new EndedOperation(resource, operation, done.Outcome, done.Duration, WillRetry: false, IsChange: false);
     }
 
     // The known state stays, and the monitor action counts as started.
     private void PutOffMonitor(LocalResource resource, LocalOperation operation, MonotonicTime now)
     {
-        if (resource.Watches.Find(one => one.IntervalMs == operation.IntervalMs) is { } watch)
+        if (resource.Watches.Find(other => other.IntervalMs == operation.IntervalMs) is { } watch)
         {
             var interval = watch.Definition.Interval;
             watch.Due = now + (interval < RetryInterval ? interval : RetryInterval);
@@ -127,6 +127,6 @@ internal sealed partial class LocalResourceSet
         Changed = true;
         Continue(resource, now, effects);
         return new EndedOperation(resource, operation with { Kind = OperationKind.Probe }, OperationOutcome.NotRunning,
-            done.Duration, WillRetry: false, IsNews: true);
+            done.Duration, WillRetry: false, IsChange: true);
     }
 }

@@ -72,8 +72,8 @@ internal sealed partial class LocalResourceSet
         KeepFormer();
         Releases++;
         releasing.Clear();
-        releasing.AddRange(resources.Where(one => one.Definition.IsVip));
-        releasing.AddRange(resources.Where(one => !one.Definition.IsVip).Reverse());
+        releasing.AddRange(resources.Where(other => other.Definition.IsVip));
+        releasing.AddRange(resources.Where(other => !other.Definition.IsVip).Reverse());
         foreach (var resource in resources)
         {
             resource.Next = null;
@@ -86,12 +86,13 @@ internal sealed partial class LocalResourceSet
 
     private void ContinueRelease(EffectList effects)
     {
-        foreach (var group in releasing.Select(one => one.Group).Distinct().ToList()) ContinueRelease(group, effects);
+        foreach (var group in releasing.Select(resource => resource.Group).Distinct().ToList())
+            ContinueRelease(group, effects);
     }
 
     private void ContinueRelease(string group, EffectList effects)
     {
-        while (releasing.Find(one => one.Group == group) is { } resource)
+        while (releasing.Find(other => other.Group == group) is { } resource)
         {
             if (!resource.IsIdle) return;
             if (resource.IsUnmanaged || resource.State == ResourceState.Stopped || resource.StopFailure is not null)

@@ -22,7 +22,7 @@ internal sealed partial class LocalResourceSet
         {
             foreach (var definition in group.Resources)
             {
-                var resource = former.Find(one => one.Definition.Id == definition.Id);
+                var resource = former.Find(other => other.Definition.Id == definition.Id);
                 if (resource is not null) former.Remove(resource);
                 else resource = Succeed(new LocalResource(group.Id, definition), former, groups);
                 // What has failed, has failed with the parameters that it had.
@@ -40,14 +40,14 @@ internal sealed partial class LocalResourceSet
 
         var stopping = stopsRemoved && former.TrueForAll(static gone => gone.StopFailure is null) ? former : [];
         foreach (var resource in unknown) ProbeOrAwaitRemoved(resource, stopping, now, effects);
-        foreach (var gone in former.Where(static one => !one.IsOver))
+        foreach (var gone in former.Where(static other => !other.IsOver))
         {
             gone.IsOrphan = true;
             resources.Add(gone);
         }
 
         // A member stays one: of what is new the coordinator waits for the probe, resource by resource.
-        JudgeProbes();
+        EvaluateProbes();
         Changed = true;
     }
 
@@ -55,9 +55,9 @@ internal sealed partial class LocalResourceSet
     private LocalResource Succeed(
         LocalResource resource, List<LocalResource> former, ImmutableArray<ResourceGroup> groups)
     {
-        var before = former.Find(one => one is { State: ResourceState.Started, StopFailure: null }
-            && one.Busy is null or { Kind: OperationKind.Monitor } && one.RunsAs.ContinuesAs(resource.Definition)
-            && !groups.Any(group => group.IndexOf(one.Definition.Id) >= 0));
+        var before = former.Find(other => other is { State: ResourceState.Started, StopFailure: null }
+            && other.Busy is null or { Kind: OperationKind.Monitor } && other.RunsAs.ContinuesAs(resource.Definition)
+            && !groups.Any(group => group.IndexOf(other.Definition.Id) >= 0));
         if (before is null) return resource;
         former.Remove(before);
         renamed.Add((before, resource));
@@ -136,6 +136,6 @@ internal sealed partial class LocalResourceSet
         var operation = former.Busy!;
         former.EndOperation();
         if (resource.State == ResourceState.Started) renamed.RemoveAt(at);
-        return new EndedOperation(former, operation, done.Outcome, done.Duration, WillRetry: false, IsNews: false);
+        return new EndedOperation(former, operation, done.Outcome, done.Duration, WillRetry: false, IsChange: false);
     }
 }

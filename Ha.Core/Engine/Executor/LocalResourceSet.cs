@@ -18,7 +18,8 @@ internal sealed partial class LocalResourceSet
     private MonotonicTime probesUntil = MonotonicTime.Never;
 
     public LocalResourceSet(ImmutableArray<ResourceGroup> groups) =>
-        resources = [.. groups.SelectMany(group => group.Resources.Select(one => new LocalResource(group.Id, one)))];
+        resources =
+            [.. groups.SelectMany(group => group.Resources.Select(resource => new LocalResource(group.Id, resource)))];
 
     /// <summary>All of them, in configuration order.</summary>
     public List<LocalResource> All => resources;
@@ -152,7 +153,7 @@ internal sealed partial class LocalResourceSet
     /// </summary>
     public void DropPendingOrders()
     {
-        resources.RemoveAll(static one => one is { IsOrphan: true, IsOver: true });
+        resources.RemoveAll(static other => other is { IsOrphan: true, IsOver: true });
         foreach (var resource in resources)
         {
             if (resource.Next is not { } next) continue;
@@ -183,8 +184,8 @@ internal sealed partial class LocalResourceSet
             if (operation.Kind == OperationKind.Stop && resource.IsOrphan) ProbeSuccessors(resource, effects);
         }
 
-        JudgeProbes();
-        return new EndedOperation(resource, operation, done.Outcome, done.Duration, retry, IsNews: true);
+        EvaluateProbes();
+        return new EndedOperation(resource, operation, done.Outcome, done.Duration, retry, IsChange: true);
     }
 
     /// <summary>Runs due retries and monitors, and expires failures.</summary>
@@ -256,8 +257,8 @@ internal sealed partial class LocalResourceSet
         resource.Detail = "";
     }
 
-    private void JudgeProbes() =>
-        AllProbed |= resources.All(one => one.State != ResourceState.Unknown || one.Detail.Length > 0);
+    private void EvaluateProbes() =>
+        AllProbed |= resources.All(resource => resource.State != ResourceState.Unknown || resource.Detail.Length > 0);
 
     private LocalResource? FindBusy(long number)
     {

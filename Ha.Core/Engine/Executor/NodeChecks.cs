@@ -41,8 +41,8 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         foreach (var definition in running.Active.Checks)
         {
             if (!definition.IsFor(nodes.LocalName)) continue;
-            var known = before.Find(one => one.Definition.Digest == definition.Digest
-                && one.Definition.Id == definition.Id);
+            var known = before.Find(check => check.Definition.Digest == definition.Digest
+                && check.Definition.Id == definition.Id);
             all.Add(known
                 ?? new LocalCheck(definition, step.At + (InitialSpacing * all.Count)) { Since = step.Now.Wall });
         }
@@ -69,13 +69,13 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         }
     }
 
-    public void Complete(CheckCompleted looked)
+    public void Complete(CheckCompleted probed)
     {
-        if (all.Find(one => one.UnderWay == looked.Number) is not { } check) return;
+        if (all.Find(other => other.UnderWay == probed.Number) is not { } check) return;
         check.UnderWay = 0;
         var detail = check.Machine.Detail;
-        if (check.Machine.Complete(looked.IsGood, looked.Output, step.At) is { } change)
-            ReportChange(check, change, looked);
+        if (check.Machine.Complete(probed.IsGood, probed.Output, step.At) is { } change)
+            ReportChange(check, change, probed);
         else if (check.Machine.Detail != detail) DetailChanged();
         // A node whose first probe fails takes no group from one that has failed: the coordinator must know in time.
         if (detail.Length == 0 && check.Machine.Detail.Length > 0 && check.Definition.Group is not null)
@@ -91,10 +91,11 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
     {
         foreach (var check in report.Checks)
         {
-            var before = peer.Report?.Checks.FirstOrDefault(one => one.Id == check.Id)?.Verdict ?? CheckVerdict.None;
-            if (before == check.Verdict || check.Story.Length == 0) continue;
-            if (running.Active.Checks.Any(one => one.Id == check.Id && IsDecisive(one)))
-                step.NoteCause(CauseOf(check.Id, peer.Name, check.Verdict, check.Story));
+            var before = peer.Report?.Checks.FirstOrDefault(other => other.Id == check.Id)?.Verdict
+                ?? CheckVerdict.None;
+            if (before == check.Verdict || check.LastChange.Length == 0) continue;
+            if (running.Active.Checks.Any(definition => definition.Id == check.Id && IsDecisive(definition)))
+                step.NoteCause(CauseOf(check.Id, peer.Name, check.Verdict, check.LastChange));
         }
     }
 
@@ -116,7 +117,7 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
     {
         var known = node == nodes.LocalName ? Report()
             : nodes.Find(nodes.IndexOf(node)) is { IsAlive: true, Report: { } report } ? report.Checks : [];
-        return known.FirstOrDefault(one => one.Id == id) is { } check
+        return known.FirstOrDefault(other => other.Id == id) is { } check
             ? new CheckOnNode(node, check.State, check.Detail, check.Since)
             : new CheckOnNode(node, CheckState.Unknown, "", null);
     }
@@ -143,7 +144,7 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         nextDetails = MonotonicTime.Min(nextDetails, step.At + DetailPause);
     }
 
-    private void ReportChange(LocalCheck check, CheckChange change, CheckCompleted? looked = null)
+    private void ReportChange(LocalCheck check, CheckChange change, CheckCompleted? probed = null)
     {
         check.Since = step.Now.Wall;
         if (!change.IsVerdict)
@@ -170,7 +171,7 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         if (change.After == CheckState.Unknown && before != CheckVerdict.Unhealthy) return;
         events.Emit(kind, severity, id,
             HealthCheckMessages.HealthCheckChanged(id, nodes.LocalName, change.Description),
-            data: Evidence(check, looked));
+            data: Evidence(check, probed));
     }
 
     private static (EventKind Kind, EventSeverity Severity) Classify(CheckState state) => state switch
@@ -181,14 +182,14 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         CheckState.Flapping => (EventKind.CheckFlapping, EventSeverity.Error),
     };
 
-    private static ImmutableSortedDictionary<string, string> Evidence(LocalCheck check, CheckCompleted? looked)
+    private static ImmutableSortedDictionary<string, string> Evidence(LocalCheck check, CheckCompleted? probed)
     {
         var data = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
         data["target"] = check.Definition.Target;
         data["type"] = check.Definition.Kind.ToString().ToLowerInvariant();
-        if (looked is null) return data.ToImmutable();
-        data["output"] = looked.Output;
-        data["took"] = Milliseconds(looked.Duration);
+        if (probed is null) return data.ToImmutable();
+        data["output"] = probed.Output;
+        data["took"] = Milliseconds(probed.Duration);
         return data.ToImmutable();
     }
 
@@ -197,11 +198,11 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
     private static TransitionCause CauseOf(string check, string node, CheckVerdict verdict, string change) =>
         HealthCheckMessages.HealthCheckChangeCause(check, node, verdict == CheckVerdict.Unhealthy, change);
 
-    public sealed class LocalCheck(CheckDefinition definition, MonotonicTime firstLook)
+    public sealed class LocalCheck(CheckDefinition definition, MonotonicTime firstProbe)
     {
         public CheckDefinition Definition { get; } = definition;
 
-        public HealthCheck Machine { get; } = new(definition, firstLook);
+        public HealthCheck Machine { get; } = new(definition, firstProbe);
 
         /// <summary>The number of the probe in progress; 0: none.</summary>
         public long UnderWay { get; set; }

@@ -29,7 +29,8 @@ internal sealed class OperationEvents(EngineOptions options, EngineStep step, Ev
     public void ReportResult(EndedOperation ended, OperationCompleted done)
     {
         var (id, node, operation) = (ended.Resource.Definition.Id, options.LocalNode, ended.Operation.Kind);
-        var failures = local.All.Where(one => one.Group == ended.Resource.Group).Max(one => one.History.InARow);
+        var failures = local.All.Where(resource => resource.Group == ended.Resource.Group)
+            .Max(resource => resource.History.InARow);
         // A group that keeps failing is reported less and less often.
         if (failures > MaxReportedFailures && !System.Numerics.BitOperations.IsPow2(failures)) return;
         var data = ImmutableSortedDictionary<string, string>.Empty

@@ -100,15 +100,15 @@ internal sealed class OperationHistory
         if (once is not null) entries.Add(once);
         var kept = lastFailure is not null && !entries.Contains(lastFailure);
         if (kept) entries.Add(lastFailure!);
-        entries.Sort((one, other) => one.Call.CompareTo(other.Call));
-        var told = ImmutableArray.CreateBuilder<OperationReport>(entries.Count);
+        entries.Sort((candidate, other) => candidate.Call.CompareTo(other.Call));
+        var reported = ImmutableArray.CreateBuilder<OperationReport>(entries.Count);
         foreach (var entry in entries)
         {
-            told.Add(new OperationReport(entry.Kind, entry.IntervalMs, entry.Outcome,
+            reported.Add(new OperationReport(entry.Kind, entry.IntervalMs, entry.Outcome,
                 (long)(now - entry.At).TotalMilliseconds, entry.Digest, kept && entry == lastFailure));
         }
 
-        return told.MoveToImmutable();
+        return reported.MoveToImmutable();
     }
 
     public ImmutableArray<FailureReport> ReportFailures(MonotonicTime now) => failures.Count == 0 ? [] :

@@ -181,7 +181,7 @@ internal sealed class ResourceExecutor
         if (Resources.Complete(done, step.At, step.Effects) is not { } ended)
             throw new InvariantBrokenException($"operation {done.Number} completed, but is not in progress");
         // An unchanged monitor result is not reported.
-        if (!ended.IsNews) return;
+        if (!ended.IsChange) return;
         var isOrdered = ended.Operation is { Token: not null, Kind: not OperationKind.Probe };
         if (isOrdered && ended.Outcome == OperationOutcome.Succeeded) step.Proceed();
         else step.RequestPlan();

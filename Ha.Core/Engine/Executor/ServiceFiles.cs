@@ -57,10 +57,10 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
     {
         var problem = seen.Problem.Length > MaxProblemLength ? seen.Problem[..MaxProblemLength] : seen.Problem;
         var found = new ServiceConfiguration(seen.Resource, seen.Hash, problem);
-        var before = Own.FirstOrDefault(one => one.Resource == seen.Resource);
+        var before = Own.FirstOrDefault(configuration => configuration.Resource == seen.Resource);
         if (local.Find(seen.Resource) is null || before == found) return;
-        Own = [.. Own.Where(one => one.Resource != seen.Resource).Append(found)
-            .OrderBy(one => one.Resource, StringComparer.Ordinal)];
+        Own = [.. Own.Where(configuration => configuration.Resource != seen.Resource).Append(found)
+            .OrderBy(configuration => configuration.Resource, StringComparer.Ordinal)];
         step.RequestReport();
         step.RequestPlan();
         step.RequestSnapshot();
@@ -78,9 +78,9 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
 
     public ServiceConfiguration? Of(int node, string resource)
     {
-        var told = node == nodes.LocalIndex ? Own
+        var reported = node == nodes.LocalIndex ? Own
             : nodes.Find(node)?.Report?.ServiceConfigurations ?? [];
-        foreach (var one in told)
+        foreach (var one in reported)
         {
             if (one.Resource == resource) return one;
         }
@@ -113,7 +113,8 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
 
     public bool HasProblem() => KnownDrift.Count > 0 || nodes.Names.Where((_, node) =>
         nodes.AgreedView.Contains(node) && (node == nodes.LocalIndex ? Own
-            : nodes.Find(node)?.Report?.ServiceConfigurations ?? []).Any(one => one.Problem.Length > 0)).Any();
+            : nodes.Find(node)?.Report?.ServiceConfigurations ?? [])
+            .Any(configuration => configuration.Problem.Length > 0)).Any();
 
     public string? WhatDiffers(ResourceGroup group, string from, string to)
     {
@@ -142,7 +143,7 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
 
     private void ForgetUnconfigured()
     {
-        foreach (var one in Own.Where(one => running.Active.Find(one.Resource) is null).ToList())
+        foreach (var one in Own.Where(configuration => running.Active.Find(configuration.Resource) is null).ToList())
             Own = Own.Remove(one);
         foreach (var resource in KnownDrift.Keys.Where(one => running.Active.Find(one) is null).ToList())
             ForgetDrift(resource);
@@ -201,21 +202,22 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
     private bool CouldRun(int node, string resource)
     {
         var group = running.Active.GroupOf(resource);
-        return !running.Active.Model.Locations.Any(one => one.Score <= -Score.Infinity && one.Node == nodes.NameOf(node)
-            && (one.Resource == resource || one.Resource == group?.Id));
+        return !running.Active.Model.Locations.Any(
+            constraint => constraint.Score <= -Score.Infinity && constraint.Node == nodes.NameOf(node)
+            && (constraint.Resource == resource || constraint.Resource == group?.Id));
     }
 
     // Its own, and that of what it must be together with: an address moves to where another HAProxy answers.
     private IEnumerable<ResourceDefinition> ServicesBehind(ResourceGroup group) =>
-        TiedGroups(group).SelectMany(one => one.Resources).Where(one => one.IsHaproxy);
+        TiedGroups(group).SelectMany(other => other.Resources).Where(resource => resource.IsHaproxy);
 
     private IEnumerable<ResourceGroup> TiedGroups(ResourceGroup group) => running.Active.Groups
-        .Where(other => other.Id == group.Id || running.Active.Model.Colocations.Any(one => one.Score > 0
-            && ((IsPartOf(one.Dependent, group) && IsPartOf(one.Primary, other))
-                || (IsPartOf(one.Dependent, other) && IsPartOf(one.Primary, group)))));
+        .Where(other => other.Id == group.Id || running.Active.Model.Colocations.Any(colocation => colocation.Score > 0
+            && ((IsPartOf(colocation.Dependent, group) && IsPartOf(colocation.Primary, other))
+                || (IsPartOf(colocation.Dependent, other) && IsPartOf(colocation.Primary, group)))));
 
     private static bool IsPartOf(string id, ResourceGroup group) =>
-        id == group.Id || group.Resources.Any(one => one.Id == id);
+        id == group.Id || group.Resources.Any(resource => resource.Id == id);
 
     private static string Short(string hash) => hash[..Math.Min(ShortHash, hash.Length)];
 

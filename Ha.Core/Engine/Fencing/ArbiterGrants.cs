@@ -11,14 +11,14 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     /// <summary>How often a holder can try to renew its grant before it may act on it no longer.</summary>
     private const int ChancesToRenew = 3;
 
-    private long question;
-    private MonotonicTime askedAt = MonotonicTime.Never;
-    private MonotonicTime nextQuestion;
+    private long request;
+    private MonotonicTime requestedAt = MonotonicTime.Never;
+    private MonotonicTime nextQuery;
     private MonotonicTime responseValidUntil;
     private ArbiterGrant grant;
     private (long Epoch, long Revision) seen;
     private string? holder;
-    private DateTimeOffset? answeredAt;
+    private DateTimeOffset? respondedAt;
     private string? lastProblem;
     private MonotonicTime silentSince = MonotonicTime.Never;
     private bool isMissed;
@@ -32,7 +32,7 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     public string? Problem => running.Safety.HasArbiter && isMissed ? lastProblem : null;
 
     // A long watchdog leaves only a small part of the lease to act on: by that part the questions follow each other.
-    private TimeSpan QuestionTimeout
+    private TimeSpan QueryTimeout
     {
         get
         {
@@ -43,8 +43,8 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     }
 
     // After its peer has left, a node needs the grant soon, and the peer is just returning it.
-    private TimeSpan QuestionPause => nodes.Peers is [{ State: NodeState.Left }] && GrantUntil <= step.At
-        ? TimeSpan.FromTicks(running.Safety.ArbiterLease.Ticks / 40) : QuestionTimeout;
+    private TimeSpan QueryInterval => nodes.Peers is [{ State: NodeState.Left }] && GrantUntil <= step.At
+        ? TimeSpan.FromTicks(running.Safety.ArbiterLease.Ticks / 40) : QueryTimeout;
 
     public ArbiterEvidence Evidence()
     {
@@ -54,48 +54,48 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
             ? ArbiterEvidence.Others : ArbiterEvidence.Unknown;
     }
 
-    public void AskWhenDue(bool isWanted)
+    public void QueryWhenDue(bool isWanted)
     {
         NextDeadline = MonotonicTime.Never;
         if (!running.Safety.HasArbiter || nodes.View is null) return;
         NextDeadline = MonotonicTime.Min(GrantUntil > step.At ? GrantUntil : MonotonicTime.Never,
-            MonotonicTime.Max(nextQuestion, step.At));
-        if (askedAt != MonotonicTime.Never || step.At < nextQuestion) return;
-        nextQuestion = step.At + QuestionPause;
-        askedAt = step.At;
+            MonotonicTime.Max(nextQuery, step.At));
+        if (requestedAt != MonotonicTime.Never || step.At < nextQuery) return;
+        nextQuery = step.At + QueryInterval;
+        requestedAt = step.At;
         // The grant is returned, so the peer may get it from now on.
         if (!isWanted) GrantUntil = default;
-        step.Effects.Add(new QueryArbiter { Number = ++question, Want = isWanted, Timeout = QuestionTimeout });
+        step.Effects.Add(new QueryArbiter { Number = ++request, Want = isWanted, Timeout = QueryTimeout });
     }
 
-    public void AskSoon()
+    public void QuerySoon()
     {
         if (!running.Safety.HasArbiter) return;
-        nextQuestion = step.At;
+        nextQuery = step.At;
         NextDeadline = step.At;
     }
 
-    public void Receive(ArbiterResponded answer)
+    public void Receive(ArbiterResponded response)
     {
-        if (answer.Number != question || askedAt == MonotonicTime.Never) return;
-        var asked = askedAt;
-        askedAt = MonotonicTime.Never;
-        if (answer.Problem is { } problem) Miss(problem, asked);
-        else Note(answer);
-        if (answer.Grant == ArbiterGrant.Unknown) return;
-        if ((answer.Epoch, answer.Revision).CompareTo(seen) < 0)
+        if (response.Number != request || requestedAt == MonotonicTime.Never) return;
+        var asked = requestedAt;
+        requestedAt = MonotonicTime.Never;
+        if (response.Problem is { } problem) Miss(problem, asked);
+        else Note(response);
+        if (response.Grant == ArbiterGrant.Unknown) return;
+        if ((response.Epoch, response.Revision).CompareTo(seen) < 0)
         {
             if (events.MayRepeat(EventKind.ArbiterDistrusted, "arbiter", out var more))
                 events.Warn(EventKind.ArbiterDistrusted, "arbiter",
-                    ArbiterMessages.ArbiterStaleResponse(answer.Epoch, answer.Revision, more));
+                    ArbiterMessages.ArbiterStaleResponse(response.Epoch, response.Revision, more));
             return;
         }
 
-        seen = (answer.Epoch, answer.Revision);
-        grant = answer.Grant;
+        seen = (response.Epoch, response.Revision);
+        grant = response.Grant;
         responseValidUntil = asked + running.Safety.ArbiterLease;
-        var lease = answer.Lease < running.Safety.ArbiterLease ? answer.Lease : running.Safety.ArbiterLease;
-        GrantUntil = answer.Grant == ArbiterGrant.Mine
+        var lease = response.Lease < running.Safety.ArbiterLease ? response.Lease : running.Safety.ArbiterLease;
+        GrantUntil = response.Grant == ArbiterGrant.Mine
             ? asked + SelfFencing.LeaseValidity(lease, running.Safety.Watchdog) : default;
         step.RequestPlan();
     }
@@ -112,29 +112,29 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     }
 
     public ArbiterSnapshot? Read() => !running.Safety.HasArbiter ? null
-        : new(lastProblem is null ? holder : null, answeredAt, lastProblem);
+        : new(lastProblem is null ? holder : null, respondedAt, lastProblem);
 
     // Reported while the nodes still reach each other, so that the arbiter can be repaired before it is needed.
     private void Miss(string problem, MonotonicTime asked)
     {
-        var isNews = lastProblem != problem;
+        var isNew = lastProblem != problem;
         lastProblem = problem;
         if (silentSince == MonotonicTime.Never) silentSince = asked;
         if (!isMissed && step.At - silentSince >= running.Safety.ArbiterLease)
         {
             isMissed = true;
-            isNews = true;
+            isNew = true;
             events.Warn(EventKind.ArbiterSilent, "arbiter", Describe(nodes.LocalName, problem));
         }
 
-        if (!isNews) return;
+        if (!isNew) return;
         step.RequestSnapshot();
         if (isMissed) step.RequestReport();
     }
 
-    private void Note(ArbiterResponded answer)
+    private void Note(ArbiterResponded response)
     {
-        if (lastProblem is not null || answeredAt is null || holder != answer.Holder)
+        if (lastProblem is not null || respondedAt is null || holder != response.Holder)
             step.RequestSnapshot();
         if (isMissed)
         {
@@ -146,8 +146,8 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
         isMissed = false;
         lastProblem = null;
         silentSince = MonotonicTime.Never;
-        holder = answer.Holder;
-        answeredAt = step.Now.Wall;
+        holder = response.Holder;
+        respondedAt = step.Now.Wall;
     }
 
     private Message Describe(string node, string problem) =>

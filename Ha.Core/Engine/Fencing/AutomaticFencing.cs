@@ -21,7 +21,7 @@ internal sealed class AutomaticFencing(EngineOptions options, EngineStep step, N
         var spread = (peer.Deadtime - options.Deadtime).Duration() + (work.MaxDeadtime - options.Deadtime);
         var margin = FenceDelay.RaceMargin(fencer.LongestCall, spread, options.Keepalive);
         var (report, safety) = (peer.Report ?? peer.Past.Report, running.Safety);
-        var peerHeld = report?.Resources.Any(one => one.State == ResourceState.Started) == true;
+        var peerHeld = report?.Resources.Any(other => other.State == ResourceState.Started) == true;
         var isFirst = peer.NodeList.IsInOtherOrder // names decide if the two ha.cf files disagree
             ? string.CompareOrdinal(nodes.LocalName, peer.Name) < 0 : nodes.LocalIndex < peer.Index;
         // A version before encryption keeps the order of ha.cf, and no peer fences the holder of the grant.

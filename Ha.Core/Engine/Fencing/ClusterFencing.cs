@@ -108,8 +108,8 @@ internal sealed class ClusterFencing
             case FenceDevicesSeen seen:
                 NoteDevices(seen);
                 break;
-            case ArbiterResponded answer:
-                arbiter.Receive(answer);
+            case ArbiterResponded response:
+                arbiter.Receive(response);
                 break;
             case PingCompleted ping:
                 Connectivity.Receive(ping);
@@ -143,7 +143,7 @@ internal sealed class ClusterFencing
     }
 
     /// <summary>This node or its peer has left, so the arbiter's grant must change hands soon.</summary>
-    public void NoteDeparture() => arbiter.AskSoon();
+    public void NoteDeparture() => arbiter.QuerySoon();
 
     /// <returns>Why this node must release its resources; null if it may keep them.</returns>
     public Message? EvaluateAuthority()
@@ -158,7 +158,7 @@ internal sealed class ClusterFencing
     /// <returns>Why this node must release its resources; null if it may keep them.</returns>
     public Message? EvaluateStall(TimeSpan length) => authority.FindLossInStall(length);
 
-    public void AskArbiter() => arbiter.AskWhenDue(authority.WantsGrant);
+    public void PollArbiter() => arbiter.QueryWhenDue(authority.WantsGrant);
 
     public void RenewAuthority() => authority.RenewWhileAllowed();
 
@@ -272,7 +272,8 @@ internal sealed class ClusterFencing
     }
 
     private IEnumerable<string> Warnings() => running.FencingEnabled
-        ? KnownDevices().Where(one => !one.Answers).Select(one => FenceDeviceStates.Describe(one).Text) : [];
+        ? KnownDevices().Where(device => !device.Answers).Select(device => FenceDeviceStates.Describe(device).Text)
+        : [];
 
     private FencingSnapshot? Read() => !running.FencingEnabled ? null
         : new(fencer.States, [.. KnownDevices()], [.. fencer.History.Reverse().Take(FencingSnapshot.MaxHistory)]);
@@ -280,5 +281,5 @@ internal sealed class ClusterFencing
     private IEnumerable<FenceDeviceState> KnownDevices() => nodes.Peers
         .Where(peer => nodes.IsMember(peer) && peer.Report is not null)
         .SelectMany(peer => peer.Report!.FenceDevices).Concat(devices.All)
-        .OrderBy(one => nodes.IndexOf(one.By));
+        .OrderBy(device => nodes.IndexOf(device.By));
 }

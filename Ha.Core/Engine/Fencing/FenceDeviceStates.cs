@@ -14,8 +14,8 @@ internal sealed class FenceDeviceStates
     {
         var before = All;
         All = found;
-        return [.. found.Where(one => before.FirstOrDefault(known => known.Device == one.Device
-            && known.Target == one.Target)?.Answers != one.Answers)];
+        return [.. found.Where(device => before.FirstOrDefault(known => known.Device == device.Device
+            && known.Target == device.Target)?.Answers != device.Answers)];
     }
 
     public static Message Describe(FenceDeviceState state) => state.Answers

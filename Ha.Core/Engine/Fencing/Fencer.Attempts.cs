@@ -120,8 +120,8 @@ public sealed partial class Fencer
         var pause = PauseAfter(course.Attempts);
         course.Due = now.Monotonic + pause;
         // The rapid retries must not raise a critical event every second.
-        var isNews = course.Attempts == 1 || course.Attempts >= AttemptsInARow;
-        Note(FenceNoteKind.Failure, isNews ? EventSeverity.Critical : EventSeverity.Warning, course,
+        var isNew = course.Attempts == 1 || course.Attempts >= AttemptsInARow;
+        Note(FenceNoteKind.Failure, isNew ? EventSeverity.Critical : EventSeverity.Warning, course,
             FenceMessages.FenceAttemptFailed(course.Target, course.Generation, course.Attempts, pause));
     }
 

@@ -100,7 +100,7 @@ public sealed partial class Fencer
     {
         if (Find(target) is null) return $"{target} is the local node or is not in the cluster";
         var peer = liveness(target);
-        if (peer.IsHeard) return $"{target} is sending heartbeats, so it is not off";
+        if (peer.IsReachable) return $"{target} is sending heartbeats, so it is not off";
         return peer.Generation == generation ? null
             : $"the last seen generation of {target} is {peer.Generation}, not {generation}";
     }
@@ -116,7 +116,7 @@ public sealed partial class Fencer
         if (!record.Confirms || record.Outcome != FenceOutcome.Succeeded) return;
         if (record.Device.Length > 0) Count(course, now);
         var peer = liveness(record.Target);
-        if (course.IsFrozen || peer.IsHeard || peer.Generation > record.TargetGeneration
+        if (course.IsFrozen || peer.IsReachable || peer.Generation > record.TargetGeneration
             || course.Confirmation?.Generation >= record.TargetGeneration) return;
         course.Confirmation = new FenceConfirmation(record.TargetGeneration, now.Monotonic,
             IsManual: record.Device.Length == 0, record.Device.Length == 0 ? record.Detail : record.Device,

@@ -7,7 +7,7 @@ public sealed partial class Fencer
     /// <see cref="Request"/> with <see cref="FenceReason.Operator"/> keeps it going.
     /// </summary>
     /// <param name="generation">The generation to fence; 0 if never seen.</param>
-    public FenceAnswer Order(string target, uint generation, FenceAction action, string actor, ClusterTime now,
+    public FenceResponse Order(string target, uint generation, FenceAction action, string actor, ClusterTime now,
         EffectList effects)
     {
         Clear(target, actor);
@@ -18,9 +18,9 @@ public sealed partial class Fencer
             if (course.Phase == FencePhase.Retrying) course.Due = now.Monotonic;
         }
 
-        var answer = Request(target, generation, FenceReason.Operator, TimeSpan.Zero, now, effects);
+        var response = Request(target, generation, FenceReason.Operator, TimeSpan.Zero, now, effects);
         AdvanceTime(now, effects);
-        return answer;
+        return response;
     }
 
     /// <summary>Whether the last attempt has failed on every level, and none is in progress.</summary>

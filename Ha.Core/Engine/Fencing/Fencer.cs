@@ -97,20 +97,21 @@ public sealed partial class Fencer
     /// <summary>Requests fencing of a node. Repeated requests fence it only once.</summary>
     /// <param name="generation">The generation to fence; 0 if never seen.</param>
     /// <param name="extraDelay">What comes on top of the devices' own delay: <see cref="FenceDelay.Extra"/>.</param>
-    public FenceAnswer Request(string target, uint generation, FenceReason reason, TimeSpan extraDelay, ClusterTime now,
+    public FenceResponse Request(string target, uint generation, FenceReason reason, TimeSpan extraDelay,
+        ClusterTime now,
         EffectList effects)
     {
         var course = Find(target);
-        if (course is null) return FenceAnswer.NotAPeer;
-        if (course.Confirmation?.Generation == generation) return FenceAnswer.AlreadyFenced;
-        if (course.IsFrozen) return FenceAnswer.Frozen;
-        if (course.Levels.IsEmpty) return FenceAnswer.NoDevice;
-        if (WhyNotNeeded(target, generation, reason) is not null) return FenceAnswer.NotNeeded;
+        if (course is null) return FenceResponse.NotAPeer;
+        if (course.Confirmation?.Generation == generation) return FenceResponse.AlreadyFenced;
+        if (course.IsFrozen) return FenceResponse.Frozen;
+        if (course.Levels.IsEmpty) return FenceResponse.NoDevice;
+        if (WhyNotNeeded(target, generation, reason) is not null) return FenceResponse.NotNeeded;
         if (course.IsActive)
         {
             if (course.Phase == FencePhase.PoweringOn
                 || (generation <= course.Generation && reason <= course.Reason && course.CalledOff is null))
-                return FenceAnswer.UnderWay;
+                return FenceResponse.UnderWay;
             Strengthen(course, generation, reason, extraDelay, now);
         }
         else
@@ -119,7 +120,7 @@ public sealed partial class Fencer
         }
 
         AdvanceTime(now, effects);
-        return FenceAnswer.Accepted;
+        return FenceResponse.Accepted;
     }
 
     /// <summary>

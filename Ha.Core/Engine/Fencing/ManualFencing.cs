@@ -89,7 +89,7 @@ internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningCon
 
         if (!nodes.IsLeaving && !fencer.HasFailed(target)
             && fencer.Request(target, generation, FenceReason.Operator, TimeSpan.Zero, step.Now, step.Effects)
-                is FenceAnswer.Accepted or FenceAnswer.UnderWay)
+                is FenceResponse.Accepted or FenceResponse.UnderWay)
             return null;
 
         byTarget.Remove(target);
@@ -100,6 +100,7 @@ internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningCon
         return (operation, CommandState.Failed, detail);
     }
 
-    private string LastResultOf(string target) => fencer.History.LastOrDefault(one => one.Target == target) is { } last
+    private string LastResultOf(
+        string target) => fencer.History.LastOrDefault(record => record.Target == target) is { } last
         ? $"{last.Device}: {(last.Detail.Length > 0 ? last.Detail : last.Outcome.ToString())}" : "no device was called";
 }

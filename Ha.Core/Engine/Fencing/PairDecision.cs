@@ -39,7 +39,7 @@ internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog ev
         var before = Row;
         Row = row;
         step.RequestPlan();
-        arbiter.AskSoon();
+        arbiter.QuerySoon();
         step.RequestSnapshot();
         // The normal state at startup needs no event, and the VRRP bridge reports its own elections.
         if ((row.Action == AuthorityAction.NormalPolicy && before is null) || !running.Active.Vrrp.IsEmpty) return;

@@ -36,7 +36,7 @@ internal sealed class PingWatch
             var any = false;
             foreach (var node in nodes)
             {
-                if (node.State is PingState.Own or PingState.Unknown || !node.HasAnswered) continue;
+                if (node.State is PingState.Own or PingState.Unknown || !node.HasReplied) continue;
                 if (node.State != PingState.Dead) return false;
                 any = true;
             }
@@ -46,7 +46,7 @@ internal sealed class PingWatch
     }
 
     /// <summary>The first that can be relied on; null when there is none.</summary>
-    public string? Answering
+    public string? Responding
     {
         get
         {
@@ -60,13 +60,13 @@ internal sealed class PingWatch
     }
 
     /// <returns>The state before; null when it has not changed.</returns>
-    public PingState? Record(PingCompleted heard, ClusterTime now)
+    public PingState? Record(PingCompleted received, ClusterTime now)
     {
-        var node = nodes[heard.Node];
+        var node = nodes[received.Node];
         var before = node.State;
-        node.State = heard.Sight switch
+        node.State = received.Sight switch
         {
-            PingOutcome.Answered => Answer(node, now.Monotonic),
+            PingOutcome.Answered => StateAfterReply(node, now.Monotonic),
             PingOutcome.Missed => Miss(node, now.Monotonic),
             PingOutcome.Own => PingState.Own,
         };
@@ -79,7 +79,7 @@ internal sealed class PingWatch
 
     public void DiscountStall(TimeSpan gap)
     {
-        foreach (var node in nodes) node.HeardAt += gap;
+        foreach (var node in nodes) node.ReceivedAt += gap;
     }
 
     /// <summary>For the authority table: whether this node may take itself for connected.</summary>
@@ -87,7 +87,7 @@ internal sealed class PingWatch
     /// responded counts.</param>
     public PingEvidence Evidence(bool needsProof)
     {
-        if (Answering is not null) return PingEvidence.Some;
+        if (Responding is not null) return PingEvidence.Some;
         if (!needsProof) return AllDead ? PingEvidence.Lost : PingEvidence.NotConfigured;
         foreach (var node in nodes)
         {
@@ -108,11 +108,11 @@ internal sealed class PingWatch
 
     private static bool IsSeen(PingState state) => state is PingState.Answers or PingState.Late;
 
-    private PingState Answer(PingNodeState node, MonotonicTime now)
+    private PingState StateAfterReply(PingNodeState node, MonotonicTime now)
     {
-        node.HeardAt = now;
+        node.ReceivedAt = now;
         node.Misses = 0;
-        node.HasAnswered = true;
+        node.HasReplied = true;
         switch (node.State)
         {
             case PingState.Dead:
@@ -139,13 +139,13 @@ internal sealed class PingWatch
     {
         if (node.State is PingState.Unknown or PingState.Own)
         {
-            node.HeardAt = now;
+            node.ReceivedAt = now;
             node.Misses = 0;
             return PingState.Awaited;
         }
 
         if (node.State == PingState.Dead || ++node.Misses < MinMisses) return node.State;
-        var silence = now - node.HeardAt;
+        var silence = now - node.ReceivedAt;
         if (silence < deadping)
             return node.State == PingState.Answers && silence >= deadping / 2 ? PingState.Late : node.State;
         // Gone again before it was trusted, or soon after.
@@ -166,11 +166,11 @@ internal sealed class PingWatch
         public long Since { get; set; }
 
         /// <summary>When it answered last, or was asked first.</summary>
-        public MonotonicTime HeardAt { get; set; }
+        public MonotonicTime ReceivedAt { get; set; }
 
         public int Misses { get; set; }
 
-        public bool HasAnswered { get; set; }
+        public bool HasReplied { get; set; }
 
         /// <summary>When it came back last, or was relied on again since; default: it never was away.</summary>
         public MonotonicTime ReturnedAt { get; set; }

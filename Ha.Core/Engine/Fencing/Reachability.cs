@@ -30,10 +30,10 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
 
     public void DiscountStall(TimeSpan gap) => pings.DiscountStall(gap);
 
-    public void Receive(PingCompleted heard)
+    public void Receive(PingCompleted received)
     {
-        if (pings.Record(heard, step.Now) is not { } before) return;
-        var (name, state) = (pings.NameOf(heard.Node), pings.StateOf(heard.Node));
+        if (pings.Record(received, step.Now) is not { } before) return;
+        var (name, state) = (pings.NameOf(received.Node), pings.StateOf(received.Node));
         step.RequestSnapshot();
         step.RequestReport();
         if (options.Ping.MovesGroups) step.Proceed();
@@ -50,7 +50,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
             events.Emit(EventKind.PingNodeAnswers, EventSeverity.Info, name,
                 ConnectivityMessages.PingNodeUp(name, nodes.LocalName));
         }
-        else if (state == PingState.Own && ownPings.Add(heard.Node))
+        else if (state == PingState.Own && ownPings.Add(received.Node))
         {
             events.Emit(EventKind.ConfigurationWarning, EventSeverity.Warning, name,
                 ConnectivityMessages.PingNodeIsLocal(name, nodes.LocalName));
@@ -125,18 +125,18 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
             togetherSince = step.At;
         }
 
-        var hearsAny = false;
+        var reachesAny = false;
         var lost = false;
         foreach (var peer in nodes.Peers)
         {
-            hearsAny |= peer.IsAlive;
+            reachesAny |= peer.IsAlive;
             lost |= peer.State == NodeState.Dead;
             if (peer.State != NodeState.Dead) partitioned &= ~NodeTable.Bit(peer.Index);
             else if (nodes.IsPair && arbiter == ArbiterEvidence.Others && MarkPartitioned(peer))
                 ReportPartition(peer, ConnectivityMessages.PartitionSeenByArbiter(peer.Name, nodes.LocalName));
         }
 
-        var cutOff = lost && !hearsAny && pings.AllDead;
+        var cutOff = lost && !reachesAny && pings.AllDead;
         Split.Advance(cutOff || membership.IsDisconnected);
         if (cutOff == IsIsolated) return;
         IsIsolated = cutOff;
@@ -146,7 +146,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
                 ConnectivityMessages.IsolationBegan(nodes.LocalName));
         else
             events.Emit(EventKind.IsolationEnded, EventSeverity.Info, nodes.LocalName,
-                ConnectivityMessages.IsolationEnded(nodes.LocalName, hearsAny));
+                ConnectivityMessages.IsolationEnded(nodes.LocalName, reachesAny));
     }
 
     /// <summary>An echo lists the nodes that its sender reaches, and a failed one until that has timed out.</summary>
@@ -166,7 +166,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
         NodeState.HalfConnected => NodeLoss.Partitioned,
         NodeState.Dead when fencer.IsConfirmed(peer.Name, peer.Generation) => NodeLoss.Dead,
         NodeState.Dead when (partitioned & NodeTable.Bit(peer.Index)) != 0 => NodeLoss.Partitioned,
-        NodeState.Dead => pings.Answering is null ? NodeLoss.Unclear : NodeLoss.Dead,
+        NodeState.Dead => pings.Responding is null ? NodeLoss.Unclear : NodeLoss.Dead,
         _ => NodeLoss.None,
     };
 

@@ -64,8 +64,8 @@ internal sealed class StartGate(EngineOptions options, EngineStep step, NodeTabl
             if (peer.State is not (NodeState.Dead or NodeState.HalfConnected or NodeState.Unknown)) continue;
             // Until all members confirmed this view, one of them may have renewed the unreachable node's authority. So
             // may an earlier generation of this node.
-            var heard = peer.Generation == 0 ? nodes.WaitingSince : peer.Heartbeats.Last;
-            var end = MonotonicTime.Max(heard, nodes.AgreedView.Members.Length > 1 ? confirmed : default) + wait;
+            var receivedAt = peer.Generation == 0 ? nodes.WaitingSince : peer.Heartbeats.Last;
+            var end = MonotonicTime.Max(receivedAt, nodes.AgreedView.Members.Length > 1 ? confirmed : default) + wait;
             if (end <= step.At) continue;
             NextDeadline = MonotonicTime.Min(NextDeadline, end);
             return AuthorityMessages.AuthorityAwaitsSelfFencing(peer.Name, wait);

@@ -87,7 +87,7 @@ internal sealed class ClusterMembership
 
     public void SendUrgentHeartbeat()
     {
-        if (!step.IsStalled) heartbeats.SendWhenNews();
+        if (!step.IsStalled) heartbeats.SendWhenChanged();
         heartbeats.SendWhenOverdue();
     }
 
@@ -116,13 +116,13 @@ internal sealed class ClusterMembership
         peer.Heartbeats.Last = step.At;
         peer.Heartbeats.LastUnixMs = step.Now.UnixMilliseconds;
 
-        var (heardUs, wasDeaf) = (peer.ReceivesOurs(Workload.MaxDeadtime), peer.IsDeaf);
+        var (receivedUs, wasDeaf) = (peer.ReceivesOurs(Workload.MaxDeadtime), peer.IsDeaf);
         statuses.Read(peer, message);
         transport.Sender.ReadProtocol(peer, message);
         detector.UpdateState(peer);
         oneWay.Note(peer, wasDeaf);
         if (heartbeats.IsAtRisk(peer)) heartbeats.Hasten();
-        if (peer.State == NodeState.Joining && peer.Product == NodeProduct.HaAppliance) HastenJoining(peer, heardUs);
+        if (peer.State == NodeState.Joining && peer.Product == NodeProduct.HaAppliance) HastenJoining(peer, receivedUs);
         return true;
     }
 
@@ -213,13 +213,13 @@ internal sealed class ClusterMembership
 
     // Packets that a partition has delayed prove nothing. Heartbeats are sent more often until both sides have a
     // current echo. Only then does the peer accept a proposal, so that is repeated.
-    private void HastenJoining(Peer peer, bool heardUs)
+    private void HastenJoining(Peer peer, bool receivedUs)
     {
         if (!peer.ReceivesOurs(Workload.MaxDeadtime))
             heartbeats.Hasten();
-        else if (!heardUs)
+        else if (!receivedUs)
             heartbeats.Greet();
-        views.AskAgainSoon(peer);
+        views.RetrySoon(peer);
     }
 }
 

@@ -40,7 +40,7 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
     public void Greet() => greetingDue = true;
 
     /// <summary>The others must know of a new view, status or longer deadtime at once.</summary>
-    public void SendWhenNews()
+    public void SendWhenChanged()
     {
         if (greetingDue || announcedView != nodes.ViewId || announcedStatus != Status || work.MustAnnounce) Send();
     }
@@ -90,9 +90,9 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
     public bool IsAtRisk(Peer peer)
     {
         if (!peer.IsAlive || peer.Product != NodeProduct.HaAppliance || !peer.Echo.Exists) return false;
-        var unheard = peer.Heartbeats.Last - peer.Echo.SentAt;
+        var silent = peer.Heartbeats.Last - peer.Echo.SentAt;
         return step.At - peer.Heartbeats.Last > options.ToleranceOf(peer.Deadtime)
-            || (unheard > options.ToleranceOf(options.Deadtime) && unheard < HopeOfReturn);
+            || (silent > options.ToleranceOf(options.Deadtime) && silent < HopeOfReturn);
     }
 
     // No packet has arrived from any host since the peers fell silent.
@@ -102,7 +102,7 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
         foreach (var peer in nodes.Peers)
         {
             if (peer.IsAlive) return false;
-            foreach (var link in peer.Links) silence = MonotonicTime.Max(silence, link.LastHeard);
+            foreach (var link in peer.Links) silence = MonotonicTime.Max(silence, link.LastReceived);
         }
 
         return reception.DeafSince(silence, options.Deadtime / 2);

@@ -28,7 +28,7 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
         }
 
         if (!peer.IsAlive || peer.Product == NodeProduct.Heartbeat || MayJoin(peer)) return false;
-        if (nodes.View is null && KeepsNobodyWaiting(peer)) return false;
+        if (nodes.View is null && DelaysNoPeer(peer)) return false;
         // A peer that receives nothing cannot acknowledge a view, so it is awaited like a silent one.
         if (nodes.View is null) return !peer.IsDeaf || (!nodes.HasBeenMember && step.At < nodes.GraceEnd);
         return nodes.View.Contains(peer.Index) && peer.State == NodeState.Joining;
@@ -39,7 +39,7 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
     /// does not know all may start anything.
     /// </summary>
     public bool IsHarmless(Peer peer) => peer.NodeList.IsComplete && IsLeftOut(peer)
-        && peer.Report?.Resources.All(static one => one.State == ResourceState.Stopped) == true;
+        && peer.Report?.Resources.All(static report => report.State == ResourceState.Stopped) == true;
 
     /// <summary>
     /// Whether a node comes first, and coordinates. All must agree on that: as long as their lists do not, names
@@ -64,8 +64,9 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
         var names = message.Nodes ?? nodes.Names;
         if (names.IndexOf(from.Name) != id.Proposer) return [];
         return [.. message.Members
-            .Select(one => one with { Node = one.Node < names.Length ? nodes.IndexOf(names[one.Node]) : -1 })
-            .Where(static one => one.Node >= 0)];
+            .Select(
+                member => member with { Node = member.Node < names.Length ? nodes.IndexOf(names[member.Node]) : -1 })
+            .Where(static member => member.Node >= 0)];
     }
 
     private bool SeesRunningView()
@@ -97,6 +98,6 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
     }
 
     // A peer that cannot join until ha.cf is corrected does not delay the others.
-    private bool KeepsNobodyWaiting(Peer peer) => IsLeftOut(peer)
+    private bool DelaysNoPeer(Peer peer) => IsLeftOut(peer)
         || (peer.NodeList.Lacks(nodes.LocalIndex) && SeesRunningView());
 }

@@ -68,9 +68,9 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
     /// </summary>
     public Peer? FindUnconfirmed()
     {
-        var unheard = FindAwaitedPeer();
-        hasHeldUp |= unheard is not null;
-        return unheard;
+        var silent = FindAwaitedPeer();
+        hasHeldUp |= silent is not null;
+        return silent;
     }
 
     private Peer? FindAwaitedPeer()
@@ -84,13 +84,13 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
 
         if (FindLeftUnseen() is { } left) return left;
         unawareUntil = null;
-        return FindUnheardSinceReturn();
+        return FindSilentSinceReturn();
     }
 
-    public string WhyUnconfirmed(Peer unheard) => (unheard.State == NodeState.Dead
-        ? LifecycleMessages.AgentAwaitsPeerAfterOutage(nodes.LocalName, unheard.Name, unheard.Deadtime)
-        : unheard.IsAlive ? LifecycleMessages.AgentAwaitsPeerAfterStall(nodes.LocalName, unheard.Name)
-        : LifecycleMessages.AgentAwaitsPeerThatLeft(nodes.LocalName, unheard.Name, options.Deadtime)).Text;
+    public string WhyUnconfirmed(Peer silent) => (silent.State == NodeState.Dead
+        ? LifecycleMessages.AgentAwaitsPeerAfterOutage(nodes.LocalName, silent.Name, silent.Deadtime)
+        : silent.IsAlive ? LifecycleMessages.AgentAwaitsPeerAfterStall(nodes.LocalName, silent.Name)
+        : LifecycleMessages.AgentAwaitsPeerThatLeft(nodes.LocalName, silent.Name, options.Deadtime)).Text;
 
     public void NoteHeartbeat(Peer peer)
     {
@@ -106,7 +106,7 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
         || peer is { State: NodeState.Joining, Product: not NodeProduct.Heartbeat };
 
     // Peers may have been running while no medium worked, so each gets a deadtime to appear.
-    private Peer? FindUnheardSinceReturn()
+    private Peer? FindSilentSinceReturn()
     {
         foreach (var peer in nodes.Peers)
         {

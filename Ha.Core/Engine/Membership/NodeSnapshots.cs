@@ -81,7 +81,7 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         Medium = options.Media[medium],
         State = peer.State == NodeState.HalfConnected && link.State is LinkState.Up or LinkState.Late
             ? LinkState.OneWay : link.State,
-        LastHeardAt = Wall(link.LastHeardUnixMs),
+        LastHeardAt = Wall(link.LastReceivedUnixMs),
         PacketsReceived = link.Packets,
     };
 

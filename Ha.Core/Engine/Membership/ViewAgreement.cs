@@ -113,7 +113,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
         peer.AnnouncedView > nodes.ViewId && peer.AnnouncedView != promised && peer.AnnouncedView != proposal?.Id;
 
     /// <summary>A peer accepts a proposal only once it has two-way contact.</summary>
-    public void AskAgainSoon(Peer peer)
+    public void RetrySoon(Peer peer)
     {
         if (proposal?.Contains(peer.Member) == true && (acknowledgements & NodeTable.Bit(peer.Index)) == 0)
             NextDeadline = MonotonicTime.Min(NextDeadline, step.At + (options.Keepalive / 8));

@@ -36,10 +36,10 @@ internal abstract record Command
             return Malformed("a server change requires a backend, a server, and a state or weight");
         if (command.To is { } to && !nodes.Contains(to)) return UnknownNode(to, nodes);
         if (command.From is { } from && !nodes.Contains(from)) return UnknownNode(from, nodes);
-        if (command.Group is { } group && groups.All(one => one.Id != group))
+        if (command.Group is { } group && groups.All(other => other.Id != group))
         {
             return new(RejectionCode.UnknownGroup,
-                $"unknown group {group}; configured groups: {string.Join(", ", groups.Select(one => one.Id))}");
+                $"unknown group {group}; configured groups: {string.Join(", ", groups.Select(other => other.Id))}");
         }
 
         return null;

@@ -6,10 +6,10 @@ public sealed class Link
     public LinkState State { get; private set; }
 
     /// <summary>When a packet last came in, moved forward by this node's own pauses.</summary>
-    public MonotonicTime LastHeard { get; private set; }
+    public MonotonicTime LastReceived { get; private set; }
 
     /// <summary>Wall clock when a packet last came in; 0 when never.</summary>
-    public long LastHeardUnixMs { get; private set; }
+    public long LastReceivedUnixMs { get; private set; }
 
     public long Packets { get; private set; }
 
@@ -23,8 +23,8 @@ public sealed class Link
     public bool RecordPacket(ClusterTime now, UInt128 source)
     {
         if (source != 0) Source = source;
-        LastHeard = now.Monotonic;
-        LastHeardUnixMs = now.UnixMilliseconds;
+        LastReceived = now.Monotonic;
+        LastReceivedUnixMs = now.UnixMilliseconds;
         Packets++;
         var cameUp = State is not (LinkState.Up or LinkState.Late);
         State = LinkState.Up;
@@ -34,7 +34,7 @@ public sealed class Link
 
     public void DiscountStall(TimeSpan gap, MonotonicTime now)
     {
-        if (Packets > 0) LastHeard = MonotonicTime.Min(now, LastHeard + gap);
+        if (Packets > 0) LastReceived = MonotonicTime.Min(now, LastReceived + gap);
     }
 
     /// <returns>True when the state changed.</returns>
@@ -47,7 +47,7 @@ public sealed class Link
         }
         else
         {
-            var silence = now - LastHeard;
+            var silence = now - LastReceived;
             State = silence > deadtime ? LinkState.Dead : silence > warntime ? LinkState.Late : LinkState.Up;
         }
 
@@ -60,6 +60,6 @@ public sealed class Link
         if (Packets == 0) return graceEnd;
         // The comparison is strict, hence the extra microsecond.
         var limit = State == LinkState.Late || warntime > deadtime ? deadtime : warntime;
-        return LastHeard + limit + TimeSpan.FromMicroseconds(1);
+        return LastReceived + limit + TimeSpan.FromMicroseconds(1);
     }
 }

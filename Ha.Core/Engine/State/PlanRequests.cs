@@ -17,7 +17,7 @@ internal sealed class PlanRequests
     public bool IsDue { get; private set; }
 
     /// <summary>Whether anything has happened that the last plan did not expect.</summary>
-    public bool HasNews { get; private set; }
+    public bool HasChanges { get; private set; }
 
     public TransitionCause Cause { get; private set; } = TransitionCause.None;
 
@@ -26,16 +26,16 @@ internal sealed class PlanRequests
     public void Post(PlanRequest request)
     {
         IsDue |= request != PlanRequest.Invalidate;
-        HasNews |= request != PlanRequest.Proceed;
+        HasChanges |= request != PlanRequest.Proceed;
     }
 
-    public void Post(TransitionCause cause) => (Cause, HasNews) = (cause, true);
+    public void Post(TransitionCause cause) => (Cause, HasChanges) = (cause, true);
 
     public void Post(MonotonicTime deadline) => NextDeadline = MonotonicTime.Min(NextDeadline, deadline);
 
     public void Take() => IsDue = false;
 
-    public void NotePlanned() => HasNews = false;
+    public void NotePlanned() => HasChanges = false;
 
     public void Reschedule(MonotonicTime deadline) => NextDeadline = deadline;
 }

@@ -120,9 +120,9 @@ internal sealed class ClusterTransport
     {
         if (step.IsStalled || side.Text.Length > SendSideMessage.MaxTextLength) return;
         var to = side.Peer is null ? null : nodes.Peers.FirstOrDefault(peer => peer.Name == side.Peer);
-        var isHeard = side.Peer is null ? nodes.AnyListens()
+        var isReachable = side.Peer is null ? nodes.AnyListens()
             : to is { IsAlive: true, Product: NodeProduct.HaAppliance };
-        if (!isHeard) return;
+        if (!isReachable) return;
         if (side.IsConfidential && (to is not { Heartbeats.LacksManagedFiles: false } || !Sender.Encrypts(to))) return;
         Sender.Send(
             ClusterMessageTypes.Side, new SideMessage(side.Topic, side.Text), EngineJson.Default.SideMessage, to);
@@ -186,7 +186,7 @@ internal sealed class ClusterTransport
         if (type.SequenceEqual(ClusterMessageTypes.Event)) ReceiveEvent(message);
         else if (type.SequenceEqual(ClusterMessageTypes.Side)) ReceiveSideMessage(peer, message);
         else if (type.SequenceEqual(ClusterMessageTypes.ReportRequest)) step.RequestFullReport();
-        else if (type.SequenceEqual(MessageTypes.NodeListRequest)) nodeLists.Answer(peer);
+        else if (type.SequenceEqual(MessageTypes.NodeListRequest)) nodeLists.Respond(peer);
         else if (type.SequenceEqual(MessageTypes.NodeListAnswer)) nodeLists.ReceiveResponse();
         else return false;
         return true;

@@ -11,7 +11,7 @@ internal sealed class DuplicateNames
     private readonly SortedDictionary<int, Other> others = [];
     private (uint Generation, ulong Sequence, int Advances) own;
     private (Guid Uuid, uint Generation) lastDouble;
-    private MonotonicTime ownHeardAt = MonotonicTime.LongAgo;
+    private MonotonicTime ownReceivedAt = MonotonicTime.LongAgo;
 
     public string? Describe(int node) =>
         others.TryGetValue(node, out var other) && other.IsReported ? other.Name : null;
@@ -27,7 +27,7 @@ internal sealed class DuplicateNames
             others[peer.Index] = other = new Other(generation, source, Name(uuid, source), now);
         }
 
-        other.LastHeard = now;
+        other.LastReceived = now;
         if (now - MonotonicTime.Max(peer.Heartbeats.Last, other.Since) <= timeout) return true;
         others.Remove(peer.Index);
         return false;
@@ -47,7 +47,7 @@ internal sealed class DuplicateNames
     /// <summary>A reported duplicate that has fallen silent, if any.</summary>
     public string? TakeGone(int node, TimeSpan silence, MonotonicTime now)
     {
-        if (others.Count == 0 || !others.TryGetValue(node, out var other) || now - other.LastHeard <= silence)
+        if (others.Count == 0 || !others.TryGetValue(node, out var other) || now - other.LastReceived <= silence)
             return null;
         others.Remove(node);
         return other.IsReported ? other.Name : null;
@@ -64,7 +64,7 @@ internal sealed class DuplicateNames
         if (sequence <= own.Sequence) return false;
         own = (generation, sequence, own.Advances + 1);
         if (own.Advances < 2) return false;
-        ownHeardAt = now;
+        ownReceivedAt = now;
         return true;
     }
 
@@ -76,7 +76,7 @@ internal sealed class DuplicateNames
         return true;
     }
 
-    public bool IsOwnNameTaken(TimeSpan within, MonotonicTime now) => now <= ownHeardAt + within;
+    public bool IsOwnNameTaken(TimeSpan within, MonotonicTime now) => now <= ownReceivedAt + within;
 
     public static string Text(UInt128 source)
     {
@@ -99,7 +99,7 @@ internal sealed class DuplicateNames
 
         public MonotonicTime Since { get; } = since;
 
-        public MonotonicTime LastHeard { get; set; } = since;
+        public MonotonicTime LastReceived { get; set; } = since;
 
         public bool IsReported { get; set; }
     }

@@ -31,15 +31,15 @@ internal sealed class IncomingPieces
         piece.TryGetHex(ClusterFields.PlainLength, out var plainLength);
         if (plainLength > MessageEncoder.MaxLength) return false;
         var messages = open[peer];
-        messages.RemoveAll(one => one.Generation != generation);
+        messages.RemoveAll(part => part.Generation != generation);
         var first = sequence - index;
-        var message = messages.Find(one => one.First == first);
+        var message = messages.Find(part => part.First == first);
         if (message is null) messages.Add(message = new Partial(generation, first, (int)count, (int)plainLength));
         if (!message.TryAdd((int)index, (int)count, data)) return false;
         if (!message.IsWhole)
         {
-            while (messages.Count > 1 && (messages.Count > MaxMessages || messages.Sum(one => one.Bytes) > MaxBytes))
-                messages.Remove(messages.MinBy(one => one.First)!);
+            while (messages.Count > 1 && (messages.Count > MaxMessages || messages.Sum(part => part.Bytes) > MaxBytes))
+                messages.Remove(messages.MinBy(part => part.First)!);
             return false;
         }
 

@@ -120,7 +120,7 @@ internal sealed class LinkMonitor(
         if (!peer.IsAlive) return false;
         foreach (var link in peer.Links)
         {
-            if (link.Packets > 0 && step.At - link.LastHeard <= peer.Deadtime / 2) return true;
+            if (link.Packets > 0 && step.At - link.LastReceived <= peer.Deadtime / 2) return true;
         }
 
         return false;

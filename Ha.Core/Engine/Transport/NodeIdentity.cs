@@ -13,7 +13,7 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
 
     /// <summary>Whether another machine with this name is the member, and no peer echoes this generation.</summary>
     public bool IsRefused => !nodes.HasBeenMember && duplicates.IsOwnNameTaken(options.Deadtime * 2, step.At)
-        && !IsHeard();
+        && !IsReceived();
 
     /// <summary>
     /// A newer generation from the known address is a restart. From another address it may be a clone.
@@ -127,7 +127,7 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
     /// <summary>The rejected machine that uses a peer's name; null if there is none.</summary>
     public string? DuplicateOf(Peer peer) => duplicates.Describe(peer.Index);
 
-    private bool IsHeard()
+    private bool IsReceived()
     {
         foreach (var peer in nodes.Peers)
         {

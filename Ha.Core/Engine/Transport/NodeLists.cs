@@ -10,7 +10,7 @@ internal sealed class NodeLists(EngineStep step, NodeTable nodes, MessageSender 
     private int requests;
     private MonotonicTime nextRequest;
 
-    public void Answer(Peer peer)
+    public void Respond(Peer peer)
     {
         sender.Begin(MessageTypes.NodeListAnswer);
         sender.Encoder.Add(FieldNames.NodeList, string.Concat(nodes.Names.Select(node => node + " ")));

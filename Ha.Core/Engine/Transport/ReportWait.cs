@@ -5,7 +5,7 @@ namespace Ha.Core.Engine.Transport;
 /// </summary>
 internal sealed class ReportWait
 {
-    private const int AskedEvenly = 4;
+    private const int RequestsBeforeBackoff = 4;
     private static readonly TimeSpan MaxBackoff = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan WarningDelay = TimeSpan.FromSeconds(5);
 
@@ -13,13 +13,13 @@ internal sealed class ReportWait
 
     /// <param name="tooLong">True once, when it has been awaited for too long.</param>
     /// <returns>When to ask again.</returns>
-    public MonotonicTime Ask(int peer, MonotonicTime now, TimeSpan pause, out bool tooLong)
+    public MonotonicTime Request(int peer, MonotonicTime now, TimeSpan pause, out bool tooLong)
     {
         ref var state = ref states[peer];
-        if (state.Asked++ == 0) state.Since = now;
+        if (state.Requests++ == 0) state.Since = now;
         tooLong = !state.HasWarned && now - state.Since >= WarningDelay;
         state.HasWarned |= tooLong;
-        var longer = pause * (1 << Math.Clamp(state.Asked - AskedEvenly, 0, 10));
+        var longer = pause * (1 << Math.Clamp(state.Requests - RequestsBeforeBackoff, 0, 10));
         return now + (longer < MaxBackoff ? longer : MaxBackoff);
     }
 
@@ -33,7 +33,7 @@ internal sealed class ReportWait
 
     private record struct State
     {
-        public int Asked { get; set; }
+        public int Requests { get; set; }
 
         public MonotonicTime Since { get; set; }
 

@@ -53,7 +53,7 @@ internal sealed class Retransmission(EngineOptions options, EngineStep step, Nod
     {
         if (message.Type.SequenceEqual(MessageTypes.RetransmitRequest))
         {
-            Answer(peer, message);
+            Respond(peer, message);
         }
         else if (message.Type.SequenceEqual(MessageTypes.RetransmitRefusal)
             && message.TryGetHex(FieldNames.FirstSequence, out var gone))
@@ -74,7 +74,7 @@ internal sealed class Retransmission(EngineOptions options, EngineStep step, Nod
         if (peer.NextReportRequest == default) peer.NextReportRequest = step.At;
     }
 
-    private void Answer(Peer peer, in HeartbeatMessage message)
+    private void Respond(Peer peer, in HeartbeatMessage message)
     {
         if (!message.TryGetDecimal(FieldNames.FirstSequence, out var first)
             || !message.TryGetDecimal(FieldNames.LastSequence, out var last) || first < 1 || last < first) return;
@@ -116,7 +116,7 @@ internal sealed class Retransmission(EngineOptions options, EngineStep step, Nod
 
     private void AskForReport(Peer peer)
     {
-        peer.NextReportRequest = reportWait.Ask(peer.Index, step.At, options.RepeatPause, out var tooLong);
+        peer.NextReportRequest = reportWait.Request(peer.Index, step.At, options.RepeatPause, out var tooLong);
         sender.Begin(ClusterMessageTypes.ReportRequest);
         sender.Send(peer);
         if (!tooLong) return;

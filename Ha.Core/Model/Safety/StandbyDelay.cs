@@ -28,8 +28,8 @@ public static class StandbyDelay
     /// <param name="records">The reported calls.</param>
     public static TimeSpan LongestCall(SafetySettings safety, ImmutableArray<FenceRecord> records)
     {
-        var longest = records.Where(static one => one.Outcome == FenceOutcome.Succeeded)
-            .Select(static one => one.EndedUnixMs - one.StartedUnixMs).DefaultIfEmpty().Max();
+        var longest = records.Where(static record => record.Outcome == FenceOutcome.Succeeded)
+            .Select(static record => record.EndedUnixMs - record.StartedUnixMs).DefaultIfEmpty().Max();
         var limit = safety.Devices.Select(static device => device.Timeout).DefaultIfEmpty().Max();
         return TimeSpan.FromMilliseconds(Math.Clamp(longest, 0, (long)limit.TotalMilliseconds));
     }

@@ -64,10 +64,10 @@ public static class DrillRules
     /// </summary>
     public static bool IsOver(ClusterSnapshot cluster, DrillRoles parts) =>
         cluster is { View: not null, Transition: null }
-        && cluster.Groups.FirstOrDefault(one => one.Id == parts.Group) is
+        && cluster.Groups.FirstOrDefault(other => other.Id == parts.Group) is
             { State: GroupState.Active, ActiveOn.Length: 1 } group
         && FailoverCandidates.Of(cluster, group).All(
-            one => one.Against is null || (one.Node != parts.On && one.Node != parts.From));
+            candidate => candidate.Against is null || (candidate.Node != parts.On && candidate.Node != parts.From));
 
     private static CommandRejection? Unready(ClusterSnapshot cluster, DrillRequest request)
     {
@@ -84,10 +84,10 @@ public static class DrillRules
     }
 
     private static GroupSnapshot? Wanted(ClusterSnapshot cluster, string? name) => name is null
-        ? cluster.Groups.FirstOrDefault(IsForClients) : cluster.Groups.FirstOrDefault(one => one.Id == name);
+        ? cluster.Groups.FirstOrDefault(IsForClients) : cluster.Groups.FirstOrDefault(group => group.Id == name);
 
     private static bool IsForClients(GroupSnapshot group) => AddressOf(group) is not null;
 
     private static string? AddressOf(GroupSnapshot group) =>
-        group.Resources.Select(static one => one.Vip?.Address).FirstOrDefault(static one => one is not null);
+        group.Resources.Select(static resource => resource.Vip?.Address).FirstOrDefault(static one => one is not null);
 }

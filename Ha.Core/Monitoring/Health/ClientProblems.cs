@@ -31,7 +31,8 @@ internal static class ClientProblems
                 .Distinct().Order(StringComparer.Ordinal)];
             var foreign = same.FirstOrDefault(static duplicate => duplicate.OtherNode is null);
             var remedy = foreign is null ? RemedyRestoreHeartbeats(holders) : RemedyRemoveAddress(foreign.Hardware);
-            var group = cluster.Groups.FirstOrDefault(group => group.Resources.Any(one => one.Id == same.Key));
+            var group = cluster.Groups.FirstOrDefault(
+                group => group.Resources.Any(resource => resource.Id == same.Key));
             return Problems.Down(same.Key, HealthAddressDuplicate(same.First().Address, holders), remedy)
                 with { Group = group?.Id };
         });
@@ -41,9 +42,10 @@ internal static class ClientProblems
     {
         if (!HasClients(cluster, empty.Node)) return null;
         var takenOut = cluster.Groups.SelectMany(static group => group.Resources)
-            .Where(one => one.Id == empty.Resource).SelectMany(static one => one.ServerIntents ?? [])
-            .FirstOrDefault(one => one.Backend == empty.Backend
-                && one.State is HaproxyServerAdmin.Maintenance or HaproxyServerAdmin.Drain);
+            .Where(resource => resource.Id == empty.Resource)
+            .SelectMany(static resource => resource.ServerIntents ?? [])
+            .FirstOrDefault(intent => intent.Backend == empty.Backend
+                && intent.State is HaproxyServerAdmin.Maintenance or HaproxyServerAdmin.Drain);
         var remedy = takenOut is null ? RemedyCheckServers(empty.Node)
             : RemedyEnableServer(takenOut.Backend, takenOut.Server, takenOut.Actor, takenOut.Reason);
         return Problems.Down(empty.Resource, HealthBackendEmpty(empty.Backend), remedy).About(empty.Backend) with
@@ -55,7 +57,8 @@ internal static class ClientProblems
     /// <summary>Whether a group's clients use an empty backend.</summary>
     public static bool Affects(EmptyBackend empty, ClusterSnapshot cluster, GroupSnapshot group) =>
         group.ActiveOn.Contains(empty.Node) && !Redundancy.Followers(cluster, group).Any()
-        && Redundancy.WithClones(cluster, group).Any(part => part.Resources.Any(one => one.Id == empty.Resource));
+        && Redundancy.WithClones(cluster, group)
+            .Any(part => part.Resources.Any(resource => resource.Id == empty.Resource));
 
     /// <summary>One warning for each backend that has servers down on an active node, but is not empty.</summary>
     public static IEnumerable<VerdictProblem> DownServers(ClusterSnapshot cluster) => cluster.DownServers
@@ -73,10 +76,10 @@ internal static class ClientProblems
     public static VerdictProblem? Check(ClusterSnapshot cluster, CheckSnapshot check)
     {
         if (check.Type == ServiceCheck
-            || cluster.Groups.FirstOrDefault(one => one.Id == check.Group || check.Lowers.Contains(one.Id))
+            || cluster.Groups.FirstOrDefault(other => other.Id == check.Group || check.Lowers.Contains(other.Id))
                 is not { } group
-            || check.Nodes.FirstOrDefault(one => group.ActiveOn.Contains(one.Node)
-                && FailoverCandidates.IsUnhealthy(one.State)) is not { } on) return null;
+            || check.Nodes.FirstOrDefault(state => group.ActiveOn.Contains(state.Node)
+                && FailoverCandidates.IsUnhealthy(state.State)) is not { } on) return null;
         var message = HealthCheckFailingOnActiveNode(
             ServiceName.Of(group), on.Node, check.Id, FailoverCandidates.OneLine(on.Detail));
         var problem = Problems.Down(check.Id, message, RemedyCheckTarget(check.Target, on.Node));

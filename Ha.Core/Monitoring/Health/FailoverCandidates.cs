@@ -77,7 +77,7 @@ public static class FailoverCandidates
     {
         foreach (var resource in group.Resources)
         {
-            if (resource.Nodes.FirstOrDefault(one => one.Node == node) is not { } there) continue;
+            if (resource.Nodes.FirstOrDefault(state => state.Node == node) is not { } there) continue;
             if (there.Configuration is { Problem.Length: > 0 } configuration)
             {
                 var error = BrokenFile.Of(configuration.Problem);
@@ -135,7 +135,7 @@ public static class FailoverCandidates
 
     private static FailoverCandidate? Servers(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
         cluster.EmptyBackends
-        .Where(empty => empty.Node == node && group.Resources.Any(one => one.Id == empty.Resource))
+        .Where(empty => empty.Node == node && group.Resources.Any(resource => resource.Id == empty.Resource))
         .Select(empty => new FailoverCandidate(node, CandidateBackendEmpty(node, empty.Resource, empty.Backend))
         {
             Remedy = RemedyCheckServers(node),
@@ -144,7 +144,7 @@ public static class FailoverCandidates
     private static FailoverCandidate? Checks(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
         cluster.Checks
         .Where(check => (check.Group == group.Id || check.Lowers.Contains(group.Id))
-            && check.Nodes.Any(one => one.Node == node && IsUnhealthy(one.State)))
+            && check.Nodes.Any(state => state.Node == node && IsUnhealthy(state.State)))
         .Select(check => new FailoverCandidate(node, CandidateCheckFailing(node, check.Id))
         {
             Remedy = RemedyCheckTarget(check.Target, node),

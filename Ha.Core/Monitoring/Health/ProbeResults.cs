@@ -33,10 +33,10 @@ public static class ProbeResults
     // An older node reports one result for each group, without times.
     private static IEnumerable<ServiceProbe> All(ClusterSnapshot cluster, GroupSnapshot group) =>
         cluster.ServiceProbes.Where(probe => probe.Group == group.Id).Concat(cluster.ClientLooks
-            .Where(look => look.Group == group.Id && group.State == GroupState.Active
-                && !cluster.ServiceProbes.Any(probe => probe.From == look.From))
-            .Select(static look => new ServiceProbe(look.From, look.Group, look.On, "", 0, look.Problem)
+            .Where(attempt => attempt.Group == group.Id && group.State == GroupState.Active
+                && !cluster.ServiceProbes.Any(probe => probe.From == attempt.From))
+            .Select(static attempt => new ServiceProbe(attempt.From, attempt.Group, attempt.On, "", 0, attempt.Problem)
             {
-                IsNeverReached = look.IsCutOff,
+                IsNeverReached = attempt.IsCutOff,
             }));
 }

@@ -137,8 +137,8 @@ public static class VerdictRules
     /// The command that started maintenance mode; null if it is off or the command is no longer listed.
     /// </summary>
     public static CommandSnapshot? MaintenanceOf(ClusterSnapshot cluster) => !cluster.Maintenance ? null
-        : cluster.Operations.FirstOrDefault(static one =>
-            one is { Kind: CommandKind.Maintenance, Command.Enabled: not false, State: CommandState.Succeeded });
+        : cluster.Operations.FirstOrDefault(static command =>
+            command is { Kind: CommandKind.Maintenance, Command.Enabled: not false, State: CommandState.Succeeded });
 
     private static void Maintenance(List<VerdictProblem> problems, ClusterSnapshot cluster)
     {
@@ -154,7 +154,7 @@ public static class VerdictRules
     {
         foreach (var resource in group.Resources)
         {
-            foreach (var there in resource.Nodes.Where(one => group.ActiveOn.Contains(one.Node)))
+            foreach (var there in resource.Nodes.Where(state => group.ActiveOn.Contains(state.Node)))
             {
                 if (there is not { State: ResourceState.Started, Configuration: { Problem.Length: > 0 } broken })
                     continue;
@@ -187,8 +187,8 @@ public static class VerdictRules
                     .On(target.Target));
         }
 
-        var failed = (cluster.Fencing?.Devices ?? []).Where(static one => !one.Answers);
-        foreach (var device in failed.GroupBy(static one => one.Device))
+        var failed = (cluster.Fencing?.Devices ?? []).Where(static other => !other.Answers);
+        foreach (var device in failed.GroupBy(static other => other.Device))
         {
             var first = device.First();
             problems.Add(Problems.Warning(device.Key,
@@ -246,9 +246,9 @@ public static class VerdictRules
 
     private static bool OnlyWaits(GroupSnapshot group)
     {
-        var places = group.Resources.SelectMany(static one => one.Nodes).ToList();
-        return places.Exists(static one => one.WaitsFor is not null)
-            && !places.Exists(static one => one.State == ResourceState.Failed);
+        var places = group.Resources.SelectMany(static resource => resource.Nodes).ToList();
+        return places.Exists(static state => state.WaitsFor is not null)
+            && !places.Exists(static state => state.State == ResourceState.Failed);
     }
 
     private static List<string> Missing(GroupSnapshot group) =>

@@ -43,7 +43,8 @@ internal static class IncidentSummary
     public static bool MayBecomeCritical(Incident incident) =>
         incident.Severity == EventSeverity.Error && IsAffecting(incident);
 
-    private static bool IsAffecting(Incident incident) => Affected(incident).Any(static one => one.To == Period.Open);
+    private static bool IsAffecting(Incident incident) =>
+        Affected(incident).Any(static period => period.To == Period.Open);
 
     private static EventSeverity SeverityOf(Incident incident, DateTimeOffset now)
     {

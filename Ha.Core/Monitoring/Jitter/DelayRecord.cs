@@ -24,17 +24,17 @@ public sealed class DelayRecord(TimeSpan outage)
 
     private readonly long[] counts = new long[BucketBounds.Length];
     private readonly long[] longest = new long[Kept];
-    private long leastKept;
+    private long minKept;
     private long second;
     private int slot = None;
-    private long most;
-    private long mostAt;
+    private long max;
+    private long maxAt;
     private long total;
     private long outages;
 
     public TimeSpan Total => TimeSpan.FromMicroseconds(Volatile.Read(ref total));
 
-    public TimeSpan Longest => TimeSpan.FromMicroseconds(Volatile.Read(ref most));
+    public TimeSpan Longest => TimeSpan.FromMicroseconds(Volatile.Read(ref max));
 
     public void Record(ClusterTime now, TimeSpan delay)
     {
@@ -50,9 +50,9 @@ public sealed class DelayRecord(TimeSpan outage)
         Volatile.Write(ref count, count + 1);
         Volatile.Write(ref total, total + length);
         Keep(length, now.Monotonic.Microseconds / 1_000_000);
-        if (length <= most) return;
-        Volatile.Write(ref mostAt, now.UnixMilliseconds);
-        Volatile.Write(ref most, length);
+        if (length <= max) return;
+        Volatile.Write(ref maxAt, now.UnixMilliseconds);
+        Volatile.Write(ref max, length);
     }
 
     /// <summary>In descending order; at most <see cref="Kept"/>.</summary>
@@ -69,17 +69,17 @@ public sealed class DelayRecord(TimeSpan outage)
             .. BucketBounds.Zip(counts).Where(static one => one.Second > 0)
                 .Select(static one => new DelayBucket(one.First / 1000.0, one.Second)),
         ],
-        LongestMs = Volatile.Read(ref most) / 1000.0,
-        LongestAt = most == 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(Volatile.Read(ref mostAt)),
+        LongestMs = Volatile.Read(ref max) / 1000.0,
+        LongestAt = max == 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(Volatile.Read(ref maxAt)),
         Outages = Volatile.Read(ref outages),
     };
 
     private void Keep(long length, long now)
     {
         if (now != second) (second, slot) = (now, None);
-        if (length <= (slot == None ? leastKept : longest[slot])) return;
-        if (slot == None) slot = Array.IndexOf(longest, leastKept);
+        if (length <= (slot == None ? minKept : longest[slot])) return;
+        if (slot == None) slot = Array.IndexOf(longest, minKept);
         Volatile.Write(ref longest[slot], length);
-        leastKept = longest.Min();
+        minKept = longest.Min();
     }
 }

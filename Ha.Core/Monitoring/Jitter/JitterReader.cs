@@ -20,11 +20,11 @@ public sealed class JitterReader(EngineOptions options, HeartbeatGaps gaps, Dela
     {
         var measured = now.Monotonic - begin;
         List<DelayRecord> peers = [.. Enumerable.Range(0, options.Nodes.Length).Select(gaps.Of).OfType<DelayRecord>()];
-        List<DelayTail> heard = [.. peers.Select(one => new DelayTail(one, options.Keepalive, one.Total))];
+        List<DelayTail> received = [.. peers.Select(record => new DelayTail(record, options.Keepalive, record.Total))];
         var own = new DelayTail(pauses, TimeSpan.Zero, measured);
         // A local stall delays the heartbeats that peers receive.
-        var longest = peers.Select(static one => one.Longest).Append(pauses.Longest + options.Keepalive).Max();
-        var advised = heard.Select(static one => one.Yearly()).Append(own.Yearly() + options.Keepalive).Max();
+        var longest = peers.Select(static record => record.Longest).Append(pauses.Longest + options.Keepalive).Max();
+        var advised = received.Select(static tail => tail.Yearly()).Append(own.Yearly() + options.Keepalive).Max();
         var report = new JitterReport
         {
             Node = options.LocalNode,
@@ -33,7 +33,7 @@ public sealed class JitterReader(EngineOptions options, HeartbeatGaps gaps, Dela
             KeepaliveMs = (long)options.Keepalive.TotalMilliseconds,
             DeadtimeMs = (long)options.Deadtime.TotalMilliseconds,
             SafeDeadtimeMs = Deadtime(longest),
-            FalseFailoversPerYear = PerYear(heard, own),
+            FalseFailoversPerYear = PerYear(received, own),
             AdvisedDeadtimeMs = Round(Deadtime(advised > longest ? advised.Value : 2 * longest)),
             Gaps = [.. Enumerable.Range(0, options.Nodes.Length).SelectMany(GapsOf)],
             Pauses = pauses.Read(),
@@ -59,9 +59,9 @@ public sealed class JitterReader(EngineOptions options, HeartbeatGaps gaps, Dela
             + "source of the delays";
 
     // A local stall delays received and sent heartbeats alike, so such a failover is counted once.
-    private double? PerYear(List<DelayTail> heard, DelayTail own)
+    private double? PerYear(List<DelayTail> received, DelayTail own)
     {
-        List<double> known = [.. heard.Select(one => one.PerYear(options.Deadtime)).OfType<double>()];
+        List<double> known = [.. received.Select(tail => tail.PerYear(options.Deadtime)).OfType<double>()];
         double? others = known.Count == 0 ? null : known.Sum();
         return new[] { others, own.PerYear(options.Deadtime - options.Keepalive) }.Max();
     }

@@ -74,11 +74,11 @@ internal sealed class ActionSet(WorkingCluster cluster)
         return action;
     }
 
-    public PlannedAction Milestone(int least)
+    public PlannedAction Milestone(int min)
     {
         var action = new PlannedAction(actions.Count, ActionKind.Milestone, null, null, 0)
         {
-            Min = least, Runnable = false,
+            Min = min, Runnable = false,
         };
         Append(action);
         return action;

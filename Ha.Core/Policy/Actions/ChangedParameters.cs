@@ -51,7 +51,8 @@ internal sealed class ChangedParameters(ActionSet actions)
         // Monitors are suspended in maintenance mode, so none is rescheduled.
         if (record.IntervalMs > 0 && (resource.Settings.InMaintenance || node.Maintenance)) return;
         var configured = record.IntervalMs == 0
-            || resource.Model.Operations.Any(one => one.Name == record.Name && one.IntervalMs == record.IntervalMs);
+            || resource.Model.Operations.Any(
+                operation => operation.Name == record.Name && operation.IntervalMs == record.IntervalMs);
         if (!configured) return;
         if (resource.Reports.Expired.Contains((node, record)))
         {

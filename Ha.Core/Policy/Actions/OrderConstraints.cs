@@ -28,16 +28,16 @@ internal sealed class OrderConstraints(ActionSet actions)
         var effect = OrderEffect.Order | Effect(constraint, then);
         var (firstKind, thenKind) = (Kind(constraint.FirstAction), Kind(constraint.ThenAction));
         var clone = first is [{ Kind: ResourceKind.Clone } single] ? single : null;
-        var least = constraint.CountsCopies && clone is { Clone.Min: > 0 and var number } ? number
+        var min = constraint.CountsCopies && clone is { Clone.Min: > 0 and var number } ? number
             : constraint.RequireAll || constraint.FirstAction == OrderedAction.Stop ? 0 : 1;
-        if (least == 0)
+        if (min == 0)
         {
             foreach (var one in first) actions.Order(one, firstKind, then, thenKind, effect);
             return;
         }
 
         // One member of the set, or the minimum number of clone instances, is enough.
-        var milestone = actions.Milestone(least);
+        var milestone = actions.Milestone(min);
         foreach (var one in clone?.Members ?? first)
         {
             var found = false;

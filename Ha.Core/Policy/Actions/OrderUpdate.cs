@@ -20,7 +20,7 @@ internal sealed class OrderUpdate(Action<PlannedAction> changed)
             Require(then);
         }
 
-        if (ordering.Has(OrderEffect.Asks)) ApplyProbeOrdering(first, then, state, ordering);
+        if (ordering.Has(OrderEffect.NeedsFirstToStart)) ApplyProbeOrdering(first, then, state, ordering);
         if (ordering.Has(OrderEffect.NeedsFirst))
         {
             if (then.Resource is not null) Update(then.Resource, first, then, state, OrderEffect.NeedsFirst);
@@ -114,15 +114,15 @@ internal sealed class OrderUpdate(Action<PlannedAction> changed)
     private static Instance? Partner(Instance copy, Instance clone, bool current)
     {
         if (Location(copy, current) is not { } place) return null;
-        return clone.Members.Find(one =>
-            !one.Primitives.Any(part => part.Blocked) && Location(one, current) == place);
+        return clone.Members.Find(instance =>
+            !instance.Primitives.Any(part => part.Blocked) && Location(instance, current) == place);
     }
 
     private static NodeView? Location(Instance copy, bool current)
     {
         if (!current) return copy.Location;
         NodeView? only = null;
-        foreach (var node in copy.Primitives.SelectMany(one => one.RunningOn))
+        foreach (var node in copy.Primitives.SelectMany(instance => instance.RunningOn))
         {
             if (only is not null && only != node) return null;
             only = node;

@@ -10,7 +10,7 @@ internal static class PlanWriter
         var cluster = actions.Cluster;
         var sequence = Sequence.Of(actions);
         var steps = Steps(sequence, actions.All.Count);
-        return new ClusterPlan([.. cluster.Primitives.Select(one => Decisions.Record(cluster, one))], steps,
+        return new ClusterPlan([.. cluster.Primitives.Select(instance => Decisions.Record(cluster, instance))], steps,
             EndState(cluster, sequence), [.. cluster.Remarks]);
     }
 

@@ -26,8 +26,8 @@ internal sealed class Probes(ActionSet actions)
         foreach (var probe in actions.All)
         {
             if (probe is not { Kind: ActionKind.Probe, Resource: { } resource }) continue;
-            var asked = resource.OfClone is { Clone.Unique: false } clone ? clone : resource;
-            ActionSet.OrderAll(probe, asked, ActionKind.Start, OrderEffect.Asks);
+            var probed = resource.OfClone is { Clone.Unique: false } clone ? clone : resource;
+            ActionSet.OrderAll(probe, probed, ActionKind.Start, OrderEffect.NeedsFirstToStart);
         }
     }
 
@@ -38,15 +38,16 @@ internal sealed class Probes(ActionSet actions)
         if (resource is { Kind: ResourceKind.Clone, Clone.Unique: false })
         {
             // One instance probes for all: the one running or placed on the node, or else the first.
-            var copy = resource.Members.Find(one => one.Primitives.Any(primitive => primitive.RunningOn.Contains(node)))
-                ?? resource.Members.Find(one => one.Place == node)
-                ?? resource.Members.Find(one => !one.Orphan) ?? resource.Members[0];
+            var copy = resource.Members.Find(
+                instance => instance.Primitives.Any(primitive => primitive.RunningOn.Contains(node)))
+                ?? resource.Members.Find(instance => instance.Place == node)
+                ?? resource.Members.Find(instance => !instance.Orphan) ?? resource.Members[0];
             if (copy.Orphan && cluster.Options.Pacemaker.SkipsSurplusCopies) return;
             foreach (var primitive in copy.Primitives)
             {
                 if (!resource.Primitives.Any(
-                    one => one.Model.Id == primitive.Model.Id && one.Reports.Known[node.Index]))
-                    Ask(primitive, node);
+                    instance => instance.Model.Id == primitive.Model.Id && instance.Reports.Known[node.Index]))
+                    AddProbe(primitive, node);
             }
 
             return;
@@ -54,11 +55,11 @@ internal sealed class Probes(ActionSet actions)
 
         foreach (var primitive in resource.Primitives)
         {
-            if (!primitive.Reports.Known[node.Index]) Ask(primitive, node);
+            if (!primitive.Reports.Known[node.Index]) AddProbe(primitive, node);
         }
     }
 
-    private void Ask(Instance primitive, NodeView node)
+    private void AddProbe(Instance primitive, NodeView node)
     {
         if (IsDiscovered(primitive, node)) actions.Add(ActionKind.Probe, primitive, node, optional: false);
     }

@@ -21,8 +21,8 @@ internal sealed class RecurringMonitors(ActionSet actions)
         {
             if (operation.IntervalMs <= 0 || !intervals.Add((operation.Name, operation.IntervalMs))) continue;
             if (cluster.Options.Pacemaker.BeginsNeitherOfTwoMonitors
-                && resource.Model.Operations.Count(one =>
-                    one.Name == operation.Name && one.IntervalMs == operation.IntervalMs) > 1) continue;
+                && resource.Model.Operations.Count(other =>
+                    other.Name == operation.Name && other.IntervalMs == operation.IntervalMs) > 1) continue;
             var settings = new OperationSettings(cluster, resource, operation.Name, operation.IntervalMs);
             if (!settings.Enabled || operation.Name != "monitor") continue;
             switch (settings.Role)

@@ -41,7 +41,7 @@ internal sealed class ResourceActions(ActionSet actions, RecurringMonitors monit
 
     private void AddClonePoints(Instance clone)
     {
-        bool Does(ActionKind kind) => clone.Primitives.Any(one => one.Actions.Exists(action =>
+        bool Does(ActionKind kind) => clone.Primitives.Any(instance => instance.Actions.Exists(action =>
             action.Kind == kind && !action.Optional && (action.Runnable || action.Implied)));
 
         var (starting, stopping) = (Does(ActionKind.Start), Does(ActionKind.Stop));
@@ -99,7 +99,7 @@ internal sealed class ResourceActions(ActionSet actions, RecurringMonitors monit
         if (moves || MustStopToBePlain(resource)) return true;
         if (several && resource.Settings.MultipleActive is MultipleActive.StopStart or MultipleActive.StopUnexpected)
             return true;
-        return resource.Failures.Unanswered ? resource.Failures.AskForStop : resource.Blocked;
+        return resource.Failures.Unanswered ? resource.Failures.NeedsStop : resource.Blocked;
     }
 
     // A promoted or demoted resource that is not promotable restarts as a plain resource.

@@ -115,17 +115,17 @@ internal sealed class Sequence
     {
         var done = new bool[listed.Count];
         foreach (var action in sequence) done[position[action.Number]] = true;
-        var vain = new Stack<int>();
+        var deadEnds = new Stack<int>();
         for (var i = 0; i < listed.Count; i++)
         {
-            if (!done[i] && listed[i].Before.Exists(IsUnsatisfiable)) vain.Push(i);
+            if (!done[i] && listed[i].Before.Exists(IsUnsatisfiable)) deadEnds.Push(i);
         }
 
-        while (vain.TryPop(out var index))
+        while (deadEnds.TryPop(out var index))
         {
             if (done[index]) continue;
             done[index] = true;
-            foreach (var follower in followers[index] ?? []) vain.Push(follower);
+            foreach (var follower in followers[index] ?? []) deadEnds.Push(follower);
         }
 
         var stuck = Array.IndexOf(done, false);

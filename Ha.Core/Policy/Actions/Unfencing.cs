@@ -15,7 +15,7 @@ internal static class Unfencing
     {
         var cluster = actions.Cluster;
         if (cluster is not { HaveUnfencing: true, Options.FencingEnabled: true }) return;
-        var devices = cluster.Primitives.Where(one => cluster.Unfences(one.Model)).ToList();
+        var devices = cluster.Primitives.Where(instance => cluster.Unfences(instance.Model)).ToList();
         foreach (var node in cluster.Nodes)
         {
             if (!node.Online || node.Unclean || node.Pending) continue;

@@ -6,7 +6,7 @@ namespace Ha.Core.Policy.Allocation;
 internal sealed class Allocator(WorkingCluster cluster)
 {
     private readonly ColocationScores colocations = new(cluster);
-    private readonly DependentPreferences wishes = new(cluster);
+    private readonly DependentPreferences preferences = new(cluster);
 
     public void AssignAll()
     {
@@ -31,7 +31,7 @@ internal sealed class Allocator(WorkingCluster cluster)
                 foreach (var member in instance.Members) Assign(member);
                 break;
             case ResourceKind.Clone:
-                new CloneAllocator(cluster, this, wishes).Assign(instance);
+                new CloneAllocator(cluster, this, preferences).Assign(instance);
                 break;
         }
 
@@ -47,8 +47,8 @@ internal sealed class Allocator(WorkingCluster cluster)
         group.ThisWith.Clear();
         group.Members[^1].WithThis.AddRange(group.WithThis);
         group.WithThis.Clear();
-        var own = first.ThisWith.FindAll(one => one.Whole != first && one.Score >= Score.Infinity);
-        foreach (var member in group.Members.SkipWhile(one => one.Managed).Skip(1))
+        var own = first.ThisWith.FindAll(colocation => colocation.Whole != first && colocation.Score >= Score.Infinity);
+        foreach (var member in group.Members.SkipWhile(instance => instance.Managed).Skip(1))
         {
             if (member != first) member.ThisWith.InsertRange(0, Enumerable.Reverse(own));
         }
@@ -61,11 +61,11 @@ internal sealed class Allocator(WorkingCluster cluster)
         {
             Assign(colocation.Primary);
             if (colocation.Primary.Assignment == Assignment.Done
-                || colocation.Primary.Primitives.All(one => one.Assignment == Assignment.Done))
+                || colocation.Primary.Primitives.All(instance => instance.Assignment == Assignment.Done))
                 colocations.Follow(primitive, colocation);
         }
 
-        wishes.Apply(primitive);
+        preferences.Apply(primitive);
         if (cluster.LacksFencing) primitive.Managed = false;
         if (!primitive.Managed)
         {

@@ -3,7 +3,7 @@ using Ha.Core.Policy.Working;
 namespace Ha.Core.Policy.Allocation;
 
 /// <summary>Assigns clone instances, starting with those that can stay on their node.</summary>
-internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator, DependentPreferences wishes)
+internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator, DependentPreferences preferences)
 {
     private static readonly NodeReason NodeIsFull = new(NodeReasonKind.CloneNodeMax);
 
@@ -12,7 +12,7 @@ internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator
     public void Assign(Instance clone)
     {
         foreach (var colocation in clone.ThisWith) allocator.Assign(colocation.Primary);
-        wishes.ApplyWithoutBanning(clone);
+        preferences.ApplyWithoutBanning(clone);
         var copies = Sorted(clone);
         // Dependents of the clone see its instances in placement order.
         clone.Members.Clear();
@@ -59,7 +59,8 @@ internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator
         foreach (var leaving in clone.Members)
         {
             if (leaving.Place is not null || CurrentOf(leaving) is not { } node || leaving.Orphan) continue;
-            var coming = clone.Members.Find(one => one.Place == node && !one.IsActive && !one.Orphan);
+            var coming = clone.Members.Find(
+                instance => instance.Place == node && !instance.IsActive && !instance.Orphan);
             if (coming is null) continue;
             foreach (var (one, other) in leaving.Primitives.Zip(coming.Primitives))
             {
@@ -79,7 +80,7 @@ internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator
         var backup = copy.Scores.Copy();
         Put(copy, prefer);
         // A group's node is that of its first assigned member.
-        var place = copy.Primitives.Select(one => one.Target).FirstOrDefault(node => node is not null);
+        var place = copy.Primitives.Select(instance => instance.Target).FirstOrDefault(node => node is not null);
         if (place is not null && prefer is not null && place != prefer)
         {
             // Another node is better, so retry after the staying instances are placed. Pacemaker neither unassigns nor
@@ -151,7 +152,7 @@ internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator
 
     private static NodeView? CurrentOf(Instance copy) =>
         copy.Kind == ResourceKind.Primitive ? copy.Current
-            : copy.Primitives.Select(one => one.Current).FirstOrDefault(node => node is not null);
+            : copy.Primitives.Select(instance => instance.Current).FirstOrDefault(node => node is not null);
 
     private Instance[] Sorted(Instance clone) =>
         [.. clone.Members.Order(Comparer<Instance>.Create((a, b) => Compare(clone, a, b)))];
@@ -172,11 +173,12 @@ internal sealed class CloneAllocator(WorkingCluster cluster, Allocator allocator
         if (nodeA.CanRun != nodeB.CanRun) return nodeA.CanRun ? -1 : 1;
         if (HasFailed(a) != HasFailed(b)) return HasFailed(a) ? 1 : -1;
         // Colocation preferences are irrelevant on a node that cannot run resources.
-        var byPull = nodeA.CanRun ? wishes.Pull(clone, nodeB).CompareTo(wishes.Pull(clone, nodeA)) : 0;
+        var byPull = nodeA.CanRun ? preferences.Pull(clone, nodeB).CompareTo(preferences.Pull(clone, nodeA)) : 0;
         return byPull != 0 ? byPull : string.CompareOrdinal(a.Id, b.Id);
     }
 
-    private static bool HasFailed(Instance copy) => copy.Primitives.Any(one => one.Failures.Unanswered);
+    private static bool HasFailed(Instance copy) => copy.Primitives.Any(instance => instance.Failures.Unanswered);
 
-    private static int NodesOf(Instance copy) => copy.Primitives.SelectMany(one => one.RunningOn).Distinct().Count();
+    private static int NodesOf(Instance copy) =>
+        copy.Primitives.SelectMany(instance => instance.RunningOn).Distinct().Count();
 }

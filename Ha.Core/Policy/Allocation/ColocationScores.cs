@@ -72,7 +72,7 @@ internal sealed class ColocationScores(WorkingCluster cluster)
         if (cluster.Options.Pacemaker.LikesCopiesAlike) return 0;
         if (colocation.Primary.Kind != ResourceKind.Clone) return 0;
         // The location of an unmanaged resource expresses no preference.
-        return colocation.Primary.Primitives.FirstOrDefault(one => one.Target == node)
+        return colocation.Primary.Primitives.FirstOrDefault(instance => instance.Target == node)
             is { Managed: true } copy ? copy.Scores[node.Index] : 0;
     }
 
@@ -82,7 +82,7 @@ internal sealed class ColocationScores(WorkingCluster cluster)
         NodeView? on = null;
         foreach (var copy in clone.Members)
         {
-            if (copy.Location is not { } node || copy.Primitives.Any(one => one.Blocked)) continue;
+            if (copy.Location is not { } node || copy.Primitives.Any(instance => instance.Blocked)) continue;
             if (on is not null && !IsBetter(dependent, node, on)) continue;
             (best, on) = (copy, node);
         }
@@ -122,7 +122,7 @@ internal sealed class ColocationScores(WorkingCluster cluster)
             case ResourceKind.Clone:
                 var must = colocation.Score >= Score.Infinity;
                 return [.. primary.Members.Where(copy => copy.Outermost != dependent.Outermost
-                        && !(must && copy.Primitives.Any(one => one.Blocked)))
+                        && !(must && copy.Primitives.Any(instance => instance.Blocked)))
                     .Select(copy => copy.Location).OfType<NodeView>()];
             case ResourceKind.Primitive:
                 break;

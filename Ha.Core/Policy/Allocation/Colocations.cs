@@ -32,8 +32,9 @@ internal static class Colocations
     // own. Among equals the latest comes first, as in Pacemaker.
     private static void Sort(Instance resource)
     {
-        Sort(resource.ThisWith, one => one.Whole == one.Dependent, one => one.Primary);
-        Sort(resource.WithThis, _ => true, one => one.Whole);
+        Sort(resource.ThisWith, colocation => colocation.Whole == colocation.Dependent,
+            colocation => colocation.Primary);
+        Sort(resource.WithThis, _ => true, colocation => colocation.Whole);
         foreach (var member in resource.Members) Sort(member);
     }
 
@@ -43,8 +44,9 @@ internal static class Colocations
         if (colocations.Count < 2) return;
         colocations.Reverse();
         var sorted = colocations.OrderByDescending(isOwn)
-            .ThenByDescending(one => other(one).Settings.Priority).ThenByDescending(one => other(one).Kind)
-            .ThenBy(one => other(one).Id, StringComparer.Ordinal).ToList();
+            .ThenByDescending(colocation => other(colocation).Settings.Priority)
+            .ThenByDescending(colocation => other(colocation).Kind)
+            .ThenBy(colocation => other(colocation).Id, StringComparer.Ordinal).ToList();
         colocations.Clear();
         colocations.AddRange(sorted);
     }

@@ -153,10 +153,10 @@ internal sealed class DependentPreferences(WorkingCluster cluster)
         foreach (var node in cluster.Nodes)
         {
             if (trial[node.Index] == Excluded) continue;
-            var wish = BestPreference(source, node, weight.Attribute);
+            var preference = BestPreference(source, node, weight.Attribute);
             // An anti-colocated dependent's negative score must not attract the primary.
-            if (wish < 0 && weight.Factor < 0) continue;
-            var sum = Score.Add(trial[node.Index], Weigh(wish, weight.Factor));
+            if (preference < 0 && weight.Factor < 0) continue;
+            var sum = Score.Add(trial[node.Index], Weigh(preference, weight.Factor));
             if (weight.WithoutHarm && sum < 0 && trial[node.Index] >= 0) sum = trial[node.Index] > 0 ? Excluded : 0;
             trial[node.Index] = sum;
         }
@@ -177,10 +177,10 @@ internal sealed class DependentPreferences(WorkingCluster cluster)
         return best;
     }
 
-    private static int Weigh(int wish, decimal factor)
+    private static int Weigh(int preference, decimal factor)
     {
-        if (wish == 0 || factor == 1) return wish;
-        var product = wish * factor;
+        if (preference == 0 || factor == 1) return preference;
+        var product = preference * factor;
         if (product == 0) return 0;
         var weighed = decimal.Round(product, MidpointRounding.AwayFromZero);
         // A preference that rounds to zero still counts, with the colocation's sign, as in Pacemaker.

@@ -16,7 +16,8 @@ internal static class Preferences
     {
         if (!cluster.Options.SymmetricCluster) RequireEnabling(cluster);
         foreach (var location in cluster.Model.Locations) Apply(cluster, location);
-        foreach (var resource in cluster.Resources.Where(one => one.ProbeScope.IsExclusive)) Exclude(cluster, resource);
+        foreach (var resource in cluster.Resources.Where(instance => instance.ProbeScope.IsExclusive))
+            Exclude(cluster, resource);
         foreach (var primitive in cluster.Primitives) Apply(cluster, primitive);
     }
 
@@ -135,7 +136,8 @@ internal static class Preferences
             };
         }
 
-        var failure = FailureTimeouts.Of(cluster, primitive, node).FirstOrDefault(one => one.Count >= Score.Infinity);
+        var failure = FailureTimeouts.Of(cluster, primitive, node)
+            .FirstOrDefault(count => count.Count >= Score.Infinity);
         var reason = new NodeReason(NodeReasonKind.OperationFailed, primitive.Id, failure?.Detail ?? "");
         if (reason.Detail.Length > 0 || failure?.Operation.Split('_')[0] is not { Length: > 0 } operation)
             return reason;

@@ -26,7 +26,7 @@ internal static class FailureTimeouts
 
     /// <summary>Whether an operation has expired and its fail count is about to be cleared.</summary>
     public static bool AreCleared(WorkingCluster cluster, Instance resource, NodeView node, OperationRecord record) =>
-        Expired(cluster, resource, node, record) && Of(cluster, resource, node).Any(one => one.Count > 0);
+        Expired(cluster, resource, node, record) && Of(cluster, resource, node).Any(count => count.Count > 0);
 
     public static bool Expired(WorkingCluster cluster, Instance resource, NodeView node, OperationRecord record) =>
         record.Status != ExecutionStatus.NotInstalled && resource.Settings.FailureTimeoutMs > 0

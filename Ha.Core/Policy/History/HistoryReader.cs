@@ -54,7 +54,7 @@ internal sealed class HistoryReader(WorkingCluster cluster)
     }
 
     private static IEnumerable<Instance> Copies(Instance any) =>
-        any.OfClone!.Primitives.Where(one => one.Model.Id == any.Model.Id);
+        any.OfClone!.Primitives.Where(instance => instance.Model.Id == any.Model.Id);
 
     // The instance of a cloned group that already has a member on the node, else the first inactive one. A resource
     // that needs no fencing does not use up an instance that could start elsewhere.
@@ -64,15 +64,17 @@ internal sealed class HistoryReader(WorkingCluster cluster)
         Instance? found = null;
         foreach (var copy in clone.Members)
         {
-            var member = copy.Primitives.First(one => one.Model.Id == any.Model.Id);
-            if (copy.Primitives.Any(one => one.RunningOn.Contains(node) || one.Reports.PendingOn == node))
+            var member = copy.Primitives.First(instance => instance.Model.Id == any.Model.Id);
+            if (copy.Primitives.Any(
+                instance => instance.RunningOn.Contains(node) || instance.Reports.PendingOn == node))
             {
                 // A node that reports the same resource twice runs a surplus instance.
                 found = member.RunningOn.Count == 0 ? member : null;
                 break;
             }
 
-            if (!copy.IsActive && !copy.Primitives.Any(one => one.Blocked || one.Reports.PendingOn is not null))
+            if (!copy.IsActive && !copy.Primitives.Any(
+                instance => instance.Blocked || instance.Reports.PendingOn is not null))
                 found ??= member;
         }
 
@@ -135,7 +137,7 @@ internal sealed class HistoryReader(WorkingCluster cluster)
     {
         if (observation.OnFail is OnFail.Ignore) return;
         instance.Failures.Unanswered = true;
-        if (observation.OnFail != OnFail.Block) instance.Failures.AskForStop = true;
+        if (observation.OnFail != OnFail.Block) instance.Failures.NeedsStop = true;
         switch (observation.OnFail)
         {
             case OnFail.Ignore:

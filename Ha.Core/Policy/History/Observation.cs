@@ -205,14 +205,14 @@ internal sealed class Observation(WorkingCluster cluster, Instance resource, Nod
         NoteRunning(record);
         if (record.Name == "stop") StopFailure = Why(record);
         // The exit code matters only if the executor reported no more specific status.
-        var told = record.Status is ExecutionStatus.Done or ExecutionStatus.Error;
+        var reported = record.Status is ExecutionStatus.Done or ExecutionStatus.Error;
         if (record.Status is ExecutionStatus.HardError or ExecutionStatus.NotInstalled
-            || (told && (record.ExitCode is InvalidParameter or NotPermitted or NotInstalled
+            || (reported && (record.ExitCode is InvalidParameter or NotPermitted or NotInstalled
                 || (record.ExitCode == NotImplemented && record.IntervalMs == 0))))
         {
             Ban(record);
         }
-        else if (record.Status == ExecutionStatus.FatalError || (told && record.ExitCode == NotConfigured))
+        else if (record.Status == ExecutionStatus.FatalError || (reported && record.ExitCode == NotConfigured))
         {
             BanEverywhere = true;
             Ban(record);

@@ -65,7 +65,8 @@ internal sealed class OperationSettings
         }
 
         // Start and stop may be configured with any interval.
-        return intervalMs == 0 && name is "start" or "stop" ? operations.FirstOrDefault(one => one.Name == name) : null;
+        return intervalMs == 0 && name is "start" or "stop" ? operations.FirstOrDefault(other => other.Name == name)
+            : null;
     }
 
     private OnFail FailurePolicy(WorkingCluster cluster, string operation)

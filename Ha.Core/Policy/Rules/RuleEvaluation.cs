@@ -19,8 +19,8 @@ public static class RuleEvaluation
 {
     public static bool Holds(Condition condition, RuleContext context) => condition switch
     {
-        Rule { All: true } rule => rule.Conditions.All(one => Holds(one, context)),
-        Rule rule => rule.Conditions.Any(one => Holds(one, context)),
+        Rule { All: true } rule => rule.Conditions.All(other => Holds(other, context)),
+        Rule rule => rule.Conditions.Any(other => Holds(other, context)),
         NodeCondition node => context.Attribute is { } attribute && Compare(node, attribute(node.Attribute)),
         TimeRange range => IsIn(range, context.Now),
         CalendarCondition calendar => calendar.Parts.All(part => IsIn(part, context.Now)),

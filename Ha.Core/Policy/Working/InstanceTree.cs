@@ -53,14 +53,14 @@ internal static class InstanceTree
         var nodeMax = (int)Math.Clamp(Number(meta, "clone-node-max", 1), 0, MaxInstances);
         var max = (int)Math.Clamp(Number(meta, "clone-max", Math.Max(1, cluster.Nodes.Length)), 0, MaxInstances);
         if (!unique) nodeMax = Math.Min(nodeMax, 1);
-        var least = (int)Math.Clamp(Number(meta, "clone-min", 0), 0, MaxInstances);
+        var min = (int)Math.Clamp(Number(meta, "clone-min", 0), 0, MaxInstances);
         // A default stickiness keeps clone instances from being shuffled needlessly.
         ImmutableArray<AttributeSet> inherited =
         [
             .. sets, .. ByScore(cluster.Model.ResourceDefaults),
             AttributeSet.Of(KeyValuePair.Create("resource-stickiness", "1")),
         ];
-        clone.Clone = new CloneSettings(max, nodeMax, unique, Flag(meta, "interleave", false), least,
+        clone.Clone = new CloneSettings(max, nodeMax, unique, Flag(meta, "interleave", false), min,
             Flag(meta, "promotable", false), inherited);
         if (clone.Model.Members is not [var repeated, ..]) return;
         for (var number = 0; number < max; number++)
@@ -82,7 +82,7 @@ internal static class InstanceTree
             if (cluster.Options.StopOrphanResources) one.NextRole = Role.Stopped;
         }
 
-        return copy.Primitives.First(one => primitive is null || one.Model.Id == primitive);
+        return copy.Primitives.First(instance => primitive is null || instance.Model.Id == primitive);
     }
 
     // Scores rank only the sets of one element; its own sets override inherited ones.

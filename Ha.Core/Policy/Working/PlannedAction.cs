@@ -115,7 +115,7 @@ internal enum OrderEffect
     Apart = 128,
 
     /// <summary>Like <see cref="NeedsFirst"/>, unless the resource runs already.</summary>
-    Asks = 256,
+    NeedsFirstToStart = 256,
 
     /// <summary>If the second is in the plan, so is the first, where that is a mere point.</summary>
     ShowsFirst = 512,

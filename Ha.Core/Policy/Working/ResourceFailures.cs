@@ -10,7 +10,7 @@ internal sealed class ResourceFailures
     public bool Unanswered { get; set; }
 
     /// <summary>Whether the recovery is a stop.</summary>
-    public bool AskForStop { get; set; }
+    public bool NeedsStop { get; set; }
 
     public List<NodeView> RestartOn { get; } = [];
 

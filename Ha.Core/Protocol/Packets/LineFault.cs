@@ -13,7 +13,7 @@ public sealed class LineFault(int baud, TimeSpan timeout)
     private const int Evidence = 16;
 
     private bool begun;
-    private MonotonicTime heard;
+    private MonotonicTime receivedAt;
 
     /// <summary>The fault and its remedy; null if no fault is known.</summary>
     public Message? Problem { get; private set; }
@@ -24,17 +24,17 @@ public sealed class LineFault(int baud, TimeSpan timeout)
     public void Reset(MonotonicTime now)
     {
         begun = true;
-        heard = now;
+        receivedAt = now;
         Problem = null;
     }
 
-    /// <param name="isHeardElsewhere">Whether the peer is reachable over another medium.</param>
+    /// <param name="isReachableElsewhere">Whether the peer is reachable over another medium.</param>
     /// <param name="isEcho">Whether messages of this node came back.</param>
     /// <param name="isStuck">Whether output is blocked.</param>
-    public void Diagnose(MonotonicTime now, bool isHeardElsewhere, LineReader reader, bool isEcho, bool isStuck)
+    public void Diagnose(MonotonicTime now, bool isReachableElsewhere, LineReader reader, bool isEcho, bool isStuck)
     {
         if (!begun) Reset(now);
-        if (Problem is not null || now - heard <= timeout) return;
+        if (Problem is not null || now - receivedAt <= timeout) return;
         if (isEcho)
         {
             Problem = LinkMessages.SerialLineEchoes();
@@ -47,7 +47,7 @@ public sealed class LineFault(int baud, TimeSpan timeout)
         {
             Problem = reader.HasPrompt ? LinkMessages.SerialLineHasLoginConsole() : LinkMessages.SerialLineInUse();
         }
-        else if (isHeardElsewhere)
+        else if (isReachableElsewhere)
         {
             Problem = isStuck ? LinkMessages.SerialLineBlocked() : LinkMessages.SerialLineIdle();
         }

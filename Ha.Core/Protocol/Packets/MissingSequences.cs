@@ -11,7 +11,7 @@ internal sealed class MissingSequences
     private const int MaxDoublings = 5;
 
     private readonly ulong[] sequences = new ulong[Capacity];
-    private readonly byte[] asked = new byte[Capacity];
+    private readonly byte[] requests = new byte[Capacity];
     private readonly MonotonicTime[] requestAt = new MonotonicTime[Capacity];
 
     public int Count { get; private set; }
@@ -22,7 +22,7 @@ internal sealed class MissingSequences
     public void Add(ulong sequence, MonotonicTime firstRequest)
     {
         sequences[Count] = sequence;
-        asked[Count] = 0;
+        requests[Count] = 0;
         requestAt[Count++] = firstRequest;
         NextRequest = MonotonicTime.Min(NextRequest, firstRequest);
     }
@@ -59,9 +59,9 @@ internal sealed class MissingSequences
         var index = 0;
         while (requestAt[index] != NextRequest) index++;
         sequence = sequences[index];
-        var doublings = Math.Clamp(asked[index] - RequestsBeforeBackoff, 0, MaxDoublings);
+        var doublings = Math.Clamp(requests[index] - RequestsBeforeBackoff, 0, MaxDoublings);
         requestAt[index] = now + ((again - now) * (1 << doublings));
-        if (asked[index] < byte.MaxValue) asked[index]++;
+        if (requests[index] < byte.MaxValue) requests[index]++;
         FindNextRequest();
         return true;
     }
@@ -70,7 +70,7 @@ internal sealed class MissingSequences
     {
         Array.Copy(sequences, index + count, sequences, index, Count - index - count);
         Array.Copy(requestAt, index + count, requestAt, index, Count - index - count);
-        Array.Copy(asked, index + count, asked, index, Count - index - count);
+        Array.Copy(requests, index + count, requests, index, Count - index - count);
         Count -= count;
         FindNextRequest();
     }

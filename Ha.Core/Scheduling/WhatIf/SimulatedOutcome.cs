@@ -42,7 +42,7 @@ public static class SimulatedOutcome
 
     private static ClusterState Fenced(ClusterState state, string node) => state with
     {
-        Nodes = [.. state.Nodes.Select(one => one.Name != node ? one : one with
+        Nodes = [.. state.Nodes.Select(situation => situation.Name != node ? situation : situation with
         {
             Presence = NodePresence.Off, Resources = [],
             WhyAbsent = new NodeReason(NodeReasonKind.Fenced).Describe().Text,
@@ -53,8 +53,8 @@ public static class SimulatedOutcome
     private static ResourceReport Once(
         ResourceReport before, OperationKind kind, OperationOutcome outcome, string digest)
     {
-        var failure = before.History.FirstOrDefault(one => one.IsLastFailure)
-            ?? before.History.LastOrDefault(one => OperationText.IsFailure(one.Kind, one.Outcome));
+        var failure = before.History.FirstOrDefault(report => report.IsLastFailure)
+            ?? before.History.LastOrDefault(report => OperationText.IsFailure(report.Kind, report.Outcome));
         var once = new OperationReport(kind, 0, outcome, 0, digest, IsLastFailure: false);
         return before with
         {
@@ -63,6 +63,6 @@ public static class SimulatedOutcome
     }
 
     private static IEnumerable<OperationReport> WithoutMonitor(ResourceReport report, long intervalMs) =>
-        report.History.Where(one => one.Kind != OperationKind.Monitor || one.IntervalMs != intervalMs
-            || one.IsLastFailure);
+        report.History.Where(other => other.Kind != OperationKind.Monitor || other.IntervalMs != intervalMs
+            || other.IsLastFailure);
 }

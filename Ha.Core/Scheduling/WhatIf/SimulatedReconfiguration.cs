@@ -18,7 +18,7 @@ public static class SimulatedReconfiguration
         ActiveConfiguration present, ActiveConfiguration next, ImmutableArray<ResourceReport> reports)
     {
         var added = next.Groups.SelectMany(static group => group.Resources)
-            .Where(one => present.Find(one.Id) is null).ToList();
+            .Where(resource => present.Find(resource.Id) is null).ToList();
         return [.. reports.Select(Report).OfType<ResourceReport>()];
 
         ResourceReport? Report(ResourceReport report)

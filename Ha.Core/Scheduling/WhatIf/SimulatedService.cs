@@ -13,7 +13,7 @@ internal sealed class SimulatedService
     /// <param name="before">The state before the simulated changes.</param>
     public SimulatedService(ActiveConfiguration configuration, ClusterState before)
     {
-        var known = before.Nodes.SelectMany(static node => node.Resources).Select(static one => one.Id)
+        var known = before.Nodes.SelectMany(static node => node.Resources).Select(static report => report.Id)
             .ToHashSet(StringComparer.Ordinal);
         groups = [.. configuration.Groups.Select(group =>
         {
@@ -25,7 +25,7 @@ internal sealed class SimulatedService
 
         // Newly configured resources have no clients yet.
         ResourceGroup Served(ResourceGroup group) =>
-            group with { Resources = [.. group.Resources.Where(one => known.Contains(one.Id))] };
+            group with { Resources = [.. group.Resources.Where(resource => known.Contains(resource.Id))] };
     }
 
     private readonly HashSet<string> interrupted = new(StringComparer.Ordinal);
@@ -40,7 +40,7 @@ internal sealed class SimulatedService
         foreach (var (group, before, behind) in groups)
         {
             var serving = SimulatedWalk.Serving(state, group);
-            if (!serving.Any(node => behind.TrueForAll(one => SimulatedWalk.Serving(state, one).Contains(node))))
+            if (!serving.Any(node => behind.TrueForAll(other => SimulatedWalk.Serving(state, other).Contains(node))))
                 interrupted.Add(group.Id);
             foreach (var node in before.Except(serving)) paused.Add((group.Id, node));
         }
@@ -52,8 +52,8 @@ internal sealed class SimulatedService
         || (group.IsClone && after.Any(node => paused.Contains((group.Id, node))));
 
     private static IEnumerable<ResourceGroup> Behind(ActiveConfiguration configuration, ResourceGroup group) =>
-        configuration.Groups.Where(other => other.Id != group.Id && configuration.Model.Colocations.Any(one =>
-            one.Score > 0 && IsPart(one.Dependent, group) && IsPart(one.Primary, other)));
+        configuration.Groups.Where(other => other.Id != group.Id && configuration.Model.Colocations.Any(colocation =>
+            colocation.Score > 0 && IsPart(colocation.Dependent, group) && IsPart(colocation.Primary, other)));
 
     private static bool IsPart(string id, ResourceGroup group) => id == group.Id || group.IndexOf(id) >= 0;
 }

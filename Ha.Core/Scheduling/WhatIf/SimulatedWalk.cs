@@ -32,11 +32,11 @@ public sealed record SimulatedWalk
     public required bool Settles { get; init; }
 
     /// <param name="before">The state before the simulated changes.</param>
-    /// <param name="supposed">The state with the simulated changes.</param>
-    public static SimulatedWalk Run(ActiveConfiguration configuration, ClusterState before, ClusterState supposed)
+    /// <param name="assumed">The state with the simulated changes.</param>
+    public static SimulatedWalk Run(ActiveConfiguration configuration, ClusterState before, ClusterState assumed)
     {
         var transitions = ImmutableArray.CreateBuilder<SimulatedTransition>();
-        var state = supposed;
+        var state = assumed;
         var service = new SimulatedService(configuration, before);
         service.Pass(state);
         var settles = false;

@@ -36,6 +36,7 @@ public static class StoppedGroups
             state.Find(node.Name, resource.Id) is { State: ResourceState.Started or ResourceState.Failed }));
 
     private static bool GoesOn(ResourceGroup group, ActiveConfiguration next) =>
-        next.Groups.Any(one => one.Id == group.Id) || group.Resources.Any(resource => next.Find(resource.Id) is not null
-            || next.Groups.Any(one => one.Resources.Any(other => Replacement.Overlaps(resource, other))));
+        next.Groups.Any(candidate => candidate.Id == group.Id)
+            || group.Resources.Any(resource => next.Find(resource.Id) is not null
+            || next.Groups.Any(candidate => candidate.Resources.Any(other => Replacement.Overlaps(resource, other))));
 }

@@ -6,14 +6,14 @@ namespace Ha.Core.Scheduling.WhatIf;
 /// <summary>Formats a simulation for operators: the effect on service, then the reasons, then the steps.</summary>
 public static class WalkText
 {
-    /// <param name="suppositions">Descriptions of the simulated changes; empty for the current state.</param>
+    /// <param name="assumptions">Descriptions of the simulated changes; empty for the current state.</param>
     /// <param name="origin">Where the state is from, as a sentence.</param>
-    public static string Of(ActiveConfiguration configuration, SimulatedWalk walk, IReadOnlyList<string> suppositions,
+    public static string Of(ActiveConfiguration configuration, SimulatedWalk walk, IReadOnlyList<string> assumptions,
         string origin, bool scores)
     {
         var text = new StringBuilder();
-        text.AppendLf(suppositions.Count == 0 ? "Plan for the current state"
-            : $"What if {string.Join(", and ", suppositions)}?");
+        text.AppendLf(assumptions.Count == 0 ? "Plan for the current state"
+            : $"What if {string.Join(", and ", assumptions)}?");
         text.AppendLf(origin).AppendLf();
         if (walk.Groups.IsEmpty) text.AppendLf("No resources are configured.");
         foreach (var group in walk.Groups) Write(text, configuration, walk, group);
@@ -29,9 +29,9 @@ public static class WalkText
     {
         text.AppendLf($"Group {group.Group}: {Effect(group)}");
         var first = walk.Transitions[0];
-        var placement = first.Placements.First(one => one.Group == group.Group);
+        var placement = first.Placements.First(other => other.Group == group.Group);
         text.AppendLf($"  reason: {placement.Reason}");
-        var unit = configuration.Groups.First(one => one.Id == group.Group);
+        var unit = configuration.Groups.First(other => other.Id == group.Group);
         foreach (var verdict in NodeVerdicts.Of(unit, first.Decided.Plan))
         {
             var status = placement.Nodes.Contains(verdict.Node) ? "chosen"
@@ -39,8 +39,9 @@ public static class WalkText
             text.AppendLf($"    {verdict.Node}: {status}{Because(verdict.Reasons)}");
         }
 
-        foreach (var later in walk.Transitions.Skip(1).Select(one =>
-            one.Placements.First(two => two.Group == group.Group)).Where(one => !one.IsSameDecision(placement)))
+        foreach (var later in walk.Transitions.Skip(1).Select(transition =>
+            transition.Placements.First(two => two.Group == group.Group))
+            .Where(other => !other.IsSameDecision(placement)))
         {
             text.AppendLf($"  then {(later.Nodes.IsEmpty ? "" : "on ")}{Place(later.Nodes)}: {later.Reason}");
             placement = later;
@@ -65,7 +66,7 @@ public static class WalkText
 
     private static void WritePlan(StringBuilder text, SimulatedWalk walk)
     {
-        var busy = walk.Transitions.Where(one => !one.Decided.Graph.IsEmpty).ToList();
+        var busy = walk.Transitions.Where(other => !other.Decided.Graph.IsEmpty).ToList();
         if (busy.Count == 0)
         {
             text.AppendLf("Plan: no actions").AppendLf();

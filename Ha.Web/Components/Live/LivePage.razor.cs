@@ -17,7 +17,7 @@ public sealed partial class LivePage
     private readonly CancellationTokenSource stop = new();
     private FeedLease lease = default!;
     private ClusterView view = default!;
-    private ClaimsPrincipal person = default!;
+    private ClaimsPrincipal user = default!;
     private TimeZoneInfo zone = TimeZoneInfo.Utc;
     private Task follow = Task.CompletedTask;
     private string? announcement;
@@ -59,7 +59,7 @@ public sealed partial class LivePage
 
     private Moment Now => new(Time.GetUtcNow() + view.ClockOffset, zone);
 
-    private string? BrowserAddress => Session.From(person);
+    private string? BrowserAddress => Session.From(user);
 
     private string? Blocked =>
         view.State == FeedState.Live && Freshness.Of(view, Time).CanAct ? null
@@ -75,8 +75,8 @@ public sealed partial class LivePage
 
     protected override async Task OnInitializedAsync()
     {
-        person = (await SignedIn).User;
-        lease = Feeds.Acquire(Session.Token(person));
+        user = (await SignedIn).User;
+        lease = Feeds.Acquire(Session.Token(user));
         view = lease.Feed.View;
         if (RendererInfo.IsInteractive)
         {
@@ -151,7 +151,7 @@ public sealed partial class LivePage
 
     private void ShowLatest()
     {
-        if (Session.HasEnded(person, Time.GetUtcNow()))
+        if (Session.HasEnded(user, Time.GetUtcNow()))
         {
             var here = "/" + Navigation.ToBaseRelativePath(Navigation.Uri);
             Navigation.NavigateTo($"/sign-in?ReturnUrl={Uri.EscapeDataString(here)}", forceLoad: true);
@@ -169,7 +169,7 @@ public sealed partial class LivePage
         StateHasChanged();
     }
 
-    private void Ask(CommandPlan plan)
+    private void OpenDialog(CommandPlan plan)
     {
         // The dialog opens once for each instance, and a button can pass the same plan twice.
         this.plan = plan with { };
@@ -215,14 +215,14 @@ public sealed partial class LivePage
                 outcome = (ProgressAppearance.Of(CommandState.Running), $"In progress: {operation.Title}.");
                 nextFocus = "outcome"; // the steps are about to replace the pressed button
                 break;
-            case CommandOutcome.Done { Answer: { } answer } when plan.Secret is { } field:
+            case CommandOutcome.Done { Response: { } response } when plan.Secret is { } field:
                 done++;
-                secret = answer.GetProperty(field).GetString();
+                secret = response.GetProperty(field).GetString();
                 break;
-            case CommandOutcome.Done { Answer: var answer }:
+            case CommandOutcome.Done { Response: var response }:
                 done++;
                 this.plan = null;
-                outcome = answer is { } told && plan.Failure?.Invoke(told) is { } failure
+                outcome = response is { } reported && plan.Failure?.Invoke(reported) is { } failure
                     ? (ProgressAppearance.Of(CommandState.Failed), failure)
                     : (ProgressAppearance.Of(CommandState.Succeeded), plan.Done);
                 nextFocus = "outcome";
@@ -246,7 +246,7 @@ public sealed partial class LivePage
     private void ShowOutcome(ClusterSnapshot cluster)
     {
         if (this.followed is not { } followed
-            || cluster.Operations.FirstOrDefault(one => one.Id == followed.OperationId) is not { } operation
+            || cluster.Operations.FirstOrDefault(command => command.Id == followed.OperationId) is not { } operation
             || ProgressAppearance.IsInProgress(operation.State))
         {
             return;

@@ -5,10 +5,10 @@ namespace Ha.Web.Components.Live;
 
 /// <summary>The current data of a live page, and the actions that it may offer.</summary>
 /// <param name="Reader">Reads data that the feed does not carry; null until the page is interactive.</param>
-/// <param name="OnAsk">Raised when the user selects an action, which must then be confirmed.</param>
+/// <param name="OnCommand">Raised when the user selects an action, which must then be confirmed.</param>
 public sealed record LiveState(
     ClusterView View, ClusterSnapshot Cluster, Moment Now, Freshness Fresh, bool Interactive,
-    ApiReader? Reader, EventCallback<CommandPlan> OnAsk)
+    ApiReader? Reader, EventCallback<CommandPlan> OnCommand)
 {
     public Permissions Permissions { get; init; } = Permissions.Unknown;
 
@@ -32,16 +32,16 @@ public sealed record LiveState(
         Cluster.Operations.FirstOrDefault(operation => ProgressAppearance.IsInProgress(operation.State));
 
     /// <summary>True if the user can send a command now.</summary>
-    public bool CanAct => Hears && May(Right.Operate);
+    public bool CanAct => IsReceiving && May(Right.Operate);
 
     /// <summary>Only one operation may run at a time.</summary>
-    public bool MayAsk => CanAct && Underway is null;
+    public bool MaySend => CanAct && Underway is null;
 
-    private bool Hears => Interactive && Fresh.CanAct && View.State == FeedState.Live;
+    private bool IsReceiving => Interactive && Fresh.CanAct && View.State == FeedState.Live;
 
     public bool May(Right right) => Permissions.Allow(right);
 
-    public bool MayDo(Right right) => Hears && Underway is null && May(right);
+    public bool MayDo(Right right) => IsReceiving && Underway is null && May(right);
 
-    public Task AskAsync(CommandPlan plan) => OnAsk.InvokeAsync(plan);
+    public Task ConfirmAsync(CommandPlan plan) => OnCommand.InvokeAsync(plan);
 }

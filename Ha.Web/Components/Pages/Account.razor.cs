@@ -13,7 +13,7 @@ public sealed partial class Account
     private const int KeyLength = 32;
 
     private readonly string newKey = RandomNumberGenerator.GetString(Base32, KeyLength);
-    private ApiAnswer<UserAccount>? answer;
+    private ApiResponse<UserAccount>? reply;
     private Caller? caller;
     private string? error;
 
@@ -50,10 +50,10 @@ public sealed partial class Account
     // After a wrong code the key stays, because the app already has it.
     private string Key => OfferedKey is { Length: KeyLength } ? OfferedKey : newKey;
 
-    private string Access => answer?.Value is { } account ? $" · {AccountAppearance.Role(account)}"
+    private string Access => reply?.Value is { } account ? $" · {AccountAppearance.Role(account)}"
         : caller is null ? "" : $" · {TokenPlan.TextOf(caller.Rights)}";
 
-    private string? Outcome => (Changed, answer?.Value, error) switch
+    private string? Outcome => (Changed, reply?.Value, error) switch
     {
         ("password", not null, null) => "Your password was changed.",
         ("totp", { } account, null) => $"Two-step verification is {(account.HasTotp ? "on" : "off")}.",
@@ -65,7 +65,7 @@ public sealed partial class Account
         // This also finds a node that responds, which then gets the other requests first.
         caller = await Accounts.CallerAsync(Session.Token(Context.User));
         if (Session.IsOfUser(Context.User))
-            answer = await Accounts.OwnAccountAsync<UserAccount>(Context, HttpMethod.Get, "", null);
+            reply = await Accounts.OwnAccountAsync<UserAccount>(Context, HttpMethod.Get, "", null);
     }
 
     private string KeyUri(UserAccount account) => "otpauth://totp/HaAppliance:"
@@ -99,7 +99,7 @@ public sealed partial class Account
         where T : class
     {
         var response = await Accounts.OwnAccountAsync<T>(Context, method, path, body);
-        error = response.Fault is { Status: null } fault ? fault.Sentence : response.Fault?.Detail;
+        error = response.Fault is { Status: null } fault ? fault.Message : response.Fault?.Detail;
         return response.Value;
     }
 }

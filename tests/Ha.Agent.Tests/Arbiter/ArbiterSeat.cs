@@ -16,7 +16,7 @@ internal sealed class ArbiterSeat : IDisposable
 
     public static readonly ArbiterProgram Client = new(AgentProgram.Path, ArbiterClient.Verb);
 
-    private readonly BlockingCollection<ArbiterResponded> answers = [];
+    private readonly BlockingCollection<ArbiterResponded> responses = [];
     private readonly ArbiterCalls calls;
     private long number;
 
@@ -24,7 +24,7 @@ internal sealed class ArbiterSeat : IDisposable
     {
         calls = new ArbiterCalls(new(node, node + "-uuid", ["s1", "s2"]), program ?? Client, input =>
         {
-            answers.Add((ArbiterResponded)input);
+            responses.Add((ArbiterResponded)input);
             return true;
         });
         calls.Configure(safety);
@@ -37,9 +37,9 @@ internal sealed class ArbiterSeat : IDisposable
     {
         AskedAt = LoopClocks.Monotonic;
         calls.Submit(new QueryArbiter { Number = ++number, Want = want, Timeout = TimeSpan.FromSeconds(seconds) });
-        Assert.True(answers.TryTake(out var answer, WaitTimeout), "no answer");
-        Assert.Equal(number, answer.Number);
-        return answer;
+        Assert.True(responses.TryTake(out var response, WaitTimeout), "no answer");
+        Assert.Equal(number, response.Number);
+        return response;
     }
 
     public ArbiterResponded AskUntil(bool want, Func<ArbiterResponded, bool> isGood, double seconds = 5)
@@ -47,9 +47,9 @@ internal sealed class ArbiterSeat : IDisposable
         var until = LoopClocks.Monotonic + WaitTimeout;
         while (true)
         {
-            var answer = Ask(want, seconds);
-            if (isGood(answer)) return answer;
-            Assert.True(LoopClocks.Monotonic < until, $"still {answer.Grant}, {answer.Holder}, {answer.Problem}");
+            var response = Ask(want, seconds);
+            if (isGood(response)) return response;
+            Assert.True(LoopClocks.Monotonic < until, $"still {response.Grant}, {response.Holder}, {response.Problem}");
             Thread.Sleep(50);
         }
     }
@@ -59,6 +59,6 @@ internal sealed class ArbiterSeat : IDisposable
     public void Dispose()
     {
         calls.Dispose();
-        answers.Dispose();
+        responses.Dispose();
     }
 }

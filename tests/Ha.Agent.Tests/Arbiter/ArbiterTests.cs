@@ -11,7 +11,7 @@ public sealed class ArbiterTests
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(2);
 
     [Fact]
-    public void OneNodeIsGranted_TheOtherHearsWhoHoldsIt_AndIsGrantedWhenThatIsGivenBackOrRunsOut()
+    public void OneNodeIsGranted_TheOtherLearnsWhoHoldsIt_AndIsGrantedWhenThatIsGivenBackOrRunsOut()
     {
         using var etcd = new EtcdServers();
         using var s1 = new ArbiterSeat("s1", etcd.Settings(Lease));
@@ -79,7 +79,7 @@ public sealed class ArbiterTests
     }
 
     [Fact]
-    public void EtcdIsFull_TheHolderIsNotified_AndTheOtherStillHearsWhoHoldsIt()
+    public void EtcdIsFull_TheHolderIsNotified_AndTheOtherStillLearnsWhoHoldsIt()
     {
         using var etcd = new EtcdServers(1, quotaBytes: 200_000);
         using var s1 = new ArbiterSeat("s1", etcd.Settings(Lease));
@@ -93,7 +93,7 @@ public sealed class ArbiterTests
             {
                 gateway.Request("/v3/kv/txn", new EtcdTransaction(
                     [], [new() { RequestPut = new([1], new byte[20_000]) }], []), EtcdJson.Default.EtcdTransaction,
-                    EtcdJson.Default.EtcdTransactionAnswer, until);
+                    EtcdJson.Default.EtcdTransactionResponse, until);
             }
         });
 
@@ -116,7 +116,7 @@ public sealed class ArbiterTests
         Assert.Equal("s1", grant.Read(until)?.Holder);
 
         gateway.Request("/v3/kv/txn", new EtcdTransaction([], [new() { RequestPut = new([7], [7]) }], []),
-            EtcdJson.Default.EtcdTransaction, EtcdJson.Default.EtcdTransactionAnswer, until);
+            EtcdJson.Default.EtcdTransaction, EtcdJson.Default.EtcdTransactionResponse, until);
         Assert.False(grant.Compact(until));
     }
 
@@ -154,8 +154,8 @@ public sealed class ArbiterTests
         var wrongKey = good with { ArbiterAccess = good.ArbiterAccess with { Key = etcd.Authority } };
         Assert.Equal(FindingSeverity.Error, Assert.Single(check.Check(wrongKey, good)).Severity);
 
-        var stranger = good with { ArbiterAccess = good.ArbiterAccess with { Authority = etcd.Certificate } };
-        var distrusted = Assert.Single(check.Check(stranger, good));
+        var foreign = good with { ArbiterAccess = good.ArbiterAccess with { Authority = etcd.Certificate } };
+        var distrusted = Assert.Single(check.Check(foreign, good));
         Assert.Equal(FindingSeverity.Warning, distrusted.Severity);
 
         etcd.Kill(0);

@@ -15,7 +15,7 @@ public sealed class EtcdRefusalTests
     {
         using var etcd = new EtcdServers();
         using var seat = new ArbiterSeat("s1", etcd.Settings(Lease));
-        seat.AskUntil(false, static answer => answer.Problem is null);
+        seat.AskUntil(false, static reply => reply.Problem is null);
         using var client = Client(etcd);
         foreach (var (call, body) in new[]
         {
@@ -41,9 +41,10 @@ public sealed class EtcdRefusalTests
         using var etcd = new EtcdServers(hasGateway: false);
         using var seat = new ArbiterSeat("s1", etcd.Settings(Lease));
 
-        var answer = seat.AskUntil(true, static answer => answer.Problem!.Contains("404", StringComparison.Ordinal));
+        var response = seat.AskUntil(true,
+            static response => response.Problem!.Contains("404", StringComparison.Ordinal));
 
-        Assert.Contains("enable-grpc-gateway", answer.Problem, StringComparison.Ordinal);
+        Assert.Contains("enable-grpc-gateway", response.Problem, StringComparison.Ordinal);
     }
 
     [Fact]

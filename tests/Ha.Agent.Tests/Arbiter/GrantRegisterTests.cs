@@ -91,7 +91,7 @@ public sealed class GrantRegisterTests
     }
 
     [Fact]
-    public void GivenBack_TheOtherIsGrantedAtOnce_AndNobodyGivesBackWhatIsNotHis()
+    public void GivenBack_TheOtherIsGrantedAtOnce_AndNoNodeGivesBackWhatIsNotHis()
     {
         var (s1, s2) = (Of("s1"), Of("s2"));
         Begin(s1, s2);
@@ -139,7 +139,7 @@ public sealed class GrantRegisterTests
     }
 
     [Fact]
-    public void Look_ChangesNothing()
+    public void Probe_ChangesNothing()
     {
         var s1 = Of("s1");
         Ask(s1, ArbiterVerb.Look);

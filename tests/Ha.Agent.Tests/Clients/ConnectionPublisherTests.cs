@@ -11,60 +11,60 @@ public sealed class ConnectionPublisherTests
     private const string Other = "192.168.1.101";
     private static readonly MonotonicTime Start = new(1_000_000_000);
     private readonly ConnectionPublisher own = new();
-    private readonly PeersClients heard = new();
+    private readonly PeersClients received = new();
 
     public ConnectionPublisherTests() => own.StartSeries(1);
 
     [Fact]
     public void OnlyChangesAreReported()
     {
-        Assert.Equal([(ClientChange.Opened, 3)], Look(Of(3), Vip));
-        Assert.Empty(Look(Of(3), Vip));
-        Assert.Equal([(ClientChange.Closed, 1), (ClientChange.Opened, 2)], Look(Of(4, first: 1), Vip));
+        Assert.Equal([(ClientChange.Opened, 3)], Inspect(Of(3), Vip));
+        Assert.Empty(Inspect(Of(3), Vip));
+        Assert.Equal([(ClientChange.Closed, 1), (ClientChange.Opened, 2)], Inspect(Of(4, first: 1), Vip));
     }
 
     [Fact]
     public void MoreClientsThanTheLimits_AreNotifiedBitByBit_AndThoseBeyondAreLeftAlone()
     {
         var all = Of(ConnectionPublisher.MaxConnections + 1000);
-        var told = 0;
-        for (var looks = 0; looks < 100; looks++)
+        var reported = 0;
+        for (var probes = 0; probes < 100; probes++)
         {
-            var news = Look(all, Vip);
-            Assert.InRange(news.Count, 0, ConnectionPublisher.MaxMessages);
-            told += news.Sum(static one => one.Count);
+            var updates = Inspect(all, Vip);
+            Assert.InRange(updates.Count, 0, ConnectionPublisher.MaxMessages);
+            reported += updates.Sum(static one => one.Count);
         }
 
-        Assert.Equal(ConnectionPublisher.MaxConnections, told);
-        Assert.Equal(told, TakenOver(Vip, gone: true).Count);
+        Assert.Equal(ConnectionPublisher.MaxConnections, reported);
+        Assert.Equal(reported, TakenOver(Vip, gone: true).Count);
     }
 
     [Fact]
     public void AmongAStreamOfShortConnections_OnlyThoseThatLastAreReported()
     {
         var lasting = Of(500);
-        for (var second = 1; second < 10; second++) Look([.. lasting, .. Of(2000, first: second * 10_000)], Vip);
+        for (var second = 1; second < 10; second++) Inspect([.. lasting, .. Of(2000, first: second * 10_000)], Vip);
 
         Assert.Equal(lasting, TakenOver(Vip, gone: true));
     }
 
     [Fact]
-    public void QuickLooks_ReportAConnectionAtItsSecondLook_AndLeaveItsEndToTheNextRegularOne()
+    public void QuickProbes_ReportAConnectionAtItsSecondProbe_AndLeaveItsEndToTheNextRegularOne()
     {
         own.Wanted([Number(Vip)], []);
 
         Assert.Empty(own.CollectUpdates(Of(200), isQuick: true));
-        Assert.True(own.HasUntold);
-        Assert.Equal(200, own.CollectUpdates(Of(200), isQuick: true).Sum(static news => news.Connections.Count));
-        Assert.False(own.HasUntold);
+        Assert.True(own.HasUnpublished);
+        Assert.Equal(200, own.CollectUpdates(Of(200), isQuick: true).Sum(static updates => updates.Connections.Count));
+        Assert.False(own.HasUnpublished);
         Assert.Empty(own.CollectUpdates(Of(0), isQuick: true));
-        Assert.Equal(200, Look(Of(0), Vip).Sum(static news => news.Count));
+        Assert.Equal(200, Inspect(Of(0), Vip).Sum(static updates => updates.Count));
     }
 
     [Fact]
     public void NodeDies_OnlyClientsOfTheAddressThatWasTakenOverAreFound_Once()
     {
-        Look([.. Of(5), .. Of(7, Other)], Vip, Other);
+        Inspect([.. Of(5), .. Of(7, Other)], Vip, Other);
 
         Assert.Equal(Of(5), TakenOver(Vip, gone: true));
         Assert.Empty(TakenOver(Vip, gone: true));
@@ -74,7 +74,7 @@ public sealed class ConnectionPublisherTests
     [Fact]
     public void PlannedMove_OnlyWhoWasCutOffIsFound()
     {
-        Look(Of(5), Vip);
+        Inspect(Of(5), Vip);
         Assert.Empty(TakenOver(Vip, gone: false));
 
         // Three were closed in good order before the address left; a new one had just come.
@@ -88,10 +88,10 @@ public sealed class ConnectionPublisherTests
     public void ManyAreCutOff_AllAreNotifiedInTheEnd_AndNobodyTwice()
     {
         var all = Of(3000);
-        for (var looks = 0; looks < 20; looks++) Look(all, Vip);
+        for (var probes = 0; probes < 20; probes++) Inspect(all, Vip);
 
         var cut = Leave(all, Vip).Sum(static one => one.Count);
-        while (own.IsLeaving) cut += Look(all).Sum(static one => one.Count);
+        while (own.IsLeaving) cut += Inspect(all).Sum(static one => one.Count);
 
         Assert.Equal(3000, cut);
         Assert.Equal(all, TakenOver(Vip, gone: false));
@@ -100,10 +100,10 @@ public sealed class ConnectionPublisherTests
     [Fact]
     public void NewSeries_ReplacesWhatWasReportedBefore_AndAnOldOneThatComesLateIsIgnored()
     {
-        Look(Of(5), Vip);
+        Inspect(Of(5), Vip);
         own.StartSeries(2);
-        Assert.Equal([(ClientChange.Opened, 2)], Look(Of(2), Vip));
-        heard.Receive("s1", new ConnectionUpdate(ClientChange.Opened, 1, [.. Of(9)]), Start);
+        Assert.Equal([(ClientChange.Opened, 2)], Inspect(Of(2), Vip));
+        received.Receive("s1", new ConnectionUpdate(ClientChange.Opened, 1, [.. Of(9)]), Start);
 
         Assert.Equal(Of(2), TakenOver(Vip, gone: true));
     }
@@ -114,38 +114,38 @@ public sealed class ConnectionPublisherTests
         foreach (var peer in new[] { "s1", "s3", "s4" })
         {
             for (var i = 0; i < 10_000; i += 40)
-                heard.Receive(peer, new ConnectionUpdate(ClientChange.Opened, 1, [.. Of(40, first: i)]), Start);
+                received.Receive(peer, new ConnectionUpdate(ClientChange.Opened, 1, [.. Of(40, first: i)]), Start);
         }
 
-        var found = heard.Take(static _ => true, static _ => true, Start).Sum(static one => one.Connections.Count);
+        var found = received.Take(static _ => true, static _ => true, Start).Sum(static one => one.Connections.Count);
         Assert.Equal(PeersClients.MaxConnections, found);
     }
 
     [Fact]
-    public void NobodyTakesTheAddressOver_ItsClientsAreForgottenInTime()
+    public void NoNodeTakesTheAddressOver_ItsClientsAreForgottenInTime()
     {
-        Look(Of(5), Vip);
-        heard.Take(static _ => false, static _ => true, Start);
-        heard.Take(static _ => false, static _ => true, Start + PeersClients.Retention + TimeSpan.FromSeconds(1));
+        Inspect(Of(5), Vip);
+        received.Take(static _ => false, static _ => true, Start);
+        received.Take(static _ => false, static _ => true, Start + PeersClients.Retention + TimeSpan.FromSeconds(1));
 
         Assert.Empty(TakenOver(Vip, gone: true));
     }
 
-    private List<(ClientChange Change, int Count)> Look(HashSet<ClientConnection> open, params string[] held) =>
-        Look(open, held, []);
+    private List<(ClientChange Change, int Count)> Inspect(HashSet<ClientConnection> open, params string[] held) =>
+        Inspect(open, held, []);
 
     private List<(ClientChange Change, int Count)> Leave(HashSet<ClientConnection> open, string left) =>
-        Look(open, [], [left]);
+        Inspect(open, [], [left]);
 
     // Each message goes to the other node as text.
-    private List<(ClientChange Change, int Count)> Look(HashSet<ClientConnection> open, string[] held, string[] left)
+    private List<(ClientChange Change, int Count)> Inspect(HashSet<ClientConnection> open, string[] held, string[] left)
     {
         own.Wanted(held.Select(Number), left.Select(Number));
-        var news = own.CollectUpdates(open);
-        foreach (var one in news) heard.Receive("s1", ConnectionUpdate.Read(one.ToText())!, Start);
-        return [.. news.Select(static one => (one.Change, one.Connections.Count))];
+        var updates = own.CollectUpdates(open);
+        foreach (var one in updates) received.Receive("s1", ConnectionUpdate.Read(one.ToText())!, Start);
+        return [.. updates.Select(static one => (one.Change, one.Connections.Count))];
     }
 
     private HashSet<ClientConnection> TakenOver(string address, bool gone) =>
-        [.. heard.Take(one => one == Number(address), _ => gone, Start).SelectMany(static one => one.Connections)];
+        [.. received.Take(one => one == Number(address), _ => gone, Start).SelectMany(static one => one.Connections)];
 }

@@ -12,28 +12,28 @@ public sealed class ConnectionUpdateTests
     [Theory]
     [InlineData("192.168.1.100", 40)]
     [InlineData("fd77::100", 13)]
-    public void WhatIsReported_IsReadAsItWas_AndFitsIntoOnePacket(string own, int most)
+    public void WhatIsReported_IsReadAsItWas_AndFitsIntoOnePacket(string own, int max)
     {
-        Assert.Equal(most, ConnectionUpdate.MaxConnections(isFour: !own.Contains(':')));
+        Assert.Equal(max, ConnectionUpdate.MaxConnections(isFour: !own.Contains(':')));
         foreach (var change in Enum.GetValues<ClientChange>())
         {
-            var news = new ConnectionUpdate(change, 0x7_0000_0002, [.. Connections.Of(most, own)]);
+            var updates = new ConnectionUpdate(change, 0x7_0000_0002, [.. Connections.Of(max, own)]);
 
-            var text = news.ToText();
+            var text = updates.ToText();
             var read = ConnectionUpdate.Read(text)!;
 
             Assert.InRange(text.Length, 1, 700);
-            Assert.Equal((change, news.Series), (read.Change, read.Series));
-            Assert.Equal(news.Connections, read.Connections);
+            Assert.Equal((change, updates.Series), (read.Change, read.Series));
+            Assert.Equal(updates.Connections, read.Connections);
         }
     }
 
     [Fact]
     public void WordsOfALaterVersion_ChangeNothing()
     {
-        var news = new ConnectionUpdate(ClientChange.Opened, 5, [Connections.One(7)]);
+        var updates = new ConnectionUpdate(ClientChange.Opened, 5, [Connections.One(7)]);
 
-        Assert.Equal(news.Connections, ConnectionUpdate.Read(news.ToText() + " more of it")!.Connections);
+        Assert.Equal(updates.Connections, ConnectionUpdate.Read(updates.ToText() + " more of it")!.Connections);
     }
 
     [Theory]
@@ -57,10 +57,11 @@ public sealed class ConnectionUpdateTests
         {
             var text = round % 2 == 0 ? Noise(random) : Damaged(random);
 
-            var news = ConnectionUpdate.Read(text);
+            var updates = ConnectionUpdate.Read(text);
 
-            Assert.InRange(news?.Connections.Count ?? 0, 0, 40);
-            if (news is not null) Assert.Equal(news.Connections, ConnectionUpdate.Read(news.ToText())!.Connections);
+            Assert.InRange(updates?.Connections.Count ?? 0, 0, 40);
+            if (updates is not null)
+                Assert.Equal(updates.Connections, ConnectionUpdate.Read(updates.ToText())!.Connections);
         }
     }
 
@@ -71,9 +72,9 @@ public sealed class ConnectionUpdateTests
     private static string Damaged(SplitMix64 random)
     {
         var own = random.Next(0, 2) == 0 ? Connections.Vip : "fd77::100";
-        var news = new ConnectionUpdate(
+        var updates = new ConnectionUpdate(
             (ClientChange)random.Next(0, 3), random.Next(), [.. Connections.Of(random.Next(0, 12), own)]);
-        var text = news.ToText();
+        var text = updates.ToText();
         for (var i = random.Next(0, 4); i > 0; i--)
         {
             var at = random.Next(0, text.Length);

@@ -248,14 +248,14 @@ internal sealed class ServingNode : IDisposable
             lock (Reports) Reports.Add(report);
         }
 
-        if (input is not SendSideMessage told || isCutOff) return true;
-        Other?.watch.Receive(new SideMessageReceived(name, told.Topic, told.Text));
-        var news = ConnectionUpdate.Read(told.Text)!;
-        if (news.Change == ClientChange.Cut) Interlocked.Add(ref cutCount, news.Connections.Count);
+        if (input is not SendSideMessage reported || isCutOff) return true;
+        Other?.watch.Receive(new SideMessageReceived(name, reported.Topic, reported.Text));
+        var updates = ConnectionUpdate.Read(reported.Text)!;
+        if (updates.Change == ClientChange.Cut) Interlocked.Add(ref cutCount, updates.Connections.Count);
         lock (Told)
         {
-            if (news.Change == ClientChange.Opened) Told.UnionWith(news.Connections);
-            else Told.ExceptWith(news.Connections);
+            if (updates.Change == ClientChange.Opened) Told.UnionWith(updates.Connections);
+            else Told.ExceptWith(updates.Connections);
         }
 
         return true;

@@ -37,10 +37,10 @@ public sealed class ActiveMediaFileTests : IDisposable
     [InlineData("auth 1\n1 md5 new", false)]
     [InlineData("auth 2\n1 md5 old\n2 sha256 new", false)]
     [InlineData("auth 1\n1 md5 old\n2 sha256 new", true)]
-    public void KeyThatOthersMayNotKnow_DoesNotSign(string keys, bool isHeard)
+    public void KeyThatOthersMayNotKnow_DoesNotSign(string keys, bool isReachable)
     {
         Write("udpport 694\nbcast lo", keys);
-        Assert.Equal(isHeard, Refusal is null);
+        Assert.Equal(isReachable, Refusal is null);
     }
 
     [Fact]

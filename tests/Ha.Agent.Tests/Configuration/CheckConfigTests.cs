@@ -28,7 +28,7 @@ public sealed class CheckConfigTests : IDisposable
     }
 
     [Fact]
-    public void Mistakes_AreAllPrintedWithTheirPlaces_AndExitCodeSix()
+    public void Errors_AreAllPrintedWithTheirPlaces_AndExitCodeSix()
     {
         directory.Write("ha.cf", "keepalive 2s\nnode s1 s2\nbcast no/such\nauto_failback legacy\nlogfile /x\n");
         directory.Write("authkeys", "auth 1\n1 sha256\n");

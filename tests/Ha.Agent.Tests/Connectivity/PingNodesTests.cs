@@ -13,7 +13,7 @@ public sealed class PingNodesTests : IDisposable
     private static readonly TimeSpan Quick = TimeSpan.FromMilliseconds(400);
 
     private readonly HostPair hosts = new();
-    private readonly ConcurrentQueue<PingCompleted> heard = new();
+    private readonly ConcurrentQueue<PingCompleted> received = new();
 
     [Fact]
     public void EachAnswersInItsWay_AndTheCableIsPulledAndPutBack()
@@ -24,7 +24,7 @@ public sealed class PingNodesTests : IDisposable
             Node("nobody", "10.77.0.9"), Node("itself", "10.77.0.1"), Node("unreachable", "192.0.2.1"),
             Node("unresolved", "no-such-host.invalid"),
         ];
-        using var asked = hosts.One.Run(() => new PingNodes(nodes, Quick, Quick * 10, Hear, Assert.Fail));
+        using var request = hosts.One.Run(() => new PingNodes(nodes, Quick, Quick * 10, Receive, Assert.Fail));
 
         AllAre(PingOutcome.Answered, 0, 1, 2);
         AllAre(PingOutcome.Missed, 3, 5);
@@ -35,7 +35,7 @@ public sealed class PingNodesTests : IDisposable
         hosts.Two.Execute("ip", "link", "set", "eth0", "up");
         hosts.Two.Execute("ip", "addr", "replace", "fd77::2/64", "dev", "eth0", "nodad");
         AllAre(PingOutcome.Answered, 0, 1, 2);
-        Assert.DoesNotContain(heard, static one => one.Node == 6);
+        Assert.DoesNotContain(received, static one => one.Node == 6);
     }
 
     [Fact]
@@ -55,17 +55,17 @@ public sealed class PingNodesTests : IDisposable
     private static PingNode Node(string name, params string[] addresses) => new(name,
         [.. addresses.Select(static one => new PingAddress(one, one.Contains(':', StringComparison.Ordinal)))]);
 
-    private bool Hear(ClusterInput input)
+    private bool Receive(ClusterInput input)
     {
-        heard.Enqueue((PingCompleted)input);
+        received.Enqueue((PingCompleted)input);
         return true;
     }
 
     // From now on, so that what was under way does not count.
     private void AllAre(PingOutcome sight, params int[] nodes)
     {
-        heard.Clear();
-        Wait.Until(() => nodes.All(node => heard.Count(one => one.Node == node && one.Sight == sight) >= 2),
+        received.Clear();
+        Wait.Until(() => nodes.All(node => received.Count(one => one.Node == node && one.Sight == sight) >= 2),
             $"{string.Join(", ", nodes)}: {sight}");
     }
 }

@@ -81,7 +81,7 @@ public sealed class DrillRunTests : IDisposable
         return new CommandAnswer(command.Id, null);
     }
 
-    private DrillRun Drill(Func<OperatorCommand, CommandAnswer> answer)
+    private DrillRun Drill(Func<OperatorCommand, CommandAnswer> response)
     {
         var request = new DrillRequest { Kind = DrillKind.Move };
         var parts = DrillRules.Find(cluster, request, out _)!;
@@ -91,6 +91,6 @@ public sealed class DrillRunTests : IDisposable
             On = parts.On, From = parts.From, Actor = "anna", StartedAt = DateTimeOffset.UtcNow,
         };
         return new DrillRun(request, parts, begun,
-            new DrillCallbacks(() => cluster, command => Task.FromResult(answer(command)), static _ => { }));
+            new DrillCallbacks(() => cluster, command => Task.FromResult(response(command)), static _ => { }));
     }
 }

@@ -29,10 +29,10 @@ public sealed class AgentRequestsTests : IDisposable
     [Fact]
     public async Task DebiansAgents_AreListedAndDescribed()
     {
-        var resourceAgents = (await AskAsync(ControlMethod.ResourceAgents)).Agents!.Value;
-        var fenceAgents = (await AskAsync(ControlMethod.FenceAgents)).Agents!.Value;
-        var filesystem = (await AskAsync(ControlMethod.ResourceAgents, "ocf:heartbeat:Filesystem")).Agent!;
-        var ipmi = (await AskAsync(ControlMethod.FenceAgents, "fence_ipmilan")).Agent!;
+        var resourceAgents = (await LoadAsync(ControlMethod.ResourceAgents)).Agents!.Value;
+        var fenceAgents = (await LoadAsync(ControlMethod.FenceAgents)).Agents!.Value;
+        var filesystem = (await LoadAsync(ControlMethod.ResourceAgents, "ocf:heartbeat:Filesystem")).Agent!;
+        var ipmi = (await LoadAsync(ControlMethod.FenceAgents, "fence_ipmilan")).Agent!;
 
         Assert.Contains(new(filesystem.Id), resourceAgents);
         Assert.Contains(new(ipmi.Id), fenceAgents);
@@ -52,7 +52,7 @@ public sealed class AgentRequestsTests : IDisposable
     {
         place.AddRecording("fence_own", FencePlace.MetaData("off|status"));
 
-        Assert.Equal(ChangeRejectionKind.NotFound, (await AskAsync(method, name)).Rejection?.Kind);
+        Assert.Equal(ChangeRejectionKind.NotFound, (await LoadAsync(method, name)).Rejection?.Kind);
     }
 
     [Theory]
@@ -137,7 +137,7 @@ public sealed class AgentRequestsTests : IDisposable
         Assert.Null((await TestAsync("fence_own")).Rejection);
     }
 
-    private Task<ControlReply> AskAsync(ControlMethod method, string? agent = null) =>
+    private Task<ControlReply> LoadAsync(ControlMethod method, string? agent = null) =>
         requests.RespondAsync(new() { Id = 1, Method = method, Agent = agent });
 
     private Task<ControlReply> TestAsync(string agent, params (string Name, string Value)[] parameters) =>

@@ -46,9 +46,9 @@ public sealed class DeclaredActionsTests : IDisposable
     {
         place.AddRecording("fence_test", MetaData(actions));
 
-        var answer = place.Fence(Device("fence_test", ("log", place.File("log"))), action);
+        var response = place.Fence(Device("fence_test", ("log", place.File("log"))), action);
 
-        Assert.Equal((FenceOutcome.Failed, ""), (answer.Outcome, place.Actions()));
+        Assert.Equal((FenceOutcome.Failed, ""), (response.Outcome, place.Actions()));
     }
 
     [Fact]

@@ -45,10 +45,10 @@ public sealed class FenceCallsTests : IDisposable
     {
         place.Add("fence_test", "exit 0");
 
-        var answer = place.Fence(Device("fence_test") with { Timeout = TimeSpan.FromSeconds(1) });
+        var response = place.Fence(Device("fence_test") with { Timeout = TimeSpan.FromSeconds(1) });
 
-        Assert.Equal(FenceOutcome.Failed, answer.Outcome);
-        Assert.Contains("s1 still has power", answer.Output, StringComparison.Ordinal);
+        Assert.Equal(FenceOutcome.Failed, response.Outcome);
+        Assert.Contains("s1 still has power", response.Output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -60,9 +60,9 @@ public sealed class FenceCallsTests : IDisposable
             exit 1
             """);
 
-        var answer = place.Fence(Device("fence_test", ("log", place.File("log")), ("password", "sesame42")));
+        var response = place.Fence(Device("fence_test", ("log", place.File("log")), ("password", "sesame42")));
 
-        Assert.Equal((FenceOutcome.Failed, "login refused for ***"), (answer.Outcome, answer.Output));
+        Assert.Equal((FenceOutcome.Failed, "login refused for ***"), (response.Outcome, response.Output));
         Assert.DoesNotContain("sesame42", place.Read("log"), StringComparison.Ordinal);
         Assert.Contains("fence_test", place.Read("log"), StringComparison.Ordinal);
     }
@@ -72,10 +72,10 @@ public sealed class FenceCallsTests : IDisposable
     {
         place.Add("fence_test", "sleep 1000");
 
-        var answer = place.Fence(Device("fence_test") with { Timeout = TimeSpan.FromSeconds(1) });
+        var response = place.Fence(Device("fence_test") with { Timeout = TimeSpan.FromSeconds(1) });
 
-        Assert.Equal(FenceOutcome.TimedOut, answer.Outcome);
-        Assert.Contains("was killed", answer.Output, StringComparison.Ordinal);
+        Assert.Equal(FenceOutcome.TimedOut, response.Outcome);
+        Assert.Contains("was killed", response.Output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -83,19 +83,19 @@ public sealed class FenceCallsTests : IDisposable
     {
         place.Add("fence_test", "yes out of order");
 
-        var answer = place.Fence(Device("fence_test") with { Timeout = TimeSpan.FromSeconds(1) });
+        var response = place.Fence(Device("fence_test") with { Timeout = TimeSpan.FromSeconds(1) });
 
-        Assert.Equal(FenceOutcome.TimedOut, answer.Outcome);
-        Assert.InRange(answer.Output.Length, 100, 4096);
+        Assert.Equal(FenceOutcome.TimedOut, response.Outcome);
+        Assert.InRange(response.Output.Length, 100, 4096);
     }
 
     [Fact]
     public void AgentIsMissing_TheAnswerSaysWhatToInstall()
     {
-        var answer = place.Fence(Device("fence_nobody"));
+        var response = place.Fence(Device("fence_nobody"));
 
-        Assert.Equal(FenceOutcome.NotInstalled, answer.Outcome);
-        Assert.Contains("package fence-agents", answer.Output, StringComparison.Ordinal);
+        Assert.Equal(FenceOutcome.NotInstalled, response.Outcome);
+        Assert.Contains("package fence-agents", response.Output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -103,9 +103,9 @@ public sealed class FenceCallsTests : IDisposable
     {
         place.Add("fence_test", "touch \"$log\"");
 
-        var answer = place.Fence(Device("fence_test", ("log", place.File("log")), ("note", "x\naction=on")));
+        var response = place.Fence(Device("fence_test", ("log", place.File("log")), ("note", "x\naction=on")));
 
-        Assert.Equal(FenceOutcome.Failed, answer.Outcome);
+        Assert.Equal(FenceOutcome.Failed, response.Outcome);
         Assert.False(File.Exists(place.File("log")));
     }
 
@@ -116,9 +116,9 @@ public sealed class FenceCallsTests : IDisposable
         Assert.NotNull(place.Agents.Read("fence_dummy").MetaData);
         File.WriteAllText(place.File("power"), "on");
 
-        var answer = place.Fence(device);
+        var response = place.Fence(device);
 
-        Assert.Equal((FenceOutcome.Succeeded, "off"), (answer.Outcome, place.Read("power")));
+        Assert.Equal((FenceOutcome.Succeeded, "off"), (response.Outcome, place.Read("power")));
     }
 
     [Fact]
@@ -131,9 +131,9 @@ public sealed class FenceCallsTests : IDisposable
         };
         Assert.Equal(FenceOutcome.Succeeded, place.Fence(device).Outcome);
 
-        var answer = place.Fence(device with { Parameters = device.Parameters.SetItem(StonithDevices.Values, "s2") });
+        var response = place.Fence(device with { Parameters = device.Parameters.SetItem(StonithDevices.Values, "s2") });
 
-        Assert.Equal(FenceOutcome.Failed, answer.Outcome);
-        Assert.Contains("does not control s1, only s2", answer.Output, StringComparison.Ordinal);
+        Assert.Equal(FenceOutcome.Failed, response.Outcome);
+        Assert.Contains("does not control s1, only s2", response.Output, StringComparison.Ordinal);
     }
 }

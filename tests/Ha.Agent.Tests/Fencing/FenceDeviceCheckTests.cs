@@ -57,7 +57,7 @@ public sealed class FenceDeviceCheckTests : IDisposable
     [InlineData("on on_target='1'|off|status", FindingSeverity.Error)]
     [InlineData("on|off|status", FindingSeverity.Warning)]
     [InlineData("on|off|reboot|status", null)]
-    public void OwnAgent_IsJudgedByItsMetadata(string actions, FindingSeverity? severity)
+    public void OwnAgent_IsEvaluatedByItsMetadata(string actions, FindingSeverity? severity)
     {
         place.AddRecording("fence_test", FencePlace.MetaData(actions));
 

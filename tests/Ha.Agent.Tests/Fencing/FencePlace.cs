@@ -12,7 +12,7 @@ namespace Ha.Agent.Tests.Fencing;
 internal sealed class FencePlace : IDisposable
 {
     private readonly ScriptFolder folder = new();
-    private readonly BlockingCollection<ClusterInput> told = [];
+    private readonly BlockingCollection<ClusterInput> reported = [];
     private readonly FenceCalls calls;
     private long number;
 
@@ -92,18 +92,18 @@ internal sealed class FencePlace : IDisposable
             Number = ++number, Target = node, Device = device, Action = action, Timeout = device.Timeout,
             MayReset = mayReset,
         });
-        var answer = Next<FenceCompleted>();
-        Assert.Equal(number, answer.Number);
-        return answer;
+        var response = Next<FenceCompleted>();
+        Assert.Equal(number, response.Number);
+        return response;
     }
 
     /// <summary>The next thing that the engine is told, which must be of this kind.</summary>
     public T Next<T>() where T : ClusterInput =>
-        Assert.IsType<T>(told.TryTake(out var input, TimeSpan.FromMinutes(2)) ? input : null);
+        Assert.IsType<T>(reported.TryTake(out var input, TimeSpan.FromMinutes(2)) ? input : null);
 
     public bool Take(ClusterInput input)
     {
-        told.Add(input);
+        reported.Add(input);
         return true;
     }
 
@@ -111,6 +111,6 @@ internal sealed class FencePlace : IDisposable
     {
         calls.Dispose();
         folder.Dispose();
-        told.Dispose();
+        reported.Dispose();
     }
 }

@@ -44,13 +44,13 @@ public sealed class WatchdogTests : IDisposable
     [Fact]
     public void LoopWasLateOnce_NoAlarmIsRaised()
     {
-        var asked = 0;
+        var requested = 0;
         var alarms = new List<Message>();
         using var watchdog = Open(new FakeWatchdogDriver());
 
         watchdog.RequireAuthority(
-            () => Interlocked.Increment(ref asked) != 2, alarm => { lock (alarms) alarms.Add(alarm); });
-        Await(() => Volatile.Read(ref asked) > 4, "nobody asks for the authority");
+            () => Interlocked.Increment(ref requested) != 2, alarm => { lock (alarms) alarms.Add(alarm); });
+        Await(() => Volatile.Read(ref requested) > 4, "nobody asks for the authority");
 
         lock (alarms) Assert.Empty(alarms);
     }

@@ -28,7 +28,7 @@ internal sealed class HaproxyBench : IDisposable
     public HaproxyBench()
     {
         WriteConfiguration();
-        instances = NewLife();
+        instances = NewGeneration();
     }
 
     /// <summary>What the engine was told.</summary>
@@ -82,12 +82,12 @@ internal sealed class HaproxyBench : IDisposable
     public string File(string name) => folder.File(name);
 
     /// <summary>Writes a configuration that answers by itself.</summary>
-    /// <param name="answer">What it answers.</param>
+    /// <param name="response">What it answers.</param>
     /// <param name="more">Further lines of the frontend.</param>
     /// <param name="connections">How many it may have.</param>
     /// <param name="servers">Further lines of the backend.</param>
     public void WriteConfiguration(
-        string answer = "hello", string more = "", int connections = 200, string servers = "") =>
+        string response = "hello", string more = "", int connections = 200, string servers = "") =>
         System.IO.File.WriteAllText(Config, $$"""
         global
           maxconn {{connections}}
@@ -100,7 +100,7 @@ internal sealed class HaproxyBench : IDisposable
           bind 127.0.0.1:8080
           {{more}}
           http-request return status 503 content-type text/plain string bad if { path /bad }
-          http-request return status 200 content-type text/plain string {{answer}} unless { path /app }
+          http-request return status 200 content-type text/plain string {{response}} unless { path /app }
           default_backend app
         backend app
           server a 127.0.0.1:9001 weight 100
@@ -112,7 +112,7 @@ internal sealed class HaproxyBench : IDisposable
     public void RestartAgent()
     {
         instances.Dispose();
-        instances = NewLife();
+        instances = NewGeneration();
     }
 
     public OperationResult Run(OperationKind kind, TimeSpan? limit = null) => host.Run(() =>
@@ -154,11 +154,11 @@ internal sealed class HaproxyBench : IDisposable
         {
             socket.Connect(IPAddress.Loopback, 8080);
             socket.Send(Encoding.ASCII.GetBytes($"GET {path} HTTP/1.0\r\nHost: a\r\n\r\n"));
-            var answer = new StringBuilder();
+            var response = new StringBuilder();
             var buffer = new byte[4096];
             for (int length; (length = socket.Receive(buffer)) > 0;)
-                answer.Append(Encoding.ASCII.GetString(buffer, 0, length));
-            return answer.ToString().Split("\r\n\r\n", 2)[^1];
+                response.Append(Encoding.ASCII.GetString(buffer, 0, length));
+            return response.ToString().Split("\r\n\r\n", 2)[^1];
         }
         catch (SocketException refused)
         {
@@ -196,9 +196,9 @@ internal sealed class HaproxyBench : IDisposable
     }
 
     // Its threads belong to the thread that makes them: so does their network.
-    private HaproxyInstances NewLife() => host.Run(() =>
+    private HaproxyInstances NewGeneration() => host.Run(() =>
     {
-        var life = new HaproxyInstances(new HaproxyContext(
+        var incarnation = new HaproxyInstances(new HaproxyContext(
             "s1", folder.File("run"), new ProgramRun(null, null), Environment, Posted.Enqueue)
         {
             Turn = _ =>
@@ -207,7 +207,7 @@ internal sealed class HaproxyBench : IDisposable
                 return Turn;
             },
         });
-        life.Configure([Definition]);
-        return life;
+        incarnation.Configure([Definition]);
+        return incarnation;
     });
 }

@@ -58,12 +58,12 @@ public sealed class HaproxyConfigurationTests : IDisposable
     {
         bench.Run(OperationKind.Start);
         var stop = false;
-        var answers = new List<string>();
+        var responses = new List<string>();
         var client = bench.Host.Run(() =>
         {
             var thread = new Thread(() =>
             {
-                while (!Volatile.Read(ref stop)) answers.Add(HaproxyBench.RequestHere());
+                while (!Volatile.Read(ref stop)) responses.Add(HaproxyBench.RequestHere());
             });
             thread.Start();
             return thread;
@@ -84,8 +84,8 @@ public sealed class HaproxyConfigurationTests : IDisposable
         Volatile.Write(ref stop, true);
         Assert.True(client.Join(TimeSpan.FromSeconds(60)));
 
-        Assert.All(answers, static answer => Assert.Matches("^(hello|answer[1-5])$", answer));
-        Assert.Contains("answer3", answers);
+        Assert.All(responses, static response => Assert.Matches("^(hello|answer[1-5])$", response));
+        Assert.Contains("answer3", responses);
         Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Monitor).Outcome);
         Assert.DoesNotContain(bench.Posted, static one => one is ResourceDisturbed);
     }
@@ -93,10 +93,10 @@ public sealed class HaproxyConfigurationTests : IDisposable
     [Fact]
     public void ReloadTakesLong_TheMonitorFindsNothingWrong()
     {
-        var (binary, slow, asked) = (bench.File("haproxy"), bench.File("slow"), bench.File("asked"));
+        var (binary, slow, requested) = (bench.File("haproxy"), bench.File("slow"), bench.File("asked"));
         File.WriteAllText(binary, $"""
             #!/bin/sh
-            [ "$1" = -c ] && while [ -e {slow} ]; do : >{asked}; sleep 0.01; done
+            [ "$1" = -c ] && while [ -e {slow} ]; do : >{requested}; sleep 0.01; done
             exec /usr/sbin/haproxy "$@"
             """ + "\n");
         File.SetUnixFileMode(binary, UnixFileMode.UserRead | UnixFileMode.UserExecute);
@@ -110,12 +110,12 @@ public sealed class HaproxyConfigurationTests : IDisposable
             thread.Start();
             return thread;
         });
-        Wait.Until(() => File.Exists(asked), "it is being checked", 50);
+        Wait.Until(() => File.Exists(requested), "it is being checked", 50);
 
-        var look = bench.Run(OperationKind.Monitor, TimeSpan.FromMilliseconds(200));
+        var probe = bench.Run(OperationKind.Monitor, TimeSpan.FromMilliseconds(200));
 
         Assert.Equal((OperationOutcome.Succeeded, "HAProxy is reloading its configuration."),
-            (look.Outcome, look.Output));
+            (probe.Outcome, probe.Output));
         File.Delete(slow);
         anna.Join();
         Assert.Null(refused);

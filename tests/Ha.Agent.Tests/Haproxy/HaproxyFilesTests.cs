@@ -113,7 +113,7 @@ public sealed class HaproxyFilesTests : IDisposable
     }
 
     [Fact]
-    public void WhatALinkLeadsTo_IsLookedAt_AlsoWhenTheLinkIsOnTheWay()
+    public void WhatALinkLeadsTo_IsChecked_AlsoWhenTheLinkIsOnTheWay()
     {
         foreach (var release in new[] { "one", "two" })
         {

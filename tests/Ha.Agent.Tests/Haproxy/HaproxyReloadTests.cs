@@ -130,10 +130,10 @@ public sealed class HaproxyReloadTests : IDisposable
         Assert.DoesNotContain(bench.Posted, static input => input is ResourceDisturbed);
 
         // A busy machine may miss the short check_timeout. Any other problem is returned at once.
-        static string? InTime(Func<string?> ask)
+        static string? InTime(Func<string?> query)
         {
             string? found = null;
-            Wait.Until(() => (found = ask())?.Contains(" within ", StringComparison.Ordinal) != true,
+            Wait.Until(() => (found = query())?.Contains(" within ", StringComparison.Ordinal) != true,
                 () => found!, 50);
             return found;
         }
@@ -161,8 +161,8 @@ public sealed class HaproxyReloadTests : IDisposable
         Assert.Contains("bind 10.9.9.9:80", bench.Reload(), StringComparison.Ordinal);
     }
 
-    private SocketAnswer Master(string command, double seconds = 50) =>
-        RuntimeSocket.AskMaster(bench.Settings.Socket, TimeSpan.FromSeconds(seconds), command);
+    private SocketResponse Master(string command, double seconds = 50) =>
+        RuntimeSocket.QueryMaster(bench.Settings.Socket, TimeSpan.FromSeconds(seconds), command);
 
     private Socket Occupy()
     {

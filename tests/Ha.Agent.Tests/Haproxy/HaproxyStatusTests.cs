@@ -95,7 +95,7 @@ public sealed class HaproxyStatusTests : IDisposable
         bench.WriteConfiguration(servers: "server c 127.0.0.1:9003 disabled");
         bench.Run(OperationKind.Start);
 
-        RuntimeSocket.AskMaster(bench.Settings.Socket, HaproxyBench.Limit, "@1 set server app/c state ready");
+        RuntimeSocket.QueryMaster(bench.Settings.Socket, HaproxyBench.Limit, "@1 set server app/c state ready");
 
         Assert.Equal((HaproxyServerState.Unchecked, HaproxyServerAdmin.Ready),
             (Servers()[2].State, Servers()[2].Admin));
@@ -106,10 +106,10 @@ public sealed class HaproxyStatusTests : IDisposable
     {
         bench.Run(OperationKind.Start);
         Want(Intent("nobody", HaproxyServerAdmin.Drain, null), Intent("a", HaproxyServerAdmin.Drain, null));
-        var told = bench.Await<ShellReported>(static one => one.Kind == EventKind.ServerIntentFailed, "it is told");
+        var reported = bench.Await<ShellReported>(static one => one.Kind == EventKind.ServerIntentFailed, "it is told");
         var rejection =
             HaproxyMessages.HaproxyOverrideRejection("set server app/nobody state drain", "No such server.");
-        Assert.Equal(HaproxyMessages.HaproxyOverridesRejected("web", "s1", [rejection]), told.Message);
+        Assert.Equal(HaproxyMessages.HaproxyOverridesRejected("web", "s1", [rejection]), reported.Message);
 
         Assert.Null(bench.Reload());
 
@@ -184,7 +184,7 @@ public sealed class HaproxyStatusTests : IDisposable
     };
 
     private void Want(params ImmutableArray<ServerIntent> intents) =>
-        bench.Instances.Want(new ApplyServerIntents(HaproxyBench.Id, intents));
+        bench.Instances.Apply(new ApplyServerIntents(HaproxyBench.Id, intents));
 
     private ImmutableArray<HaproxyServer> Servers() => bench.Status().Backends.FirstOrDefault()?.Servers ?? [];
 

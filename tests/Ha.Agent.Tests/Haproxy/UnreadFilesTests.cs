@@ -16,14 +16,14 @@ public sealed class UnreadFilesTests
     [Fact]
     public void WhereItWaits_AsSoonAsTheyAreAtRest_AndLessOftenWhenTheyChangeAllTheTime()
     {
-        Assert.Equal(UnreadFilesAdvice.None, Look(0, isUnread: false));
-        Assert.Equal(UnreadFilesAdvice.None, Look(1, isAtRest: false));
-        Assert.Equal(UnreadFilesAdvice.Read, Look(1));
+        Assert.Equal(UnreadFilesAdvice.None, Inspect(0, isUnread: false));
+        Assert.Equal(UnreadFilesAdvice.None, Inspect(1, isAtRest: false));
+        Assert.Equal(UnreadFilesAdvice.Read, Inspect(1));
 
         var readings = 0;
         for (var i = 0; i < 3600; i++)
         {
-            if (Look(1) != UnreadFilesAdvice.Read) continue;
+            if (Inspect(1) != UnreadFilesAdvice.Read) continue;
             readings++;
             unread.Tried(Now);
         }
@@ -34,24 +34,24 @@ public sealed class UnreadFilesTests
     [Fact]
     public void AddressComesFirst_AtOnce_AndOnce()
     {
-        Look(0, isUnread: false);
-        Look(1, isAtRest: false);
-        Assert.Equal(UnreadFilesAdvice.Read, Look(0.1, HaproxyTurn.Serves, isAtRest: false));
-        Assert.Equal(UnreadFilesAdvice.None, Look(1, HaproxyTurn.Serves));
+        Inspect(0, isUnread: false);
+        Inspect(1, isAtRest: false);
+        Assert.Equal(UnreadFilesAdvice.Read, Inspect(0.1, HaproxyTurn.Serves, isAtRest: false));
+        Assert.Equal(UnreadFilesAdvice.None, Inspect(1, HaproxyTurn.Serves));
     }
 
     [Fact]
     public void ChangeIsNoticedOnlyAfterTheAddressHasCome_AtOnce()
     {
-        Look(0, isUnread: false);
-        Assert.Equal(UnreadFilesAdvice.Read, Look(1, HaproxyTurn.Serves, isAtRest: false));
+        Inspect(0, isUnread: false);
+        Assert.Equal(UnreadFilesAdvice.Read, Inspect(1, HaproxyTurn.Serves, isAtRest: false));
     }
 
     [Fact]
     public void WhereClientsCome_ItsOperatorsAreNotifiedOnceWhenItLasts()
     {
-        Look(0, HaproxyTurn.Serves, isUnread: false);
-        var advice = Enumerable.Range(0, 600).Select(_ => Look(1, HaproxyTurn.Serves)).ToList();
+        Inspect(0, HaproxyTurn.Serves, isUnread: false);
+        var advice = Enumerable.Range(0, 600).Select(_ => Inspect(1, HaproxyTurn.Serves)).ToList();
         Assert.Equal([60],
             advice.Index().Where(static one => one.Item != UnreadFilesAdvice.None).Select(static one => one.Index));
         Assert.Equal(UnreadFilesAdvice.Report, advice[60]);
@@ -60,8 +60,8 @@ public sealed class UnreadFilesTests
     [Fact]
     public void NobodyKnowsWhoseTurnItIs_NothingIsTouched()
     {
-        Look(0, isUnread: false);
-        for (var i = 0; i < 600; i++) Assert.Equal(UnreadFilesAdvice.None, Look(1, HaproxyTurn.Unknown));
+        Inspect(0, isUnread: false);
+        for (var i = 0; i < 600; i++) Assert.Equal(UnreadFilesAdvice.None, Inspect(1, HaproxyTurn.Unknown));
     }
 
     [Theory]
@@ -85,7 +85,7 @@ public sealed class UnreadFilesTests
 
     private MonotonicTime Now => new((long)(seconds * 1_000_000));
 
-    private UnreadFilesAdvice Look(
+    private UnreadFilesAdvice Inspect(
         double later, HaproxyTurn turn = HaproxyTurn.Waits, bool isUnread = true, bool isAtRest = true)
     {
         seconds += later;

@@ -33,7 +33,7 @@ public sealed class AnswerFuzzTests
 
             var bytes = Encoding.Latin1.GetBytes(text);
             var sent = 0;
-            var answer = HttpAnswer.Read(buffer =>
+            var response = HttpCheckResponse.Read(buffer =>
             {
                 var part = Math.Min(Math.Min(buffer.Length, bytes.Length - sent), random.Next(1, 4000));
                 bytes.AsSpan(sent, part).CopyTo(buffer);
@@ -41,19 +41,19 @@ public sealed class AnswerFuzzTests
                 return part;
             }, wantsBody: true);
 
-            Assert.True(!answer.Problem.IsNone || answer.Status is >= 200 and < 1000, $"round {round}");
-            Assert.DoesNotContain(answer.Problem.Text + answer.Reason, char.IsControl);
+            Assert.True(!response.Problem.IsNone || response.Status is >= 200 and < 1000, $"round {round}");
+            Assert.DoesNotContain(response.Problem.Text + response.Reason, char.IsControl);
         }
     }
 
     [Fact]
     public void MutatedAnswersOfNameServers_AreReadOrNone()
     {
-        var question = DnsMessage.Question(7, "www.example.org", DnsMessage.TypeOf("a"));
-        byte[] good = [.. question, 0xC0, 12, 0, 1, 0, 1, 0, 0, 0, 60, 0, 4, 10, 0, 0, 1,
+        var request = DnsMessage.Query(7, "www.example.org", DnsMessage.TypeOf("a"));
+        byte[] good = [.. request, 0xC0, 12, 0, 1, 0, 1, 0, 0, 0, 60, 0, 4, 10, 0, 0, 1,
             3, 0x77, 0x77, 0x77, 0, 0, 16, 0, 1, 0, 0, 0, 60, 0, 2, 1, 0x78];
         (good[2], good[3], good[7]) = (0x81, 0x80, 2);
-        Assert.Equal(2, DnsMessage.Read(good, question)!.Records.Length);
+        Assert.Equal(2, DnsMessage.Read(good, request)!.Records.Length);
         var random = new Random(20261220);
         var read = 0;
         for (var round = 0; round < Rounds.Of(100_000); round++)
@@ -62,7 +62,7 @@ public sealed class AnswerFuzzTests
             for (var edits = random.Next(1, 5); edits > 0; edits--)
                 message[random.Next(2, message.Length)] = (byte)random.Next();
             if (random.Next(3) == 0) Array.Resize(ref message, random.Next(message.Length));
-            read += DnsMessage.Read(message, question) is null ? 0 : 1;
+            read += DnsMessage.Read(message, request) is null ? 0 : 1;
         }
 
         Assert.NotEqual(0, read);

@@ -36,8 +36,8 @@ public sealed class BusyServiceTests
         Bad("HTTP 500", bad.Probe(At(CheckKind.Tcp, ("address", "127.0.0.1"))));
     }
 
-    private sealed class Fake(Func<CheckAttempt, CheckFinding> look) : ICheckKind
+    private sealed class Fake(Func<CheckAttempt, CheckFinding> probe) : ICheckKind
     {
-        public CheckFinding Probe(CheckAttempt asked) => look(asked);
+        public CheckFinding Probe(CheckAttempt request) => probe(request);
     }
 }

@@ -21,11 +21,11 @@ public sealed class DnsCheckTests
     {
         byte[] Answer(byte[] question) => Reply(question, 0, (Alias, "\x03www\0"u8.ToArray()), (1, Ours));
 
-        Good(DnsCheckResolved("www.example.org", "192.168.1.100"), Look(Answer, ("answer", "192.168.1.100")));
-        Good(DnsCheckHasRecords("www.example.org", "A"), Look(Answer));
+        Good(DnsCheckResolved("www.example.org", "192.168.1.100"), Inspect(Answer, ("answer", "192.168.1.100")));
+        Good(DnsCheckHasRecords("www.example.org", "A"), Inspect(Answer));
         Bad(DnsCheckWrongAddress("www.example.org", ["192.168.1.100"], "192.168.1.101"),
-            Look(Answer, ("answer", "192.168.1.101")));
-        Bad(DnsCheckNoRecord("www.example.org", "AAAA", isTruncated: false), Look(Answer, ("record", "aaaa")));
+            Inspect(Answer, ("answer", "192.168.1.101")));
+        Bad(DnsCheckNoRecord("www.example.org", "AAAA", isTruncated: false), Inspect(Answer, ("record", "aaaa")));
     }
 
     [Theory]
@@ -35,7 +35,7 @@ public sealed class DnsCheckTests
     [InlineData(9, "9")]
     public void ServerThatRefuses_IsBad(int code, string expected)
     {
-        var found = Look(question => Reply(question, code));
+        var found = Inspect(question => Reply(question, code));
 
         Bad(DnsCheckError("www.example.org", code), found);
         Bad(expected, found);
@@ -51,7 +51,7 @@ public sealed class DnsCheckTests
             return reply;
         }
 
-        Bad(DnsCheckNoRecord("www.example.org", "A", isTruncated: true), Look(Cut, ("answer", "192.168.1.100")));
+        Bad(DnsCheckNoRecord("www.example.org", "A", isTruncated: true), Inspect(Cut, ("answer", "192.168.1.100")));
 
         using var server = new TcpListener(IPAddress.Loopback, 0);
         server.Start();
@@ -69,7 +69,7 @@ public sealed class DnsCheckTests
         });
 
         Good(DnsCheckResolved("www.example.org", "192.168.1.100"),
-            Look(Cut, WaitTimeout, ((IPEndPoint)server.LocalEndpoint).Port, ("answer", "192.168.1.100")));
+            Inspect(Cut, WaitTimeout, ((IPEndPoint)server.LocalEndpoint).Port, ("answer", "192.168.1.100")));
         await serving.WaitAsync(WaitTimeout);
     }
 
@@ -90,11 +90,11 @@ public sealed class DnsCheckTests
         }
 
         foreach (var answer in (Func<byte[], byte[]>[])[Other, Forged, question => question, _ => [], _ => [1, 2, 3]])
-            Bad(CheckProbeTimedOut(Short), Look(answer, Short));
+            Bad(CheckProbeTimedOut(Short), Inspect(answer, Short));
     }
 
     [Fact]
-    public void NobodyListens_IsRefusedAtOnce() =>
+    public void NothingListens_IsRefusedAtOnce() =>
         Bad("Connection refused", Once(new DnsCheck(), At(CheckKind.Dns, ("server", "127.0.0.1"), ("name", "a"),
             ("port", LoopbackPort.Free().ToString(CultureInfo.InvariantCulture)))));
 
@@ -102,7 +102,7 @@ public sealed class DnsCheckTests
     public void BrokenAnswers_AreReadWithoutFault()
     {
         var random = new Random(7);
-        var question = DnsMessage.Question(0x1234, "www.example.org.", 1);
+        var question = DnsMessage.Query(0x1234, "www.example.org.", 1);
         var good = Reply([.. question], 0, (1, Ours), (28, new byte[16]), (Alias, [0xC0, 12]));
         Assert.Equal(3, DnsMessage.Read(good, question)!.Records.Length);
         for (var i = 0; i < 50_000; i++)
@@ -118,16 +118,16 @@ public sealed class DnsCheckTests
     [Fact]
     public void Question_IsWhatServersExpect() => Assert.Equal(
         "1234" + "0100" + "0001" + "0000" + "0000" + "0000" + "03777777076578616D706C65036F726700" + "001C" + "0001",
-        Convert.ToHexString(DnsMessage.Question(0x1234, "www.example.org", 28)));
+        Convert.ToHexString(DnsMessage.Query(0x1234, "www.example.org", 28)));
 
-    private static CheckFinding Look(Func<byte[], byte[]> answer, params (string, string)[] more) =>
-        Look(answer, WaitTimeout, more);
+    private static CheckFinding Inspect(Func<byte[], byte[]> answer, params (string, string)[] more) =>
+        Inspect(answer, WaitTimeout, more);
 
-    private static CheckFinding Look(
+    private static CheckFinding Inspect(
         Func<byte[], byte[]> answer, TimeSpan timeout, params (string, string)[] more) =>
-        Look(answer, timeout, 0, more);
+        Inspect(answer, timeout, 0, more);
 
-    private static CheckFinding Look(
+    private static CheckFinding Inspect(
         Func<byte[], byte[]> answer, TimeSpan timeout, int onPort, params (string, string)[] more)
     {
         using var server = new UdpClient(new IPEndPoint(IPAddress.Loopback, onPort));

@@ -13,7 +13,7 @@ namespace Ha.Agent.Tests.Health;
 public sealed class HealthChecksTests
 {
     [Fact]
-    public void ManyLooks_FourAtOnce_EachIsCompletedOnce()
+    public void ManyProbes_FourAtOnce_EachIsCompletedOnce()
     {
         using var release = new ManualResetEventSlim();
         var kind = new Scripted(_ =>
@@ -54,11 +54,11 @@ public sealed class HealthChecksTests
     }
 
     [Fact]
-    public void LookCouldNotBeTaken_ItSaysNothing_AndIsTakenAgain()
+    public void ProbeCouldNotBeTaken_ItSaysNothing_AndIsTakenAgain()
     {
-        var looks = 0;
+        var probes = 0;
         var ended = new ConcurrentBag<CheckCompleted>();
-        using var checks = new HealthChecks(_ => new Scripted(_ => Interlocked.Increment(ref looks) switch
+        using var checks = new HealthChecks(_ => new Scripted(_ => Interlocked.Increment(ref probes) switch
         {
             1 => throw new SocketException((int)SocketError.TooManyOpenSockets),
             2 => throw new ProbeNotRunException("a free process"),
@@ -69,7 +69,7 @@ public sealed class HealthChecksTests
         Wait.Until(() => !ended.IsEmpty, "it has looked");
 
         Assert.True(Assert.Single(ended).IsGood);
-        Assert.Equal(3, looks);
+        Assert.Equal(3, probes);
     }
 
     [Fact]
@@ -86,22 +86,22 @@ public sealed class HealthChecksTests
 
     private static RunCheck Asked(int number) => new() { Number = number, Check = Check(CheckKind.Tcp, WaitTimeout) };
 
-    private sealed class Scripted(Func<CheckAttempt, CheckFinding> look) : ICheckKind
+    private sealed class Scripted(Func<CheckAttempt, CheckFinding> probe) : ICheckKind
     {
         private int now;
-        private int most;
+        private int max;
 
         public int Now => Volatile.Read(ref now);
 
-        public int Most => Volatile.Read(ref most);
+        public int Most => Volatile.Read(ref max);
 
-        public CheckFinding Probe(CheckAttempt asked)
+        public CheckFinding Probe(CheckAttempt request)
         {
             var running = Interlocked.Increment(ref now);
-            for (var seen = Most; running > seen; seen = Most) Interlocked.CompareExchange(ref most, running, seen);
+            for (var seen = Most; running > seen; seen = Most) Interlocked.CompareExchange(ref max, running, seen);
             try
             {
-                return look(asked);
+                return probe(request);
             }
             finally
             {

@@ -23,7 +23,7 @@ public sealed class HttpCheckTests : IDisposable
     {
         using var server = new HttpServer("HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nfine!");
 
-        Good("HTTP 200 OK", Look(server.Url));
+        Good("HTTP 200 OK", Inspect(server.Url));
 
         Assert.True(server.Requests.TryDequeue(out var request));
         Assert.Equal($"GET /health?x=1 HTTP/1.1\r\nHost: 127.0.0.1:{server.Port}\r\nUser-Agent: ha-agent\r\n"
@@ -35,7 +35,7 @@ public sealed class HttpCheckTests : IDisposable
     {
         using var server = new HttpServer("HTTP/1.0 204\r\n\r\n");
 
-        Good("HTTP 204", Look($"http://www.example.org:{server.Port}/", ("address", "127.0.0.1")));
+        Good("HTTP 204", Inspect($"http://www.example.org:{server.Port}/", ("address", "127.0.0.1")));
         Assert.True(server.Requests.TryDequeue(out var request));
         Assert.Contains($"\r\nHost: www.example.org:{server.Port}\r\n", request, StringComparison.Ordinal);
     }
@@ -45,7 +45,7 @@ public sealed class HttpCheckTests : IDisposable
     {
         using var server = new HttpServer("HTTP/1.1 200 OK\r\n\r\n", address: IPAddress.IPv6Loopback);
 
-        Good("HTTP 200 OK", Look($"http://[::1]:{server.Port}/"));
+        Good("HTTP 200 OK", Inspect($"http://[::1]:{server.Port}/"));
         Assert.True(server.Requests.TryDequeue(out var request));
         Assert.Contains($"\r\nHost: [::1]:{server.Port}\r\n", request, StringComparison.Ordinal);
     }
@@ -58,7 +58,7 @@ public sealed class HttpCheckTests : IDisposable
     {
         using var server = new HttpServer($"HTTP/1.1 {status}\r\nContent-Length: 0\r\n\r\n");
 
-        Bad(expected, good.Length == 0 ? Look(server.Url) : Look(server.Url, ("status", good)));
+        Bad(expected, good.Length == 0 ? Inspect(server.Url) : Inspect(server.Url, ("status", good)));
     }
 
     [Theory]
@@ -66,12 +66,12 @@ public sealed class HttpCheckTests : IDisposable
     [InlineData("HTTP/1.1 200 OK\r\n\r\nall is well")]
     [InlineData("HTTP/1.1 200 OK\nTransfer-Encoding: chunked\n\n4;x=y\r\nall \r\n7\r\nis well\r\n0\r\n\r\n")]
     [InlineData("HTTP/1.1 103 Early Hints\r\nLink: x\r\n\r\nHTTP/1.1 200 OK\r\n\r\nall is well")]
-    public void TextInTheBody_IsFound_HoweverTheBodyIsCoded(string answer)
+    public void TextInTheBody_IsFound_HoweverTheBodyIsCoded(string response)
     {
-        using var server = new HttpServer(answer);
+        using var server = new HttpServer(response);
 
-        Good("HTTP 200 OK", Look(server.Url, ("contains", "is well")));
-        Bad(HttpCheckTextMissing(HttpCheckStatus(200, "OK"), "is ill"), Look(server.Url, ("contains", "is ill")));
+        Good("HTTP 200 OK", Inspect(server.Url, ("contains", "is well")));
+        Bad(HttpCheckTextMissing(HttpCheckStatus(200, "OK"), "is ill"), Inspect(server.Url, ("contains", "is ill")));
     }
 
     [Theory]
@@ -88,11 +88,11 @@ public sealed class HttpCheckTests : IDisposable
     [InlineData("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n-5\r\n", "malformed")]
     [InlineData("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nfffffffff\r\n", "malformed")]
     [InlineData("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n7fffffff\r\nx", "malformed")]
-    public void BrokenAnswer_IsBad_AndSaysWhatIsWrong(string answer, string expected)
+    public void BrokenAnswer_IsBad_AndSaysWhatIsWrong(string response, string expected)
     {
-        using var server = new HttpServer(answer);
+        using var server = new HttpServer(response);
 
-        Bad(expected, Look(server.Url, ("contains", "x")));
+        Bad(expected, Inspect(server.Url, ("contains", "x")));
     }
 
     [Theory]
@@ -106,7 +106,7 @@ public sealed class HttpCheckTests : IDisposable
             for (var i = 0; i < 100_000; i++) stream.Write(Encoding.ASCII.GetBytes(piece));
         });
 
-        Bad(expected, Look(server.Url));
+        Bad(expected, Inspect(server.Url));
     }
 
     [Fact]
@@ -119,7 +119,7 @@ public sealed class HttpCheckTests : IDisposable
             for (var i = 0; i < 10_000; i++) stream.Write(zeros);
         });
 
-        Bad(HttpCheckTextMissing(HttpCheckStatus(200, "OK"), "x"), Look(server.Url, ("contains", "x")));
+        Bad(HttpCheckTextMissing(HttpCheckStatus(200, "OK"), "x"), Inspect(server.Url, ("contains", "x")));
     }
 
     [Fact]
@@ -142,8 +142,8 @@ public sealed class HttpCheckTests : IDisposable
     }
 
     [Fact]
-    public void NobodyListens_IsRefused() =>
-        Bad("Connection refused", Look($"http://127.0.0.1:{LoopbackPort.Free()}/"));
+    public void NothingListens_IsRefused() =>
+        Bad("Connection refused", Inspect($"http://127.0.0.1:{LoopbackPort.Free()}/"));
 
     [Fact]
     public void HaproxyServes_IsFrozen_AndServesAgain()
@@ -165,7 +165,7 @@ public sealed class HttpCheckTests : IDisposable
         try
         {
             var url = $"http://127.0.0.1:{port}/";
-            Wait.Until(() => Look(url, ("contains", "is well")).IsGood, "HAProxy serves");
+            Wait.Until(() => Inspect(url, ("contains", "is well")).IsGood, "HAProxy serves");
 
             // The kernel still accepts: that the port is open says nothing.
             Assert.Equal(0, Libc.Kill(haproxy.Id, SignalStop));
@@ -173,7 +173,7 @@ public sealed class HttpCheckTests : IDisposable
             Once(new TcpCheck(), At(CheckKind.Tcp, ("address", "127.0.0.1"), ("port", $"{port}"))));
             Bad(CheckProbeTimedOut(Short), Once(Kind, At(CheckKind.Http, Short, ("url", url))));
             Assert.Equal(0, Libc.Kill(haproxy.Id, SignalContinue));
-            Good("HTTP 200 OK", Look(url, ("contains", "is well")));
+            Good("HTTP 200 OK", Inspect(url, ("contains", "is well")));
         }
         finally
         {
@@ -187,6 +187,6 @@ public sealed class HttpCheckTests : IDisposable
 
     private HttpCheck Kind => new(folder.Environment, folder.Programs, AgentProgram.Path);
 
-    private CheckFinding Look(string url, params (string, string)[] more) =>
+    private CheckFinding Inspect(string url, params (string, string)[] more) =>
         Once(Kind, At(CheckKind.Http, [("url", url), .. more]));
 }

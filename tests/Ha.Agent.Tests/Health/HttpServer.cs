@@ -13,12 +13,12 @@ internal sealed class HttpServer : IDisposable
 {
     private readonly TcpListener listener;
     private readonly Thread thread;
-    private readonly Action<Stream> answer;
+    private readonly Action<Stream> response;
     private readonly X509Certificate2? certificate;
 
-    public HttpServer(Action<Stream> answer, X509Certificate2? certificate = null, IPAddress? address = null)
+    public HttpServer(Action<Stream> response, X509Certificate2? certificate = null, IPAddress? address = null)
     {
-        this.answer = answer;
+        this.response = response;
         this.certificate = certificate;
         listener = new TcpListener(address ?? IPAddress.Loopback, 0);
         listener.Start();
@@ -26,8 +26,8 @@ internal sealed class HttpServer : IDisposable
         thread.Start();
     }
 
-    public HttpServer(string answer, X509Certificate2? certificate = null, IPAddress? address = null)
-        : this(stream => stream.Write(Encoding.Latin1.GetBytes(answer)), certificate, address)
+    public HttpServer(string response, X509Certificate2? certificate = null, IPAddress? address = null)
+        : this(stream => stream.Write(Encoding.Latin1.GetBytes(response)), certificate, address)
     {
     }
 
@@ -56,7 +56,7 @@ internal sealed class HttpServer : IDisposable
                 var buffer = new byte[8192];
                 var length = stream.Read(buffer);
                 Requests.Enqueue(Encoding.ASCII.GetString(buffer, 0, length));
-                answer(stream);
+                response(stream);
             }
             catch (Exception e) when (e is IOException
                 or System.Security.Authentication.AuthenticationException)

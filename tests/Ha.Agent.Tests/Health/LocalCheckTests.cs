@@ -123,7 +123,7 @@ public sealed class LocalCheckTests : IDisposable
     }
 
     [Fact]
-    public void Program_IsJudgedByItsExitCode_AndItsOutputIsTheEvidence()
+    public void Program_IsEvaluatedByItsExitCode_AndItsOutputIsTheEvidence()
     {
         folder.Add("good", "echo load 3 in $HA_CHECK $1");
         folder.Add("bad", "echo disk full >&2; exit 3");

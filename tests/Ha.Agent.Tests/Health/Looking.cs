@@ -44,7 +44,7 @@ internal static class Looking
     }
 
     /// <summary>Looks as the agent does: what is thrown is what was found.</summary>
-    public static CheckFinding Once(ICheckKind kind, CheckAttempt look)
+    public static CheckFinding Once(ICheckKind kind, CheckAttempt probe)
     {
         using var end = new ManualResetEventSlim();
         var found = default(CheckFinding);
@@ -53,7 +53,7 @@ internal static class Looking
             found = new CheckFinding(completed.IsGood, completed.Output);
             end.Set();
         });
-        checks.Run(new Ha.Core.Driver.RunCheck { Number = 1, Check = look.Check });
+        checks.Run(new Ha.Core.Driver.RunCheck { Number = 1, Check = probe.Check });
         Assert.True(end.Wait(WaitTimeout + WaitTimeout), "the look does not end");
         return found;
     }

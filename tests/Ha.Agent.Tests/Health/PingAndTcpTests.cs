@@ -61,7 +61,7 @@ public sealed class PingAndTcpTests
     }
 
     [Fact]
-    public void DatagramsOfAnyLengthAndContent_AreJudgedWithoutFault()
+    public void DatagramsOfAnyLengthAndContent_AreEvaluatedWithoutFault()
     {
         var random = new Random(5);
         var request = PingCheck.Request(isV4: true);
@@ -74,7 +74,7 @@ public sealed class PingAndTcpTests
         }
     }
 
-    private static void Fails(string message, ICheckKind kind, CheckAttempt look) =>
-        Assert.Contains(message, Assert.Throws<SocketException>(() => kind.Probe(look)).Message,
+    private static void Fails(string message, ICheckKind kind, CheckAttempt probe) =>
+        Assert.Contains(message, Assert.Throws<SocketException>(() => kind.Probe(probe)).Message,
             StringComparison.Ordinal);
 }

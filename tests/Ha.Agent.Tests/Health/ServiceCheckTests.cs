@@ -9,7 +9,7 @@ public sealed class ServiceCheckTests
 {
     private const string Address = "192.0.2.100";
 
-    private static readonly CheckAttempt Look =
+    private static readonly CheckAttempt Inspect =
         new(new CheckDefinition { Id = "service", Kind = CheckKind.Service, Group = "vip" }, static _ => { });
 
     private static readonly ClusterSnapshot FailsOnlyHere = new()
@@ -43,9 +43,9 @@ public sealed class ServiceCheckTests
         var counts = new Queue<long?>([firstCount, null, lastCount]);
         var check = new ServiceCheck(() => FailsOnlyHere, () => busy, counts.Dequeue);
 
-        Assert.Equal(busy is not null, check.Probe(Look).IsGood);
-        Assert.Equal(busy is not null, check.Probe(Look).IsGood);
-        Assert.Equal(isGood, check.Probe(Look).IsGood);
+        Assert.Equal(busy is not null, check.Probe(Inspect).IsGood);
+        Assert.Equal(busy is not null, check.Probe(Inspect).IsGood);
+        Assert.Equal(isGood, check.Probe(Inspect).IsGood);
     }
 
     [Theory]
@@ -55,20 +55,21 @@ public sealed class ServiceCheckTests
     {
         var (cluster, count) = (FailsOnlyHere, 0L);
         var check = new ServiceCheck(() => cluster, () => "HAProxy is busy", () => count);
-        check.Probe(Look);
+        check.Probe(Inspect);
         cluster = FailsOnlyHere with { ServiceProbes = [] };
-        check.Probe(new(Look.Check with { Group = healthyGroup }, static _ => { }));
+        check.Probe(new(Inspect.Check with { Group = healthyGroup }, static _ => { }));
 
         (cluster, count) = (FailsOnlyHere, 400);
 
-        Assert.Equal(isGood, check.Probe(Look).IsGood);
+        Assert.Equal(isGood, check.Probe(Inspect).IsGood);
     }
 
     [Fact]
     public void WithoutASnapshotOrTheGroup_CheckPasses()
     {
-        Assert.True(new ServiceCheck(() => null, () => null, () => 0).Probe(Look).IsGood);
-        Assert.True(new ServiceCheck(() => FailsOnlyHere with { Groups = [] }, () => null, () => 0).Probe(Look).IsGood);
+        Assert.True(new ServiceCheck(() => null, () => null, () => 0).Probe(Inspect).IsGood);
+        Assert.True(new ServiceCheck(() => FailsOnlyHere with { Groups = [] }, () => null, () => 0).Probe(Inspect)
+            .IsGood);
     }
 
     private static NodeSnapshot Node(string name) => new()

@@ -43,12 +43,12 @@ public sealed class TlsProbeTests : IDisposable
         using var certificate = Certificate("www.example.org", Now.AddDays(30));
         using var server = new HttpServer(Answer, certificate);
 
-        Good("HTTP 200 OK", Look(server, "www.example.org", ("ca", authorityFile)));
+        Good("HTTP 200 OK", Inspect(server, "www.example.org", ("ca", authorityFile)));
         Bad(TlsCheckNameMismatch("CN=www.example.org"),
-            Look(server, "www.example.com", ("ca", authorityFile)));
+            Inspect(server, "www.example.com", ("ca", authorityFile)));
         Bad(TlsCheckUntrusted("CN=www.example.org", "CN=Test Authority"),
-            Look(server, "www.example.org"));
-        Good("HTTP 200 OK", Look(server, "www.example.com", ("verify", "false")));
+            Inspect(server, "www.example.org"));
+        Good("HTTP 200 OK", Inspect(server, "www.example.com", ("verify", "false")));
     }
 
     [Fact]
@@ -69,7 +69,7 @@ public sealed class TlsProbeTests : IDisposable
             new X509AuthorityInformationAccessExtension(null, [store.Url]));
         using var server = new HttpServer(Answer, leaf);
 
-        Bad("not trusted", Look(server, "www.example.org", ("ca", authorityFile)));
+        Bad("not trusted", Inspect(server, "www.example.org", ("ca", authorityFile)));
         Assert.Empty(store.Requests);
     }
 
@@ -82,12 +82,12 @@ public sealed class TlsProbeTests : IDisposable
         using var soonServer = new HttpServer(Answer, soon);
         var ended = $"expired on {Now.AddDays(-1):yyyy-MM-dd}";
 
-        Bad(ended, Look(oldServer, "a", ("ca", authorityFile)));
-        Bad(ended, Look(oldServer, "a", ("verify", "false"), ("days", "0")));
-        Good("HTTP 200 OK", Look(oldServer, "a", ("verify", "false")));
+        Bad(ended, Inspect(oldServer, "a", ("ca", authorityFile)));
+        Bad(ended, Inspect(oldServer, "a", ("verify", "false"), ("days", "0")));
+        Good("HTTP 200 OK", Inspect(oldServer, "a", ("verify", "false")));
         Bad($"expires on {Now.AddDays(5):yyyy-MM-dd}",
-            Look(soonServer, "a", ("verify", "false"), ("days", "6")));
-        Good("HTTP 200 OK", Look(soonServer, "a", ("ca", authorityFile), ("days", "4")));
+            Inspect(soonServer, "a", ("verify", "false"), ("days", "6")));
+        Good("HTTP 200 OK", Inspect(soonServer, "a", ("ca", authorityFile), ("days", "4")));
     }
 
     [Fact]
@@ -108,7 +108,7 @@ public sealed class TlsProbeTests : IDisposable
         var file = folder.File("empty.pem");
         File.WriteAllText(file, "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
 
-        Bad($"CA file {file}", Look(server, "a", ("ca", file)));
+        Bad($"CA file {file}", Inspect(server, "a", ("ca", file)));
     }
 
     [Fact]
@@ -139,7 +139,7 @@ public sealed class TlsProbeTests : IDisposable
         release.Set();
     }
 
-    private static CheckFinding Look(HttpServer server, string name, params (string, string)[] more) =>
+    private static CheckFinding Inspect(HttpServer server, string name, params (string, string)[] more) =>
         new TlsProbe(At(CheckKind.Http, [("url", $"https://{name}:{server.Port}/"), ("address", "127.0.0.1"), .. more]),
             Now).Probe();
 

@@ -52,14 +52,14 @@ public sealed class EventHooksTests : IDisposable
         var seen = File.ReadAllLines(folder.File("seen"));
         Assert.Equal("2:nodeDead:s2", seen[0]);
         Assert.Equal("/", seen[^1]);
-        string[] told =
+        string[] reported =
         [
             "HA_EVENT_ID=s1/7/5", "HA_EVENT_KIND=nodeDead", "HA_EVENT_SEVERITY=warning", "HA_EVENT_SUBJECT=s2",
             "HA_EVENT_NODE=s1", "HA_EVENT_TIME=2026-11-02T09:05:03.123Z", "HA_EVENT_TRANSITION=",
             "HA_EVENT_SENTENCE=s2 is dead: $(touch x); 'silence'", "HA_EVENT_DATA_VIEW_ID=3.1",
             "HA_t=status", "HA_src=s2", "HA_st=dead", "HA_info=s2 is dead: $(touch x); 'silence'", "HA_CURHOST=s1",
         ];
-        Assert.All(told, line => Assert.Contains(line, seen));
+        Assert.All(reported, line => Assert.Contains(line, seen));
     }
 
     [Fact]

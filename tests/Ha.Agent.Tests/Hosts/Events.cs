@@ -8,7 +8,7 @@ internal static class Events
 {
     public static ClusterEvent Of(
         long number, EventSeverity severity = EventSeverity.Info, EventKind kind = EventKind.NodeHeard,
-        string subject = "s2", string? sentence = null, params (string Name, string Value)[] data) => new()
+        string subject = "s2", string? text = null, params (string Name, string Value)[] data) => new()
         {
             Id = $"s1/7/{number}",
             Node = "s1",
@@ -17,7 +17,7 @@ internal static class Events
             Kind = kind,
             Severity = severity,
             Subject = subject,
-            Sentence = sentence ?? $"sentence {number}",
+            Sentence = text ?? $"sentence {number}",
             Data = data.ToImmutableSortedDictionary(pair => pair.Name, pair => pair.Value),
         };
 }

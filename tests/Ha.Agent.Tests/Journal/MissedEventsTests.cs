@@ -66,10 +66,10 @@ public sealed class MissedEventsTests : IDisposable
         two.Journal.Append(happened);
     }
 
-    private static ClusterEvent Event(string node, int number, EventKind kind, string sentence) => new()
+    private static ClusterEvent Event(string node, int number, EventKind kind, string text) => new()
     {
         Id = $"{node}/5/{number}", Node = node, At = DateTimeOffset.UnixEpoch.AddDays(20_000).AddSeconds(number),
-        MonotonicMicroseconds = number, Kind = kind, Severity = EventSeverity.Info, Subject = "s2", Sentence = sentence,
+        MonotonicMicroseconds = number, Kind = kind, Severity = EventSeverity.Info, Subject = "s2", Sentence = text,
     };
 
     private static ImmutableArray<JournalEntry> Read(Node node) => node.Journal.Read(0, 1000);
@@ -106,10 +106,10 @@ public sealed class MissedEventsTests : IDisposable
         // As the engines carry it.
         private bool Post(ClusterInput input)
         {
-            var told = Assert.IsType<SendSideMessage>(input);
-            Assert.Equal(Other!.Name, told.Peer);
-            Assert.InRange(told.Text.Length, 1, SendSideMessage.MaxTextLength);
-            Other.Missed.Receive(new SideMessageReceived(Name, told.Topic, told.Text));
+            var reported = Assert.IsType<SendSideMessage>(input);
+            Assert.Equal(Other!.Name, reported.Peer);
+            Assert.InRange(reported.Text.Length, 1, SendSideMessage.MaxTextLength);
+            Other.Missed.Receive(new SideMessageReceived(Name, reported.Topic, reported.Text));
             return true;
         }
     }

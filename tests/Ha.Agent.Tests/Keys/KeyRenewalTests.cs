@@ -20,7 +20,7 @@ public sealed class KeyRenewalTests
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     [Fact]
-    public void EachStep_IsHeardByNodesOfTheStepBefore()
+    public void EachStep_IsReceivedByNodesOfTheStepBefore()
     {
         var texts = AuthKeysText.Renew(Present)!;
 
@@ -28,9 +28,9 @@ public sealed class KeyRenewalTests
         Assert.Equal(AuthenticationMethod.Md5, known.Active.Method);
         Assert.Equal(AuthenticationMethod.Sha256, used.Active.Method);
         Assert.Equal(used.Active.Id, alone.Active.Id);
-        Hears(old, known);
-        Hears(known, used);
-        Hears(used, alone);
+        Receives(old, known);
+        Receives(known, used);
+        Receives(used, alone);
         Assert.Null(alone.Acceptable(3, weaker: true));
         Assert.StartsWith("# ours\nauth 1\n1 sha256 ", texts.Alone, StringComparison.Ordinal);
         Assert.NotEqual(texts.Alone, AuthKeysText.Renew(Present)!.Alone);
@@ -44,7 +44,7 @@ public sealed class KeyRenewalTests
         var second = AuthKeysText.Renew(first)!;
 
         Assert.Equal(2, Read(second.Alone).Active.Id);
-        Hears(Read(second.Known), Read(second.Used));
+        Receives(Read(second.Known), Read(second.Used));
     }
 
     [Fact]
@@ -53,7 +53,7 @@ public sealed class KeyRenewalTests
         var code = JoinCode.New();
         using var meeting = new KeyRendezvous(code);
         meeting.Open(IPAddress.Loopback, 0);
-        var told = new List<string>();
+        var reported = new List<string>();
         var taken = new List<string>();
         var other = new Thread(() =>
         {
@@ -61,12 +61,12 @@ public sealed class KeyRenewalTests
             while (line.ReceiveKeys() is { } text)
             {
                 taken.Add(Encoding.UTF8.GetString(text));
-                line.Answer(taken.Count == 2 ? "its disk is full" : null);
+                line.Respond(taken.Count == 2 ? "its disk is full" : null);
             }
         });
         other.Start();
 
-        var s2 = Assert.Single(meeting.Await(["s2"], WaitTimeout, told.Add));
+        var s2 = Assert.Single(meeting.Await(["s2"], WaitTimeout, reported.Add));
         s2.SendKeys("one"u8.ToArray());
         s2.AwaitChange();
         s2.SendKeys("two"u8.ToArray());
@@ -76,7 +76,7 @@ public sealed class KeyRenewalTests
         Assert.True(other.Join(WaitTimeout));
         Assert.Equal(["one", "two"], taken);
         Assert.Equal("s2: its disk is full", refused.Message);
-        Assert.Equal(["s2 has connected"], told);
+        Assert.Equal(["s2 has connected"], reported);
     }
 
     [Fact]
@@ -104,12 +104,12 @@ public sealed class KeyRenewalTests
         tls.AuthenticateAsClient(SetupCertificates.InvitationName);
         var hash = tls.RemoteCertificate!.GetCertHash(HashAlgorithmName.SHA256);
         JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(
-            new JoinAsk(node, code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(node))),
-            JoinMessages.Default.JoinAsk));
+            new JoinApplication(node, code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(node))),
+            JoinMessages.Default.JoinApplication));
         return new KeyRotationChannel(tls, code, hash, "s1");
     }
 
-    private static void Hears(AuthenticationKeys one, AuthenticationKeys other)
+    private static void Receives(AuthenticationKeys one, AuthenticationKeys other)
     {
         Assert.NotNull(one.Acceptable(other.Active.Id, weaker: true));
         Assert.NotNull(other.Acceptable(one.Active.Id, weaker: true));

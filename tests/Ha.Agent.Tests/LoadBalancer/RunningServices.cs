@@ -62,7 +62,7 @@ internal sealed class RunningServices : IDisposable
         Install();
         string? Worker() => Ask("show info").Split('\n').FirstOrDefault(static line => line.StartsWith("Pid:"));
         var old = Worker();
-        RuntimeSocket.AskMaster(cluster.Folder.File("s1"), TimeSpan.FromSeconds(30), "reload");
+        RuntimeSocket.QueryMaster(cluster.Folder.File("s1"), TimeSpan.FromSeconds(30), "reload");
         Wait.Until(() => Worker() is { } current && current != old, "a new worker", 60);
     }
 
@@ -76,7 +76,7 @@ internal sealed class RunningServices : IDisposable
     }
 
     public string Ask(string command, string node = "s1") =>
-        RuntimeSocket.AskMaster(cluster.Folder.File(node), TimeSpan.FromSeconds(30), $"@1 {command}").Text;
+        RuntimeSocket.QueryMaster(cluster.Folder.File(node), TimeSpan.FromSeconds(30), $"@1 {command}").Text;
 
     /// <summary>Requests a URL from the virtual IP, whatever its host name is.</summary>
     public Response Get(string url, params string[] options)

@@ -18,7 +18,7 @@ public sealed class EventLogLinesTests
     public void FamiliarEvent_HasHeartbeatsLine_ThenItsSentence(EventKind kind, string subject, string familiar)
     {
         var happened = Events.Of(
-            1, kind: kind, subject: subject, sentence: "why",
+            1, kind: kind, subject: subject, text: "why",
             data: [("status", "active"), ("trigger", "s2 is dead: silent for 30 s")]);
 
         Assert.Equal([familiar, "why"], EventLogLines.Lines(happened).Select(line => line.Text));
@@ -28,7 +28,7 @@ public sealed class EventLogLinesTests
     public void TransitionForAnotherReason_IsNoTakeover()
     {
         var happened = Events.Of(
-            1, kind: EventKind.TransitionStarted, sentence: "why", data: ("trigger", "takeover by s1"));
+            1, kind: EventKind.TransitionStarted, text: "why", data: ("trigger", "takeover by s1"));
 
         Assert.Equal(["why"], EventLogLines.Lines(happened).Select(line => line.Text));
     }
@@ -39,7 +39,7 @@ public sealed class EventLogLinesTests
     [InlineData("command", "s2", "why")]
     public void TransitionWithACause_IsATakeoverByItsData_NotByItsText(string cause, string nodes, string first)
     {
-        var happened = Events.Of(1, kind: EventKind.TransitionStarted, sentence: "why",
+        var happened = Events.Of(1, kind: EventKind.TransitionStarted, text: "why",
             data: [("cause", cause), ("causeSubject", nodes), ("trigger", "s9 is dead: a user's reason")]);
 
         Assert.Equal(first, EventLogLines.Lines(happened).First().Text);
@@ -61,7 +61,7 @@ public sealed class EventLogLinesTests
     {
         foreach (var kind in Enum.GetValues<EventKind>().Append((EventKind)9999))
         {
-            var happened = Events.Of(1, EventSeverity.Critical, kind, sentence: "why");
+            var happened = Events.Of(1, EventSeverity.Critical, kind, text: "why");
             Assert.Equal((LogLevel.Critical, "why"), EventLogLines.Lines(happened).Last());
         }
     }

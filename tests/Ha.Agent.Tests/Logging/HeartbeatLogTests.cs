@@ -127,15 +127,15 @@ public sealed class HeartbeatLogTests : IDisposable
     {
         var path = folder.File("dev-log");
         using var log = Open(Options() with { Facility = "local0", SyslogPath = path });
-        for (var life = 1; life <= 2; life++)
+        for (var incarnation = 1; incarnation <= 2; incarnation++)
         {
             using var daemon = Syslog(path);
             var buffer = new byte[1000];
 
-            log.Write(LogLevel.Warning, $"life {life}");
+            log.Write(LogLevel.Warning, $"life {incarnation}");
 
             var text = Encoding.UTF8.GetString(buffer, 0, daemon.Receive(buffer));
-            Assert.Equal($"<132>Nov 02 10:05:03 heartbeat: [{pid}]: WARN: life {life}", text);
+            Assert.Equal($"<132>Nov 02 10:05:03 heartbeat: [{pid}]: WARN: life {incarnation}", text);
             File.Delete(path);
         }
     }

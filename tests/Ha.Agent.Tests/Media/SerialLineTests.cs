@@ -20,7 +20,7 @@ public sealed class SerialLineTests : IDisposable
     private readonly MessageDecoder decoder = new(Keys);
     private readonly byte[] buffer = new byte[65_536];
     private MonotonicTime now = new(1_000_000_000);
-    private bool isHeardElsewhere = true;
+    private bool isReachableElsewhere = true;
     private ulong sequence;
 
     public SerialLineTests()
@@ -119,16 +119,16 @@ public sealed class SerialLineTests : IDisposable
     }
 
     [Fact]
-    public void CableIsPulled_ItIsReportedWhenTheNodeIsHeardElsewhere_AndEndsWithTheNextHeartbeat()
+    public void CableIsPulled_ItIsReportedWhenTheNodeIsReceivedElsewhere_AndEndsWithTheNextHeartbeat()
     {
-        isHeardElsewhere = false;
+        isReachableElsewhere = false;
         Pass(100);
         Assert.Null(one.Problem);
 
-        isHeardElsewhere = true;
+        isReachableElsewhere = true;
         Pass(1);
         Assert.Contains("cable", one.Problem, StringComparison.Ordinal);
-        isHeardElsewhere = false;
+        isReachableElsewhere = false;
         Pass(1);
         Assert.NotNull(one.Problem);
 
@@ -186,7 +186,7 @@ public sealed class SerialLineTests : IDisposable
     private string LockFile(int port) => "/var/lock/LCK.." + cable[port].TrimStart('/').Replace('/', '_');
 
     private SerialLine Open(int port) =>
-        new(new SerialMedium(cable[port], 19200), Keys, TimeSpan.FromSeconds(10), _ => isHeardElsewhere);
+        new(new SerialMedium(cable[port], 19200), Keys, TimeSpan.FromSeconds(10), _ => isReachableElsewhere);
 
     private void Pass(int seconds)
     {

@@ -107,7 +107,7 @@ public sealed class UdpMediumTests(HostPair hosts) : IClassFixture<HostPair>
     }
 
     [Fact]
-    public void BroadcastSender_UsesAnotherPortThan694_AndHearsItself()
+    public void BroadcastSender_UsesAnotherPortThan694_AndReceivesItself()
     {
         using var one = OpenOn(hosts.One, Medium("bcast", peer: 2, 694));
 

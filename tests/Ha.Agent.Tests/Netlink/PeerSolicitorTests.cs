@@ -43,7 +43,7 @@ public sealed class PeerSolicitorTests : IDisposable
     }
 
     [Fact]
-    public void PeerThatIsHeard_IsNotAskedFor()
+    public void PeerThatIsReceived_IsNotAskedFor()
     {
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
         for (var i = 0; i < 50; i++)
@@ -71,10 +71,10 @@ public sealed class PeerSolicitorTests : IDisposable
         using var again = hosts.Two.Run(() => new FrameSniffer());
         now += PeerSolicitor.RefreshInterval;
         solicitor.SolicitSilentPeers(now);
-        var ask = again.Next(frame => IsQuestion(frame) && frame[13] != 6, WaitTimeout);
-        Assert.NotNull(ask);
-        Assert.Equal(IPAddress.Parse("fd77::1").GetAddressBytes(), ask[22..38]);
-        Assert.Equal(IPAddress.Parse("fd77::2").GetAddressBytes(), ask[62..78]);
+        var request = again.Next(frame => IsQuestion(frame) && frame[13] != 6, WaitTimeout);
+        Assert.NotNull(request);
+        Assert.Equal(IPAddress.Parse("fd77::1").GetAddressBytes(), request[22..38]);
+        Assert.Equal(IPAddress.Parse("fd77::2").GetAddressBytes(), request[62..78]);
     }
 
     [Fact]
@@ -86,7 +86,7 @@ public sealed class PeerSolicitorTests : IDisposable
     }
 
     [Fact]
-    public void PeerHeardAfterSilence_IsAskedForOnceMoreAtOnce()
+    public void PeerReceivedAfterSilence_IsAskedForOnceMoreAtOnce()
     {
         solicitor.SolicitSilentPeers(now);
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
@@ -121,10 +121,10 @@ public sealed class PeerSolicitorTests : IDisposable
     {
         ImmutableArray<MediumDefinition> odd =
             [new UnicastMedium("eth0", "10.77.0.1", 694), new UnicastMedium("eth9", "10.77.0.2", 694)];
-        using var asking = hosts.One.Run(() => new PeerSolicitor(odd, Keepalive, routes));
+        using var pending = hosts.One.Run(() => new PeerSolicitor(odd, Keepalive, routes));
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
 
-        asking.SolicitSilentPeers(now);
+        pending.SolicitSilentPeers(now);
 
         Assert.Null(sniffer.Next(frame => IsQuestion(frame), TimeSpan.FromMilliseconds(200)));
     }

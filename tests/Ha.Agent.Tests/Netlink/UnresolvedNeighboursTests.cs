@@ -34,11 +34,11 @@ public sealed class UnresolvedNeighboursTests : IDisposable
         foreach (var family in new[] { "ipv4", "ipv6" })
             hosts.One.Run(() => File.WriteAllText($"/proc/sys/net/{family}/neigh/eth0/retrans_time_ms", "300000"));
         hosts.One.Execute("ip", "neigh", "replace", neighbour, "dev", "eth0", "nud", "incomplete");
-        Hear(carrier: false);
+        Receive(carrier: false);
         awaited.Advance(now);
         Assert.Equal(MonotonicTime.Never, awaited.Next);
 
-        Hear(carrier: true);
+        Receive(carrier: true);
         awaited.Advance(awaited.Next);
 
         Wait.Until(() => hosts.One.Execute("ip", "neigh", "show", "to", neighbour)
@@ -48,20 +48,20 @@ public sealed class UnresolvedNeighboursTests : IDisposable
     [Fact]
     public void LinkThatGoesOnWorking_IsAskedAFewTimesOnly()
     {
-        Hear(carrier: true);
+        Receive(carrier: true);
         var times = 0;
         while (awaited.Next != MonotonicTime.Never)
         {
             now = awaited.Next;
             awaited.Advance(now);
-            Hear(carrier: true);
+            Receive(carrier: true);
             times++;
         }
 
         Assert.Equal(4, times);
     }
 
-    private void Hear(bool carrier)
+    private void Receive(bool carrier)
     {
         var link = routes.FindInterface("eth0")! with { HasCarrier = carrier };
         awaited.OnLinkChanged(new NetworkChange(NetworkChangeKind.Link, link.Index, link, null, 0), now);

@@ -124,13 +124,13 @@ public sealed class GentleMoveTests : TwoKeepers
 
         Wait.Until(() => former.Posted.OfType<ClientsDraining>().Count() > 1, "the former node has counted anew");
         Assert.Equal(1, former.Posted.OfType<ClientsDraining>().Last().Drain?.Connections);
-        using var answer = new MemoryStream();
-        using (var stream = new NetworkStream(slow) { ReadTimeout = 60_000 }) stream.CopyTo(answer);
-        Assert.Equal(sent, answer.Length);
+        using var response = new MemoryStream();
+        using (var stream = new NetworkStream(slow) { ReadTimeout = 60_000 }) stream.CopyTo(response);
+        Assert.Equal(sent, response.Length);
     }
 
     [Fact]
-    public void NobodyComesAndNobodyTakesIt_ItIsGivenUp_AndNothingIsReportedOfClients()
+    public void NobodyComesAndNoNodeTakesIt_ItIsGivenUp_AndNothingIsReportedOfClients()
     {
         former.Do("10.77.0.100", OperationKind.Start);
 

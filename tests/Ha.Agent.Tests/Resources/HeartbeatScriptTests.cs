@@ -107,12 +107,12 @@ public sealed class HeartbeatScriptTests : IDisposable
     [InlineData("echo config bad >&2; exit 42", "exited with 42: config bad")]
     [InlineData("exit 255", "exited with 255.")]
     [InlineData("kill -SEGV $$", "by signal 11.")]
-    public void FailingStart_SaysHow(string body, string sentence)
+    public void FailingStart_SaysHow(string body, string text)
     {
         var result = Run(folder.Add("bad", body), OperationKind.Start);
 
         Assert.Equal(OperationOutcome.Failed, result.Outcome);
-        Assert.EndsWith(sentence, result.Output, StringComparison.Ordinal);
+        Assert.EndsWith(text, result.Output, StringComparison.Ordinal);
         Assert.Equal(OperationOutcome.Failed, Run(ScriptFolder.Resource("bad"), OperationKind.Stop).Outcome);
     }
 

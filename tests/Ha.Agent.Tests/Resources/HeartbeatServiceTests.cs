@@ -92,7 +92,7 @@ public sealed class HeartbeatServiceTests : IDisposable
     }
 
     [Fact]
-    public void PersonWhoSwitchesTheMonitorOnByName_IsBelievedMoreThanTheScriptsText()
+    public void UserWhoSwitchesTheMonitorOnByName_IsBelievedMoreThanTheScriptsText()
     {
         var service = folder.Add("odd", $"test -e {folder.File("on")} && echo running") with
         {
@@ -105,7 +105,7 @@ public sealed class HeartbeatServiceTests : IDisposable
     }
 
     [Fact]
-    public void NextLifeOfTheAgent_KnowsWhatRunsWithoutAsking_AndAnotherBootForgetsIt()
+    public void NextGenerationOfTheAgent_KnowsWhatRunsWithoutAsking_AndAnotherBootForgetsIt()
     {
         var calls = folder.File("calls");
         var data = folder.Add("data", $"echo $1 >> {calls}");
@@ -121,7 +121,7 @@ public sealed class HeartbeatServiceTests : IDisposable
     }
 
     [Fact]
-    public void NextLifeOfTheAgent_DoesNotBelieveWhatCouldNotReportBefore()
+    public void NextGenerationOfTheAgent_DoesNotBelieveWhatCouldNotReportBefore()
     {
         var disk = folder.Add("disk", "case $1 in status) echo 'the name of a resource is needed' ;; esac");
         Do(disk, OperationKind.Start);
@@ -205,9 +205,9 @@ public sealed class HeartbeatServiceTests : IDisposable
     [InlineData("Übernahme\uF7F6")]
     public void ArgumentsReachTheScript_ByteForByte(string argument)
     {
-        var tell = folder.Add("tell", $"printf %s \"$1\" > {folder.File("seen")}") with { Arguments = [argument] };
+        var report = folder.Add("tell", $"printf %s \"$1\" > {folder.File("seen")}") with { Arguments = [argument] };
 
-        Do(tell, OperationKind.Start);
+        Do(report, OperationKind.Start);
 
         Assert.Equal(ByteText.Encode(argument), File.ReadAllBytes(folder.File("seen")));
     }

@@ -129,12 +129,12 @@ internal sealed class KeeperNode : IDisposable
 
     private bool Post(ClusterInput input)
     {
-        if (input is not SendSideMessage told) Posted.Enqueue(input);
+        if (input is not SendSideMessage reported) Posted.Enqueue(input);
         else if (Other is { } other)
         {
-            other.clients.Receive(new SideMessageReceived(name, told.Topic, told.Text));
-            if (ConnectionUpdate.Read(told.Text) is { Change: ClientChange.Opened } news)
-                Interlocked.Add(ref opened, news.Connections.Count);
+            other.clients.Receive(new SideMessageReceived(name, reported.Topic, reported.Text));
+            if (ConnectionUpdate.Read(reported.Text) is { Change: ClientChange.Opened } updates)
+                Interlocked.Add(ref opened, updates.Connections.Count);
         }
 
         return true;

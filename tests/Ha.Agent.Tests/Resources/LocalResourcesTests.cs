@@ -129,9 +129,9 @@ public sealed class LocalResourcesTests : IDisposable
         };
 
         Start(resource, OperationKind.Start);
-        var told = Next().Output;
+        var reported = Next().Output;
 
-        Assert.DoesNotContain("hunter2", told, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", reported, StringComparison.Ordinal);
         var result = Assert.Single(Assert.Single(resources.Results.Read("db", "s1")).Results);
         Assert.Equal((OperationKind.Start, OperationOutcome.NotImplemented, 3, "start with ***"),
             (result.Operation, result.Outcome, result.ExitCode!.Value, result.Output));

@@ -10,11 +10,11 @@ public sealed class MediumCarrierTests : KeeperOnAHost
     public void CarrierOfAMediumIsLostAndReturns_TheEngineIsNotifiedOfBoth()
     {
         hosts.Two.Execute("ip", "link", "set", "eth0", "down");
-        Wait.Until(() => Told().SequenceEqual([(0, false)]), "lost");
+        Wait.Until(() => Reported().SequenceEqual([(0, false)]), "lost");
         hosts.Two.Execute("ip", "link", "set", "eth0", "up");
-        Wait.Until(() => Told().SequenceEqual([(0, false), (0, true)]), "back");
+        Wait.Until(() => Reported().SequenceEqual([(0, false), (0, true)]), "back");
     }
 
-    private IEnumerable<(int Medium, bool Works)> Told() =>
+    private IEnumerable<(int Medium, bool Works)> Reported() =>
         posted.OfType<MediumChanged>().Select(static change => (change.Medium, change.Works));
 }

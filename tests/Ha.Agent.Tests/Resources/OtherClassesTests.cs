@@ -159,8 +159,8 @@ public sealed class OtherClassesTests : IDisposable
         Assert.Empty(ResourcePrograms.FindInsecure(folder.Environment, active));
         Chown(his);
 
-        var told = Assert.Single(ResourcePrograms.FindInsecure(folder.Environment, active));
-        Assert.Equal((his, $"chown root {his}"), (told.File, told.Advice));
+        var reported = Assert.Single(ResourcePrograms.FindInsecure(folder.Environment, active));
+        Assert.Equal((his, $"chown root {his}"), (reported.File, reported.Advice));
     }
 
     private static void Chown(string path)

@@ -17,7 +17,7 @@ public sealed class RunningScriptsTests : IDisposable
     public void Dispose() => folder.Dispose();
 
     [Fact]
-    public async Task ScriptOfAKilledAgent_IsEndedByTheNextLife_ItsDaemonIsNot()
+    public async Task ScriptOfAKilledAgent_IsEndedByTheNextGeneration_ItsDaemonIsNot()
     {
         var (daemonFile, scriptFile) = (folder.File("daemon"), folder.File("script"));
         var resource = folder.Add("slow",

@@ -25,14 +25,14 @@ public sealed class SystemdUnitTests : IDisposable
     [InlineData("masked", "inactive", "dead", OperationOutcome.NotInstalled, "systemctl unmask web.service")]
     [InlineData("bad-setting", "inactive", "dead", OperationOutcome.NotInstalled, "systemd-analyze verify web.service")]
     public void State_DecidesWhetherItRuns(
-        string load, string active, string detail, OperationOutcome outcome, string sentence)
+        string load, string active, string detail, OperationOutcome outcome, string text)
     {
         FakeSystemctl($"printf 'LoadState={load}\\nActiveState={active}\\nSubState={detail}\\nResult=exit-code\\n'");
 
         var result = Run("web", OperationKind.Monitor);
 
         Assert.Equal(outcome, result.Outcome);
-        Assert.Contains(sentence, result.Output, StringComparison.Ordinal);
+        Assert.Contains(text, result.Output, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -44,7 +44,7 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
     }
 
     [Fact]
-    public void AddressOfAnEarlierLife_IsAdoptedByTheProbe_AndGoesOn()
+    public void AddressOfAnEarlierGeneration_IsAdoptedByTheProbe_AndGoesOn()
     {
         hosts.One.Execute("ip", "addr", "add", $"{Address}/24", "dev", "eth0", "label", "eth0:0", "valid_lft", "2",
             "preferred_lft", "2");

@@ -31,7 +31,7 @@ public sealed class VirtualIpResourceTests : IDisposable
     }
 
     [Fact]
-    public void Start_PutsTheAddressOnItsLabel_AndTheNeighboursHearOfIt()
+    public void Start_PutsTheAddressOnItsLabel_AndTheNeighboursLearnOfIt()
     {
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
 

@@ -42,12 +42,12 @@ public sealed class VirtualIpSettingsTests
     [InlineData("lease", "1.5", "lease '1.5' must be an integer")]
     [InlineData("arp_count", "0", "arp_count '0' must be an integer between 1 and 60")]
     [InlineData("clusterip_hash", "x", "no parameter 'clusterip_hash'; valid parameters: address, arp_count,")]
-    public void WhatMakesNoSense_IsSaid(string name, string value, string sentence)
+    public void WhatMakesNoSense_IsReported(string name, string value, string text)
     {
         var parameters = Resource([("address", "10.0.0.1")]).Parameters.SetItem(name, value);
 
         Assert.Null(VirtualIpSettings.Read(Resource([]) with { Parameters = parameters }, out var problem));
-        Assert.Contains(sentence, problem, StringComparison.Ordinal);
+        Assert.Contains(text, problem, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -89,7 +89,7 @@ public sealed class ClusterFilesTests : IDisposable
             HaCf = "", AuthKeys = "", HaResources = "", SeenFrom = ImmutableSortedDictionary<string, string>.Empty,
         };
         ClusterAccess Join() => new Inviting(Paths, Files)
-            .Complete(access, bootstrap, new JoinAsk("s2", []) { AcceptsConfiguration = isCurrent });
+            .Complete(access, bootstrap, new JoinApplication("s2", []) { AcceptsConfiguration = isCurrent });
 
         if (joins) Assert.Equal(isCurrent, Join().Configuration is not null);
         else Assert.Throws<SetupException>(Join);
@@ -134,7 +134,7 @@ public sealed class ClusterFilesTests : IDisposable
     }
 
     [Fact]
-    public void MistakeInWhatWasAsked_LeavesNothingBehind()
+    public void ErrorInWhatWasAsked_LeavesNothingBehind()
     {
         var wrong = Assert.Throws<SetupException>(() => Layout("192.0.2.300/24/lo"));
         var unknownNode = Assert.Throws<SetupException>(() => Write(Files, Cluster with { Node = "s3" }));
@@ -148,7 +148,7 @@ public sealed class ClusterFilesTests : IDisposable
     }
 
     [Fact]
-    public void JoiningServer_HearsTheInvitingOneWhereThatHeardIt()
+    public void JoiningServer_ReceivesTheInvitingOneWhereThatReceivedIt()
     {
         var text = ClusterTexts.ForThisNode(
             "node s1 s2 s3\nucast eth0 10.0.0.2 # s2\nucast eth0 10.0.0.3\nucast eth1 10.1.0.2\nkeepalive 1\n",

@@ -12,13 +12,13 @@ public sealed class JoinTests : IDisposable
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
     private readonly JoinCode code = JoinCode.New();
-    private readonly List<string> told = [];
+    private readonly List<string> reported = [];
     private readonly Invitation invitation;
-    private Func<JoinAsk, ClusterAccess> grant = static _ => Access;
+    private Func<JoinApplication, ClusterAccess> grant = static _ => Access;
 
     public JoinTests()
     {
-        invitation = new Invitation(code, ["s2"], ask => grant(ask));
+        invitation = new Invitation(code, ["s2"], request => grant(request));
         invitation.Open(IPAddress.Loopback, port: 0);
     }
 
@@ -38,7 +38,7 @@ public sealed class JoinTests : IDisposable
 
         Assert.Equal(Access.AuthKeys, access.AuthKeys);
         Assert.Equal("s2", await waiting);
-        Assert.Empty(told);
+        Assert.Empty(reported);
     }
 
     [Fact]
@@ -51,7 +51,7 @@ public sealed class JoinTests : IDisposable
             () => JoinRequest.Send("127.0.0.1", invitation.OpenPort, code, "s2"));
         Assert.Contains("the reason", refused.Message, StringComparison.Ordinal);
 
-        grant = ask => ask.AcceptsConfiguration ? Access with { Files = [file] } : Access;
+        grant = request => request.AcceptsConfiguration ? Access with { Files = [file] } : Access;
         var received = Assert.Single(JoinRequest.Send("127.0.0.1", invitation.OpenPort, code, "s2").Files);
 
         Assert.Equal(file with { Content = null }, received with { Content = null });
@@ -66,7 +66,7 @@ public sealed class JoinTests : IDisposable
 
         Assert.Throws<SetupException>(() => JoinRequest.Send("127.0.0.1", invitation.OpenPort, JoinCode.New(), "s2"));
         Assert.Null(await waiting);
-        Assert.Contains("127.0.0.1 sent a wrong code", Assert.Single(told), StringComparison.Ordinal);
+        Assert.Contains("127.0.0.1 sent a wrong code", Assert.Single(reported), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -95,8 +95,8 @@ public sealed class JoinTests : IDisposable
     [Fact]
     public void NobodyCame_TheCodeIsVoid()
     {
-        Assert.Null(invitation.Await(TimeSpan.FromMilliseconds(1), told.Add));
-        Assert.Contains("the code has expired", Assert.Single(told), StringComparison.Ordinal);
+        Assert.Null(invitation.Await(TimeSpan.FromMilliseconds(1), reported.Add));
+        Assert.Contains("the code has expired", Assert.Single(reported), StringComparison.Ordinal);
     }
 
     // Somebody between the two has a certificate of his own: a proof that he passes on fits no other.
@@ -112,7 +112,7 @@ public sealed class JoinTests : IDisposable
     }
 
     [Fact]
-    public void Code_IsReadAsPeopleWriteIt_AndAMistypedOneIsNoticed()
+    public void Code_IsReadAsUsersWriteIt_AndAMistypedOneIsNoticed()
     {
         var written = code.ToString();
         var careless = written.Replace('0', 'o').Replace('1', 'l').Replace('-', ' ').ToLowerInvariant();
@@ -121,11 +121,11 @@ public sealed class JoinTests : IDisposable
         Assert.Null(JoinCode.Read(""));
 
         // Each single mistake changes the two letters of the check in all but one of 1,024 cases.
-        var mistakes = Enumerable.Range(0, written.Length).Where(i => written[i] != '-')
+        var errors = Enumerable.Range(0, written.Length).Where(i => written[i] != '-')
             .Select(i => written[..i] + (written[i] == '7' ? '8' : '7') + written[(i + 1)..]);
-        Assert.True(mistakes.Count(wrong => JoinCode.Read(wrong) is not null) <= 1);
+        Assert.True(errors.Count(wrong => JoinCode.Read(wrong) is not null) <= 1);
     }
 
     private Task<string?> Wait(TimeSpan limit) =>
-        Task.Factory.StartNew(() => invitation.Await(limit, told.Add), TaskCreationOptions.LongRunning);
+        Task.Factory.StartNew(() => invitation.Await(limit, reported.Add), TaskCreationOptions.LongRunning);
 }

@@ -40,7 +40,7 @@ public sealed class ConfigurationFilesTests : IDisposable
     }
 
     [Fact]
-    public void WrittenAndReadAgain_DocumentHistoryAndWishesAreTheSame()
+    public void WrittenAndReadAgain_DocumentHistoryAndPreferencesAreTheSame()
     {
         var history = Changed(Changed(Read().History, "a"), "b");
         var intents = ClusterIntents.None with
@@ -96,7 +96,7 @@ public sealed class ConfigurationFilesTests : IDisposable
     }
 
     [Fact]
-    public void DocumentIsDamaged_EachMistakeIsLocated_AndNothingIsTouched()
+    public void DocumentIsDamaged_EachErrorIsLocated_AndNothingIsTouched()
     {
         File.WriteAllText(ConfigurationFiles.DocumentPath(state.Path),
             """{"resources":[{"id":"a","type":"nonsense"}],"groups":[{"id":"g","members":["b"]}]}""");
@@ -122,7 +122,7 @@ public sealed class ConfigurationFilesTests : IDisposable
     }
 
     [Fact]
-    public void HistoryAndWishesAreDamaged_NodeStartsWithWarnings()
+    public void HistoryAndPreferencesAreDamaged_NodeStartsWithWarnings()
     {
         ConfigurationFiles.Write(state.Path, Changed(Read().History, "a"));
         var old = Directory.GetFiles(ConfigurationFiles.HistoryPath(state.Path), "1.0-*").Single();
@@ -164,7 +164,7 @@ public sealed class ConfigurationFilesTests : IDisposable
     }
 
     [Fact]
-    public void AllNodesWereMet_TheNextLifeKnows_UntilTheNextBoot()
+    public void AllNodesWereMet_TheNextGenerationKnows_UntilTheNextBoot()
     {
         var path = state.File("full-view");
         var file = new FullViewFile(path, "this-boot");

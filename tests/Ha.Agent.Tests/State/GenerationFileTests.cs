@@ -26,7 +26,7 @@ public sealed class GenerationFileTests : IDisposable
     private string Main => Path.Combine(State, "generation");
 
     [Fact]
-    public void FirstLife_IsThePresentTime_InHeartbeatsFormat()
+    public void FirstGeneration_IsThePresentTime_InHeartbeatsFormat()
     {
         Assert.Equal(Now, Open().Begin());
 
@@ -35,7 +35,7 @@ public sealed class GenerationFileTests : IDisposable
     }
 
     [Fact]
-    public void TwoLivesInOneSecond_Differ()
+    public void TwoGenerationsInOneSecond_Differ()
     {
         Assert.Equal(Now, Open().Begin());
         Assert.Equal(Now + 1, Open().Begin());
@@ -43,7 +43,7 @@ public sealed class GenerationFileTests : IDisposable
     }
 
     [Fact]
-    public void DiskWasSetBackToASnapshot_TheNextLifeIsNewerThanAllBefore()
+    public void DiskWasSetBackToASnapshot_TheNextGenerationIsNewerThanAllBefore()
     {
         File.WriteAllText(Main, "             41\n");
         clock.Now = clock.Now.AddDays(20);
@@ -54,7 +54,7 @@ public sealed class GenerationFileTests : IDisposable
     }
 
     [Fact]
-    public void HeartbeatRanHereBefore_AndBeganWhenTheClockWasAhead_ThisLifeIsNewerThanItsLast()
+    public void HeartbeatRanHereBefore_AndBeganWhenTheClockWasAhead_ThisGenerationIsNewerThanItsLast()
     {
         Directory.CreateDirectory(folder.File("heartbeat"));
         File.WriteAllText(folder.File("heartbeat/hb_generation"), "     1800000000\n");
@@ -63,7 +63,7 @@ public sealed class GenerationFileTests : IDisposable
     }
 
     [Fact]
-    public void ClockIsBehind_EachLifeIsOneMore()
+    public void ClockIsBehind_EachGenerationIsOneMore()
     {
         File.WriteAllText(Main, "     1800000000\n");
 
@@ -111,7 +111,7 @@ public sealed class GenerationFileTests : IDisposable
     }
 
     [Fact]
-    public void NothingCanBeWritten_TheSecondThatItBearsIsOver_BeforeAnybodyHearsOfIt()
+    public void NothingCanBeWritten_TheSecondThatItBearsIsOver_BeforeAnybodyLearnsOfIt()
     {
         Directory.Delete(Runtime);
         clock.Now = clock.Now.AddMilliseconds(300);

@@ -86,7 +86,7 @@ public sealed class ReleasedStateTests : IDisposable
     [Theory]
     [InlineData("046c8d14", 1797726554)]
     [InlineData("db4ea691", 1798279193)]
-    public void Node_IsTheSame_InALaterLife(string release, uint generation)
+    public void Node_IsTheSame_InALaterGeneration(string release, uint generation)
     {
         Restore(release);
         var runtime = Directory.CreateDirectory(node.File("run")).FullName;

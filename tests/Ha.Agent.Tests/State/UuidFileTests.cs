@@ -28,7 +28,7 @@ public sealed class UuidFileTests : IDisposable
     }
 
     [Fact]
-    public void DiskCannotBeWritten_TheNextLifeIsTheSameNode()
+    public void DiskCannotBeWritten_TheNextGenerationIsTheSameNode()
     {
         Prepare();
         Directory.Delete(State);
@@ -41,7 +41,7 @@ public sealed class UuidFileTests : IDisposable
     [InlineData(15)]
     [InlineData(16)] // sixteen zeros
     [InlineData(17)]
-    public void DamagedFile_IsPutAside_AndSaid(int length)
+    public void DamagedFile_IsPutAside_AndReported(int length)
     {
         Prepare();
         File.WriteAllBytes(Path.Combine(State, "uuid"), new byte[length]);

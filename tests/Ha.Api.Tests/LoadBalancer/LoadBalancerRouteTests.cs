@@ -341,7 +341,7 @@ public sealed class LoadBalancerRouteTests : IClassFixture<SharedApi>
     }
 
     private async Task<HttpClient> UserAsync(string name, params string[] rights) => api.NewClient(
-        (await PeopleTests.AddAsync(api.Client, JsonSerializer.Serialize(new { name, rights }))).Token);
+        (await TokenUserTests.AddAsync(api.Client, JsonSerializer.Serialize(new { name, rights }))).Token);
 
     private async Task<HttpResponseMessage> SendAsync(
         string route, string? body = null, string? header = null, HttpClient? client = null)

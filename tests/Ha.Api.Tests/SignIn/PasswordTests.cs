@@ -15,7 +15,7 @@ public sealed class PasswordTests
     private const string Key = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXQ";
 
     [Fact]
-    public async Task Session_IsValidOnANodeThatNeverHeardOfIt_AndFollowsTheRole()
+    public async Task Session_IsValidOnANodeThatUnknownIt_AndFollowsTheRole()
     {
         await using var s1 = await StartNodeAsync("s1");
         await using var s2 = await StartNodeAsync("s2");
@@ -227,7 +227,7 @@ public sealed class PasswordTests
     {
         await using var api = await ApiApplication.StartAsync();
         var anna = await api.AddUserAsync("anna", UserRole.Administrator);
-        var clerk = (await PeopleTests.AddAsync(api.Client, """{"name":"clerk","rights":["administer"]}""")).Token;
+        var clerk = (await TokenUserTests.AddAsync(api.Client, """{"name":"clerk","rights":["administer"]}""")).Token;
         var user = new NewAccount { Name = "bert", Password = Password, Role = UserRole.Administrator };
         var path = $"{Accounts}/{anna.Id}";
 
@@ -248,7 +248,7 @@ public sealed class PasswordTests
     {
         await using var api = await ApiApplication.StartAsync();
         await api.AddUserAsync("anna", UserRole.Viewer);
-        await PeopleTests.AddAsync(api.Client, """{"name":"grafana"}""");
+        await TokenUserTests.AddAsync(api.Client, """{"name":"grafana"}""");
 
         foreach (var (path, body, status) in ((string, string, int)[])
         [

@@ -89,7 +89,8 @@ public sealed class SingleSignOnTests : IAsyncLifetime
     [Fact]
     public async Task Settings_AreValidated_RevealNoSecret_AndGrantNothingThatTheCallerLacks()
     {
-        var clerk = await PeopleTests.AddAsync(s1.Client, """{"name":"clerk","rights":["administer","configure"]}""");
+        var clerk = await TokenUserTests.AddAsync(s1.Client,
+            """{"name":"clerk","rights":["administer","configure"]}""");
         var viewersOnly = settings with { Groups = [settings.Groups[0]] };
 
         Assert.Equal(403, await s1.SendAsync(clerk.Token, "PUT", Path, viewersOnly).StatusAsync());

@@ -91,9 +91,9 @@ public class CibOfOtherTimesTests
     {
         var importing = ImportDrbd(constraint);
 
-        var sentence = Assert.Single(importing.LostProtection);
-        Assert.StartsWith("fs", sentence, StringComparison.Ordinal);
-        Assert.Contains(says, sentence, StringComparison.Ordinal);
+        var text = Assert.Single(importing.LostProtection);
+        Assert.StartsWith("fs", text, StringComparison.Ordinal);
+        Assert.Contains(says, text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -12,7 +12,7 @@ public sealed class ManagedResourcesTests
     private static readonly ResourceMeta Maintenance = new() { Maintenance = true };
 
     [Fact]
-    public void NothingIsSaid_AllIsManaged() => Assert.True(Vip(document => document).IsManaged);
+    public void NothingIsReported_AllIsManaged() => Assert.True(Vip(document => document).IsManaged);
 
     [Fact]
     public void TheClusterIsInMaintenance_NothingIsManaged() =>

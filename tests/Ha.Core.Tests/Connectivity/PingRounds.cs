@@ -46,7 +46,7 @@ internal sealed class PingRounds
             var sight = Own == (name, ping) ? PingOutcome.Own
                 : lost.Contains((name, ping)) || luck.Next(0, 100) < Loses ? PingOutcome.Missed : PingOutcome.Answered;
             misses[(name, ping)] = sight == PingOutcome.Missed ? misses.GetValueOrDefault((name, ping)) + 1 : 0;
-            cluster[name].HearsPing(ping, sight);
+            cluster[name].ReceivesPing(ping, sight);
         }
 
         var isInDoubt = misses.Any(one => one.Key.Node == name && one.Value is > 0 and < 32);

@@ -16,9 +16,9 @@ public sealed class PingWatchTests
     private readonly PingWatch watch = new(["gateway"], Deadping);
     private int second = 100;
 
-    private PingState After(int seconds, PingCompleted heard)
+    private PingState After(int seconds, PingCompleted received)
     {
-        for (var end = second + seconds; second < end; second++) watch.Record(heard, At(second));
+        for (var end = second + seconds; second < end; second++) watch.Record(received, At(second));
         return watch.StateOf(0);
     }
 

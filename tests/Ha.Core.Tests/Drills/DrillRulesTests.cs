@@ -11,7 +11,7 @@ public sealed class DrillRulesTests
     private static readonly DrillRequest Move = new() { Kind = DrillKind.Move };
 
     [Fact]
-    public void AllIsWell_TheOtherNodeLeadsAndEverythingThatRunsThereShallComeBack()
+    public void AllIsHealthy_TheOtherNodeLeadsAndEverythingThatRunsThereShallComeBack()
     {
         var parts = DrillRules.Find(ExampleSnapshot.Cluster(), Move, out var refusal);
 

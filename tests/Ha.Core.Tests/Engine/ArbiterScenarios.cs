@@ -44,7 +44,7 @@ public sealed class ArbiterScenarios
 
     // Heartbeat's own timers: a proof of authority of one second would end between two heartbeats.
     [Fact]
-    public void HeartbeatEveryTwoSeconds_ArbiterDown_NothingIsGivenUpWhileTheNodesHearEachOther()
+    public void HeartbeatEveryTwoSeconds_ArbiterDown_NothingIsGivenUpWhileTheNodesReachEachOther()
     {
         var cluster = new ScenarioCluster(AutoFailback.Off) { Reconfigure = With(new()), Keepalive = 2 * Second };
         cluster["s1"].Deadtime = cluster["s2"].Deadtime = 30 * Second;

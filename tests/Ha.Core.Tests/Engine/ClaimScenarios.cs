@@ -24,7 +24,7 @@ public sealed class ClaimScenarios
     private static int Announcements(ScenarioCluster cluster) =>
         cluster["s1"].Operations.Count(one => one.Text == $"Announce {Group}");
 
-    private static ClusterEvent? Told(ScenarioCluster cluster, EventKind kind) =>
+    private static ClusterEvent? Reported(ScenarioCluster cluster, EventKind kind) =>
         cluster["s1"].Events.SingleOrDefault(one => one.Kind == kind);
 
     [Fact]
@@ -34,7 +34,7 @@ public sealed class ClaimScenarios
         cluster["s2"].Sees(Group, Own);
         cluster.Run(60 * Second);
         Assert.Equal(0, Announcements(cluster));
-        Assert.Null(Told(cluster, EventKind.AddressUnconfirmed));
+        Assert.Null(Reported(cluster, EventKind.AddressUnconfirmed));
     }
 
     [Theory]
@@ -48,7 +48,7 @@ public sealed class ClaimScenarios
         Assert.Equal(0, Announcements(cluster));
         cluster.Run(2 * Second);
         Assert.Equal(1, Announcements(cluster));
-        var alarm = Told(cluster, EventKind.AddressUnconfirmed);
+        var alarm = Reported(cluster, EventKind.AddressUnconfirmed);
         Assert.Equal((EventSeverity.Error, Group), (alarm!.Severity, alarm.Subject));
         var sighting = seen.Length > 0
             ? VirtualIpMessages.VipSighting("s2", seen) : VirtualIpMessages.VipNoSighting("s2");
@@ -56,11 +56,11 @@ public sealed class ClaimScenarios
 
         cluster.Run(120 * Second);
         Assert.Equal(3, Announcements(cluster));
-        Assert.NotNull(Told(cluster, EventKind.AddressUnconfirmed));
+        Assert.NotNull(Reported(cluster, EventKind.AddressUnconfirmed));
 
         cluster["s2"].Sees(Group, Own);
         cluster.Run(Second);
-        Assert.NotNull(Told(cluster, EventKind.AddressConfirmed));
+        Assert.NotNull(Reported(cluster, EventKind.AddressConfirmed));
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class ClaimScenarios
         cluster["s3"].Sees(Group, Own);
         cluster.Run(30 * Second);
         Assert.Equal(0, Announcements(cluster));
-        Assert.Null(Told(cluster, EventKind.AddressUnconfirmed));
+        Assert.Null(Reported(cluster, EventKind.AddressUnconfirmed));
     }
 
     [Fact]
@@ -85,7 +85,7 @@ public sealed class ClaimScenarios
         cluster.Run(Second);
         cluster["s2"].PowerOff();
         cluster.Run(60 * Second);
-        Assert.Null(Told(cluster, EventKind.AddressUnconfirmed));
+        Assert.Null(Reported(cluster, EventKind.AddressUnconfirmed));
         Assert.Equal(0, Announcements(cluster));
     }
 
@@ -103,7 +103,7 @@ public sealed class ClaimScenarios
         cluster["s2"].Sees(Group, "02:00:00:00:00:02", own: true);
         cluster["s1"].Sees(Group, "02:00:00:00:00:02");
         cluster.Run(60 * Second);
-        Assert.Null(Told(cluster, EventKind.AddressUnconfirmed));
+        Assert.Null(Reported(cluster, EventKind.AddressUnconfirmed));
         Assert.DoesNotContain(cluster["s2"].Events, one => one.Kind == EventKind.AddressUnconfirmed);
     }
 }

@@ -31,9 +31,9 @@ public sealed class ConditionScenarios
         foreach (var name in cluster.Names)
         {
             Assert.Equal([WaitMessages.WaitStarted(name, Group, Carrier.Description).Text],
-                Told(cluster, name, EventKind.ConditionAwaited));
+                Reported(cluster, name, EventKind.ConditionAwaited));
             Assert.Equal([WaitMessages.WaitEnded(name, Carrier.Description).Text],
-                Told(cluster, name, EventKind.ConditionMet));
+                Reported(cluster, name, EventKind.ConditionMet));
         }
     }
 
@@ -121,8 +121,8 @@ public sealed class ConditionScenarios
         cluster.Run(60 * Second);
         Assert.Empty(cluster.HoldersOf(Proxy));
         Assert.InRange(cluster["s1"].Operations.Count(one => one.Text == $"Start {Proxy}"), 5, 30);
-        Assert.Single(Told(cluster, "s1", EventKind.ConditionAwaited));
-        Assert.Empty(Told(cluster, "s1", EventKind.OperationFailed));
+        Assert.Single(Reported(cluster, "s1", EventKind.ConditionAwaited));
+        Assert.Empty(Reported(cluster, "s1", EventKind.OperationFailed));
         Assert.Contains(PlacementMessages.PlacementExcluded("s1", [WaitingFor(device)]).Text, Reason(cluster, "s1"),
             StringComparison.Ordinal);
 
@@ -130,7 +130,7 @@ public sealed class ConditionScenarios
         cluster.RunUntil(() => cluster.HoldersOf(Group).Any() && cluster.HoldersOf(Proxy).Any(), 6 * Second);
         cluster.RunUntil(() => Settled(cluster, "s1"), 6 * Second);
         cluster.Run(5 * Second);
-        Assert.Single(Told(cluster, "s1", EventKind.ConditionMet));
+        Assert.Single(Reported(cluster, "s1", EventKind.ConditionMet));
     }
 
     [Fact]
@@ -183,8 +183,8 @@ public sealed class ConditionScenarios
         set.NoteCondition(Proxy, WaitMessages.WaitForDevice("/dev/sdb"));
         var report = set.Find(Proxy)!.Report(new(5_000_000));
 
-        var told = Assert.Single(report.Failures);
-        Assert.Equal(("start_0", 1_000_000, true), (told.Operation, told.Count, told.IsCondition));
+        var reported = Assert.Single(report.Failures);
+        Assert.Equal(("start_0", 1_000_000, true), (reported.Operation, reported.Count, reported.IsCondition));
         set.NoteCondition(Proxy, WaitCondition.None);
         Assert.Empty(set.Find(Proxy)!.Report(new(6_000_000)).Failures);
     }
@@ -221,7 +221,7 @@ public sealed class ConditionScenarios
             [NodeReasonMessages.PlacementNodeReason(NodeReasonKind.Preferred, "", "", 0, 0, null)],
             [WaitingFor(condition)]).Text;
 
-    private static List<string> Told(ScenarioCluster cluster, string node, EventKind kind) =>
+    private static List<string> Reported(ScenarioCluster cluster, string node, EventKind kind) =>
         [.. cluster[node].Events.Where(one => one.Kind == kind).Select(one => one.Sentence)];
 
     private static OperatorCommand Command(CommandKind kind, string node) => new()

@@ -55,13 +55,13 @@ public sealed class ConfigurationScenarios
     }
 
     [Fact]
-    public void AddressGetsAnotherInterface_WhereItDoesNotRun_ItsNewPlaceIsLookedAt()
+    public void AddressGetsAnotherInterface_WhereItDoesNotRun_ItsNewPlaceIsChecked()
     {
         var cluster = Started();
-        var asked = new List<string?>();
+        var request = new List<string?>();
         cluster["s2"].Fate = run =>
         {
-            if (run is { Kind: OperationKind.Probe, Resource.Vip: { } vip }) asked.Add(vip.Interface);
+            if (run is { Kind: OperationKind.Probe, Resource.Vip: { } vip }) request.Add(vip.Interface);
             return null;
         };
         var before = cluster["s2"].History.Current!.Document;
@@ -75,7 +75,7 @@ public sealed class ConfigurationScenarios
         });
         cluster.RunUntil(() => AllAt(cluster, "2.0"), Long);
 
-        Assert.Equal(["eth1"], asked);
+        Assert.Equal(["eth1"], request);
     }
 
     [Fact]
@@ -207,7 +207,7 @@ public sealed class ConfigurationScenarios
     }
 
     [Fact]
-    public void DocumentWithMistakes_IsRefusedWithAllOfThem_AndChangesNothing()
+    public void DocumentWithErrors_IsRefusedWithAllOfThem_AndChangesNothing()
     {
         var cluster = Started();
         cluster["s2"].Ask(Ask(CommandKind.Configure) with

@@ -22,7 +22,7 @@ public sealed class DarkScenarios
     }
 
     [Fact]
-    public void CarrierReturns_TheStandbyStartsNothingBeforeItHasHeardTheHolder()
+    public void CarrierReturns_TheStandbyStartsNothingBeforeItHasReceivedTheHolder()
     {
         var cluster = Dark();
         var before = cluster["s2"].Operations.Count;

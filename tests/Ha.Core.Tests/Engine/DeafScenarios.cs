@@ -51,7 +51,7 @@ public sealed class DeafScenarios
         Assert.DoesNotContain(cluster["s1"].Events, one => one.Kind == EventKind.AuthorityLost);
         Assert.InRange(Count(cluster, "s1", $"Announce {Address}"), 1, 3);
 
-        cluster["s1"].HearsRival(Address);
+        cluster["s1"].ReceivesRival(Address);
         Assert.Equal($"Announce {Address}", cluster["s1"].Operations[^1].Text);
 
         cluster.HealAll();
@@ -79,12 +79,12 @@ public sealed class DeafScenarios
 
     // Heartbeats are blocked in one direction, the link itself is not: who hears a foreign claim is not deaf.
     [Fact]
-    public void OnlyHeartbeatsAreBlockedOneWay_TheOtherHearsTheRivalsClaim_TheNodeThatKnowsGivesWay()
+    public void OnlyHeartbeatsAreBlockedOneWay_TheOtherReceivesTheRivalsClaim_TheNodeThatKnowsGivesWay()
     {
         var cluster = Warm();
         Deafen(cluster, "s2");
         cluster.RunUntil(() => cluster["s2"].Runs(Address), Second);
-        cluster["s2"].HearsRival(Address);
+        cluster["s2"].ReceivesRival(Address);
 
         cluster.RunUntil(() => cluster.HoldersOf(Address).SequenceEqual(["s2"]), Second);
         cluster.Run(10 * Second);

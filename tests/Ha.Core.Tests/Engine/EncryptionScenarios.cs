@@ -144,7 +144,7 @@ public sealed class EncryptionScenarios
     }
 
     [Fact]
-    public void ThirdNodeWasNeverHeard_NothingIsSentInClearText()
+    public void ThirdNodeWasNeverSeen_NothingIsSentInClearText()
     {
         var cluster = Mixed("s1", "s2", "s3");
         var wire = new Eavesdropper(cluster);

@@ -195,7 +195,7 @@ public sealed class FailoverScenarios
     }
 
     [Fact]
-    public void AddressTakenAwayBehindOurBack_IsLookedAtAtOnce_AndStartedAgainInPlace()
+    public void AddressTakenAwayBehindOurBack_IsCheckedAtOnce_AndStartedAgainInPlace()
     {
         var cluster = Running();
         var before = cluster["s1"].Operations.Count;
@@ -210,7 +210,7 @@ public sealed class FailoverScenarios
     }
 
     [Fact]
-    public void WordThatAResourceIsNotWell_IsIgnoredWhereItDoesNotRun()
+    public void WordThatAResourceIsNotHealthy_IsIgnoredWhereItDoesNotRun()
     {
         var cluster = Running();
         var before = cluster["s2"].Operations.Count;

@@ -28,7 +28,7 @@ public sealed class FenceOrderScenarios
     }
 
     [Fact]
-    public void DeviceRefuses_TheOperationFails_AndNobodyShootsOn()
+    public void DeviceRefuses_TheOperationFails_AndNoNodeFencesOn()
     {
         var cluster = Running();
         cluster.FenceFate = (_, _) => FenceOutcome.Failed;
@@ -66,13 +66,13 @@ public sealed class FenceOrderScenarios
     public void DeviceDoesNotRespondToOneNode_BothNodesWarnUntilItResponds()
     {
         var cluster = Running();
-        cluster["s1"].Finds(State(answers: false, "Unable to connect/login to fencing device"));
+        cluster["s1"].Finds(State(responses: false, "Unable to connect/login to fencing device"));
         cluster.RunUntil(() => cluster["s2"].Snapshot.Warnings.Any(IsAboutTheDevice), Long);
         Assert.Contains(cluster["s1"].Snapshot.Warnings, IsAboutTheDevice);
         Assert.Contains(cluster["s1"].Events, static one =>
             one is { Kind: EventKind.FencingFailed, Severity: EventSeverity.Warning });
 
-        cluster["s1"].Finds(State(answers: true, "on"));
+        cluster["s1"].Finds(State(responses: true, "on"));
         cluster.RunUntil(() => !cluster["s2"].Snapshot.Warnings.Any(IsAboutTheDevice), Long);
 
         static bool IsAboutTheDevice(string warning) => warning.StartsWith(
@@ -94,8 +94,8 @@ public sealed class FenceOrderScenarios
         cluster.RunUntil(() => cluster["s2"].Runs(Proxy), Long);
     }
 
-    private static FenceDeviceState State(bool answers, string detail) =>
-        new("s1", "bmc", "s2", answers, detail, DateTimeOffset.UnixEpoch);
+    private static FenceDeviceState State(bool responses, string detail) =>
+        new("s1", "bmc", "s2", responses, detail, DateTimeOffset.UnixEpoch);
 
     private static OperatorCommand Fence(string node, FenceAction action) => new()
     {

@@ -17,7 +17,7 @@ public sealed class HalfChangedFilesScenarios
     {
         var cluster = Started();
         Rewrite(cluster, changed, Changed);
-        cluster.RunUntil(() => Told(cluster, EventKind.FilesDiffer) > 0, Long);
+        cluster.RunUntil(() => Reported(cluster, EventKind.FilesDiffer) > 0, Long);
         cluster.RunUntil(() => cluster.HoldersOf(ScenarioCluster.Proxy).Any(), Long);
         cluster.Run(TimeSpan.FromSeconds(1));
 
@@ -32,8 +32,8 @@ public sealed class HalfChangedFilesScenarios
         cluster.RunUntil(() => other.Runs(ScenarioCluster.Proxy) && !holder.Runs(ScenarioCluster.Proxy), Long);
         cluster.RunUntil(() => cluster["s1"].Snapshot.Operations[0].State == CommandState.Succeeded, Long);
 
-        Assert.Equal(1, Told(cluster, EventKind.FilesDiffer));
-        Assert.Equal(0, Told(cluster, EventKind.ConfigurationConflict));
+        Assert.Equal(1, Reported(cluster, EventKind.FilesDiffer));
+        Assert.Equal(0, Reported(cluster, EventKind.ConfigurationConflict));
         Assert.All(cluster.Names, name => Assert.True(cluster[name].Snapshot.HasDifferingFiles));
         string[] warnings = [Warning("s1", "s2"), Warning("s2", "s1")];
         Assert.All(["s1", "s2"], name => Assert.Contains(Assert.Single(cluster[name].Snapshot.Warnings), warnings));
@@ -53,14 +53,14 @@ public sealed class HalfChangedFilesScenarios
     {
         var cluster = Started();
         Rewrite(cluster, first, Changed);
-        cluster.RunUntil(() => Told(cluster, EventKind.FilesDiffer) > 0, Long);
+        cluster.RunUntil(() => Reported(cluster, EventKind.FilesDiffer) > 0, Long);
         Rewrite(cluster, second, Changed);
         cluster.RunUntil(() => cluster["s2"].Snapshot.View?.Members.Length == 2, Long);
         cluster.RunUntil(() => cluster.HoldersOf(ScenarioCluster.Proxy).Any(), Long);
         cluster.Run(TimeSpan.FromSeconds(2));
 
-        Assert.Equal(1, Told(cluster, EventKind.FilesAgree));
-        Assert.DoesNotContain(OpenTroubles.Of([.. cluster.Names.SelectMany(name => cluster[name].Events)
+        Assert.Equal(1, Reported(cluster, EventKind.FilesAgree));
+        Assert.DoesNotContain(OpenProblemEvents.Of([.. cluster.Names.SelectMany(name => cluster[name].Events)
             .Select(static (one, position) => new JournalEntry(position, one))]),
             static one => one.Event.Kind == EventKind.FilesDiffer);
         Assert.All(["s1", "s2"], name => Assert.Empty(cluster[name].Snapshot.Warnings));
@@ -83,7 +83,7 @@ public sealed class HalfChangedFilesScenarios
         }
 
         cluster.Run(TimeSpan.FromSeconds(5));
-        Assert.Equal(1, Told(cluster, EventKind.FilesAgree));
+        Assert.Equal(1, Reported(cluster, EventKind.FilesAgree));
         Assert.All(order, name => Assert.Empty(cluster[name].Snapshot.Warnings));
     }
 
@@ -92,7 +92,7 @@ public sealed class HalfChangedFilesScenarios
     {
         var cluster = Started();
         Rewrite(cluster, "s2", Changed);
-        cluster.RunUntil(() => Told(cluster, EventKind.FilesDiffer) > 0, Long);
+        cluster.RunUntil(() => Reported(cluster, EventKind.FilesDiffer) > 0, Long);
         cluster.Run(TimeSpan.FromSeconds(1));
         cluster["s1"].PowerOff();
         cluster.RunUntil(() => cluster["s2"].Runs(ScenarioCluster.Proxy), TimeSpan.FromSeconds(2));
@@ -105,7 +105,7 @@ public sealed class HalfChangedFilesScenarios
         cluster["s1"].PowerOff();
         cluster.RunUntil(() => cluster["s2"].Runs(ScenarioCluster.Proxy), Long);
         Rewrite(cluster, "s1", static document => document with { Resources = [], Groups = [] });
-        cluster.RunUntil(() => Told(cluster, EventKind.FilesDiffer) > 0, Long);
+        cluster.RunUntil(() => Reported(cluster, EventKind.FilesDiffer) > 0, Long);
         cluster.Run(TimeSpan.FromSeconds(5));
 
         Assert.Equal("s1", cluster["s2"].Snapshot.View!.Coordinator);
@@ -127,13 +127,13 @@ public sealed class HalfChangedFilesScenarios
         cluster.Run(TimeSpan.FromSeconds(1));
 
         Assert.All(cluster.Names, name => Assert.True(cluster[name].Snapshot.HasConfigurationConflict));
-        Assert.Equal(1, Told(cluster, EventKind.ConfigurationConflict));
+        Assert.Equal(1, Reported(cluster, EventKind.ConfigurationConflict));
         Assert.True(Assert.Single(cluster["s2"].Events, static raised => raised.Kind == EventKind.FilesDiffer)
             .Has("message", nameof(ReplicationMessages.ReplicationVersionsDiffer)));
 
         ConfiguredCluster.Submit(cluster, "s1", document);
         cluster.RunUntil(() => cluster.Names.All(name => !cluster[name].Snapshot.HasConfigurationConflict), Long);
-        Assert.Equal(1, Told(cluster, EventKind.ConfigurationAgreed));
+        Assert.Equal(1, Reported(cluster, EventKind.ConfigurationAgreed));
     }
 
     private static ScenarioCluster Started(params string[] names)
@@ -159,6 +159,6 @@ public sealed class HalfChangedFilesScenarios
         cluster[node].Start();
     }
 
-    private static int Told(ScenarioCluster cluster, EventKind kind) =>
+    private static int Reported(ScenarioCluster cluster, EventKind kind) =>
         cluster.Names.Sum(name => cluster[name].Events.Count(one => one.Kind == kind));
 }

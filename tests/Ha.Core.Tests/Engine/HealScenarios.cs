@@ -97,7 +97,7 @@ public sealed class HealScenarios
 
     // Found by the simulator, seed 20035 of --profile checks: who joined through a third node did not know the holder.
     [Fact]
-    public void CoordinatorLeavesAndItsSuccessorHasNotHeardTheHolderYet_HolderIsWaitedFor()
+    public void CoordinatorLeavesAndItsSuccessorHasNotReceivedTheHolderYet_HolderIsWaitedFor()
     {
         var cluster = WithoutQuorum(AutoFailback.Off);
         cluster.StartAll();

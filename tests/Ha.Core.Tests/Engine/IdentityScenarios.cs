@@ -48,7 +48,7 @@ public sealed class IdentityScenarios
     }
 
     [Fact]
-    public void PacketsOfTheLaterLifeArePlayedAgainAfterTheNodeWasSetBack_NothingHappens()
+    public void PacketsOfTheLaterGenerationArePlayedAgainAfterTheNodeWasSetBack_NothingHappens()
     {
         var cluster = Running();
         var overheard = new List<byte[]>();

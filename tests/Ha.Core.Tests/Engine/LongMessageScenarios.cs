@@ -87,9 +87,9 @@ public sealed class LongMessageScenarios
         sender.SetProtocol(old, ClusterProtocol.Pieces);
         Assert.True(Datagrams(sender, step, text) > 1);
 
-        var news = Event(EventKind.FilesDiffer, EventSeverity.Warning);
-        Assert.Equal(news.Sentence, OlderNodeEvents.Translate(news)!.Sentence);
-        Assert.True(OlderNodeEvents.IsKnown(OlderNodeEvents.Translate(news)!.Kind));
+        var updates = Event(EventKind.FilesDiffer, EventSeverity.Warning);
+        Assert.Equal(updates.Sentence, OlderNodeEvents.Translate(updates)!.Sentence);
+        Assert.True(OlderNodeEvents.IsKnown(OlderNodeEvents.Translate(updates)!.Kind));
         Assert.Null(OlderNodeEvents.Translate(Event(EventKind.FilesAgree, EventSeverity.Info)));
         Assert.Equal(
             EventKind.NodeDead, OlderNodeEvents.Translate(Event(EventKind.NodeDead, EventSeverity.Error))!.Kind);

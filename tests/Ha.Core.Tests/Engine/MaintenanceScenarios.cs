@@ -115,7 +115,7 @@ public sealed class MaintenanceScenarios
         cluster["s2"].PowerOff();
         cluster.RunUntil(() => cluster["s1"].Snapshot.Nodes[1].State == NodeState.Dead, Long);
 
-        cluster["s2"].Fate = asked => asked.Kind == OperationKind.Probe ? OperationOutcome.Failed : null;
+        cluster["s2"].Fate = request => request.Kind == OperationKind.Probe ? OperationOutcome.Failed : null;
         cluster["s2"].Start();
         cluster.RunUntil(() => cluster["s1"].Snapshot.View?.Members.Length == 2, Long);
         cluster.Run(Long);

@@ -205,7 +205,7 @@ public sealed class OutcomeScenarios
         var cluster = isWarm ? Warm() : Cold();
         var survivor = cluster["s2"];
         survivor.Events.Clear();
-        IEnumerable<EventKind> Open() => OpenTroubles
+        IEnumerable<EventKind> Open() => OpenProblemEvents
             .Of(survivor.Events.Select(static (raised, index) => new JournalEntry(index, raised)), survivor.Snapshot)
             .Select(static entry => entry.Event.Kind);
 

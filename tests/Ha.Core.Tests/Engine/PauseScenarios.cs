@@ -53,7 +53,7 @@ public sealed class PauseScenarios
     }
 
     [Fact]
-    public void FrozenNodeWakesAndItsResourceIsGone_NothingIsStartedBeforeTheOtherWasHeardAgain()
+    public void FrozenNodeWakesAndItsResourceIsGone_NothingIsStartedBeforeTheOtherWasReceivedAgain()
     {
         var cluster = HeldByS1();
         cluster["s1"].Pause();

@@ -147,7 +147,7 @@ public sealed class RecoveryScenarios
     }
 
     [Fact]
-    public void CopyOfACloneFailsOnOneNode_ItIsTriedAgainThere_AndTheAddressStaysWhereAllIsWell()
+    public void CopyOfACloneFailsOnOneNode_ItIsTriedAgainThere_AndTheAddressStaysWhereAllIsHealthy()
     {
         var cluster = Warm();
         cluster["s1"].BreakHaproxy();

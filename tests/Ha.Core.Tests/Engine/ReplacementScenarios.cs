@@ -101,7 +101,7 @@ public sealed class ReplacementScenarios
         Assert.Equal(["s1", "s2"], cluster.HoldersOf(Haproxy));
         Assert.Empty(cluster.HoldersOf("old-vip").Concat(cluster.HoldersOf("unit")));
         Assert.DoesNotContain(cluster.Names.SelectMany(name => cluster[name].Events),
-            static told => told.Severity >= EventSeverity.Error);
+            static reported => reported.Severity >= EventSeverity.Error);
     }
 
     private void Configure(string document)

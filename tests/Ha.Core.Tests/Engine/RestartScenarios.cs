@@ -27,7 +27,7 @@ public sealed class RestartScenarios
 
     // Found by the simulator, seed 1013685.
     [Fact]
-    public void GoodByeOfAnEarlierLifePlayedAgainToANodeThatHasJustStarted_IsNotBelieved()
+    public void GoodByeOfAnEarlierGenerationPlayedAgainToANodeThatHasJustStarted_IsNotBelieved()
     {
         var cluster = new ScenarioCluster();
         var overheard = new List<byte[]>();

@@ -243,7 +243,7 @@ public sealed class SafetyScenarios
     [Theory]
     [InlineData(10)]
     [InlineData(1)]
-    public void NodeStartsCutOff_ThenHearsOnlyTheHoldersPartner_TakesOverOnlyWhenTheHolderHasGivenUp(int after)
+    public void NodeStartsCutOff_ThenReceivesOnlyTheHoldersPartner_TakesOverOnlyWhenTheHolderHasGivenUp(int after)
     {
         var cluster = Running(Watched, "s1", "s2", "s3");
         cluster["s1"].PowerOff();

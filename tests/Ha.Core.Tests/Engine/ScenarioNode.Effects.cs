@@ -6,7 +6,7 @@ namespace Ha.Core.Tests.Engine;
 /// <content>What the agent would do: each effect is carried out, and whatever can fail answers with an input.</content>
 internal sealed partial class ScenarioNode
 {
-    private void CarryOut(ClusterEffect effect, List<OperationCompleted> followUps)
+    private void Execute(ClusterEffect effect, List<OperationCompleted> followUps)
     {
         if (effect is AppendEvent appended) Appended(appended.Event);
         switch (effect)
@@ -18,8 +18,8 @@ internal sealed partial class ScenarioNode
             case RunOperation run:
                 Perform(run, followUps);
                 break;
-            case RunCheck look:
-                Look(look);
+            case RunCheck probe:
+                Inspect(probe);
                 break;
             case AppendEvent append when append.Event.Node == Name:
                 Events.Add(append.Event);
@@ -29,11 +29,11 @@ internal sealed partial class ScenarioNode
             case AppendEvent append:
                 EventsOfOthers.Add(append.Event);
                 break;
-            case SideMessageReceived told:
-                Heard.Add($"{told.Peer} {told.Topic}: {told.Text}");
+            case SideMessageReceived received:
+                Heard.Add($"{received.Peer} {received.Topic}: {received.Text}");
                 break;
-            case AnswerCommand answer:
-                LastAnswer = answer.Answer;
+            case RespondToCommand response:
+                LastAnswer = response.Answer;
                 break;
             case RenewAuthority renewal:
                 AuthorityUntil = renewal.Until;
@@ -48,29 +48,29 @@ internal sealed partial class ScenarioNode
                 Fencings.Add(fence);
                 Fence(fence);
                 break;
-            case QueryArbiter ask:
-                var asked = (engine, life);
+            case QueryArbiter request:
+                var requested = (engine, incarnation);
                 var problem = cluster.ArbiterProblem(Name);
-                var grant = problem is null ? cluster.Arbiter(Name, ask.Want) : ArbiterGrant.Unknown;
+                var grant = problem is null ? cluster.Arbiter(Name, request.Want) : ArbiterGrant.Unknown;
                 var holder = cluster.Names.FirstOrDefault(one => grant != ArbiterGrant.Unknown
                     && one == Name == (grant == ArbiterGrant.Mine));
                 cluster.At(cluster.Now + TimeSpan.FromMilliseconds(2), () =>
                 {
-                    if ((engine, life) == asked)
+                    if ((engine, incarnation) == requested)
                     {
                         Step(new ArbiterResponded
                         {
-                            Number = ask.Number, Grant = grant, Lease = Lease, Epoch = 1, Problem = problem,
+                            Number = request.Number, Grant = grant, Lease = Lease, Epoch = 1, Problem = problem,
                             Holder = holder,
                         });
                     }
                 });
                 break;
             case ReadDocument document:
-                var reader = (engine, life);
+                var reader = (engine, incarnation);
                 cluster.At(cluster.Now + TimeSpan.FromMilliseconds(20), () =>
                 {
-                    if ((engine, life) == reader) Step(document.Read());
+                    if ((engine, incarnation) == reader) Step(document.Read());
                 });
                 break;
             case StoreConfiguration store:
@@ -85,7 +85,7 @@ internal sealed partial class ScenarioNode
             case Halt halt:
                 Halted = halt;
                 engine = null;
-                life++;
+                incarnation++;
                 break;
             default:
                 throw new InvalidOperationException(effect.GetType().Name);
@@ -95,12 +95,12 @@ internal sealed partial class ScenarioNode
     // A device works in half a second, or says that it does not.
     private void Fence(FenceNode fence)
     {
-        var asked = (engine, life);
+        var request = (engine, incarnation);
         cluster.At(cluster.Now + TimeSpan.FromMilliseconds(500), () =>
         {
             var outcome = cluster.FenceFate(Name, fence);
             if (outcome == FenceOutcome.Succeeded && !cluster.DevicesLie) cluster[fence.Target].PowerOff();
-            if ((engine, life) != asked) return;
+            if ((engine, incarnation) != request) return;
             Step(new FenceCompleted
             {
                 Number = fence.Number, Outcome = outcome, Output = "", Duration = TimeSpan.FromMilliseconds(500),
@@ -108,18 +108,18 @@ internal sealed partial class ScenarioNode
         });
     }
 
-    private void Look(RunCheck look)
+    private void Inspect(RunCheck probe)
     {
-        Looks.Add((cluster.Now, look.Check.Id));
-        var startedIn = life;
+        Looks.Add((cluster.Now, probe.Check.Id));
+        var startedIn = incarnation;
         var took = TimeSpan.FromMilliseconds(5);
         cluster.At(cluster.Now + took, () =>
         {
-            if (life != startedIn) return;
-            var trouble = Trouble(look);
+            if (incarnation != startedIn) return;
+            var trouble = Trouble(probe);
             Step(new CheckCompleted
             {
-                Number = look.Number, IsGood = trouble is null, Output = trouble ?? "ok", Duration = took,
+                Number = probe.Number, IsGood = trouble is null, Output = trouble ?? "ok", Duration = took,
             });
         });
     }
@@ -134,7 +134,7 @@ internal sealed partial class ScenarioNode
         var fate = Fate(run);
         var took = inline
             ? TimeSpan.Zero
-            : Takes(run) is { } asked ? asked
+            : Takes(run) is { } request ? request
             : fate == OperationOutcome.TimedOut ? run.Timeout : TimeSpan.FromMilliseconds(20);
         if (inline)
         {
@@ -142,11 +142,11 @@ internal sealed partial class ScenarioNode
             return;
         }
 
-        var startedIn = life;
+        var startedIn = incarnation;
         cluster.At(cluster.Now + took, () =>
         {
             var done = Conclude(run, fate, took);
-            if (life != startedIn) return;
+            if (incarnation != startedIn) return;
             if (leavesClients) Serves(run.Resource.Id, Clients);
             Step(done);
         });

@@ -20,7 +20,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     private readonly List<(byte[] Datagram, UInt128 Source)> waiting = [];
     private ClusterEngine? engine;
     private bool seenFullView;
-    private int life;
+    private int incarnation;
     private bool paused;
     private MonotonicTime plannedWake;
     private long lastTicket;
@@ -117,7 +117,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     public void Start()
     {
         Generation++;
-        life++;
+        incarnation++;
         Halted = null;
         var options = cluster.Options(Name, Generation) with { SeenFullView = seenFullView };
         engine = new ClusterEngine(Uuid is { } uuid ? options with { Uuid = uuid } : options);
@@ -128,7 +128,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     public void KillAgent()
     {
         engine = null;
-        life++;
+        incarnation++;
     }
 
     /// <summary>The machine loses power.</summary>
@@ -189,7 +189,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     public bool IsOlder { get; set; }
 
     /// <summary>Its agent has asked a ping node.</summary>
-    public void HearsPing(int node, PingOutcome sight) => Step(new PingCompleted(node, sight));
+    public void ReceivesPing(int node, PingOutcome sight) => Step(new PingCompleted(node, sight));
 
     /// <summary>So many clients are connected to it, and stay when an address moves away.</summary>
     public int Clients { get; set; }
@@ -224,7 +224,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     public void SeesTraffic(params string[] resources) => Step(new ClientTrafficSeen([.. resources]));
 
     /// <summary>Its agent hears that another host claims an address it holds.</summary>
-    public void HearsRival(string resource) => Step(new ShellReported
+    public void ReceivesRival(string resource) => Step(new ShellReported
     {
         Kind = EventKind.AddressConflict, Severity = EventSeverity.Error, Subject = resource,
         Message = VirtualIpMessages.VipConflictWithHost("192.168.1.100", "02:00:00:00:00:01", "eth0", Message.None),
@@ -254,7 +254,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
         effects.Clear();
         engine.Step(cluster.Clock, input, effects);
         var followUps = new List<OperationCompleted>();
-        foreach (var effect in effects.Items) CarryOut(effect, followUps);
+        foreach (var effect in effects.Items) Execute(effect, followUps);
         if (engine is null) return;
         Stepped(engine.SnapshotVersion);
         if (followUps.Count == 1) Step(followUps[0]);
@@ -273,10 +273,10 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     {
         if (engine is null || engine.NextDeadline == MonotonicTime.Never) return;
         plannedWake = MonotonicTime.Max(engine.NextDeadline, cluster.Now);
-        var (scheduledLife, wake) = (life, plannedWake);
+        var (scheduledLife, wake) = (incarnation, plannedWake);
         cluster.At(wake, () =>
         {
-            if (life == scheduledLife && engine is not null && engine.NextDeadline <= cluster.Now)
+            if (incarnation == scheduledLife && engine is not null && engine.NextDeadline <= cluster.Now)
                 Step(TimeAdvanced.Instance);
         });
     }

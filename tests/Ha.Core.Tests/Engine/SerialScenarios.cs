@@ -30,7 +30,7 @@ public sealed class SerialScenarios
     }
 
     [Fact]
-    public void OnlyTheLineLives_TheClusterFormsAndObeysItsOperator_AndReplacesADeadNode()
+    public void OnlyTheLineWorks_TheClusterFormsAndObeysItsOperator_AndReplacesADeadNode()
     {
         cluster.Line = (from, datagram) => ports[from].Send(datagram);
         cluster.StartAll();

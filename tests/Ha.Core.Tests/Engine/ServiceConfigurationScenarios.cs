@@ -85,23 +85,23 @@ public sealed class ServiceConfigurationScenarios
     [InlineData("s1", CommandKind.Standby)]
     [InlineData("s2", CommandKind.Takeover)]
     [InlineData("s1", CommandKind.Move)]
-    public void ConfigurationDrift_SwitchoverIsRejectedUnlessForced(string asked, CommandKind kind)
+    public void ConfigurationDrift_SwitchoverIsRejectedUnlessForced(string requested, CommandKind kind)
     {
         foreach (var cluster in new[] { Drifting(Warm()), Drifting(Cold()) })
         {
             var group = cluster["s1"].Snapshot.Groups.First(one => one.Resources.Any(it => it.Id == Address)).Id;
             var command = Ask(kind) with { Group = kind == CommandKind.Move ? group : null, To = "s2" };
-            cluster[asked].Ask(command);
+            cluster[requested].Ask(command);
 
-            var rejection = cluster[asked].LastAnswer!.Rejection!;
+            var rejection = cluster[requested].LastAnswer!.Rejection!;
             Assert.Equal(RejectionCode.ConfigurationDrift, rejection.Code);
             var obstacle = $"{group} .*s1 .*s2.* haproxy .*1111aaaa on s1, 3333cccc on s2";
             Assert.Matches($"{obstacle}.*ha-agent haproxy reload.*force", rejection.Detail);
 
-            cluster[asked].Ask(command with { Id = "again", Force = true });
-            Assert.Null(cluster[asked].LastAnswer!.Rejection);
+            cluster[requested].Ask(command with { Id = "again", Force = true });
+            Assert.Null(cluster[requested].LastAnswer!.Rejection);
             cluster.RunUntil(() => cluster["s2"].Runs(Address), Long);
-            var received = cluster[asked].Events.Last(one => one.Kind == EventKind.CommandReceived);
+            var received = cluster[requested].Events.Last(one => one.Kind == EventKind.CommandReceived);
             Assert.Equal("anna", received.Fact("actor"));
             Assert.Matches($"forced .*{obstacle}", received.Sentence);
         }

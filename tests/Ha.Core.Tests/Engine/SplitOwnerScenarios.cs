@@ -105,8 +105,8 @@ public sealed class SplitOwnerScenarios
     {
         for (var i = 0; i < rounds; i++)
         {
-            cluster["s1"].HearsPing(0, ofS1);
-            cluster["s2"].HearsPing(0, PingOutcome.Answered);
+            cluster["s1"].ReceivesPing(0, ofS1);
+            cluster["s2"].ReceivesPing(0, PingOutcome.Answered);
             cluster.Run(cluster.Keepalive);
         }
     }

@@ -72,7 +72,7 @@ public sealed class SteadyStateTests
 
         private readonly Queue<(int Node, RunOperation Run)> pending = new();
         // Answers are copied: the engine that is answered reuses its effects.
-        private readonly byte[][] answers = [.. Enumerable.Range(0, 64).Select(_ => new byte[8192])];
+        private readonly byte[][] responses = [.. Enumerable.Range(0, 64).Select(_ => new byte[8192])];
         private readonly (int Node, int Length)[] answered = new (int, int)[64];
         private int taken;
         private int put;
@@ -90,16 +90,16 @@ public sealed class SteadyStateTests
 
             while (taken < put)
             {
-                var slot = taken++ % answers.Length;
-                packets[answered[slot].Node].Datagram = answers[slot].AsMemory(0, answered[slot].Length);
+                var slot = taken++ % responses.Length;
+                packets[answered[slot].Node].Datagram = responses[slot].AsMemory(0, answered[slot].Length);
                 GiveToOther(answered[slot].Node);
             }
         }
 
         private void Put(int node, ReadOnlySpan<byte> datagram)
         {
-            var slot = put++ % answers.Length;
-            datagram.CopyTo(answers[slot]);
+            var slot = put++ % responses.Length;
+            datagram.CopyTo(responses[slot]);
             answered[slot] = (node, datagram.Length);
         }
 

@@ -31,9 +31,9 @@ public sealed class UrgencyScenarios
         Move(cluster, "s1", "s2");
         cluster.Run(HaproxyCluster.Second);
 
-        var told = cluster["s1"].Events.Count(one => one.Kind is EventKind.CommandReceived
+        var reported = cluster["s1"].Events.Count(one => one.Kind is EventKind.CommandReceived
             or EventKind.TransitionStarted or EventKind.TransitionCompleted or EventKind.CommandSucceeded);
-        Assert.InRange(told, 4, int.MaxValue);
+        Assert.InRange(reported, 4, int.MaxValue);
         Assert.InRange(cluster["s1"].Carried.Count(one => one == "ha_event"), 5, int.MaxValue);
     }
 

@@ -115,10 +115,10 @@ public sealed class WhyScenarios
 
         cluster.Run(Second);
         Assert.Equal(10, Rejections(cluster).Count);
-        Assert.All(Rejections(cluster), sentence =>
+        Assert.All(Rejections(cluster), text =>
         {
-            Assert.InRange(sentence.Length, 1, 1200);
-            Assert.DoesNotContain(sentence, static letter => char.IsControl(letter));
+            Assert.InRange(text.Length, 1, 1200);
+            Assert.DoesNotContain(text, static letter => char.IsControl(letter));
         });
 
         cluster.Run(60 * Second);

@@ -28,7 +28,7 @@ public sealed class AuthoritySeverityTests
         Assert.Equal([survivor], cluster.HoldersOf(Proxy));
         Assert.Contains(events, happened => happened.Is(decision));
         Assert.All(Decisions(cluster[survivor]), static severity => Assert.Equal(EventSeverity.Info, severity));
-        Assert.Equal([EventKind.NodeDead], OpenTroubles
+        Assert.Equal([EventKind.NodeDead], OpenProblemEvents
             .Of(events.Select(static (happened, i) => new JournalEntry(i, happened)), cluster[survivor].Snapshot)
             .Select(static entry => entry.Event.Kind).Where(static kind => kind is not
                 (EventKind.LinkDead or EventKind.LinkLate or EventKind.NodeLate)));

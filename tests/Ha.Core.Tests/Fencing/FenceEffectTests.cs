@@ -15,12 +15,12 @@ public sealed class FenceEffectTests
     [InlineData("unknown", FenceAction.Reboot)]
     public void IsolatingDevice_IsRecordedAsOff_AndTheNodeIsNotCalledOff(string device, FenceAction requested)
     {
-        var story = Fence(Level(device), (device, FenceEffect.Isolated));
+        var scenario = Fence(Level(device), (device, FenceEffect.Isolated));
 
-        Assert.Equal([(device, requested)], Calls(story));
-        Assert.True(story.Fencer.IsConfirmed("s2", 5));
-        Assert.Equal(FenceAction.Off, Assert.Single(story.Fencer.History).Action);
-        Assert.True(story.Fencer.IsOnlyIsolated("s2"));
+        Assert.Equal([(device, requested)], Calls(scenario));
+        Assert.True(scenario.Fencer.IsConfirmed("s2", 5));
+        Assert.Equal(FenceAction.Off, Assert.Single(scenario.Fencer.History).Action);
+        Assert.True(scenario.Fencer.IsOnlyIsolated("s2"));
     }
 
     [Theory]
@@ -28,19 +28,21 @@ public sealed class FenceEffectTests
     [InlineData(FenceEffect.LeftOff)]
     public void LevelOfSeveralDevices_SwitchesOnlyThePowerOnAgain(FenceEffect effect)
     {
-        var story = Fence(Level("port", "pdu", "other"), ("port", effect), ("other", effect));
+        var scenario = Fence(Level("port", "pdu", "other"), ("port", effect), ("other", effect));
 
         Assert.Equal(
             [("port", FenceAction.Off), ("pdu", FenceAction.Off), ("other", FenceAction.Off), ("pdu", FenceAction.On)],
-            Calls(story));
-        Assert.Equal((FencePhase.Fenced, false), (story.Fencer.States[0].Phase, story.Fencer.IsOnlyIsolated("s2")));
+            Calls(scenario));
+        Assert.Equal((FencePhase.Fenced, false),
+            (scenario.Fencer.States[0].Phase, scenario.Fencer.IsOnlyIsolated("s2")));
     }
 
     [Theory]
     [InlineData(FenceEffect.LeftOff, true)]
     [InlineData(FenceEffect.AsRequested, false)]
-    public void DeviceLeavesTheNodeOff_TheOperatorIsAskedToStartIt(FenceEffect effect, bool isAsked) => Assert.Equal(
-        isAsked, Fence(Level("sbd"), ("sbd", effect)).Messages.Exists(
+    public void DeviceLeavesTheNodeOff_TheOperatorIsAskedToStartIt(FenceEffect effect,
+        bool isRequested) => Assert.Equal(
+        isRequested, Fence(Level("sbd"), ("sbd", effect)).Messages.Exists(
             static message => message.Fact("note") == Message.CodeOf(nameof(FenceMessages.FenceNeedsPowerOn))));
 
     [Theory]
@@ -62,36 +64,36 @@ public sealed class FenceEffectTests
     [Fact]
     public void LevelOfTwoFabricSwitches_EndsWithoutOn()
     {
-        var story = Fence(Level("a", "b"), ("a", FenceEffect.Isolated), ("b", FenceEffect.Isolated));
+        var scenario = Fence(Level("a", "b"), ("a", FenceEffect.Isolated), ("b", FenceEffect.Isolated));
 
-        Assert.Equal([("a", FenceAction.Off), ("b", FenceAction.Off)], Calls(story));
-        Assert.Equal(FencePhase.Fenced, story.Fencer.States[0].Phase);
+        Assert.Equal([("a", FenceAction.Off), ("b", FenceAction.Off)], Calls(scenario));
+        Assert.Equal(FencePhase.Fenced, scenario.Fencer.States[0].Phase);
     }
 
     [Fact]
     public void CalledOffAfterAPortWasDisabled_ThePortStaysDisabled_AndThatIsReported()
     {
-        var story = new FenceScenario(Level("port", "pdu")).Lost();
-        story.Effects["port"] = FenceEffect.Isolated;
-        story.Request();
-        story.CallOff();
-        story.Pass(20);
+        var scenario = new FenceScenario(Level("port", "pdu")).Lost();
+        scenario.Effects["port"] = FenceEffect.Isolated;
+        scenario.Request();
+        scenario.CallOff();
+        scenario.Pass(20);
 
-        Assert.Equal(["0 port Off s2", "3 port Succeeded", "3 Failure s2", "3 CalledOff s2"], story.Timeline);
+        Assert.Equal(["0 port Off s2", "3 port Succeeded", "3 Failure s2", "3 CalledOff s2"], scenario.Timeline);
     }
 
     [Fact]
     public void IsolatedNodeSendsHeartbeats_TheDeviceStaysTrusted_AndFencingResumesAfterTheReboot()
     {
-        var story = Fence(Level("ifmib"), ("ifmib", FenceEffect.Isolated));
+        var scenario = Fence(Level("ifmib"), ("ifmib", FenceEffect.Isolated));
 
-        story.Hear();
-        Assert.Empty(story.Fencer.UnreliableDevices);
-        Assert.False(story.Fencer.IsConfirmed("s2", 5));
-        Assert.Equal(FenceAnswer.Frozen, story.Request());
+        scenario.Receive();
+        Assert.Empty(scenario.Fencer.UnreliableDevices);
+        Assert.False(scenario.Fencer.IsConfirmed("s2", 5));
+        Assert.Equal(FenceResponse.Frozen, scenario.Request());
 
-        story.Hear(generation: 6);
-        Assert.Equal(FenceAnswer.Accepted, story.Lost(generation: 6).Request(generation: 6));
+        scenario.Receive(generation: 6);
+        Assert.Equal(FenceResponse.Accepted, scenario.Lost(generation: 6).Request(generation: 6));
     }
 
     [Fact]
@@ -102,10 +104,10 @@ public sealed class FenceEffectTests
     [Fact]
     public void HeuristicAlone_ConfirmsNothing()
     {
-        var story = Fence(Level("heuristics_ping"));
+        var scenario = Fence(Level("heuristics_ping"));
 
-        Assert.Empty(story.Calls);
-        Assert.Equal(FencingEvidence.Unreachable, story.Fencer.EvidenceFor("s2", 5));
+        Assert.Empty(scenario.Calls);
+        Assert.Equal(FencingEvidence.Unreachable, scenario.Fencer.EvidenceFor("s2", 5));
     }
 
     [Theory]
@@ -113,17 +115,17 @@ public sealed class FenceEffectTests
     [InlineData(FenceAction.Off, false)]
     public void Quarantine_AllowsAResetInsteadOfOff_UnlessOffIsConfigured(FenceAction configured, bool mayReset)
     {
-        var story = new FenceScenario(Level("line"), configured);
+        var scenario = new FenceScenario(Level("line"), configured);
         for (var generation = 5u; generation <= 7; generation++)
         {
-            story.Hear(generation: generation);
-            story.Lost(generation: generation).Request(generation: generation);
-            if (generation == 7 && mayReset) story.Effects["line"] = FenceEffect.Reset;
-            story.Pass(10);
+            scenario.Receive(generation: generation);
+            scenario.Lost(generation: generation).Request(generation: generation);
+            if (generation == 7 && mayReset) scenario.Effects["line"] = FenceEffect.Reset;
+            scenario.Pass(10);
         }
 
-        Assert.Equal((FenceAction.Off, mayReset), (story.Calls[^1].Action, story.Calls[^1].MayReset));
-        Assert.Equal(configured, story.Fencer.History[^1].Action);
+        Assert.Equal((FenceAction.Off, mayReset), (scenario.Calls[^1].Action, scenario.Calls[^1].MayReset));
+        Assert.Equal(configured, scenario.Fencer.History[^1].Action);
     }
 
     [Theory]
@@ -154,13 +156,13 @@ public sealed class FenceEffectTests
 
     private static FenceScenario Fence(SafetySettings safety, params (string Device, FenceEffect Effect)[] effects)
     {
-        var story = new FenceScenario(safety).Lost();
-        foreach (var (device, effect) in effects) story.Effects[device] = effect;
-        story.Request();
-        story.Pass(30);
-        return story;
+        var scenario = new FenceScenario(safety).Lost();
+        foreach (var (device, effect) in effects) scenario.Effects[device] = effect;
+        scenario.Request();
+        scenario.Pass(30);
+        return scenario;
     }
 
-    private static IEnumerable<(string, FenceAction)> Calls(FenceScenario story) =>
-        story.Calls.Select(static call => (call.Device.Id, call.Action));
+    private static IEnumerable<(string, FenceAction)> Calls(FenceScenario scenario) =>
+        scenario.Calls.Select(static call => (call.Device.Id, call.Action));
 }

@@ -15,7 +15,7 @@ namespace Ha.Core.Tests.Fencing;
 internal sealed class FenceScenario
 {
     private readonly EffectList effects = new();
-    private readonly List<(long At, FenceNode Call, FenceOutcome Outcome, long Took)> answers = [];
+    private readonly List<(long At, FenceNode Call, FenceOutcome Outcome, long Took)> responses = [];
     private readonly Dictionary<string, PeerLiveness> peers = [];
     private long micros;
 
@@ -41,7 +41,7 @@ internal sealed class FenceScenario
     public List<FenceNode> Calls { get; } = [];
 
     /// <summary>The number of calls whose result is still to come.</summary>
-    public int OpenCalls => answers.Count;
+    public int OpenCalls => responses.Count;
 
     public ClusterTime Now => new(new MonotonicTime(1_000_000_000 + micros), 1_700_000_000_000 + (micros / 1000));
 
@@ -50,23 +50,23 @@ internal sealed class FenceScenario
         Id = id, Agent = "fence_" + id, Plugs = plugs.ToImmutableSortedDictionary(node => node, node => node + "-plug"),
     };
 
-    public void Is(string node, uint generation, bool heard, bool healthy) =>
-        peers[node] = new PeerLiveness(generation, heard, healthy);
+    public void Is(string node, uint generation, bool received, bool healthy) =>
+        peers[node] = new PeerLiveness(generation, received, healthy);
 
     /// <summary>s2 in generation 5 has fallen silent.</summary>
     public FenceScenario Lost(string node = "s2", uint generation = 5)
     {
-        Is(node, generation, heard: false, healthy: false);
+        Is(node, generation, received: false, healthy: false);
         return this;
     }
 
-    public FenceAnswer Request(FenceReason reason = FenceReason.Silent, string node = "s2", uint generation = 5,
+    public FenceResponse Request(FenceReason reason = FenceReason.Silent, string node = "s2", uint generation = 5,
         double extraDelay = 0)
     {
         effects.Clear();
-        var answer = Fencer.Request(node, generation, reason, Seconds(extraDelay), Now, effects);
+        var response = Fencer.Request(node, generation, reason, Seconds(extraDelay), Now, effects);
         Take();
-        return answer;
+        return response;
     }
 
     public void Order(FenceAction action, uint generation)
@@ -77,11 +77,11 @@ internal sealed class FenceScenario
     }
 
     /// <summary>A status came in; nothing proves more than that it was not on the way for too long.</summary>
-    public void Hear(string node = "s2", uint generation = 5) =>
-        HearOf(Now.Monotonic - Fencer.InFlight, node, generation);
+    public void Receive(string node = "s2", uint generation = 5) =>
+        ReceiveFrom(Now.Monotonic - Fencer.InFlight, node, generation);
 
     /// <summary>A status came in that proves when its life ran.</summary>
-    public void HearOf(MonotonicTime ranAt, string node = "s2", uint generation = 5)
+    public void ReceiveFrom(MonotonicTime ranAt, string node = "s2", uint generation = 5)
     {
         Fencer.NoteHeartbeat(node, generation, ranAt);
         Take();
@@ -110,13 +110,13 @@ internal sealed class FenceScenario
         var end = micros + (long)(seconds * 1_000_000);
         while (true)
         {
-            var answer = answers.Count == 0 ? long.MaxValue : answers.Min(one => one.At);
+            var response = responses.Count == 0 ? long.MaxValue : responses.Min(one => one.At);
             var due = Fencer.NextDeadline == MonotonicTime.Never
                 ? long.MaxValue : Math.Max(micros, Fencer.NextDeadline.Microseconds - 1_000_000_000);
-            if (Math.Min(answer, due) > end) break;
-            micros = Math.Min(answer, due);
+            if (Math.Min(response, due) > end) break;
+            micros = Math.Min(response, due);
             effects.Clear();
-            if (answer <= due) Give(answers.First(one => one.At == answer));
+            if (response <= due) Give(responses.First(one => one.At == response));
             else Fencer.AdvanceTime(Now, effects);
             Take();
         }
@@ -124,15 +124,15 @@ internal sealed class FenceScenario
         micros = end;
     }
 
-    private void Give((long At, FenceNode Call, FenceOutcome Outcome, long Took) answer)
+    private void Give((long At, FenceNode Call, FenceOutcome Outcome, long Took) response)
     {
-        answers.Remove(answer);
-        Record($"{answer.Call.Device.Id} {answer.Outcome}");
+        responses.Remove(response);
+        Record($"{response.Call.Device.Id} {response.Outcome}");
         Fencer.Complete(new FenceCompleted
         {
-            Number = answer.Call.Number, Outcome = answer.Outcome, Output = "",
-            Duration = TimeSpan.FromMicroseconds(answer.Took),
-            Effect = Effects.GetValueOrDefault(answer.Call.Device.Id),
+            Number = response.Call.Number, Outcome = response.Outcome, Output = "",
+            Duration = TimeSpan.FromMicroseconds(response.Took),
+            Effect = Effects.GetValueOrDefault(response.Call.Device.Id),
         }, Now, effects);
     }
 
@@ -152,7 +152,7 @@ internal sealed class FenceScenario
             var (seconds, outcome) = Answers.GetValueOrDefault($"{call.Device.Id} {call.Action}",
                 Answers.GetValueOrDefault(call.Device.Id, (3, FenceOutcome.Succeeded)));
             var took = (long)(seconds * 1_000_000);
-            if (took >= 0) answers.Add((micros + took, call, outcome, took));
+            if (took >= 0) responses.Add((micros + took, call, outcome, took));
         }
 
         effects.Clear();

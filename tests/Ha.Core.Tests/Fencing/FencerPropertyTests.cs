@@ -28,52 +28,52 @@ public sealed class FencerPropertyTests
         for (ulong seed = 1; seed <= 2_000; seed++)
         {
             var random = new SplitMix64(seed);
-            var story = new FenceScenario(Topologies[random.Next(1, Topologies.Length)]).Lost();
+            var scenario = new FenceScenario(Topologies[random.Next(1, Topologies.Length)]).Lost();
             uint generation = 5;
             for (var step = 0; step < 60; step++)
             {
                 if (random.Chance(1, 12)) generation++;
-                Apply(story, random, generation);
+                Apply(scenario, random, generation);
 
-                var calling = story.Fencer.States[0].Phase is FencePhase.Firing or FencePhase.PoweringOn;
-                Assert.True(story.OpenCalls == (calling ? 1 : 0), $"seed {seed}, step {step}");
+                var calling = scenario.Fencer.States[0].Phase is FencePhase.Firing or FencePhase.PoweringOn;
+                Assert.True(scenario.OpenCalls == (calling ? 1 : 0), $"seed {seed}, step {step}");
             }
         }
     }
 
-    private static void Apply(FenceScenario story, SplitMix64 random, uint generation)
+    private static void Apply(FenceScenario scenario, SplitMix64 random, uint generation)
     {
-        var fencer = story.Fencer;
+        var fencer = scenario.Fencer;
         switch (random.Next(0, 12))
         {
             case 0 or 1:
-                story.Lost(generation: generation).Request(generation: generation, extraDelay: random.Next(0, 3));
+                scenario.Lost(generation: generation).Request(generation: generation, extraDelay: random.Next(0, 3));
                 break;
             case 2:
-                story.Order(random.Chance(1, 2) ? FenceAction.Reboot : FenceAction.Off, generation);
+                scenario.Order(random.Chance(1, 2) ? FenceAction.Reboot : FenceAction.Off, generation);
                 break;
             case 3:
-                story.CallOff();
+                scenario.CallOff();
                 break;
             case 4:
-                story.Lost(generation: generation).Fencer.Acknowledge("s2", generation, "alice", story.Now);
+                scenario.Lost(generation: generation).Fencer.Acknowledge("s2", generation, "alice", scenario.Now);
                 break;
             case 5:
-                story.Is("s2", generation, heard: true, healthy: random.Chance(1, 2));
-                story.HearOf(story.Now.Monotonic - Seconds(random.Next(0, 3)), generation: generation);
+                scenario.Is("s2", generation, received: true, healthy: random.Chance(1, 2));
+                scenario.ReceiveFrom(scenario.Now.Monotonic - Seconds(random.Next(0, 3)), generation: generation);
                 break;
             case 6:
                 fencer.Configure(Topologies[random.Next(0, Topologies.Length)], FenceAction.Reboot);
                 break;
             case 7:
-                story.Answers[Devices[random.Next(0, Devices.Length)].Id] =
+                scenario.Answers[Devices[random.Next(0, Devices.Length)].Id] =
                     (random.Next(1, 5), random.Chance(1, 2) ? FenceOutcome.Succeeded : FenceOutcome.Failed);
                 break;
             case 8 when fencer.History is [.., var last]:
-                fencer.Learn(last with { Id = $"s3/1/{random.Next()}", Requester = "s3" }, story.Now);
+                fencer.Learn(last with { Id = $"s3/1/{random.Next()}", Requester = "s3" }, scenario.Now);
                 break;
             default:
-                story.Pass(random.Next(0, 40) / 10.0);
+                scenario.Pass(random.Next(0, 40) / 10.0);
                 break;
         }
     }

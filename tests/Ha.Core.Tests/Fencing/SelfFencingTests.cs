@@ -26,10 +26,10 @@ public sealed class SelfFencingTests
     public void ShortestTakeoverDelay_IsExact(double a, double w, double epsilon, long micros)
     {
         var watchdog = new WatchdogSettings(Seconds(w), Seconds(epsilon));
-        var least = SelfFencing.MinTakeoverDelay(Seconds(a), watchdog);
-        Assert.Equal(TimeSpan.FromMicroseconds(micros), least);
-        Assert.True(SelfFencing.Holds(least, Seconds(a), watchdog));
-        Assert.False(SelfFencing.Holds(least - Microsecond, Seconds(a), watchdog));
+        var min = SelfFencing.MinTakeoverDelay(Seconds(a), watchdog);
+        Assert.Equal(TimeSpan.FromMicroseconds(micros), min);
+        Assert.True(SelfFencing.Holds(min, Seconds(a), watchdog));
+        Assert.False(SelfFencing.Holds(min - Microsecond, Seconds(a), watchdog));
     }
 
     [Theory]
@@ -105,11 +105,11 @@ public sealed class SelfFencingTests
     [Fact]
     public void Lease_MustLeaveTimeToActOnIt()
     {
-        var least = SelfFencing.MinLease(TwoSeconds);
-        Assert.Equal(SelfFencing.MinLeaseValidity, SelfFencing.LeaseValidity(least, TwoSeconds));
-        Assert.Empty(SelfFencing.Check(Sound with { ArbiterLease = least }, Seconds(5), Seconds(0.25)));
+        var min = SelfFencing.MinLease(TwoSeconds);
+        Assert.Equal(SelfFencing.MinLeaseValidity, SelfFencing.LeaseValidity(min, TwoSeconds));
+        Assert.Empty(SelfFencing.Check(Sound with { ArbiterLease = min }, Seconds(5), Seconds(0.25)));
         var finding = Assert.Single(SelfFencing.Check(
-            Sound with { ArbiterLease = least - Microsecond }, Seconds(5), Seconds(0.25)));
+            Sound with { ArbiterLease = min - Microsecond }, Seconds(5), Seconds(0.25)));
         Assert.Equal("/fencing/arbiter/lease", finding.Path);
         Assert.EndsWith("at least 4.604353 s", finding.Advice, StringComparison.Ordinal);
         Assert.True(SelfFencing.LeaseValidity(Seconds(3), TwoSeconds) < TimeSpan.Zero);

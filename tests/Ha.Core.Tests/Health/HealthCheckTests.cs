@@ -17,16 +17,16 @@ public class HealthCheckTests
     private MonotonicTime now = new(5_000_000);
 
     [Fact]
-    public void NothingIsKnown_OneGoodLookMakesItHealthy_AndThreeBadOnesUnhealthy()
+    public void NothingIsKnown_OneGoodProbeMakesItHealthy_AndThreeBadOnesUnhealthy()
     {
         var good = new HealthCheck(Web, now);
         var bad = new HealthCheck(Web, now);
 
         Assert.Equal((CheckState.Unknown, CheckVerdict.None), (good.State, good.Verdict));
-        Assert.Equal(HealthCheckMessages.HealthCheckPassed("fine"), Look(good, "+")!.Description);
-        Assert.Null(Look(bad, "-"));
-        Assert.Null(Look(bad, "-"));
-        Assert.Equal(HealthCheckMessages.HealthCheckFailed(3, "no answer"), Look(bad, "-")!.Description);
+        Assert.Equal(HealthCheckMessages.HealthCheckPassed("fine"), Inspect(good, "+")!.Description);
+        Assert.Null(Inspect(bad, "-"));
+        Assert.Null(Inspect(bad, "-"));
+        Assert.Equal(HealthCheckMessages.HealthCheckFailed(3, "no answer"), Inspect(bad, "-")!.Description);
         Assert.Equal(CheckState.Unhealthy, bad.State);
     }
 
@@ -36,12 +36,12 @@ public class HealthCheckTests
     [InlineData(CheckStart.Unhealthy, CheckState.Unhealthy, "+", CheckState.Recovering)]
     [InlineData(CheckStart.Unhealthy, CheckState.Unhealthy, "++", CheckState.Healthy)]
     public void StartAs_IsWhatItCountsAs_UntilItHasLookedOftenEnough(
-        CheckStart start, CheckState begin, string looks, CheckState end)
+        CheckStart start, CheckState begin, string probes, CheckState end)
     {
         var check = new HealthCheck(Web with { StartAs = start }, now);
         Assert.Equal(begin, check.State);
 
-        Look(check, looks);
+        Inspect(check, probes);
 
         Assert.Equal(end, check.State);
     }
@@ -50,25 +50,25 @@ public class HealthCheckTests
     public void OnlyLooksInARowCount_AndOneGlitchChangesNothingThatMatters()
     {
         var check = new HealthCheck(Web, now);
-        Look(check, "+");
+        Inspect(check, "+");
 
-        Assert.False(Look(check, "-")!.IsVerdict);
+        Assert.False(Inspect(check, "-")!.IsVerdict);
         Assert.Equal("no answer", check.Detail);
-        Look(check, "-");
-        Assert.False(Look(check, "+")!.IsVerdict);
+        Inspect(check, "-");
+        Assert.False(Inspect(check, "+")!.IsVerdict);
         Assert.Equal("fine", check.Detail);
-        Assert.Null(Look(check, "--+--+--")?.IsVerdict is true ? "verdict" : null);
+        Assert.Null(Inspect(check, "--+--+--")?.IsVerdict is true ? "verdict" : null);
         Assert.Equal((CheckState.Failing, CheckVerdict.Healthy), (check.State, check.Verdict));
-        Assert.True(Look(check, "-")!.IsVerdict);
-        Look(check, "+");
+        Assert.True(Inspect(check, "-")!.IsVerdict);
+        Inspect(check, "+");
         Assert.Equal((CheckState.Recovering, CheckVerdict.Unhealthy), (check.State, check.Verdict));
-        Look(check, "-");
+        Inspect(check, "-");
         Assert.Equal(CheckState.Unhealthy, check.State);
-        Assert.Equal(HealthCheckMessages.HealthCheckRecovered(2, "fine"), Look(check, "++")!.Description);
+        Assert.Equal(HealthCheckMessages.HealthCheckRecovered(2, "fine"), Inspect(check, "++")!.Description);
     }
 
     [Fact]
-    public void NextLook_ComesAnIntervalAfterTheBeginOfTheLast_AndNeverBeforeItsEnd()
+    public void NextProbe_ComesAnIntervalAfterTheBeginOfTheLast_AndNeverBeforeItsEnd()
     {
         var check = new HealthCheck(Web, now);
         Assert.True(check.IsDue(now));
@@ -88,11 +88,11 @@ public class HealthCheckTests
     public void WhatComesAndGoes_IsHeldDown_TwiceAsLongEachTime_UpToABound()
     {
         var check = new HealthCheck(Web, now);
-        Look(check, "+---++");
+        Inspect(check, "+---++");
         var holds = new List<long>();
         for (var flap = 0; flap < 7; flap++)
         {
-            var change = Look(check, "---")!;
+            var change = Inspect(check, "---")!;
             Assert.Equal(CheckState.Flapping, change.After);
             var holdDown = TimeSpan.FromMilliseconds(long.Parse(change.Description.Fact("holdDownMs")!, null));
             Assert.Equal(HealthCheckMessages.HealthCheckFlapping(3, TimeSpan.FromSeconds(3), holdDown, "no answer"),
@@ -101,7 +101,7 @@ public class HealthCheckTests
             while (check.State != CheckState.Healthy)
             {
                 Assert.Equal(CheckState.Flapping, check.State);
-                Look(check, "+");
+                Inspect(check, "+");
             }
 
             // The change is found by the first look after the end, and looks come each second.
@@ -115,19 +115,19 @@ public class HealthCheckTests
     public void StableForLong_TakesTheGrowthBack()
     {
         var check = new HealthCheck(Web, now);
-        Look(check, "+---++");
+        Inspect(check, "+---++");
         for (var flap = 0; flap < 2; flap++)
         {
-            Look(check, "---");
-            while (check.State != CheckState.Healthy) Look(check, "+");
+            Inspect(check, "---");
+            while (check.State != CheckState.Healthy) Inspect(check, "+");
         }
 
         // Held down for 20 s the last time; after 80 s it is one doubling less, after 40 more none, after 20 more new.
-        Look(check, new string('+', 119));
-        Assert.Equal("10000", Look(check, "---")!.Description.Fact("holdDownMs"));
-        while (check.State != CheckState.Healthy) Look(check, "+");
-        Look(check, new string('+', 40 + 20));
-        Assert.Equal(HealthCheckMessages.HealthCheckFailed(3, "no answer"), Look(check, "---")!.Description);
+        Inspect(check, new string('+', 119));
+        Assert.Equal("10000", Inspect(check, "---")!.Description.Fact("holdDownMs"));
+        while (check.State != CheckState.Healthy) Inspect(check, "+");
+        Inspect(check, new string('+', 40 + 20));
+        Assert.Equal(HealthCheckMessages.HealthCheckFailed(3, "no answer"), Inspect(check, "---")!.Description);
         Assert.Equal(CheckState.Unhealthy, check.State);
     }
 
@@ -137,25 +137,25 @@ public class HealthCheckTests
         var check = new HealthCheck(Web with { HoldDown = TimeSpan.Zero }, now);
         for (var i = 0; i < 20; i++)
         {
-            Look(check, "---");
+            Inspect(check, "---");
             Assert.Equal(CheckState.Unhealthy, check.State);
-            Look(check, "++");
+            Inspect(check, "++");
             Assert.Equal(CheckState.Healthy, check.State);
         }
     }
 
     [Fact]
-    public void OwnPause_IsNotBlamedOnWhatWasLookedAt()
+    public void OwnPause_IsNotBlamedOnWhatWasChecked()
     {
         var check = new HealthCheck(Web with { Fall = 1 }, now);
-        Look(check, "+");
+        Inspect(check, "+");
         check.Begin(now);
         check.IgnoreProbeAfterStall();
         Assert.Null(check.Complete(false, "no answer in 500 ms", now + TimeSpan.FromSeconds(30)));
         Assert.Equal(CheckState.Healthy, check.State);
 
         now += TimeSpan.FromSeconds(30);
-        Assert.Equal(CheckState.Unhealthy, Look(check, "-")!.After);
+        Assert.Equal(CheckState.Unhealthy, Inspect(check, "-")!.After);
     }
 
     [Fact]
@@ -168,7 +168,7 @@ public class HealthCheckTests
 
         Assert.Null(check.SetDuty(true, now));
         Assert.True(check.IsDue(now));
-        Look(check, "+---");
+        Inspect(check, "+---");
         Assert.Null(check.SetDuty(false, now));
         Assert.Equal(CheckVerdict.Unhealthy, check.Verdict);
         Assert.Equal(now + TimeSpan.FromSeconds(10), check.NextDeadline);
@@ -177,14 +177,14 @@ public class HealthCheckTests
 
         // It comes back, and fails at once: longer the second time.
         check.SetDuty(true, now);
-        Assert.Equal(CheckState.Flapping, Look(check, "---")!.After);
+        Assert.Equal(CheckState.Flapping, Inspect(check, "---")!.After);
         check.SetDuty(false, now);
         now += TimeSpan.FromSeconds(9);
         Assert.Null(check.SetDuty(false, now));
         now += TimeSpan.FromSeconds(1);
         Assert.Equal(CheckState.Unknown, check.SetDuty(false, now)!.After);
         check.SetDuty(true, now);
-        Look(check, "---");
+        Inspect(check, "---");
         check.SetDuty(false, now);
         Assert.Equal(now + TimeSpan.FromSeconds(20), check.NextDeadline);
     }
@@ -201,15 +201,15 @@ public class HealthCheckTests
     }
 
     // Each look takes no time; + is a good one, - a bad one. The last change is returned.
-    private CheckChange? Look(HealthCheck check, string looks)
+    private CheckChange? Inspect(HealthCheck check, string probes)
     {
         CheckChange? last = null;
-        foreach (var look in looks)
+        foreach (var probe in probes)
         {
             now = MonotonicTime.Max(now, check.NextDeadline);
             Assert.True(check.IsDue(now));
             check.Begin(now);
-            var change = check.Complete(look == '+', look == '+' ? "fine" : "no answer", now);
+            var change = check.Complete(probe == '+', probe == '+' ? "fine" : "no answer", now);
             if (change is { After: not CheckState.Flapping } or { IsVerdict: true }) last = change;
             else if (change is null) last = null;
         }

@@ -208,12 +208,12 @@ public class HealthScenarios
         var moved = cluster.Now;
         cluster.Run(TimeSpan.FromSeconds(2));
         Assert.Equal(CheckState.Healthy, cluster["s1"].Snapshot.Checks[0].Nodes[1].State);
-        var looks = cluster["s1"].Looks.Count;
+        var probes = cluster["s1"].Looks.Count;
         cluster["s1"].Trouble = _ => null;
         RunUntilOn(cluster, "s1", TimeSpan.FromSeconds(40));
 
         Assert.InRange((cluster.Now - moved).TotalSeconds, 18, 25);
-        Assert.True(cluster["s1"].Looks.Count - looks < 3);
+        Assert.True(cluster["s1"].Looks.Count - probes < 3);
     }
 
     [Fact]
@@ -260,7 +260,7 @@ public class HealthScenarios
     }
 
     [Fact]
-    public void LooksComeInTheirInterval_AndAlsoInStandby()
+    public void ProbesComeInTheirInterval_AndAlsoInStandby()
     {
         var cluster = Running(Web);
         cluster["s2"].Ask(Standby("s2"));
@@ -275,7 +275,7 @@ public class HealthScenarios
     [Theory]
     [InlineData(0x4E00, 0x9FFF)]
     [InlineData(0x20, 0x7F)]
-    public void AsManyChecksAsThereMayBe_AllFailWithLongNoise_AndThePeersStillHearOfAll(int first, int last)
+    public void AsManyChecksAsThereMayBe_AllFailWithLongNoise_AndThePeersStillLearnOfAll(int first, int last)
     {
         var cluster = Checked(
             [.. Enumerable.Range(0, 64).Select(i => Web with { Id = $"check-{i}", Digest = $"{i}" })]);
@@ -292,7 +292,7 @@ public class HealthScenarios
     }
 
     [Fact]
-    public void NodeStoodStill_TheLookThatTimedOutMeanwhileIsNotCounted()
+    public void NodeStoodStill_TheProbeThatTimedOutMeanwhileIsNotCounted()
     {
         var cluster = Running(Web with { Fall = 1 });
         cluster["s2"].Trouble = _ => "no answer within 200 ms";

@@ -54,17 +54,18 @@ public sealed class LineReaderTests
     public void NoHeartbeatComesIn_WhatDoesNamesTheCause(string stream, string cause, string? baud = null)
     {
         var fault = new LineFault(9600, TimeSpan.FromSeconds(10));
-        Judge(0);
+        Evaluate(0);
         Read(stream);
-        Judge(10);
+        Evaluate(10);
         Assert.Null(fault.Text);
-        Judge(11);
+        Evaluate(11);
         Assert.Equal((Message.CodeOf(cause), baud), (fault.Problem?.Code, fault.Problem?.Fact("baud")));
 
         fault.Reset(new(12_000_000));
         Assert.Null(fault.Text);
 
-        void Judge(int second) => fault.Diagnose(new(second * 1_000_000L), true, reader, isEcho: false, isStuck: false);
+        void Evaluate(int second) =>
+            fault.Diagnose(new(second * 1_000_000L), true, reader, isEcho: false, isStuck: false);
     }
 
     [Theory]

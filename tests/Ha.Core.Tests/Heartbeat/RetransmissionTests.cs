@@ -19,7 +19,7 @@ public sealed class RetransmissionTests
         var acknowledged = new List<ulong>();
         for (var sequence = 1ul; sequence <= 100; sequence++)
         {
-            Judge(sequence);
+            Evaluate(sequence);
             if (tracker.TryTakeAck(out var ack)) acknowledged.Add(ack);
         }
 
@@ -48,12 +48,12 @@ public sealed class RetransmissionTests
     [Fact]
     public void AcknowledgementWaitsWhileANumberIsMissing_AndThenCoversEverything()
     {
-        Judge(1);
+        Evaluate(1);
         while (tracker.TryTakeAck(out _)) Assert.Fail("the trigger of this seed is 1: choose another seed");
-        for (var sequence = 3ul; sequence <= 24; sequence++) Judge(sequence);
+        for (var sequence = 3ul; sequence <= 24; sequence++) Evaluate(sequence);
         Assert.False(tracker.TryTakeAck(out _));
 
-        Judge(2);
+        Evaluate(2);
 
         Assert.True(tracker.TryTakeAck(out var ack));
         Assert.Equal(24ul, ack);
@@ -62,8 +62,8 @@ public sealed class RetransmissionTests
     [Fact]
     public void MissingNumber_IsRequestedAfterARandomDelayAndThenEachMaximumDelay()
     {
-        Judge(1);
-        Judge(3);
+        Evaluate(1);
+        Evaluate(3);
         var first = tracker.NextRequest - now;
         Assert.InRange(first, TimeSpan.FromMilliseconds(50), MaxDelay);
         Assert.False(tracker.TryTakeRequest(now, out _));
@@ -77,7 +77,7 @@ public sealed class RetransmissionTests
             Assert.Equal(now + MaxDelay, tracker.NextRequest);
         }
 
-        Judge(2);
+        Evaluate(2);
         Assert.Equal(MonotonicTime.Never, tracker.NextRequest);
         Assert.False(tracker.TryTakeRequest(now + MaxDelay, out _));
     }
@@ -85,8 +85,8 @@ public sealed class RetransmissionTests
     [Fact]
     public void FirstDelays_AreSpreadOverTheWholeRange()
     {
-        Judge(1);
-        Judge(200);
+        Evaluate(1);
+        Evaluate(200);
         var dueEarly = 0;
         var start = now;
         for (now = start; now < start + TimeSpan.FromMilliseconds(100); now += TimeSpan.FromMilliseconds(1))
@@ -117,16 +117,16 @@ public sealed class RetransmissionTests
     [Fact]
     public void ManyMissingNumbers_AreRequestedFiftyPerDelay_UntilAllWereAskedFor()
     {
-        Judge(1);
-        Judge(252);
-        var asked = new HashSet<ulong>();
+        Evaluate(1);
+        Evaluate(252);
+        var request = new HashSet<ulong>();
         now += TimeSpan.FromSeconds(1);
         for (var burst = 0; burst < 5; burst++)
         {
             var taken = 0;
             while (tracker.TryTakeRequest(now, out var sequence))
             {
-                asked.Add(sequence);
+                request.Add(sequence);
                 taken++;
             }
 
@@ -135,14 +135,14 @@ public sealed class RetransmissionTests
             now = tracker.NextRequest;
         }
 
-        Assert.Equal(250, asked.Count);
+        Assert.Equal(250, request.Count);
     }
 
     [Fact]
     public void RefusedNumber_IsNotAskedForAnyMore()
     {
-        Judge(1);
-        Judge(4);
+        Evaluate(1);
+        Evaluate(4);
 
         tracker.GiveUp(2);
         tracker.GiveUp(77);
@@ -151,18 +151,18 @@ public sealed class RetransmissionTests
         now = tracker.NextRequest;
         Assert.True(tracker.TryTakeRequest(now, out var sequence));
         Assert.Equal(3ul, sequence);
-        Assert.False(Judge(2).IsAccepted());
+        Assert.False(Evaluate(2).IsAccepted());
     }
 
     [Fact]
     public void NumberThatNoSenderKeepsAnyMore_IsForgotten()
     {
-        Judge(1);
-        Judge(3);
-        for (var sequence = 4ul; sequence <= 502; sequence++) Judge(sequence);
+        Evaluate(1);
+        Evaluate(3);
+        for (var sequence = 4ul; sequence <= 502; sequence++) Evaluate(sequence);
         Assert.Equal(1, tracker.MissingCount);
 
-        Judge(503);
+        Evaluate(503);
 
         Assert.Equal(0, tracker.MissingCount);
         Assert.Equal(MonotonicTime.Never, tracker.NextRequest);
@@ -204,8 +204,8 @@ public sealed class RetransmissionTests
     [Fact]
     public void RefusalInHexadecimal_EndsTheAsking()
     {
-        Judge(1);
-        Judge(0x12);
+        Evaluate(1);
+        Evaluate(0x12);
         var refusal = new MessageEncoder(Keys, innerAuth: true);
         refusal.Add(FieldNames.Type, MessageTypes.RetransmitRefusal);
         refusal.AddHex(FieldNames.FirstSequence, 0x11);
@@ -218,7 +218,7 @@ public sealed class RetransmissionTests
         tracker.GiveUp(sequence);
 
         Assert.Equal(15, tracker.MissingCount);
-        Assert.False(Judge(0x11).IsAccepted());
+        Assert.False(Evaluate(0x11).IsAccepted());
     }
 
     private static ReadOnlySpan<byte> Status(MessageEncoder encoder, ulong sequence)
@@ -234,8 +234,8 @@ public sealed class RetransmissionTests
     {
         Assert.Equal(DecodeResult.Ok, decoder.TryDecode(datagram, out var message));
         Assert.True(message.TryGetHex(FieldNames.Sequence, out var sequence));
-        return Judge(sequence);
+        return Evaluate(sequence);
     }
 
-    private SequenceVerdict Judge(ulong sequence) => tracker.Classify(7, sequence, true, false, now, out _);
+    private SequenceVerdict Evaluate(ulong sequence) => tracker.Classify(7, sequence, true, false, now, out _);
 }

@@ -16,35 +16,35 @@ public sealed class SequenceTrackerTests
     {
         for (var sequence = 1ul; sequence <= 30; sequence++)
         {
-            Assert.Equal(SequenceVerdict.Accept, Judge(sequence, isStatus: sequence % 3 == 1));
-            Assert.Equal(SequenceVerdict.Duplicate, Judge(sequence, isStatus: sequence % 3 == 1));
+            Assert.Equal(SequenceVerdict.Accept, Evaluate(sequence, isStatus: sequence % 3 == 1));
+            Assert.Equal(SequenceVerdict.Duplicate, Evaluate(sequence, isStatus: sequence % 3 == 1));
         }
 
         Assert.Equal((Life, 30ul, 28ul, 0), (tracker.Generation, tracker.LastSequence, tracker.LastStatusSequence, 0));
     }
 
     [Fact]
-    public void PeerInTheMiddleOfItsLife_IsFollowedFromItsFirstStatus()
+    public void PeerInTheMiddleOfItsGeneration_IsFollowedFromItsFirstStatus()
     {
-        Assert.Equal(SequenceVerdict.Stale, Judge(499, isStatus: false));
+        Assert.Equal(SequenceVerdict.Stale, Evaluate(499, isStatus: false));
         Assert.Equal(0u, tracker.Generation);
 
-        Assert.Equal(SequenceVerdict.Accept, Judge(500));
+        Assert.Equal(SequenceVerdict.Accept, Evaluate(500));
 
         Assert.Equal(0, tracker.MissingCount);
-        Assert.Equal(SequenceVerdict.Accept, Judge(501, isStatus: false));
-        Assert.Equal(SequenceVerdict.Duplicate, Judge(499, isStatus: false));
+        Assert.Equal(SequenceVerdict.Accept, Evaluate(501, isStatus: false));
+        Assert.Equal(SequenceVerdict.Duplicate, Evaluate(499, isStatus: false));
     }
 
     [Fact]
     public void SwappedNeighbours_AreBothHandled()
     {
-        Judge(14);
+        Evaluate(14);
 
-        Assert.Equal(SequenceVerdict.Accept, Judge(16, isStatus: false, lost: 1));
+        Assert.Equal(SequenceVerdict.Accept, Evaluate(16, isStatus: false, lost: 1));
         Assert.Equal(1, tracker.MissingCount);
-        Assert.Equal(SequenceVerdict.Recovered, Judge(15, isStatus: false));
-        Assert.Equal(SequenceVerdict.Duplicate, Judge(15, isStatus: false));
+        Assert.Equal(SequenceVerdict.Recovered, Evaluate(15, isStatus: false));
+        Assert.Equal(SequenceVerdict.Duplicate, Evaluate(15, isStatus: false));
 
         Assert.Equal(0, tracker.MissingCount);
         Assert.Equal(16ul, tracker.LastSequence);
@@ -54,49 +54,50 @@ public sealed class SequenceTrackerTests
     [Fact]
     public void TwoHundredAndFiftyMissing_AreKept()
     {
-        Judge(1);
+        Evaluate(1);
 
-        Assert.Equal(SequenceVerdict.Accept, Judge(252, lost: 250));
+        Assert.Equal(SequenceVerdict.Accept, Evaluate(252, lost: 250));
 
         Assert.Equal(250, tracker.MissingCount);
-        for (var sequence = 251ul; sequence >= 2; sequence--) Assert.Equal(SequenceVerdict.Recovered, Judge(sequence));
+        for (var sequence = 251ul; sequence >= 2; sequence--)
+            Assert.Equal(SequenceVerdict.Recovered, Evaluate(sequence));
         Assert.Equal(0, tracker.MissingCount);
     }
 
     [Fact]
     public void TwoHundredAndFiftyOneMissing_AreGivenUpAndTheMessageIsHandled()
     {
-        Judge(1);
-        Judge(101, lost: 99);
+        Evaluate(1);
+        Evaluate(101, lost: 99);
 
-        Assert.Equal(SequenceVerdict.TooManyLost, Judge(254, lost: 152));
+        Assert.Equal(SequenceVerdict.TooManyLost, Evaluate(254, lost: 152));
 
         Assert.Equal(0, tracker.MissingCount);
         Assert.Equal(254ul, tracker.LastSequence);
-        Assert.False(Judge(50).IsAccepted());
-        Assert.False(Judge(253).IsAccepted());
-        Assert.Equal(SequenceVerdict.Accept, Judge(255));
+        Assert.False(Evaluate(50).IsAccepted());
+        Assert.False(Evaluate(253).IsAccepted());
+        Assert.Equal(SequenceVerdict.Accept, Evaluate(255));
     }
 
     [Fact]
     public void GreatestSequence_OverflowsNothing()
     {
-        Judge(1);
+        Evaluate(1);
 
-        Assert.Equal(SequenceVerdict.TooManyLost, Judge(ulong.MaxValue, lost: int.MaxValue));
+        Assert.Equal(SequenceVerdict.TooManyLost, Evaluate(ulong.MaxValue, lost: int.MaxValue));
 
-        Assert.Equal(SequenceVerdict.Duplicate, Judge(ulong.MaxValue));
-        Assert.Equal(SequenceVerdict.Stale, Judge(0));
-        Assert.Equal(SequenceVerdict.Stale, Judge(1));
+        Assert.Equal(SequenceVerdict.Duplicate, Evaluate(ulong.MaxValue));
+        Assert.Equal(SequenceVerdict.Stale, Evaluate(0));
+        Assert.Equal(SequenceVerdict.Stale, Evaluate(1));
     }
 
     [Fact]
     public void StatusOfAHigherGeneration_IsARestart()
     {
-        Judge(1);
-        Judge(9, lost: 7);
+        Evaluate(1);
+        Evaluate(9, lost: 7);
 
-        Assert.Equal(SequenceVerdict.Restart, Judge(1, generation: Life + 1));
+        Assert.Equal(SequenceVerdict.Restart, Evaluate(1, generation: Life + 1));
 
         Assert.Equal((Life + 1, 1ul, 1ul), (tracker.Generation, tracker.LastSequence, tracker.LastStatusSequence));
         Assert.Equal(0, tracker.MissingCount);
@@ -105,10 +106,10 @@ public sealed class SequenceTrackerTests
     [Fact]
     public void RestartOfANodeHeldForDead_IsARestart()
     {
-        Judge(40);
+        Evaluate(40);
         tracker.Reset();
 
-        Assert.Equal(SequenceVerdict.Restart, Judge(3, generation: Life + 1, dead: true));
+        Assert.Equal(SequenceVerdict.Restart, Evaluate(3, generation: Life + 1, dead: true));
     }
 
     [Theory]
@@ -116,64 +117,64 @@ public sealed class SequenceTrackerTests
     [InlineData(false)]
     public void PacketOfAnOlderGeneration_IsAReplayAlive_Dead_AndAfterAReset(bool isStatus)
     {
-        Judge(1, generation: Life - 1);
-        Judge(5);
+        Evaluate(1, generation: Life - 1);
+        Evaluate(5);
 
-        Assert.Equal(SequenceVerdict.Replay, Judge(2, isStatus, generation: Life - 1));
-        Assert.Equal(SequenceVerdict.Replay, Judge(2, isStatus, generation: Life - 1, dead: true));
+        Assert.Equal(SequenceVerdict.Replay, Evaluate(2, isStatus, generation: Life - 1));
+        Assert.Equal(SequenceVerdict.Replay, Evaluate(2, isStatus, generation: Life - 1, dead: true));
         tracker.Reset();
-        Assert.Equal(SequenceVerdict.Replay, Judge(6, isStatus, generation: Life - 1));
+        Assert.Equal(SequenceVerdict.Replay, Evaluate(6, isStatus, generation: Life - 1));
         Assert.Equal(Life, tracker.Generation);
     }
 
     [Fact]
     public void OtherMessageOfAHigherGeneration_ChangesNothing()
     {
-        Judge(5);
+        Evaluate(5);
 
-        Assert.Equal(SequenceVerdict.Stale, Judge(6, isStatus: false, generation: Life + 1));
+        Assert.Equal(SequenceVerdict.Stale, Evaluate(6, isStatus: false, generation: Life + 1));
 
         Assert.Equal((Life, 5ul), (tracker.Generation, tracker.LastSequence));
-        Assert.Equal(SequenceVerdict.Accept, Judge(6));
+        Assert.Equal(SequenceVerdict.Accept, Evaluate(6));
     }
 
     [Fact]
     public void DeadNodeInTheSameGeneration_ReturnsByANewerStatusOnly()
     {
-        Judge(39);
-        Judge(40);
-        Judge(41, isStatus: false);
+        Evaluate(39);
+        Evaluate(40);
+        Evaluate(41, isStatus: false);
         tracker.Reset();
 
-        Assert.Equal(SequenceVerdict.Stale, Judge(40, dead: true));
-        Assert.Equal(SequenceVerdict.Stale, Judge(41, dead: true));
-        Assert.Equal(SequenceVerdict.Stale, Judge(42, isStatus: false, dead: true));
-        Assert.Equal(SequenceVerdict.HealedPartition, Judge(90, dead: true));
+        Assert.Equal(SequenceVerdict.Stale, Evaluate(40, dead: true));
+        Assert.Equal(SequenceVerdict.Stale, Evaluate(41, dead: true));
+        Assert.Equal(SequenceVerdict.Stale, Evaluate(42, isStatus: false, dead: true));
+        Assert.Equal(SequenceVerdict.HealedPartition, Evaluate(90, dead: true));
 
         Assert.Equal(0, tracker.MissingCount);
-        Assert.Equal(SequenceVerdict.Accept, Judge(91, isStatus: false));
-        Assert.Equal(SequenceVerdict.Duplicate, Judge(41, isStatus: false));
+        Assert.Equal(SequenceVerdict.Accept, Evaluate(91, isStatus: false));
+        Assert.Equal(SequenceVerdict.Duplicate, Evaluate(41, isStatus: false));
     }
 
     [Fact]
     public void NodeThatWasResetButIsNotHeldForDead_GoesOnWithANewerStatus()
     {
-        Judge(40);
+        Evaluate(40);
         tracker.Reset();
 
-        Assert.Equal(SequenceVerdict.Stale, Judge(40));
-        Assert.Equal(SequenceVerdict.Stale, Judge(41, isStatus: false));
-        Assert.Equal(SequenceVerdict.Accept, Judge(42));
+        Assert.Equal(SequenceVerdict.Stale, Evaluate(40));
+        Assert.Equal(SequenceVerdict.Stale, Evaluate(41, isStatus: false));
+        Assert.Equal(SequenceVerdict.Accept, Evaluate(42));
     }
 
     [Fact]
     public void OldNumber_IsADuplicateWithinTheWindowAndStaleBeyond()
     {
-        Judge(1);
-        for (var sequence = 2ul; sequence <= 300; sequence++) Judge(sequence);
+        Evaluate(1);
+        for (var sequence = 2ul; sequence <= 300; sequence++) Evaluate(sequence);
 
-        Assert.Equal(SequenceVerdict.Duplicate, Judge(51));
-        Assert.Equal(SequenceVerdict.Stale, Judge(50));
+        Assert.Equal(SequenceVerdict.Duplicate, Evaluate(51));
+        Assert.Equal(SequenceVerdict.Stale, Evaluate(50));
     }
 
     [Theory]
@@ -183,18 +184,18 @@ public sealed class SequenceTrackerTests
     [InlineData(Life, 0ul, false)]
     public void GenerationOrSequenceZero_IsNeverAccepted(uint generation, ulong sequence, bool isStatus)
     {
-        Assert.False(Judge(sequence, isStatus, generation).IsAccepted());
-        Judge(5);
-        Assert.False(Judge(sequence, isStatus, generation).IsAccepted());
+        Assert.False(Evaluate(sequence, isStatus, generation).IsAccepted());
+        Evaluate(5);
+        Assert.False(Evaluate(sequence, isStatus, generation).IsAccepted());
     }
 
     [Fact]
     public void RecoveredStatus_DoesNotMakeTheNewestStatusOlder()
     {
-        Judge(1);
-        Judge(3, lost: 1);
+        Evaluate(1);
+        Evaluate(3, lost: 1);
 
-        Assert.Equal(SequenceVerdict.Recovered, Judge(2));
+        Assert.Equal(SequenceVerdict.Recovered, Evaluate(2));
 
         Assert.Equal(3ul, tracker.LastStatusSequence);
     }
@@ -228,7 +229,7 @@ public sealed class SequenceTrackerTests
         Assert.InRange(handled.Count, 10_000, 20_000);
     }
 
-    private SequenceVerdict Judge(
+    private SequenceVerdict Evaluate(
         ulong sequence, bool isStatus = true, uint generation = Life, bool dead = false, int lost = 0)
     {
         var before = (tracker.Generation, tracker.LastSequence, tracker.LastStatusSequence, tracker.MissingCount);

@@ -13,7 +13,7 @@ public sealed class SteadyStateTests
 
     [Theory]
     [MemberData(nameof(Methods))]
-    public void HeartbeatsWrittenSignedKeptVerifiedReadAndJudged_AllocateNothing(AuthenticationMethod method)
+    public void HeartbeatsWrittenSignedKeptVerifiedReadAndEvaluated_AllocateNothing(AuthenticationMethod method)
     {
         var keys = WireText.Keys(method, "HeartbeatLabKey");
         var node = new Node(keys);

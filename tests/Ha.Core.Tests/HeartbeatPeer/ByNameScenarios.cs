@@ -7,7 +7,7 @@ namespace Ha.Core.Tests.HeartbeatPeer;
 /// <summary><c>auto_failback legacy</c>: groups are asked for by name.</summary>
 public sealed class ByNameScenarios
 {
-    private readonly SharingScenario story = new(isByName: true) 
+    private readonly SharingScenario scenario = new(isByName: true) 
     {
         OwnGroups = ["10.0.0.1", "10.0.0.2"], TheirGroups = ["10.0.0.9"],
     };
@@ -15,95 +15,95 @@ public sealed class ByNameScenarios
     [Fact]
     public void ThisNodeJoins_ItTakesItsGroupsWhenEachHasBeenGivenUp()
     {
-        story.Advance();
-        Assert.Equal("Requests 10.0.0.1, Requests 10.0.0.2", story.Said);
+        scenario.Advance();
+        Assert.Equal("Requests 10.0.0.1, Requests 10.0.0.2", scenario.Said);
 
-        story.Hear(new ResourceMessage(Grants, None) { Group = "10.0.0.2" });
-        Assert.False(story.Sharing.MayDecide);
-        story.Hear(new ResourceMessage(Grants, None) { Group = "10.0.0.1" });
+        scenario.Receive(new ResourceMessage(Grants, None) { Group = "10.0.0.2" });
+        Assert.False(scenario.Sharing.MayDecide);
+        scenario.Receive(new ResourceMessage(Grants, None) { Group = "10.0.0.1" });
 
-        Assert.True(story.Sharing.MayDecide);
-        Assert.Equal((Local, Foreign), (story.Sharing.Ours, story.Sharing.Theirs));
-        Assert.Equal("", story.Said);
+        Assert.True(scenario.Sharing.MayDecide);
+        Assert.Equal((Local, Foreign), (scenario.Sharing.Ours, scenario.Sharing.Theirs));
+        Assert.Equal("", scenario.Said);
     }
 
     [Fact]
     public void HeartbeatJoins_ItGetsItsGroupsWhenTheyHaveStoppedHere()
     {
-        story.Sharing.PeerGone();
-        story.Running = All;
-        story.Advance();
+        scenario.Sharing.PeerGone();
+        scenario.Running = All;
+        scenario.Advance();
 
-        story.Hear(new ResourceMessage(Requests, None) { Group = "10.0.0.9" });
-        Assert.Equal(Local, story.Sharing.Ours);
-        Assert.Equal("", story.Said);
-        story.Obey();
+        scenario.Receive(new ResourceMessage(Requests, None) { Group = "10.0.0.9" });
+        Assert.Equal(Local, scenario.Sharing.Ours);
+        Assert.Equal("", scenario.Said);
+        scenario.Obey();
 
-        Assert.Equal("Grants 10.0.0.9", story.Said);
+        Assert.Equal("Grants 10.0.0.9", scenario.Said);
     }
 
     [Fact]
     public void HeartbeatHeldThisNodeForDead_ItKeepsAllUntilItIsAsked()
     {
-        story.Sharing.PeerGone();
-        story.Running = All;
-        story.Advance();
+        scenario.Sharing.PeerGone();
+        scenario.Running = All;
+        scenario.Advance();
 
-        story.Sharing.Contest();
-        story.Obey();
-        Assert.Equal(None, story.Sharing.Ours);
-        story.Advance(1);
+        scenario.Sharing.Contest();
+        scenario.Obey();
+        Assert.Equal(None, scenario.Sharing.Ours);
+        scenario.Advance(1);
 
-        Assert.Equal("Requests 10.0.0.1, Requests 10.0.0.2", story.Said);
+        Assert.Equal("Requests 10.0.0.1, Requests 10.0.0.2", scenario.Said);
     }
 
     [Fact]
     public void QuestionOfTheHeartbeatIsLost_ItGetsItsGroupsAllTheSame()
     {
-        story.Sharing.PeerGone();
-        story.Running = All;
-        story.Advance();
-        story.Advance(9);
-        Assert.Equal(All, story.Sharing.Ours);
+        scenario.Sharing.PeerGone();
+        scenario.Running = All;
+        scenario.Advance();
+        scenario.Advance(9);
+        Assert.Equal(All, scenario.Sharing.Ours);
 
-        story.Advance(1);
-        Assert.Equal("", story.Said);
-        story.Obey();
+        scenario.Advance(1);
+        Assert.Equal("", scenario.Said);
+        scenario.Obey();
 
-        Assert.Equal("Grants 10.0.0.9", story.Said);
-        Assert.Equal((Local, Foreign), (story.Sharing.Ours, story.Sharing.Theirs));
-        story.Advance(60);
-        Assert.Equal("", story.Said);
+        Assert.Equal("Grants 10.0.0.9", scenario.Said);
+        Assert.Equal((Local, Foreign), (scenario.Sharing.Ours, scenario.Sharing.Theirs));
+        scenario.Advance(60);
+        Assert.Equal("", scenario.Said);
     }
 
     [Fact]
     public void HeartbeatWasKilledAndIsBack_ItsMachineHasKeptTheAddressesOfBoth_EachGetsItsOwn()
     {
-        story.Sharing.PeerGone();
-        story.Advance();
-        Assert.Equal("Requests 10.0.0.1, Requests 10.0.0.2", story.Said);
+        scenario.Sharing.PeerGone();
+        scenario.Advance();
+        Assert.Equal("Requests 10.0.0.1, Requests 10.0.0.2", scenario.Said);
 
-        story.Advance(10);
+        scenario.Advance(10);
 
-        Assert.Contains("Grants 10.0.0.9", story.Said, StringComparison.Ordinal);
-        Assert.Equal((Local, Foreign), (story.Sharing.Ours, story.Sharing.Theirs));
+        Assert.Contains("Grants 10.0.0.9", scenario.Said, StringComparison.Ordinal);
+        Assert.Equal((Local, Foreign), (scenario.Sharing.Ours, scenario.Sharing.Theirs));
     }
 
     [Fact]
     public void HeartbeatNeverStartedWhatItWasGiven_ItIsGivenItAgain()
     {
-        story.Advance();
-        story.Hear(new ResourceMessage(Grants, None) { Group = "10.0.0.1" });
-        story.Hear(new ResourceMessage(Grants, None) { Group = "10.0.0.2" });
-        story.Obey();
-        story.Advance(10);
-        Assert.Contains("Grants 10.0.0.9", story.Said, StringComparison.Ordinal);
+        scenario.Advance();
+        scenario.Receive(new ResourceMessage(Grants, None) { Group = "10.0.0.1" });
+        scenario.Receive(new ResourceMessage(Grants, None) { Group = "10.0.0.2" });
+        scenario.Obey();
+        scenario.Advance(10);
+        Assert.Contains("Grants 10.0.0.9", scenario.Said, StringComparison.Ordinal);
 
-        story.Unserved = Foreign;
-        story.Advance(1);
-        Assert.Equal("", story.Said);
-        story.Advance(10);
+        scenario.Unserved = Foreign;
+        scenario.Advance(1);
+        Assert.Equal("", scenario.Said);
+        scenario.Advance(10);
 
-        Assert.Equal("Grants 10.0.0.9", story.Said);
+        Assert.Equal("Grants 10.0.0.9", scenario.Said);
     }
 }

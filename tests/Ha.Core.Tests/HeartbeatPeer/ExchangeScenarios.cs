@@ -8,122 +8,122 @@ namespace Ha.Core.Tests.HeartbeatPeer;
 /// <summary>Standby and takeover between this node and a Heartbeat, in both directions.</summary>
 public sealed class ExchangeScenarios
 {
-    private readonly SharingScenario story = new();
+    private readonly SharingScenario scenario = new();
 
     public ExchangeScenarios()
     {
-        story.Advance();
-        story.Holds(Local, isStable: true);
-        story.Obey();
-        _ = story.Said;
+        scenario.Advance();
+        scenario.Holds(Local, isStable: true);
+        scenario.Obey();
+        _ = scenario.Said;
     }
 
     [Fact]
     public void HeartbeatGoesStandby_ItsGroupsStartHere_AndItLearnsWhenTheyRun()
     {
-        story.Hear(Offers, All);
-        Assert.Equal("Accepts All", story.Said);
-        story.Hear(new ResourceMessage(Holds, None) { IsFull = true, IsStable = false, IsStandby = true });
-        Assert.Equal(Local, story.Sharing.Ours);
+        scenario.Receive(Offers, All);
+        Assert.Equal("Accepts All", scenario.Said);
+        scenario.Receive(new ResourceMessage(Holds, None) { IsFull = true, IsStable = false, IsStandby = true });
+        Assert.Equal(Local, scenario.Sharing.Ours);
 
-        story.Hear(Done, All);
-        Assert.Equal(All, story.Sharing.Ours);
-        Assert.Equal("", story.Said);
-        story.Obey();
+        scenario.Receive(Done, All);
+        Assert.Equal(All, scenario.Sharing.Ours);
+        Assert.Equal("", scenario.Said);
+        scenario.Obey();
 
-        Assert.Equal("Done All, Holds All stable", story.Said);
-        story.Holds(None, isStable: true);
-        Assert.True(story.Sharing.IsAtRest);
+        Assert.Equal("Done All, Holds All stable", scenario.Said);
+        scenario.Holds(None, isStable: true);
+        Assert.True(scenario.Sharing.IsAtRest);
     }
 
     [Fact]
     public void HeartbeatDemandsEverything_ItIsOffered()
     {
-        story.Hear(Demands, Foreign);
+        scenario.Receive(Demands, Foreign);
 
-        Assert.Equal("Offers Local", story.Said);
+        Assert.Equal("Offers Local", scenario.Said);
     }
 
     [Fact]
     public void OperatorGivesGroups_TheOperationEndsWhenHeartbeatHasThem()
     {
-        story.Sharing.Give(All, "op");
-        story.Advance();
-        Assert.Equal("Offers All", story.Said);
-        story.Hear(Accepts, All);
-        Assert.True(story.Sharing.IsInProgress("op"));
-        story.Obey();
-        Assert.Equal("Holds None unstable standby, Done All", story.Said);
+        scenario.Sharing.Give(All, "op");
+        scenario.Advance();
+        Assert.Equal("Offers All", scenario.Said);
+        scenario.Receive(Accepts, All);
+        Assert.True(scenario.Sharing.IsInProgress("op"));
+        scenario.Obey();
+        Assert.Equal("Holds None unstable standby, Done All", scenario.Said);
 
         // The second leaves before the first (docs/wire-format.md).
-        story.Holds(All, isStable: true);
-        story.Hear(Done, All);
+        scenario.Holds(All, isStable: true);
+        scenario.Receive(Done, All);
 
-        Assert.Equal(new HandoverResult("op", null), story.End);
-        Assert.Equal((None, All), (story.Sharing.Ours, story.Sharing.Theirs));
+        Assert.Equal(new HandoverResult("op", null), scenario.End);
+        Assert.Equal((None, All), (scenario.Sharing.Ours, scenario.Sharing.Theirs));
     }
 
     [Fact]
     public void OperatorTakesGroups_TheOperationEndsWhenTheyRunHere()
     {
-        story.Sharing.Take(Foreign, "op");
-        story.Advance();
-        Assert.Equal("Demands Foreign", story.Said);
-        story.Hear(Offers, Local);
-        story.Hear(Done, Local);
-        Assert.Null(story.End);
+        scenario.Sharing.Take(Foreign, "op");
+        scenario.Advance();
+        Assert.Equal("Demands Foreign", scenario.Said);
+        scenario.Receive(Offers, Local);
+        scenario.Receive(Done, Local);
+        Assert.Null(scenario.End);
 
-        story.Obey();
+        scenario.Obey();
 
-        Assert.Equal(new HandoverResult("op", null), story.End);
-        Assert.Equal(All, story.Sharing.Ours);
+        Assert.Equal(new HandoverResult("op", null), scenario.End);
+        Assert.Equal(All, scenario.Sharing.Ours);
     }
 
     [Fact]
     public void HeartbeatDoesNotRespond_TheOperationFailsAndNothingHasMoved()
     {
-        story.Sharing.Give(All, "op");
+        scenario.Sharing.Give(All, "op");
 
-        story.Advance(10);
+        scenario.Advance(10);
 
-        Assert.Equal(HandoverMessages.HandoverTimedOut("s1").Text, story.End?.Problem);
-        Assert.Equal(Local, story.Sharing.Ours);
+        Assert.Equal(HandoverMessages.HandoverTimedOut("s1").Text, scenario.End?.Problem);
+        Assert.Equal(Local, scenario.Sharing.Ours);
     }
 
     [Fact]
     public void GroupsDoNotStopHere_ThePeerDoesNotGetThem()
     {
-        story.Sharing.Give(Local, "op");
-        story.Advance();
-        story.Hear(Accepts, Local);
+        scenario.Sharing.Give(Local, "op");
+        scenario.Advance();
+        scenario.Receive(Accepts, Local);
 
-        story.Advance(150);
+        scenario.Advance(150);
 
-        Assert.Equal(Local, story.Sharing.Ours);
+        Assert.Equal(Local, scenario.Sharing.Ours);
         Assert.Equal(
-            HandoverMessages.HandoverStopFailed(HandoverMessages.HandoverSetLocal()).Text, story.End?.Problem);
-        Assert.DoesNotContain("Done", story.Said, StringComparison.Ordinal);
+            HandoverMessages.HandoverStopFailed(HandoverMessages.HandoverSetLocal()).Text, scenario.End?.Problem);
+        Assert.DoesNotContain("Done", scenario.Said, StringComparison.Ordinal);
     }
 
     [Fact]
     public void BothOfferAtTheSameTime_ThisNodeWithdrawsItsOffer()
     {
-        story.Sharing.Give(All, "op");
-        story.Advance();
+        scenario.Sharing.Give(All, "op");
+        scenario.Advance();
 
-        story.Hear(Offers, All);
+        scenario.Receive(Offers, All);
 
-        Assert.Equal("Offers All, Accepts All", story.Said);
-        Assert.NotNull(story.End?.Problem);
+        Assert.Equal("Offers All, Accepts All", scenario.Said);
+        Assert.NotNull(scenario.End?.Problem);
     }
 
     [Fact]
     public void HeartbeatDiesWhileItGives_EverythingBelongsHere()
     {
-        story.Hear(Offers, All);
+        scenario.Receive(Offers, All);
 
-        story.Sharing.PeerGone();
+        scenario.Sharing.PeerGone();
 
-        Assert.Equal(All, story.Sharing.Ours);
+        Assert.Equal(All, scenario.Sharing.Ours);
     }
 }

@@ -17,14 +17,14 @@ internal sealed class FakeHeartbeat
     private readonly MessageDecoder decoder;
     private uint generation = 50;
     private ulong sequence;
-    private int life;
+    private int incarnation;
 
     public FakeHeartbeat(ScenarioCluster cluster)
     {
         this.cluster = cluster;
         encoder = new MessageEncoder(cluster["s1"].Keys, innerAuth: true);
         decoder = new MessageDecoder(cluster["s1"].Keys);
-        cluster.Overhears = Hear;
+        cluster.Overhears = Receive;
     }
 
     /// <summary>What s1 said of resources, oldest first.</summary>
@@ -38,10 +38,10 @@ internal sealed class FakeHeartbeat
     public void Start(string status = "active")
     {
         (generation, sequence, Status) = (generation + 1, 0, status);
-        Beat(++life);
+        Beat(++incarnation);
     }
 
-    public void Die() => life++;
+    public void Die() => incarnation++;
 
     public void Says(ResourceMessage message) => Send(message.Type, message.WriteTo);
 
@@ -52,7 +52,7 @@ internal sealed class FakeHeartbeat
 
     private void Beat(int begun)
     {
-        if (begun != life) return;
+        if (begun != incarnation) return;
         Send(MessageTypes.Status, to =>
         {
             to.Add(FieldNames.Status, Status);
@@ -75,10 +75,10 @@ internal sealed class FakeHeartbeat
         cluster.At(cluster.Now + TimeSpan.FromMilliseconds(1), () => cluster["s1"].Receive(datagram));
     }
 
-    private void Hear(string from, byte[] datagram)
+    private void Receive(string from, byte[] datagram)
     {
         if (decoder.TryDecode(datagram, out var message) != DecodeResult.Ok) return;
-        if (ResourceMessage.TryRead(message, out var said)) Heard.Add(said with { Sequence = 0 });
+        if (ResourceMessage.TryRead(message, out var output)) Heard.Add(output with { Sequence = 0 });
         if (message.Type.SequenceEqual(MessageTypes.ShutdownDone)
             && message.TryGetHex(FieldNames.Sequence, out var number)) GoodByes.Add(number);
     }

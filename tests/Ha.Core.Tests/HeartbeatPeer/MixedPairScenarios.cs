@@ -203,7 +203,7 @@ public sealed class MixedPairScenarios
     }
 
     [Fact]
-    public void ThisNodeIsStopped_HeartbeatHearsItStepByStep()
+    public void ThisNodeIsStopped_HeartbeatReceivesItStepByStep()
     {
         Serve();
 

@@ -8,7 +8,7 @@ namespace Ha.Core.Tests.HeartbeatPeer;
 /// <summary>This node and a Heartbeat named s1 in virtual time; what it says is written down as short words.</summary>
 internal sealed class SharingScenario(bool isByName = false)
 {
-    private readonly List<string> said = [];
+    private readonly List<string> output = [];
     private ulong sequence;
 
     public ResourceSharing Sharing { get; } = new("s1", TimeSpan.FromSeconds(2)) { IsByName = isByName };
@@ -42,8 +42,8 @@ internal sealed class SharingScenario(bool isByName = false)
     {
         get
         {
-            var all = string.Join(", ", said);
-            said.Clear();
+            var all = string.Join(", ", output);
+            output.Clear();
             return all;
         }
     }
@@ -53,11 +53,11 @@ internal sealed class SharingScenario(bool isByName = false)
         Now += TimeSpan.FromSeconds(seconds);
         Sharing.Advance(new SharingSituation
         {
-            Now = Now, PeerLife = Life, PeerIsActive = PeerIsActive, Running = Running, Complete = Running,
+            Now = Now, PeerGeneration = Life, PeerIsActive = PeerIsActive, Running = Running, Complete = Running,
             MayTake = MayTake, FailsBack = FailsBack, Unserved = Unserved, OwnGroups = OwnGroups,
             TheirGroups = TheirGroups,
         });
-        while (Sharing.TryTakeMessage(out var message)) said.Add(Describe(message));
+        while (Sharing.TryTakeMessage(out var message)) output.Add(Describe(message));
         while (Sharing.TryTakeWarning(out var note)) Notes.Add(note);
         if (Sharing.TryTakeResult(out var end)) End = end;
     }
@@ -69,13 +69,13 @@ internal sealed class SharingScenario(bool isByName = false)
         Advance();
     }
 
-    public void Hear(ResourceMessageKind kind, HeldSets sets = HeldSets.None) =>
-        Hear(new ResourceMessage(kind, sets));
+    public void Receive(ResourceMessageKind kind, HeldSets sets = HeldSets.None) =>
+        Receive(new ResourceMessage(kind, sets));
 
     public void Holds(HeldSets sets, bool isStable) =>
-        Hear(new ResourceMessage(ResourceMessageKind.Holds, sets) { IsFull = true, IsStable = isStable });
+        Receive(new ResourceMessage(ResourceMessageKind.Holds, sets) { IsFull = true, IsStable = isStable });
 
-    public void Hear(ResourceMessage message)
+    public void Receive(ResourceMessage message)
     {
         Sharing.Receive(message with { Sequence = message.Sequence == 0 ? ++sequence : message.Sequence });
         Advance();

@@ -8,94 +8,94 @@ namespace Ha.Core.Tests.HeartbeatPeer;
 /// <summary>Who holds what beside a Heartbeat: joining, dying, stopping, and what both or neither hold.</summary>
 public sealed class SharingScenarios
 {
-    private readonly SharingScenario story = new();
+    private readonly SharingScenario scenario = new();
 
     [Fact]
     public void BothStart_EachTakesItsOwnGroups_WithoutTheTenSecondsOfTwoHeartbeats()
     {
-        story.PeerIsActive = false;
-        story.Advance();
-        Assert.False(story.Sharing.MayDecide);
+        scenario.PeerIsActive = false;
+        scenario.Advance();
+        Assert.False(scenario.Sharing.MayDecide);
 
-        story.PeerIsActive = true;
-        story.Advance();
-        story.Hear(Starting);
-        Assert.Equal("Holds None stable", story.Said);
-        story.Holds(Local, isStable: true);
+        scenario.PeerIsActive = true;
+        scenario.Advance();
+        scenario.Receive(Starting);
+        Assert.Equal("Holds None stable", scenario.Said);
+        scenario.Holds(Local, isStable: true);
 
-        Assert.True(story.Sharing.MayDecide);
-        Assert.Equal((Local, Foreign), (story.Sharing.Ours, story.Sharing.Theirs));
-        Assert.Contains("Holds Local stable", story.Said, StringComparison.Ordinal);
+        Assert.True(scenario.Sharing.MayDecide);
+        Assert.Equal((Local, Foreign), (scenario.Sharing.Ours, scenario.Sharing.Theirs));
+        Assert.Contains("Holds Local stable", scenario.Said, StringComparison.Ordinal);
     }
 
     [Fact]
     public void HeartbeatHadAskedBeforeThisNodeListened_ItNeedNotWaitEither()
     {
-        story.Advance();
-        Assert.Equal("Starting None", story.Said);
+        scenario.Advance();
+        Assert.Equal("Starting None", scenario.Said);
 
-        story.Holds(None, isStable: false);
+        scenario.Holds(None, isStable: false);
 
-        Assert.Equal("Holds None stable", story.Said);
+        Assert.Equal("Holds None stable", scenario.Said);
     }
 
     [Fact]
     public void PeerStartsAndDoesNotBecomeActive_OwnGroupsAreTakenAfterTenSeconds()
     {
-        story.PeerIsActive = false;
-        story.Advance();
-        story.Advance(9.9);
-        Assert.False(story.Sharing.MayDecide);
+        scenario.PeerIsActive = false;
+        scenario.Advance();
+        scenario.Advance(9.9);
+        Assert.False(scenario.Sharing.MayDecide);
 
-        story.Advance(0.1);
+        scenario.Advance(0.1);
 
-        Assert.Equal(Local, story.Sharing.Ours);
+        Assert.Equal(Local, scenario.Sharing.Ours);
     }
 
     [Fact]
     public void HeartbeatHoldsAllWhenThisNodeStarts_ItIsAsked_AndNothingIsTaken()
     {
-        story.Advance();
-        Assert.Equal("Starting None", story.Said);
+        scenario.Advance();
+        Assert.Equal("Starting None", scenario.Said);
 
-        story.Holds(All, isStable: true);
+        scenario.Holds(All, isStable: true);
 
-        Assert.True(story.Sharing.MayDecide);
-        Assert.Equal((None, All), (story.Sharing.Ours, story.Sharing.Theirs));
+        Assert.True(scenario.Sharing.MayDecide);
+        Assert.Equal((None, All), (scenario.Sharing.Ours, scenario.Sharing.Theirs));
     }
 
     [Fact]
     public void ActiveHeartbeatSaysNothing_NothingIsTaken()
     {
-        story.Advance();
+        scenario.Advance();
 
-        for (var second = 0; second < 60; second++) story.Advance(1);
+        for (var second = 0; second < 60; second++) scenario.Advance(1);
 
-        Assert.False(story.Sharing.MayDecide);
-        Assert.True(story.Sharing.IsUnanswered);
+        Assert.False(scenario.Sharing.MayDecide);
+        Assert.True(scenario.Sharing.IsUnanswered);
     }
 
     [Fact]
     public void AgentIsBackBeforeItWasMissed_WhatRunsHereGoesOn()
     {
-        story.Running = All;
-        story.Advance();
+        scenario.Running = All;
+        scenario.Advance();
 
-        story.Holds(None, isStable: true);
+        scenario.Holds(None, isStable: true);
 
-        Assert.Equal(All, story.Sharing.Ours);
+        Assert.Equal(All, scenario.Sharing.Ours);
     }
 
     [Fact]
     public void AgentIsBackAfterHeartbeatHasTakenOver_ThisNodeYields()
     {
-        story.Running = All;
-        story.Advance();
+        scenario.Running = All;
+        scenario.Advance();
 
-        story.Holds(All, isStable: true);
+        scenario.Holds(All, isStable: true);
 
-        Assert.Equal(None, story.Sharing.Ours);
-        Assert.True(Assert.Single(story.Notes).Is(nameof(HandoverMessages.HandoverConflict)));
+        Assert.Equal(None, scenario.Sharing.Ours);
+        Assert.True(Assert.Single(scenario.Notes).Is(nameof(HandoverMessages.HandoverConflict)));
     }
 
     [Fact]
@@ -103,9 +103,9 @@ public sealed class SharingScenarios
     {
         Settle();
 
-        story.Hear(new ResourceMessage(Holds, Foreign));
+        scenario.Receive(new ResourceMessage(Holds, Foreign));
 
-        Assert.Equal((None, All), (story.Sharing.Ours, story.Sharing.Theirs));
+        Assert.Equal((None, All), (scenario.Sharing.Ours, scenario.Sharing.Theirs));
     }
 
     [Fact]
@@ -113,84 +113,84 @@ public sealed class SharingScenarios
     {
         Settle();
 
-        story.Sharing.PeerGone();
+        scenario.Sharing.PeerGone();
 
-        Assert.Equal((All, None), (story.Sharing.Ours, story.Sharing.Theirs));
+        Assert.Equal((All, None), (scenario.Sharing.Ours, scenario.Sharing.Theirs));
     }
 
     [Fact]
     public void HeartbeatReturns_AutoFailbackOn_ItsGroupsAreOffered()
     {
         Settle();
-        story.Sharing.PeerGone();
-        story.Obey();
-        story.FailsBack = true;
+        scenario.Sharing.PeerGone();
+        scenario.Obey();
+        scenario.FailsBack = true;
         Return();
-        Assert.Equal("Holds All stable, Holds All stable, Offers Foreign", story.Said);
+        Assert.Equal("Holds All stable, Holds All stable, Offers Foreign", scenario.Said);
 
-        story.Hear(Accepts, Foreign);
-        Assert.Equal("Holds Local unstable standby", story.Said);
-        Assert.Equal(Local, story.Sharing.Ours);
-        story.Obey();
-        Assert.Equal("Done Foreign", story.Said);
-        story.Holds(Local, isStable: true);
-        story.Hear(Done, Foreign);
+        scenario.Receive(Accepts, Foreign);
+        Assert.Equal("Holds Local unstable standby", scenario.Said);
+        Assert.Equal(Local, scenario.Sharing.Ours);
+        scenario.Obey();
+        Assert.Equal("Done Foreign", scenario.Said);
+        scenario.Holds(Local, isStable: true);
+        scenario.Receive(Done, Foreign);
 
-        Assert.Equal((Local, Foreign), (story.Sharing.Ours, story.Sharing.Theirs));
-        story.Advance(60);
-        Assert.DoesNotContain("Offers", story.Said, StringComparison.Ordinal);
+        Assert.Equal((Local, Foreign), (scenario.Sharing.Ours, scenario.Sharing.Theirs));
+        scenario.Advance(60);
+        Assert.DoesNotContain("Offers", scenario.Said, StringComparison.Ordinal);
     }
 
     [Fact]
     public void HeartbeatReturnsToANodeInStandby_ItNeedNotWaitForGroupsThatRunNowhere()
     {
         Settle();
-        story.Sharing.PeerGone();
-        (story.MayTake, story.Running) = (false, None);
+        scenario.Sharing.PeerGone();
+        (scenario.MayTake, scenario.Running) = (false, None);
 
         Return();
 
-        Assert.Equal(None, story.Sharing.Ours);
-        Assert.Contains("Holds None stable", story.Said, StringComparison.Ordinal);
+        Assert.Equal(None, scenario.Sharing.Ours);
+        Assert.Contains("Holds None stable", scenario.Said, StringComparison.Ordinal);
     }
 
     [Fact]
     public void HeartbeatReturns_AutoFailbackOff_EverythingStays()
     {
         Settle();
-        story.Sharing.PeerGone();
-        story.Obey();
+        scenario.Sharing.PeerGone();
+        scenario.Obey();
         Return();
 
-        story.Advance(60);
+        scenario.Advance(60);
 
-        Assert.Equal(All, story.Sharing.Ours);
+        Assert.Equal(All, scenario.Sharing.Ours);
     }
 
     [Fact]
     public void HeartbeatMachineThatHeldAllRestartsWithoutBeingMissed_NobodysGroupsAreTaken()
     {
-        story.Advance();
-        story.Holds(All, isStable: true);
+        scenario.Advance();
+        scenario.Holds(All, isStable: true);
 
         Return();
 
-        Assert.Equal(Local, story.Sharing.Ours);
-        story.Holds(None, isStable: true);
-        story.Advance(0.1);
-        story.Advance(2);
-        Assert.Equal(All, story.Sharing.Ours);
+        Assert.Equal(Local, scenario.Sharing.Ours);
+        scenario.Holds(None, isStable: true);
+        scenario.Advance(0.1);
+        scenario.Advance(2);
+        Assert.Equal(All, scenario.Sharing.Ours);
     }
 
     [Fact]
     public void HeartbeatIsStopped_NothingIsTakenBeforeItHasGivenUp()
     {
         Settle();
-        story.Hear(new ResourceMessage(Holds, None) { IsFull = true, IsStable = false, IsShutdown = true });
+        scenario.Receive(new ResourceMessage(Holds, None) { IsFull = true, IsStable = false, IsShutdown = true });
 
-        story.Advance(60);
+        scenario.Advance(60);
 
-        Assert.Equal((Local, Foreign), (story.Sharing.Ours, story.Sharing.Theirs));
+        Assert.Equal((Local, Foreign), (scenario.Sharing.Ours, scenario.Sharing.Theirs));
     }
 
     [Fact]
@@ -198,84 +198,84 @@ public sealed class SharingScenarios
     {
         Settle();
 
-        story.Sharing.Leave();
-        story.Advance();
+        scenario.Sharing.Leave();
+        scenario.Advance();
 
-        Assert.Equal("Holds None unstable shutdown", story.Said);
-        story.Holds(All, isStable: true);
-        Assert.Equal("", story.Said);
+        Assert.Equal("Holds None unstable shutdown", scenario.Said);
+        scenario.Holds(All, isStable: true);
+        Assert.Equal("", scenario.Said);
     }
 
     [Fact]
     public void StatementThatWasLostAndSentAgain_DoesNotUndoANewerOne()
     {
         Settle();
-        story.Holds(None, isStable: true);
+        scenario.Holds(None, isStable: true);
 
-        story.Hear(new ResourceMessage(Holds, All) { IsFull = true, IsStable = true, Sequence = 1 });
+        scenario.Receive(new ResourceMessage(Holds, All) { IsFull = true, IsStable = true, Sequence = 1 });
 
-        Assert.Equal(None, story.Sharing.Theirs);
+        Assert.Equal(None, scenario.Sharing.Theirs);
     }
 
     [Fact]
     public void HeartbeatHoldsGroupsThatItNeverStarted_AStartIsRequested_AndAgainLater()
     {
         Settle();
-        story.Unserved = Foreign;
-        story.Advance();
-        story.Advance(9);
-        Assert.Equal("", story.Said);
+        scenario.Unserved = Foreign;
+        scenario.Advance();
+        scenario.Advance(9);
+        Assert.Equal("", scenario.Said);
 
-        story.Advance(1);
-        Assert.Equal("Offers Foreign", story.Said);
-        story.Hear(Accepts, Foreign.FromTheOtherSide());
+        scenario.Advance(1);
+        Assert.Equal("Offers Foreign", scenario.Said);
+        scenario.Receive(Accepts, Foreign.FromTheOtherSide());
 
-        Assert.Equal("Holds Local unstable standby, Done Foreign", story.Said);
-        Assert.Equal(Local, story.Sharing.Ours);
-        story.Holds(Local, isStable: true);
-        _ = story.Said;
-        story.Advance(8);
-        Assert.Equal("", story.Said);
-        story.Advance(12);
-        Assert.Equal("Offers Foreign", story.Said);
+        Assert.Equal("Holds Local unstable standby, Done Foreign", scenario.Said);
+        Assert.Equal(Local, scenario.Sharing.Ours);
+        scenario.Holds(Local, isStable: true);
+        _ = scenario.Said;
+        scenario.Advance(8);
+        Assert.Equal("", scenario.Said);
+        scenario.Advance(12);
+        Assert.Equal("Offers Foreign", scenario.Said);
     }
 
     [Fact]
     public void HeartbeatsAddressRespondsAgain_NothingIsRequested()
     {
         Settle();
-        story.Unserved = Foreign;
-        story.Advance();
-        story.Advance(9);
-        story.Unserved = None;
-        story.Advance();
-        story.Unserved = Foreign;
-        story.Advance();
+        scenario.Unserved = Foreign;
+        scenario.Advance();
+        scenario.Advance(9);
+        scenario.Unserved = None;
+        scenario.Advance();
+        scenario.Unserved = Foreign;
+        scenario.Advance();
 
-        story.Advance(9);
+        scenario.Advance(9);
 
-        Assert.Equal("", story.Said);
+        Assert.Equal("", scenario.Said);
     }
 
     private void Settle()
     {
-        story.Advance();
-        story.Holds(Local, isStable: true);
-        story.Obey();
-        Assert.Equal((Local, Foreign), (story.Sharing.Ours, story.Sharing.Theirs));
-        _ = story.Said;
+        scenario.Advance();
+        scenario.Holds(Local, isStable: true);
+        scenario.Obey();
+        Assert.Equal((Local, Foreign), (scenario.Sharing.Ours, scenario.Sharing.Theirs));
+        _ = scenario.Said;
     }
 
     // A new life: it starts, asks, and finds its groups taken or not.
     private void Return()
     {
-        _ = story.Said;
-        story.Life++;
-        story.PeerIsActive = false;
-        story.Advance(1);
-        story.PeerIsActive = true;
-        story.Advance();
-        story.Hear(Starting);
-        story.Holds(None, isStable: true);
+        _ = scenario.Said;
+        scenario.Life++;
+        scenario.PeerIsActive = false;
+        scenario.Advance(1);
+        scenario.PeerIsActive = true;
+        scenario.Advance();
+        scenario.Receive(Starting);
+        scenario.Holds(None, isStable: true);
     }
 }

@@ -203,15 +203,16 @@ public sealed class NodeFailureIncidentTests
             }
 
             tracked.Run(20);
-            var story = $"seed {seed}: {string.Join(", ", faults)}\n{tracked}";
+            var scenario = $"seed {seed}: {string.Join(", ", faults)}\n{tracked}";
             var incidents = tracked["s1"].State.Incidents;
-            Assert.True(incidents.All(static incident => incident.IsClosed), story);
+            Assert.True(incidents.All(static incident => incident.IsClosed), scenario);
             Assert.True(tracked.Cluster.Names.All(node => tracked[node].State.Incidents.Select(Version)
-                .SequenceEqual(incidents.Select(Version))), story);
-            Assert.True(Math.Abs(incidents.Sum(Seconds) - Seconds(tracked)) < 3, story);
+                .SequenceEqual(incidents.Select(Version))), scenario);
+            Assert.True(Math.Abs(incidents.Sum(Seconds) - Seconds(tracked)) < 3, scenario);
             Assert.True(tracked.ClientOutages.Where(static outage => (outage.To - outage.From).TotalSeconds > 5)
                 .All(outage => incidents.Count(incident => incident.Kind == IncidentKind.Failure
-                    && incident.Outages.Any(known => known.From < outage.To && known.To > outage.From)) == 1), story);
+                    && incident.Outages.Any(known => known.From < outage.To && known.To > outage.From)) == 1),
+                    scenario);
         }
 
         static (string, long) Version(Incident incident) => (incident.Id, incident.Revision);

@@ -123,7 +123,7 @@ internal sealed class TrackedCluster
             foreach (var name in Cluster.Names.Except(frozen))
             {
                 if (ticks % TicksPerPing == 0)
-                    Cluster[name].HearsPing(0, unplugged.Contains(name) ? PingOutcome.Missed : PingOutcome.Answered);
+                    Cluster[name].ReceivesPing(0, unplugged.Contains(name) ? PingOutcome.Missed : PingOutcome.Answered);
                 if (ticks % TicksPerUpdate == 0 && agents.TryGetValue(name, out var agent)) Update(name, agent);
             }
         }

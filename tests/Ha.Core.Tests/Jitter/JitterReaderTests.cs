@@ -32,7 +32,7 @@ public sealed class JitterReaderTests
     public void DelaysThatGetRarerByAPowerOfTheirLength_AnHourPredictsWhatComesOnceAYear(
         int power, double shortest, double yearly)
     {
-        for (var beat = 0; beat < Hour; beat++) Hear(shortest * Math.Pow(Draw(), -1.0 / power));
+        for (var beat = 0; beat < Hour; beat++) Receive(shortest * Math.Pow(Draw(), -1.0 / power));
 
         var report = Read();
 
@@ -44,7 +44,7 @@ public sealed class JitterReaderTests
     public void DelaysThatGetRarerFaster_AdviceIsTooCarefulRatherThanTooBold()
     {
         // Once a year comes one of 0.5 ms * ln(200 * 31,557,600) = 11.3 ms.
-        for (var beat = 0; beat < Hour; beat++) Hear(-0.5 * Math.Log(Draw()));
+        for (var beat = 0; beat < Hour; beat++) Receive(-0.5 * Math.Log(Draw()));
 
         Assert.InRange(Read().AdvisedDeadtimeMs, 5 + 11, 5 + 22);
     }
@@ -52,7 +52,7 @@ public sealed class JitterReaderTests
     [Fact]
     public void AfterAMinuteWithoutTrouble_NobodyCanSayWhatAYearBrings()
     {
-        for (var beat = 0; beat < 60 * 200; beat++) Hear(beat % 200 == 0 ? 3 : 0);
+        for (var beat = 0; beat < 60 * 200; beat++) Receive(beat % 200 == 0 ? 3 : 0);
 
         var report = Read();
 
@@ -63,7 +63,7 @@ public sealed class JitterReaderTests
     [Fact]
     public void OwnLoopPaused_TheOthersMissedItsHeartbeat()
     {
-        for (var beat = 0; beat < 60 * 200; beat++) Hear(0);
+        for (var beat = 0; beat < 60 * 200; beat++) Receive(0);
         pauses.Record(Clock, TimeSpan.FromMilliseconds(18));
 
         var report = Read();
@@ -91,7 +91,7 @@ public sealed class JitterReaderTests
     [Fact]
     public void Recording_AllocatesNothing()
     {
-        Hear(0);
+        Receive(0);
         Assert.Equal(0, Allocated.Least(() =>
         {
             for (var beat = 0; beat < 10_000; beat++)
@@ -108,7 +108,7 @@ public sealed class JitterReaderTests
     [InlineData(1, "once a year")]
     [InlineData(3.4, "3 times a year")]
     [InlineData(98_765, "99,000 times a year")]
-    public void HowOften_IsSaidWithTwoDigits(double perYear, string words) =>
+    public void HowOften_IsReportedWithTwoDigits(double perYear, string words) =>
         Assert.Equal(words, JitterReader.FormatFrequency(perYear));
 
     private ClusterTime Clock => new(now, now.Microseconds / 1000);
@@ -117,7 +117,7 @@ public sealed class JitterReaderTests
 
     private double Draw() => (random.Next() >> 11) * (1.0 / (1UL << 53));
 
-    private void Hear(double lateMs)
+    private void Receive(double lateMs)
     {
         now += TimeSpan.FromMilliseconds(5 + lateMs);
         gaps.Record(Peer, 0, 1, Clock, isFirst: true);

@@ -60,7 +60,7 @@ public sealed class JitterScenarios
     }
 
     [Fact]
-    public void PeerStartsAgain_NothingWasExpectedOfItBetweenItsLives()
+    public void PeerStartsAgain_NothingWasExpectedOfItBetweenItsGenerations()
     {
         cluster.StartAll();
         cluster.Run(TimeSpan.FromSeconds(20));

@@ -61,7 +61,7 @@ public sealed class PlacementTests
             .Place("a"));
 
     [Fact]
-    public void DependentsWish_InfluencesWhereThePrimaryGoes()
+    public void DependentsPrefer_InfluencesWhereThePrimaryGoes()
     {
         var cluster = Two(Primitive("primary"), Primitive("dependent")).Together("dependent", "primary")
             .Prefers("dependent", "s2", 10);
@@ -77,7 +77,7 @@ public sealed class PlacementTests
     }
 
     [Fact]
-    public void Group_ChoosesByTheWishesOfAllMembers()
+    public void Group_ChoosesByThePreferencesOfAllMembers()
     {
         var cluster = new SmallCluster("s1", "s2").Group("g", Primitive("a"), Primitive("b")).Runs("a").Runs("b")
             .Prefers("a", "s1", 10).Prefers("b", "s2", 20);

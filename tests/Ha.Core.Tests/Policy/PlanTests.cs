@@ -193,7 +193,7 @@ public sealed class PlanTests
     [Fact]
     public void EqualModels_GiveEqualPlans()
     {
-        static string Told()
+        static string Reported()
         {
             var cluster = Fenced("s1", "s2", "s3").Group("g", Primitive("a"), Primitive("b")).With(Primitive("c"))
                 .Clone("k", Primitive("d")).Runs("a", "s2").Runs("b", "s2").Runs("c", "s3").Runs("d", "s1", "s2", "s3")
@@ -203,7 +203,7 @@ public sealed class PlanTests
                 + string.Join('\n', plan.Placements.Select(one => $"{one.Group} {one.Node} {one.Reason}"));
         }
 
-        Assert.Equal(Told(), Told());
+        Assert.Equal(Reported(), Reported());
     }
 
     // Steps that may happen in any order are compared stops first.

@@ -50,25 +50,25 @@ internal sealed class RunningCluster
     };
 
     /// <summary>Walks from the running cluster; the first supposition must be possible.</summary>
-    public SimulatedWalk Walk(params Func<ClusterState, Supposition>[] suppositions)
+    public SimulatedWalk Walk(params Func<ClusterState, Assumption>[] assumptions)
     {
         var state = State;
-        foreach (var suppose in suppositions)
+        foreach (var assume in assumptions)
         {
-            var supposition = suppose(state);
-            Assert.True(supposition.State is not null, supposition.Text);
-            state = supposition.State;
+            var assumption = assume(state);
+            Assert.True(assumption.State is not null, assumption.Text);
+            state = assumption.State;
         }
 
         return SimulatedWalk.Run(Configuration, State, state);
     }
 
-    public Func<ClusterState, Supposition> Dies(string node) =>
-        state => Supposition.NodeFails(Configuration, state, node);
+    public Func<ClusterState, Assumption> Dies(string node) =>
+        state => Assumption.NodeFails(Configuration, state, node);
 
-    public Func<ClusterState, Supposition> Fails(string resource) =>
-        state => Supposition.ResourceFails(Configuration, state, resource, node: null);
+    public Func<ClusterState, Assumption> Fails(string resource) =>
+        state => Assumption.ResourceFails(Configuration, state, resource, node: null);
 
-    public string Text(SimulatedWalk walk, string supposed) =>
-        WalkText.Of(Configuration, walk, [supposed], "From the test", scores: false);
+    public string Text(SimulatedWalk walk, string assumed) =>
+        WalkText.Of(Configuration, walk, [assumed], "From the test", scores: false);
 }

@@ -26,7 +26,7 @@ public sealed class SimulatedReconfigurationTests
     [Fact]
     public void ServiceIsAddedAtTheEnd_WhatServesGoesOn()
     {
-        var walk = Suppose(Present.Replace("\"heartbeat:haproxy\" }\n  ]", "\"heartbeat:haproxy\" }" + Added,
+        var walk = Assume(Present.Replace("\"heartbeat:haproxy\" }\n  ]", "\"heartbeat:haproxy\" }" + Added,
             StringComparison.Ordinal).Replace("\"haproxy\" ]", "\"haproxy\", \"report\" ]", StringComparison.Ordinal));
 
         Assert.Equal(["start report on s1"], Changes(walk));
@@ -36,7 +36,7 @@ public sealed class SimulatedReconfigurationTests
     [Fact]
     public void ServiceIsAddedInBetween_WhatIsBehindItStopsMeanwhile()
     {
-        var walk = Suppose(Present.Replace("\"heartbeat:haproxy\" }\n  ]", "\"heartbeat:haproxy\" }" + Added,
+        var walk = Assume(Present.Replace("\"heartbeat:haproxy\" }\n  ]", "\"heartbeat:haproxy\" }" + Added,
             StringComparison.Ordinal).Replace("\"haproxy\" ]", "\"report\", \"haproxy\" ]", StringComparison.Ordinal));
 
         Assert.Equal(["stop haproxy on s1", "start report on s1", "start haproxy on s1"], Changes(walk));
@@ -46,7 +46,7 @@ public sealed class SimulatedReconfigurationTests
     [Fact]
     public void ServiceGetsAnotherId_NothingIsStopped()
     {
-        var walk = Suppose(Present.Replace("\"haproxy\"", "\"proxy\"", StringComparison.Ordinal));
+        var walk = Assume(Present.Replace("\"haproxy\"", "\"proxy\"", StringComparison.Ordinal));
 
         Assert.Empty(Changes(walk));
         AssertEffect(walk, ServiceEffect.Unaffected);
@@ -54,9 +54,9 @@ public sealed class SimulatedReconfigurationTests
 
     [Fact]
     public void GroupIsTakenOut_ItStopsFromLastToFirst() =>
-        Assert.Equal(["stop haproxy on s1", "stop address on s1"], Changes(Suppose("{ }")));
+        Assert.Equal(["stop haproxy on s1", "stop address on s1"], Changes(Assume("{ }")));
 
-    private static SimulatedWalk Suppose(string document)
+    private static SimulatedWalk Assume(string document)
     {
         var (present, next) = (Compile(Present), Compile(document));
         var empty = RunningCluster.Empty([.. Nodes]);

@@ -18,7 +18,7 @@ public sealed class SimulatedWalkTests
     private readonly RunningCluster three = new("s1", "s2", "s3");
 
     [Fact]
-    public void NothingIsSupposed_NothingIsToBeDone()
+    public void NothingIsAssumed_NothingIsToBeDone()
     {
         var walk = two.Walk();
 
@@ -132,14 +132,14 @@ public sealed class SimulatedWalkTests
         Assert.Equal("s1", string.Join(' ', running.Nodes.Where(node =>
             running.Find(node.Name, "address")?.State == ResourceState.Started).Select(node => node.Name)));
 
-        var beside = Supposition.ResourceFails(warm, running, "haproxy", "s1");
+        var beside = Assumption.ResourceFails(warm, running, "haproxy", "s1");
         Assert.True(beside.State is not null, beside.Text);
         Assert.All(SimulatedWalk.Run(warm, running, beside.State!).Groups,
             group => Assert.Equal(ServiceEffect.Interrupted, group.Effect));
-        var elsewhere = Supposition.ResourceFails(warm, running, "haproxy", "s2");
+        var elsewhere = Assumption.ResourceFails(warm, running, "haproxy", "s2");
         Assert.Equal(ServiceEffect.Unaffected, SimulatedWalk.Run(warm, running, elsewhere.State!).Groups
             .Single(group => group.Group == "address").Effect);
-        var dead = Supposition.NodeFails(warm, running, "s2");
+        var dead = Assumption.NodeFails(warm, running, "s2");
         Assert.All(SimulatedWalk.Run(warm, running, dead.State!).Groups,
             group => Assert.Equal(ServiceEffect.Unaffected, group.Effect));
     }
@@ -147,10 +147,10 @@ public sealed class SimulatedWalkTests
     [Fact]
     public void StandbyAndOnline_AwayAndBack()
     {
-        var away = two.Walk(state => Supposition.NodeInStandby(state, "s1"));
+        var away = two.Walk(state => Assumption.NodeInStandby(state, "s1"));
         Assert.Equal("s2", string.Join(' ', away.Groups[0].After));
 
-        var back = Supposition.NodeOnline(two.Configuration, away.End, "s1");
+        var back = Assumption.NodeOnline(two.Configuration, away.End, "s1");
         var walk = SimulatedWalk.Run(two.Configuration, away.End, back.State!);
         Assert.Equal("s1", string.Join(' ', walk.Groups[0].After));
         var plan = walk.Transitions[0].Decided.Plan;
@@ -163,8 +163,8 @@ public sealed class SimulatedWalkTests
     [Fact]
     public void BothNodesInStandby_ServiceIsLost()
     {
-        var walk = two.Walk(state => Supposition.NodeInStandby(state, "s1"),
-            state => Supposition.NodeInStandby(state, "s2"));
+        var walk = two.Walk(state => Assumption.NodeInStandby(state, "s1"),
+            state => Assumption.NodeInStandby(state, "s2"));
 
         Assert.Equal(ServiceEffect.Lost, walk.Groups[0].Effect);
         Assert.Empty(walk.Groups[0].After);
@@ -173,22 +173,22 @@ public sealed class SimulatedWalkTests
     [Fact]
     public void UnknownNode_IsRejectedWithTheConfiguredNames()
     {
-        AssertRejected(Supposition.NodeFails(two.Configuration, two.State, "s9"), "s9", "s1, s2");
-        AssertRejected(Supposition.NodeInStandby(two.State, "s9"), "s9", "s1, s2");
-        AssertRejected(Supposition.NodeOnline(two.Configuration, two.State, "s9"), "s9", "s1, s2");
-        AssertRejected(Supposition.ResourceFails(two.Configuration, two.State, "haproxy", "s9"), "s9", "s1, s2");
+        AssertRejected(Assumption.NodeFails(two.Configuration, two.State, "s9"), "s9", "s1, s2");
+        AssertRejected(Assumption.NodeInStandby(two.State, "s9"), "s9", "s1, s2");
+        AssertRejected(Assumption.NodeOnline(two.Configuration, two.State, "s9"), "s9", "s1, s2");
+        AssertRejected(Assumption.ResourceFails(two.Configuration, two.State, "haproxy", "s9"), "s9", "s1, s2");
     }
 
     [Fact]
     public void ImpossibleChange_IsRejectedWithTheReason()
     {
-        AssertRejected(Supposition.NodeOnline(two.Configuration, two.State, "s1"), "s1", "not in standby");
-        AssertRejected(Supposition.ResourceFails(two.Configuration, two.State, "haproxy", "s2"), "haproxy", "s2", "s1");
+        AssertRejected(Assumption.NodeOnline(two.Configuration, two.State, "s1"), "s1", "not in standby");
+        AssertRejected(Assumption.ResourceFails(two.Configuration, two.State, "haproxy", "s2"), "haproxy", "s2", "s1");
         AssertRejected(
-            Supposition.ResourceFails(two.Configuration, two.State, "nginx", null), "nginx", $"{Vip}, haproxy");
-        var alone = Supposition.NodeFails(two.Configuration, two.State, "s2").State!;
-        AssertRejected(Supposition.NodeFails(two.Configuration, alone, "s1"), "s1", "only member");
-        AssertRejected(Supposition.NodeFails(two.Configuration, alone, "s2"), "s2", "unreachable");
+            Assumption.ResourceFails(two.Configuration, two.State, "nginx", null), "nginx", $"{Vip}, haproxy");
+        var alone = Assumption.NodeFails(two.Configuration, two.State, "s2").State!;
+        AssertRejected(Assumption.NodeFails(two.Configuration, alone, "s1"), "s1", "only member");
+        AssertRejected(Assumption.NodeFails(two.Configuration, alone, "s2"), "s2", "unreachable");
     }
 
     [Fact]
@@ -214,7 +214,7 @@ public sealed class SimulatedWalkTests
         var text = JsonSerializer.Serialize(situation, HaJson.Default.ClusterSituation);
         var read = JsonSerializer.Deserialize(text, HaJson.Default.ClusterSituation)!.State;
 
-        var failed = Supposition.NodeFails(two.Configuration, read, "s1").State!;
+        var failed = Assumption.NodeFails(two.Configuration, read, "s1").State!;
         Assert.Equal(two.Walk(two.Dies("s1")).Transitions[0].Decided.Graph.ToString(),
             SimulatedWalk.Run(two.Configuration, read, failed).Transitions[0].Decided.Graph.ToString());
     }
@@ -276,9 +276,9 @@ public sealed class SimulatedWalkTests
             """, text);
     }
 
-    private static void AssertRejected(Supposition supposition, params string[] terms)
+    private static void AssertRejected(Assumption assumption, params string[] terms)
     {
-        Assert.Null(supposition.State);
-        Assert.All(terms, term => Assert.Contains(term, supposition.Text, StringComparison.Ordinal));
+        Assert.Null(assumption.State);
+        Assert.All(terms, term => Assert.Contains(term, assumption.Text, StringComparison.Ordinal));
     }
 }

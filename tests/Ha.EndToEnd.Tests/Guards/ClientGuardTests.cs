@@ -45,10 +45,10 @@ public sealed class ClientGuardTests(GuardedScene scene, ITestOutputHelper outpu
 
         using var balancer = scene.Lab.Gateway.ToApi(scene.S1, null);
         using var operators = scene.Lab.Gateway.ToApi(scene.S1, GuardedScene.Token);
-        Assert.Equal(HttpStatusCode.OK, await AskAsync(balancer, Ready));
-        Assert.Equal(HttpStatusCode.OK, await AskAsync(operators, Cluster));
+        Assert.Equal(HttpStatusCode.OK, await LoadAsync(balancer, Ready));
+        Assert.Equal(HttpStatusCode.OK, await LoadAsync(operators, Cluster));
         using var browser = scene.Lab.Gateway.ToDashboard(scene.S1);
-        Assert.Equal(HttpStatusCode.OK, await AskAsync(browser, "/sign-in"));
+        Assert.Equal(HttpStatusCode.OK, await LoadAsync(browser, "/sign-in"));
 
         // Those of the crowd's own address wait until the silent ones were let go.
         using var neighbour = scene.Lab.Client.ToApi(scene.S1, GuardedScene.Token);
@@ -87,11 +87,11 @@ public sealed class ClientGuardTests(GuardedScene scene, ITestOutputHelper outpu
         }
 
         await Task.WhenAll(unfinished.Select(one => SendAsync(one, begun)));
-        var answers = await Task.WhenAll(unfinished.Select(AnswerAsync));
+        var responses = await Task.WhenAll(unfinished.Select(RespondAsync));
         // Those that had a turn came too slowly; the others had none.
-        Assert.All(answers, static one => Assert.Contains("application/problem+json", one, StringComparison.Ordinal));
-        Assert.Contains(answers, static one => one.StartsWith("HTTP/1.1 408 ", StringComparison.Ordinal));
-        Assert.Contains(answers, static one => one.StartsWith("HTTP/1.1 429 ", StringComparison.Ordinal));
+        Assert.All(responses, static one => Assert.Contains("application/problem+json", one, StringComparison.Ordinal));
+        Assert.Contains(responses, static one => one.StartsWith("HTTP/1.1 408 ", StringComparison.Ordinal));
+        Assert.Contains(responses, static one => one.StartsWith("HTTP/1.1 429 ", StringComparison.Ordinal));
         foreach (var one in unfinished) await one.DisposeAsync();
 
         using var browser = scene.Lab.Client.ToDashboard(scene.S1);
@@ -109,21 +109,21 @@ public sealed class ClientGuardTests(GuardedScene scene, ITestOutputHelper outpu
                 // It was sent away before it had said everything.
             }
         }));
-        Assert.Equal(HttpStatusCode.OK, await AskAsync(browser, "/sign-in"));
+        Assert.Equal(HttpStatusCode.OK, await LoadAsync(browser, "/sign-in"));
         using var operators = scene.Lab.Client.ToApi(scene.S1, GuardedScene.Token);
-        Assert.Equal(HttpStatusCode.OK, await AskAsync(operators, Cluster));
+        Assert.Equal(HttpStatusCode.OK, await LoadAsync(operators, Cluster));
     });
 
     [Fact]
     public Task WrongTokens_LeaveProbesAlone_AndTheRightOneGetsIn() => scene.HoldsAsync(output, async () =>
     {
         using var guessing = scene.Lab.Client.ToApi(scene.S1, "ha_wrong-0123456789abcdef");
-        for (var i = 0; i < 300; i++) await AskAsync(guessing, Cluster);
+        for (var i = 0; i < 300; i++) await LoadAsync(guessing, Cluster);
 
-        Assert.Equal(HttpStatusCode.TooManyRequests, await AskAsync(guessing, Cluster));
-        Assert.Equal(HttpStatusCode.OK, await AskAsync(guessing, Ready));
+        Assert.Equal(HttpStatusCode.TooManyRequests, await LoadAsync(guessing, Cluster));
+        Assert.Equal(HttpStatusCode.OK, await LoadAsync(guessing, Ready));
         using var right = scene.Lab.Client.ToApi(scene.S1, GuardedScene.Token);
-        Assert.Equal(HttpStatusCode.OK, await AskAsync(right, Cluster));
+        Assert.Equal(HttpStatusCode.OK, await LoadAsync(right, Cluster));
         var page = await scene.Dashboard.SignInAsync();
         await page.Context.CloseAsync();
     });
@@ -154,10 +154,10 @@ public sealed class ClientGuardTests(GuardedScene scene, ITestOutputHelper outpu
     {
         using var api = scene.Lab.Client.ToApi(scene.S1, GuardedScene.Token);
         using var webhook = new StringContent($$"""{"url":"{{url}}"}""", Encoding.UTF8, "application/json");
-        using var answer = await api.PostAsync("/api/v1/webhooks", webhook);
+        using var response = await api.PostAsync("/api/v1/webhooks", webhook);
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        Assert.Contains("Webhooks:AllowLoopback", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Contains("Webhooks:AllowLoopback", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     });
 
     [Fact]
@@ -250,20 +250,20 @@ public sealed class ClientGuardTests(GuardedScene scene, ITestOutputHelper outpu
     {
         using var browser = scene.Lab.Client.ToDashboard(scene.S1);
         browser.DefaultRequestHeaders.Add("Cookie", cookies);
-        return await AskAsync(browser, "/");
+        return await LoadAsync(browser, "/");
     }
 
-    private static async Task<HttpStatusCode> AskAsync(HttpClient client, string path)
+    private static async Task<HttpStatusCode> LoadAsync(HttpClient client, string path)
     {
-        using var answer = await client.GetAsync(path);
-        return answer.StatusCode;
+        using var response = await client.GetAsync(path);
+        return response.StatusCode;
     }
 
     private static HttpStatusCode? TryAsk(HttpClient client, string path)
     {
         try
         {
-            return AskAsync(client, path).GetAwaiter().GetResult();
+            return LoadAsync(client, path).GetAwaiter().GetResult();
         }
         catch (Exception refused) when (refused is HttpRequestException or SocketException)
         {
@@ -283,19 +283,19 @@ public sealed class ClientGuardTests(GuardedScene scene, ITestOutputHelper outpu
         }
     }
 
-    private static async Task<string> AnswerAsync(Stream connection)
+    private static async Task<string> RespondAsync(Stream connection)
     {
-        var answer = new byte[4096];
-        var length = await connection.ReadAsync(answer);
-        return Encoding.UTF8.GetString(answer, 0, length);
+        var response = new byte[4096];
+        var length = await connection.ReadAsync(response);
+        return Encoding.UTF8.GetString(response, 0, length);
     }
 
-    private static async Task AssertProblemAsync(HttpResponseMessage answer, HttpStatusCode status)
+    private static async Task AssertProblemAsync(HttpResponseMessage response, HttpStatusCode status)
     {
-        using (answer)
+        using (response)
         {
-            Assert.Equal(status, answer.StatusCode);
-            Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
+            Assert.Equal(status, response.StatusCode);
+            Assert.Equal("application/problem+json", response.Content.Headers.ContentType?.MediaType);
         }
     }
 }

@@ -21,17 +21,17 @@ public sealed class ConfigurationGuardTests(GuardedScene scene, ITestOutputHelpe
             foreach (var (resources, parameters) in new[] { (1, 250_000), (1_900, 100), (4_000, 20), (1_900, 48) })
             {
                 var version = node.Snapshot!.ConfigurationVersion;
-                using var answer = await api.PutConfigurationAsync(Unknown(resources, parameters), version);
-                var said = await answer.Content.ReadAsStringAsync();
-                Assert.True(answer.StatusCode == HttpStatusCode.UnprocessableEntity, said);
-                Assert.Contains("/problems/invalid-configuration", said, StringComparison.Ordinal);
+                using var response = await api.PutConfigurationAsync(Unknown(resources, parameters), version);
+                var received = await response.Content.ReadAsStringAsync();
+                Assert.True(response.StatusCode == HttpStatusCode.UnprocessableEntity, received);
+                Assert.Contains("/problems/invalid-configuration", received, StringComparison.Ordinal);
                 Assert.Equal(version, node.Snapshot!.ConfigurationVersion);
             }
         }
     });
 
     [Fact]
-    public Task LargeDocument_IsJudgedByBothNodes_AndAdopted() => scene.HoldsAsync(output, async () =>
+    public Task LargeDocument_IsEvaluatedByBothNodes_AndAdopted() => scene.HoldsAsync(output, async () =>
     {
         var before = scene.S1.Cli("config", "show").Output;
         var document = JsonNode.Parse(before)!;
@@ -61,15 +61,15 @@ public sealed class ConfigurationGuardTests(GuardedScene scene, ITestOutputHelpe
         {
             var document = $$"""{"resources":[{"id":"{{id}}","type":"ocf:heartbeat:Dummy"}]}""";
             using var api = scene.Lab.Client.ToApi(scene.S1, GuardedScene.Token);
-            using var answer = await api.PutConfigurationAsync(document, scene.S1.Snapshot!.ConfigurationVersion);
+            using var response = await api.PutConfigurationAsync(document, scene.S1.Snapshot!.ConfigurationVersion);
             scene.S1.Node.Write("/run/odd.json", document);
             var typed = scene.S1.Cli("config", "set", "/run/odd.json", "--force",
                 "--expect", scene.S1.Snapshot!.ConfigurationVersion!);
 
-            Assert.Equal(HttpStatusCode.UnprocessableEntity, answer.StatusCode);
+            Assert.Equal(HttpStatusCode.UnprocessableEntity, response.StatusCode);
             Assert.Equal(6, typed.ExitCode);
-            Assert.All([await answer.Content.ReadAsStringAsync(), typed.Error], static said =>
-                Assert.Contains("`.` and `..`", said, StringComparison.Ordinal));
+            Assert.All([await response.Content.ReadAsStringAsync(), typed.Error], static received =>
+                Assert.Contains("`.` and `..`", received, StringComparison.Ordinal));
         });
 
     [Fact]
@@ -86,9 +86,9 @@ public sealed class ConfigurationGuardTests(GuardedScene scene, ITestOutputHelpe
         var document = JsonNode.Parse(before)!;
         document["resources"]!.AsArray().Add(new JsonObject { ["id"] = "his", ["type"] = "exec:/etc/his/run" });
         using var api = scene.Lab.Client.ToApi(scene.S1, GuardedScene.Token);
-        using var answer = await api.PutConfigurationAsync(
+        using var response = await api.PutConfigurationAsync(
             document.ToJsonString(), scene.S1.Snapshot!.ConfigurationVersion);
-        Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
 
         GuardedScene.WaitUntil(() => scene.S1.Saw(EventKind.OperationFailed,
             one => one.Sentence.Contains("chown root /etc/his/run", StringComparison.Ordinal)), "nobody says why");
@@ -135,21 +135,21 @@ public sealed class ConfigurationGuardTests(GuardedScene scene, ITestOutputHelpe
             scene.S1.Node.Write("/etc/ha.d/hooks.d/commandReceived/tell",
                 "#!/bin/sh\nprintf '%s\\n' \"$HA_EVENT_SENTENCE\" >> /run/told\n", Program);
             const string reason = "patch\n2026-12-20 s1 info forged: \u001b[31mred\u202Eturned";
-            var answer = ControlClient.Command(scene.S1.Node, new OperatorCommand
+            var response = ControlClient.Command(scene.S1.Node, new OperatorCommand
             {
                 Id = Guid.NewGuid().ToString("N"), Kind = CommandKind.Cleanup, Actor = "anna\nbob", Reason = reason,
             });
-            Assert.Null(answer.Rejection);
+            Assert.Null(response.Rejection);
 
             GuardedScene.WaitUntil(() => scene.S1.Node.Read("/run/told").Contains("turned", StringComparison.Ordinal),
                 "the hook is not called");
-            var told = Assert.Single(
+            var reported = Assert.Single(
                 scene.S1.Node.Read("/run/told").Split('\n', StringSplitOptions.RemoveEmptyEntries));
             var listed = scene.S1.Cli("events", "--verbose").Output.Split('\n');
             Assert.Contains(listed, static line => line.Contains("turned", StringComparison.Ordinal));
             Assert.DoesNotContain(listed,
                 static line => line.StartsWith("2026-12-20 s1 info", StringComparison.Ordinal));
-            Assert.All([told, .. listed, scene.S1.Snapshot!.Operations[0].Reason], static line =>
+            Assert.All([reported, .. listed, scene.S1.Snapshot!.Operations[0].Reason], static line =>
                 Assert.DoesNotContain(line, static one => char.IsControl(one) || one == '\u202E'));
             scene.S1.Node.Run("rm", "-r", "/etc/ha.d/hooks.d/commandReceived");
             return Task.CompletedTask;

@@ -87,10 +87,10 @@ public sealed class GuardedScene : IAsyncLifetime
     internal async Task ConfigureAsync(HaNode node, string document)
     {
         using var api = Lab.Client.ToApi(node, Token);
-        using var answer = await api.PutConfigurationAsync(document, node.Snapshot!.ConfigurationVersion);
-        var said = await answer.Content.ReadAsStringAsync();
-        Assert.True(answer.StatusCode == HttpStatusCode.Accepted, said);
-        var id = JsonDocument.Parse(said).RootElement.GetProperty("id").GetString();
+        using var response = await api.PutConfigurationAsync(document, node.Snapshot!.ConfigurationVersion);
+        var output = await response.Content.ReadAsStringAsync();
+        Assert.True(response.StatusCode == HttpStatusCode.Accepted, output);
+        var id = JsonDocument.Parse(output).RootElement.GetProperty("id").GetString();
         CommandSnapshot? Operation() => node.Snapshot?.Operations.FirstOrDefault(one => one.Id == id);
         WaitUntil(() => Operation()?.State is CommandState.Succeeded or CommandState.Failed, "the change does not end");
         Assert.True(Operation()!.State == CommandState.Succeeded, Operation()!.Detail);
@@ -112,8 +112,8 @@ public sealed class GuardedScene : IAsyncLifetime
         foreach (var program in Programs)
         {
             // The command line of the agent has the same name, and is smaller.
-            var most = node.Node.Processes(program).Select(MaxMemory).DefaultIfEmpty().Max();
-            yield return $"{node.Node.Name} {program} {most / 1024} MiB";
+            var max = node.Node.Processes(program).Select(MaxMemory).DefaultIfEmpty().Max();
+            yield return $"{node.Node.Name} {program} {max / 1024} MiB";
         }
     }
 

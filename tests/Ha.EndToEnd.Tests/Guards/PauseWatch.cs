@@ -13,7 +13,7 @@ internal sealed class PauseWatch : IDisposable
     private readonly Thread thread;
     private readonly Lock gate = new();
     private double longest;
-    private int heard;
+    private int received;
 
     internal PauseWatch(HaNode node)
     {
@@ -35,11 +35,11 @@ internal sealed class PauseWatch : IDisposable
     internal double Longest()
     {
         int before;
-        lock (gate) before = heard;
+        lock (gate) before = received;
         // The next sign may have been made before.
         LabClock.WaitUntil(() =>
         {
-            lock (gate) return heard >= before + 2;
+            lock (gate) return received >= before + 2;
         }, WaitTimeout, () => "the agent gives no sign of life");
         lock (gate) return longest;
     }
@@ -51,13 +51,13 @@ internal sealed class PauseWatch : IDisposable
         stop.Dispose();
     }
 
-    private void Take(ControlPush told)
+    private void Take(ControlPush reported)
     {
-        if (told.Alive is not { } sign) return;
+        if (reported.Alive is not { } sign) return;
         lock (gate)
         {
             longest = Math.Max(longest, Math.Max(sign.WorstLatenessMs, sign.LastLoopMs));
-            heard++;
+            received++;
         }
     }
 }

@@ -45,8 +45,8 @@ internal static class CompareBenchmark
                 Add("HAProxy killed, ms", one.HaproxyKilled());
             }
 
-            var (outage, told) = one.DeathWithWaitingClients(Clients);
-            Add($"node failure: waiting clients that are reset within 1 s, of {Clients}", told);
+            var (outage, reported) = one.DeathWithWaitingClients(Clients);
+            Add($"node failure: waiting clients that are reset within 1 s, of {Clients}", reported);
             Add("node failure, keepalive 100 ms: outage, ms", outage);
         });
     }

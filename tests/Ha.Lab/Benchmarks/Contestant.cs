@@ -129,13 +129,13 @@ internal sealed partial class Contestant : IDisposable
         LabClock.Pause(TimeSpan.FromSeconds(2));
         var from = Lab.S1.Die();
         LabClock.Pause(TimeSpan.FromMilliseconds(Math.Max(0, 1000 - LabClock.Milliseconds(from, LabClock.Now))));
-        var told = clients.Told;
+        var reported = clients.Told;
         probe.WaitUntilServedBy(Lab.S2, WaitTimeout);
         var outage = probe.Recording.LongestOutage(from)?.Milliseconds;
         Lab.S1.Boot();
         Start(Lab.S1);
         Settle(probe);
-        return (outage, told);
+        return (outage, reported);
     }
 
     /// <summary>A group, or the address alone, moves to s2 on request, then back.</summary>

@@ -65,7 +65,7 @@ internal sealed class HaApplianceSoftware(ReferenceHaproxy haproxy = ReferenceHa
 
     private static void Command(LabNode node, CommandKind kind, string? group = null, string? to = null)
     {
-        var answer = ControlClient.Command(node, new OperatorCommand
+        var response = ControlClient.Command(node, new OperatorCommand
         {
             Id = Guid.NewGuid().ToString("N"),
             Kind = kind,
@@ -75,7 +75,7 @@ internal sealed class HaApplianceSoftware(ReferenceHaproxy haproxy = ReferenceHa
             Actor = "benchmark",
             Reason = "measurement",
         });
-        if (answer.Rejection is { } rejection)
+        if (response.Rejection is { } rejection)
         {
             throw new InvalidOperationException($"{kind} {node.Name} was rejected: {rejection.Detail}");
         }

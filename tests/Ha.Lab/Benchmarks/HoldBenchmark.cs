@@ -55,7 +55,7 @@ internal static class HoldBenchmark
 
         var from = LabClock.Now;
         var standstills = Task.Run(() => CountStandstills(time));
-        var answers = UnderLoad(time, cluster);
+        var responses = UnderLoad(time, cluster);
         var to = LabClock.Now;
 
         void Add(string what, double value) => results.Add($"{title}: {what}", HaApplianceSoftware.Product, value);
@@ -69,7 +69,7 @@ internal static class HoldBenchmark
         Add("longest gap between heartbeats, ms",
             measured.SelectMany(static one => one.Gaps).Max(static gaps => gaps.Histogram.LongestMs));
         Add("garbage collections of both agents", measured.Sum(static one => one.GarbageCollections));
-        Add("API responses per second", answers / LabClock.Milliseconds(from, to) * 1000);
+        Add("API responses per second", responses / LabClock.Milliseconds(from, to) * 1000);
         foreach (var node in cluster.Nodes) Console.Error.WriteLine(node.Cli("jitter").Output);
         foreach (var death in deaths)
         {
@@ -84,10 +84,10 @@ internal static class HoldBenchmark
     private static int CountStandstills(TimeSpan time)
     {
         const string Line = "# Histogram Overflows:";
-        var said = Command.Try(["cyclictest", "--smp", "--priority=99", "--interval=2000", "--histogram=15000",
+        var output = Command.Try(["cyclictest", "--smp", "--priority=99", "--interval=2000", "--histogram=15000",
             "--default-system", "--quiet", $"--duration={time.TotalSeconds:0}"], limit: time + WaitTimeout);
-        var counts = said.Output.Split('\n').FirstOrDefault(one => one.StartsWith(Line, StringComparison.Ordinal))
-            ?? throw new InvalidOperationException($"cyclictest produced no result: {said.Error}");
+        var counts = output.Output.Split('\n').FirstOrDefault(one => one.StartsWith(Line, StringComparison.Ordinal))
+            ?? throw new InvalidOperationException($"cyclictest produced no result: {output.Error}");
         return counts[Line.Length..].Split(' ', StringSplitOptions.RemoveEmptyEntries).Sum(int.Parse);
     }
 
@@ -124,7 +124,7 @@ internal static class HoldBenchmark
     {
         using var first = new RestClient(cluster.Lab.S1, Token);
         var end = LabClock.Now + (long)(time.TotalMilliseconds * 1e6);
-        var answers = 0;
+        var responses = 0;
         var callers = Enumerable.Range(0, Callers).Select(number =>
         {
             var made = first.Post("/api/v1/people", $$"""{ "name": "caller{{number}}" }""");
@@ -136,12 +136,12 @@ internal static class HoldBenchmark
                 {
                     LabClock.Pause(TimeSpan.FromMilliseconds(Math.Max(0, LabClock.Milliseconds(LabClock.Now, next))));
                     if (api.TryGet("/api/v1/nodes") is { Status: System.Net.HttpStatusCode.OK })
-                        Interlocked.Increment(ref answers);
+                        Interlocked.Increment(ref responses);
                 }
             });
         }).ToList();
         foreach (var caller in callers) caller.Start();
         foreach (var caller in callers) caller.Join();
-        return answers;
+        return responses;
     }
 }

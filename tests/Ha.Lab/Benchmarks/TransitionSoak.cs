@@ -21,17 +21,17 @@ internal static class TransitionSoak
         {
             forced.Run(Math.Min(Turn, transitions - done));
             // So that hooks of a busy machine keep up, and none is left out.
-            foreach (var mistake in forced.HookMistakes()) Console.Error.WriteLine(mistake);
+            foreach (var error in forced.HookMistakes()) Console.Error.WriteLine(error);
         }
 
         var took = LabClock.Milliseconds(from, LabClock.Now);
         var left = forced.WhatIsLeft(before);
-        var mistakes = forced.HookMistakes();
-        foreach (var line in left.Concat(mistakes)) Console.Error.WriteLine(line);
+        var errors = forced.HookMistakes();
+        foreach (var line in left.Concat(errors)) Console.Error.WriteLine(line);
         results.Add("forced transitions", "HaAppliance", transitions);
         results.Add("time per transition, including hooks, ms", "HaAppliance", took / transitions);
         results.Add("leaked processes, descriptors, addresses and namespaces", "HaAppliance", left.Count);
-        results.Add("hooks that were repeated or ran out of order", "HaAppliance", mistakes.Count);
+        results.Add("hooks that were repeated or ran out of order", "HaAppliance", errors.Count);
         foreach (var (first, last) in before.Zip(forced.Take()))
         {
             results.Add($"agent file descriptors on {first.Node}, before", "HaAppliance", first.Descriptors);

@@ -105,7 +105,7 @@ public sealed class MixedPair : IDisposable
     /// <summary>Gives Heartbeat a command that moves the address to a node.</summary>
     public void Move(LabNode to, Action command)
     {
-        Tell(command, () => Lab.Vip.IsOnlyOn(to), $"the virtual IP did not move to {to.Name}");
+        Report(command, () => Lab.Vip.IsOnlyOn(to), $"the virtual IP did not move to {to.Name}");
         WaitUntilServedBy(to);
     }
 
@@ -113,7 +113,7 @@ public sealed class MixedPair : IDisposable
     /// Gives Heartbeat a command. It comes by a pipe that Heartbeat's own scripts write to as well, and is lost when
     /// they do so at the same moment: it is given again after a while.
     /// </summary>
-    public void Tell(Action command, Func<bool> isDone, string otherwise)
+    public void Report(Action command, Func<bool> isDone, string otherwise)
     {
         long given = 0;
         WaitUntil(() =>

@@ -77,8 +77,8 @@ public sealed class RestClient : IDisposable
         {
             request.Content = new StringContent(json, Encoding.UTF8, "application/json");
         }
-        using var answer = http.Send(request);
-        using var reader = new StreamReader(answer.Content.ReadAsStream());
-        return new RestAnswer(answer.StatusCode, reader.ReadToEnd(), answer.Headers.Location?.ToString());
+        using var response = http.Send(request);
+        using var reader = new StreamReader(response.Content.ReadAsStream());
+        return new RestAnswer(response.StatusCode, reader.ReadToEnd(), response.Headers.Location?.ToString());
     }
 }

@@ -78,9 +78,9 @@ public sealed class ConnectedClients : IDisposable
                     got += more;
                 }
 
-                var answer = Encoding.ASCII.GetString(buffer, 0, got);
-                var at = answer.IndexOf("served-by: ", StringComparison.OrdinalIgnoreCase);
-                client.Node = at < 0 ? "" : answer[(at + 11)..answer.IndexOf('\r', at)];
+                var response = Encoding.ASCII.GetString(buffer, 0, got);
+                var at = response.IndexOf("served-by: ", StringComparison.OrdinalIgnoreCase);
+                client.Node = at < 0 ? "" : response[(at + 11)..response.IndexOf('\r', at)];
                 client.Answers++;
             }
             catch (Exception cut) when (cut is SocketException or IOException)

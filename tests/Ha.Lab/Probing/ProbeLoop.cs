@@ -137,21 +137,21 @@ internal sealed unsafe class ProbeLoop : IDisposable
         {
             got = Libc.Receive(fds[slot].Fd, into, (nuint)buffer.Length, 0);
         }
-        var answer = buffer.AsSpan(0, (int)Math.Max(0, got));
-        if (answer.IsEmpty)
+        var response = buffer.AsSpan(0, (int)Math.Max(0, got));
+        if (response.IsEmpty)
         {
             End(slot, ProbeOutcome.Failed, 0);
             return;
         }
-        var answered = answer.Length > 12 && answer[9..12].SequenceEqual("200"u8);
-        End(slot, answered ? ProbeOutcome.Answered : ProbeOutcome.BadAnswer, ServedBy(answer));
+        var answered = response.Length > 12 && response[9..12].SequenceEqual("200"u8);
+        End(slot, answered ? ProbeOutcome.Answered : ProbeOutcome.BadAnswer, ServedBy(response));
     }
 
     /// <summary>Number of the node in <c>X-Served-By: s1</c>.</summary>
-    private static byte ServedBy(ReadOnlySpan<byte> answer)
+    private static byte ServedBy(ReadOnlySpan<byte> response)
     {
-        var at = answer.IndexOf("erved-"u8);
-        var line = at < 0 ? default : answer[at..];
+        var at = response.IndexOf("erved-"u8);
+        var line = at < 0 ? default : response[at..];
         var end = line.IndexOf((byte)'\r');
         return end < 1 || line[end - 1] is < (byte)'1' or > (byte)'9' ? (byte)0 : (byte)(line[end - 1] - '0');
     }

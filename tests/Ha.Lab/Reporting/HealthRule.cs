@@ -32,13 +32,13 @@ internal static class HealthRule
 
     private static IEnumerable<string> CheckAgreement(
         Period outage, double tolerance, IReadOnlyList<HealthPeriod> health) =>
-        from well in health
-        where well.Level == VerdictLevel.Well
+        from healthy in health
+        where healthy.Level == VerdictLevel.Well
         let contradicted = Period.Join(health
             .Where(down => down.Level == VerdictLevel.Down
-                && down.Members.Contains(well.Node) && well.Members.Contains(down.Node))
-            .Select(down => down.Period.Within(well.Period).Within(outage))).Sum(part => part.Seconds)
+                && down.Members.Contains(healthy.Node) && healthy.Members.Contains(down.Node))
+            .Select(down => down.Period.Within(healthy.Period).Within(outage))).Sum(part => part.Seconds)
         where contradicted > PropagationSeconds + tolerance
-        select $"{well.Node} reported health as OK for {contradicted:0.0} s of the outage of {outage}, "
+        select $"{healthy.Node} reported health as OK for {contradicted:0.0} s of the outage of {outage}, "
             + "while another member reported it as down";
 }

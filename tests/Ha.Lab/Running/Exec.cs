@@ -12,10 +12,10 @@ internal static class Exec
             Console.Error.WriteLine("the demo cluster is not running; start it with ./run.sh in another terminal");
             return 3;
         }
-        var answer = RunControl.Exchange(folder, "pid " + node);
-        if (!int.TryParse(answer, out var pid))
+        var response = RunControl.Exchange(folder, "pid " + node);
+        if (!int.TryParse(response, out var pid))
         {
-            Console.Error.WriteLine(answer);
+            Console.Error.WriteLine(response);
             return 4;
         }
         var start = new ProcessStartInfo("nsenter",

@@ -67,16 +67,17 @@ public sealed class ForcedTransitions(ReferenceCluster cluster)
     {
         foreach (var node in cluster.Nodes)
         {
-            LabClock.WaitUntil(() => Told(node).IsSubsetOf(Noted(node).Select(note => note.Id)), WaitTimeout,
-                () => $"hooks on {node.Node.Name} ran for only {Noted(node).Count} of {Told(node).Count} events");
+            LabClock.WaitUntil(() => Reported(node).IsSubsetOf(Noted(node).Select(note => note.Id)), WaitTimeout,
+                () => $"hooks on {node.Node.Name} ran for only {Noted(node).Count} of {Reported(node).Count} events");
         }
 
-        return [.. cluster.Nodes.SelectMany(Mistakes)];
+        return [.. cluster.Nodes.SelectMany(Errors)];
     }
 
-    private static IEnumerable<string> Mistakes(HaNode node)
+    private static IEnumerable<string> Errors(HaNode node)
     {
-        var place = node.Events.Select((told, index) => (told.Id, index)).ToDictionary(one => one.Id, one => one.index);
+        var place = node.Events.Select((reported, index) => (reported.Id, index))
+            .ToDictionary(one => one.Id, one => one.index);
         var notes = Noted(node);
         foreach (var twice in notes.GroupBy(note => note.Id).Where(ran => ran.Count() > 1))
             yield return $"{node.Node.Name}: the hook ran {twice.Count()} times for {twice.Key}";
@@ -91,7 +92,7 @@ public sealed class ForcedTransitions(ReferenceCluster cluster)
     }
 
     // Outcomes of hooks call none, nor does what a node fetches that was away when it happened.
-    private static HashSet<string> Told(HaNode node) =>
+    private static HashSet<string> Reported(HaNode node) =>
     [
         .. ControlClient.Events(node.Node).Where(entry => !entry.WasMissed && entry.Event.Kind is not (
             EventKind.HooksDone or EventKind.HookFailed or EventKind.HooksLeftOut)).Select(entry => entry.Event.Id),
@@ -103,11 +104,11 @@ public sealed class ForcedTransitions(ReferenceCluster cluster)
 
     private void Command(CommandKind kind)
     {
-        var answer = ControlClient.Command(cluster.S1.Node, new OperatorCommand
+        var response = ControlClient.Command(cluster.S1.Node, new OperatorCommand
         {
             Id = Guid.NewGuid().ToString("N"), Kind = kind, Node = "s1", Actor = "soak", Reason = "forced",
         });
-        if (answer.Rejection is { } rejection)
+        if (response.Rejection is { } rejection)
             throw new InvalidOperationException($"{kind} was rejected: {rejection.Detail}");
     }
 

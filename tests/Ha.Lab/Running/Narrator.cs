@@ -17,16 +17,16 @@ internal sealed class Narrator(Laboratory lab)
     private const double MinUnexplainedOutageMs = 250;
     private const double NearMs = 2000;
 
-    private int changesTold;
-    private long toldUntil;
+    private int changesReported;
+    private long reportedUntil;
 
     /// <summary>Tells until it is asked to stop.</summary>
-    internal void Tell(CancellationToken stop)
+    internal void Report(CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)
         {
             using var probe = new Probe(lab, Pace, ProbeLife);
-            toldUntil = 0;
+            reportedUntil = 0;
             var renewAt = LabClock.Now + (long)(ProbeLife.TotalMilliseconds * 0.9e6);
             while (LabClock.Now < renewAt && !stop.WaitHandle.WaitOne(TimeSpan.FromMilliseconds(100)))
             {
@@ -39,27 +39,27 @@ internal sealed class Narrator(Laboratory lab)
     private void PrintOwners()
     {
         var ownership = lab.Vip.Ownership;
-        foreach (var change in ownership.Changes.Skip(changesTold))
+        foreach (var change in ownership.Changes.Skip(changesReported))
         {
             var action = change.Holds ? "added to" : "removed from";
             Say(change.At, $"virtual IP {Laboratory.VirtualAddress} {action} {change.Node}");
         }
-        changesTold = ownership.Changes.Count;
+        changesReported = ownership.Changes.Count;
     }
 
     private void PrintOutages(Probe probe)
     {
-        if (toldUntil == 0)
+        if (reportedUntil == 0)
         {
-            toldUntil = probe.LastAnswer;
+            reportedUntil = probe.LastAnswer;
         }
         // Only the tail is read: the answers since the last look.
-        foreach (var outage in probe.OutagesSince(toldUntil, MinOutageMs).Where(IsNotable))
+        foreach (var outage in probe.OutagesSince(reportedUntil, MinOutageMs).Where(IsNotable))
         {
             Say(outage.To, $"service restored on {probe.LastNode}; "
                 + $"the client waited {outage.Milliseconds:0} ms");
         }
-        toldUntil = Math.Max(toldUntil, probe.LastAnswer);
+        reportedUntil = Math.Max(reportedUntil, probe.LastAnswer);
     }
 
     private bool IsNotable(Outage outage) => outage.Milliseconds >= MinUnexplainedOutageMs

@@ -102,11 +102,11 @@ internal sealed class PortForward : IDisposable
                     using var there = new NetworkStream(target);
                     using var here = new NetworkStream(client);
                     // When one side ends, the other is closed with it; a client first hears that this was all.
-                    var asked = here.CopyToAsync(there, stop.Token);
-                    if (await Task.WhenAny(asked, there.CopyToAsync(here, stop.Token)) != asked)
+                    var request = here.CopyToAsync(there, stop.Token);
+                    if (await Task.WhenAny(request, there.CopyToAsync(here, stop.Token)) != request)
                     {
                         client.Shutdown(SocketShutdown.Send);
-                        await Task.WhenAny(asked, Task.Delay(ConnectLimit, stop.Token));
+                        await Task.WhenAny(request, Task.Delay(ConnectLimit, stop.Token));
                     }
                 }
             }

@@ -96,10 +96,10 @@ internal sealed class ReferenceRun : IDisposable
             return 1;
         }
         using var traffic = warm ? new DemoTraffic(lab) : null;
-        using var control = new RunControl(lab.Folder, CarryOut);
+        using var control = new RunControl(lab.Folder, Execute);
         Console.WriteLine(Manual());
         using var stop = new CancellationTokenSource();
-        var narrator = new Thread(() => new Narrator(lab).Tell(stop.Token)) { Name = "narrator" };
+        var narrator = new Thread(() => new Narrator(lab).Report(stop.Token)) { Name = "narrator" };
         narrator.Start();
         end.Wait();
         Console.WriteLine("Removing the demo cluster.");
@@ -159,8 +159,8 @@ internal sealed class ReferenceRun : IDisposable
             try
             {
                 using var request = new HttpRequestMessage(HttpMethod.Get, $"http://127.0.0.1:{DashboardPort}/");
-                using var answer = http.Send(request);
-                return (int)answer.StatusCode < 500;
+                using var response = http.Send(request);
+                return (int)response.StatusCode < 500;
             }
             catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
             {
@@ -176,7 +176,7 @@ internal sealed class ReferenceRun : IDisposable
         return up && !end.IsSet;
     }
 
-    private string CarryOut(string command)
+    private string Execute(string command)
     {
         lock (gate)
         {

@@ -39,9 +39,9 @@ internal sealed class RunControl : IDisposable
             Console.Error.WriteLine("the demo cluster is not running; start it with ./run.sh in another terminal");
             return 3;
         }
-        var answer = Exchange(folder, command);
-        Console.WriteLine(answer);
-        return answer.StartsWith(ErrorPrefix, StringComparison.Ordinal) ? 4 : 0;
+        var response = Exchange(folder, command);
+        Console.WriteLine(response);
+        return response.StartsWith(ErrorPrefix, StringComparison.Ordinal) ? 4 : 0;
     }
 
     public void Dispose()

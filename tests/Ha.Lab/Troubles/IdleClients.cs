@@ -35,7 +35,7 @@ internal static class IdleClients
     private static async Task Sit(LabHost client, CancellationToken stop)
     {
         var service = new IPEndPoint(IPAddress.Parse(client.Lab.Topology.VirtualAddress), 80);
-        var answer = new byte[1];
+        var response = new byte[1];
         while (!stop.IsCancellationRequested)
         {
             using var socket = NetworkNamespace.Run(client.Namespace,
@@ -44,7 +44,7 @@ internal static class IdleClients
             {
                 await socket.ConnectAsync(service, stop);
                 await socket.SendAsync("GET / HTTP/1.1\r\n"u8.ToArray(), stop);
-                await socket.ReceiveAsync(answer, stop);
+                await socket.ReceiveAsync(response, stop);
             }
             catch (Exception e) when (e is SocketException or OperationCanceledException)
             {

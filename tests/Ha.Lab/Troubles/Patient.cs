@@ -183,7 +183,7 @@ internal sealed partial record Patient(ReferenceCluster Cluster, HaNode Sick)
     {
         const string State = "/var/lib/ha-appliance";
         Node.Run("sh", "-c", $"rm -rf /var/snapshot; cp -a {State} /var/snapshot");
-        for (var life = 0; life < 2; life++)
+        for (var incarnation = 0; incarnation < 2; incarnation++)
         {
             Node.Kill(HaNode.AgentProcess);
             LabClock.Holds(() => Sick.Snapshot?.View is not null, TimeSpan.FromSeconds(10));

@@ -39,7 +39,7 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
     private RingCluster? kept;
 
     /// <summary>Lets it happen to a healthy cluster and judges.</summary>
-    internal Verdict Judge(Trouble trouble)
+    internal Verdict Evaluate(Trouble trouble)
     {
         var at = Healthy(trouble);
         using var rollout = trouble.Kind.Rollout is null ? null : new RolloutTrial(trouble, at);
@@ -218,10 +218,10 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
         return broken;
     }
 
-    private static string Short(string sentence)
+    private static string Short(string text)
     {
         const int Enough = 400;
-        var line = sentence.ReplaceLineEndings(" / ");
+        var line = text.ReplaceLineEndings(" / ");
         return line.Length <= Enough ? line : line[..Enough] + "…";
     }
 

@@ -39,7 +39,7 @@ internal sealed class RingCluster : IDisposable
             Reports.AwaitApis();
             foreach (var node in Cluster.Nodes) node.KeepAgent();
             IReadOnlyList<string> wrong = [];
-            LabClock.WaitUntil(() => (wrong = Quickly(firstLook: true)).Count == 0, WaitTimeout,
+            LabClock.WaitUntil(() => (wrong = Quickly(firstProbe: true)).Count == 0, WaitTimeout,
                 () => "the new cluster did not stabilize: " + string.Join("; ", wrong));
             knownWarnings = [.. Cluster.Nodes.SelectMany(node => node.Snapshot?.Warnings ?? [])];
         }
@@ -76,7 +76,7 @@ internal sealed class RingCluster : IDisposable
     /// </summary>
     internal IReadOnlyList<string> Problems()
     {
-        var quickly = Quickly(firstLook: false);
+        var quickly = Quickly(firstProbe: false);
         if (quickly.Count > 0) return quickly;
         return [.. WhoMayNotServe(), .. Cluster.Nodes.Where(node => node.KeepsWeb && !node.FrontEndsAnswer)
             .Select(node => $"the API or dashboard on {node.Node.Name} is not responding")];
@@ -131,10 +131,10 @@ internal sealed class RingCluster : IDisposable
         machine.Write(Document, document.ToJsonString(), ClusterFiles.SecretMode);
     }
 
-    private List<string> Quickly(bool firstLook)
+    private List<string> Quickly(bool firstProbe)
     {
         var seen = Cluster.Nodes.SelectMany(node => node.Snapshot is { } snapshot
-            ? Open(snapshot, firstLook).Select(what => (node.Node.Name, What: what))
+            ? Open(snapshot, firstProbe).Select(what => (node.Node.Name, What: what))
             : [(node.Node.Name, What: "the agent is not responding")]);
         List<string> wrong = [.. seen.GroupBy(one => one.What, one => one.Name)
             .Select(one => $"{string.Join(", ", one)}: {one.Key}")];
@@ -142,7 +142,7 @@ internal sealed class RingCluster : IDisposable
         return wrong;
     }
 
-    private IEnumerable<string> Open(ClusterSnapshot seen, bool firstLook)
+    private IEnumerable<string> Open(ClusterSnapshot seen, bool firstProbe)
     {
         if (seen.View?.Members.Length != Size) yield return $"{seen.View?.Members.Length ?? 0} members";
         if (seen.Transition is { } transition) yield return "transition in progress: " + transition.Why;
@@ -169,7 +169,7 @@ internal sealed class RingCluster : IDisposable
                 }
             }
         }
-        if (firstLook) yield break;
+        if (firstProbe) yield break;
         foreach (var warning in seen.Warnings.Where(warning => !knownWarnings.Contains(warning)))
             yield return warning;
     }
@@ -187,10 +187,10 @@ internal sealed class RingCluster : IDisposable
         {
             string[] others = [.. Cluster.Nodes.Where(other => other != node)
                 .SelectMany(other => new[] { "--standby", other.Node.Name })];
-            var asked = node.Cli(["simulate", "--json", .. others]);
-            if (asked.Output.Length == 0) return [$"simulate on {node.Node.Name}: {asked.Error}".Trim()];
-            using var answer = JsonDocument.Parse(asked.Output);
-            wrong.AddRange(answer.RootElement.GetProperty("groups").EnumerateArray()
+            var request = node.Cli(["simulate", "--json", .. others]);
+            if (request.Output.Length == 0) return [$"simulate on {node.Node.Name}: {request.Error}".Trim()];
+            using var response = JsonDocument.Parse(request.Output);
+            wrong.AddRange(response.RootElement.GetProperty("groups").EnumerateArray()
                 .Where(group => !group.GetProperty("after").EnumerateArray()
                     .Any(on => on.GetString() == node.Node.Name))
                 .Select(group => $"{group.GetProperty("group").GetString()} cannot fail over to {node.Node.Name}: "

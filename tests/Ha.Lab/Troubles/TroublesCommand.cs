@@ -57,7 +57,7 @@ internal static class TroublesCommand
                 var number = Interlocked.Increment(ref next);
                 if (number - options.First >= options.Count) return;
                 var trouble = options.Draw(number);
-                var verdict = Judge(ring, trouble,
+                var verdict = Evaluate(ring, trouble,
                     $"\n       reproduce: ./test.sh faults {options.Reproducing(trouble)}");
                 if (verdict is not null) verdicts.Add(verdict);
                 if (verdict is { Broken.Count: 0 }) Interlocked.Increment(ref passed);
@@ -67,11 +67,11 @@ internal static class TroublesCommand
     }
 
     /// <summary>Null: the lab itself could not do it. Told like a failure, because nothing was shown.</summary>
-    private static Verdict? Judge(Ring ring, Trouble trouble, string reproduction)
+    private static Verdict? Evaluate(Ring ring, Trouble trouble, string reproduction)
     {
         try
         {
-            var verdict = ring.Judge(trouble);
+            var verdict = ring.Evaluate(trouble);
             Console.WriteLine(verdict + (verdict.Broken.Count > 0 ? reproduction : ""));
             return verdict;
         }

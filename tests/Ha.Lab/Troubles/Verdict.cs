@@ -14,11 +14,11 @@ internal sealed record Verdict(
     /// <inheritdoc/>
     public override string ToString()
     {
-        var well = WellAfterSeconds is { } after
+        var healthy = WellAfterSeconds is { } after
             ? string.Create(CultureInfo.InvariantCulture, $"recovered in {after:0.0} s") : "did not recover in time";
-        var judged = Broken.Count == 0 ? "passed" : "FAILED";
+        var validation = Broken.Count == 0 ? "passed" : "FAILED";
         var line = string.Create(CultureInfo.InvariantCulture,
-            $"{judged} {Trouble.Id} {Trouble}: longest wait {LongestWaitMs:0} ms, {well}");
+            $"{validation} {Trouble.Id} {Trouble}: longest wait {LongestWaitMs:0} ms, {healthy}");
         return string.Join("\n       ", [line, .. Broken]);
     }
 }

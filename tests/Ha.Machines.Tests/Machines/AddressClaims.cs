@@ -64,11 +64,11 @@ internal sealed class AddressClaims : IDisposable
         && (frame.Bytes[12] << 8 | frame.Bytes[13]) == ArpReplyOrRequest
         && frame.Bytes.AsSpan(SenderAt + 6, 4).SequenceEqual(address);
 
-    private void Ask(byte[] question)
+    private void Ask(byte[] request)
     {
         while (!stop)
         {
-            capture.Send(question);
+            capture.Send(request);
             LabClock.Pause(Between);
         }
     }

@@ -137,8 +137,9 @@ internal sealed class GuestAgent(string path)
         public JsonNode Do(string command, JsonObject arguments)
         {
             Send(command, arguments);
-            var answer = JsonNode.Parse(Line())!;
-            return answer["return"] ?? throw new InvalidOperationException($"{command}: {answer["error"]?["desc"]}");
+            var response = JsonNode.Parse(Line())!;
+            return response["return"]
+                ?? throw new InvalidOperationException($"{command}: {response["error"]?["desc"]}");
         }
 
         public void Dispose()

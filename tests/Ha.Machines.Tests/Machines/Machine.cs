@@ -62,9 +62,9 @@ internal sealed class Machine(Rack rack, int number) : IDisposable
             emulator = Command.Start([.. rack.Enter, .. Emulator(),
                 .. saved is null ? (string[])[] : ["-incoming", $"exec:cat {saved}"]]);
             _ = emulator.StandardOutput.ReadToEndAsync();
-            var said = emulator.StandardError.ReadToEndAsync();
+            var output = emulator.StandardError.ReadToEndAsync();
             LabClock.WaitUntil(() => File.Exists(In("guest")) || emulator.HasExited, Limit, () => "no emulator");
-            if (emulator.HasExited) throw new InvalidOperationException($"{Name} cannot be started: {said.Result}");
+            if (emulator.HasExited) throw new InvalidOperationException($"{Name} cannot be started: {output.Result}");
             monitor = new MachineMonitor(In("monitor"));
         }
     }

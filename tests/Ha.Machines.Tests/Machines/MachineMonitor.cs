@@ -17,7 +17,7 @@ internal sealed class MachineMonitor : IDisposable
 
     private readonly Socket socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
     private readonly NetworkStream stream;
-    private readonly BlockingCollection<JsonNode> answers = [];
+    private readonly BlockingCollection<JsonNode> responses = [];
     private readonly Lock gate = new();
     private readonly List<MachineEvent> events = [];
 
@@ -43,10 +43,10 @@ internal sealed class MachineMonitor : IDisposable
     {
         var text = new JsonObject { ["execute"] = command, ["arguments"] = arguments ?? [] }.ToJsonString();
         stream.Write(System.Text.Encoding.UTF8.GetBytes(text + "\n"));
-        if (!answers.TryTake(out var answer, Limit)) throw new TimeoutException($"no answer to {command}");
-        return answer["error"] is { } error
+        if (!responses.TryTake(out var response, Limit)) throw new TimeoutException($"no answer to {command}");
+        return response["error"] is { } error
             ? throw new InvalidOperationException($"{command}: {error["desc"]}")
-            : answer["return"];
+            : response["return"];
     }
 
     public void Dispose()
@@ -65,7 +65,7 @@ internal sealed class MachineMonitor : IDisposable
                 var message = JsonNode.Parse(line)!;
                 if (message["event"] is { } name)
                     lock (gate) events.Add(new(LabClock.Now, name.GetValue<string>()));
-                else if (message["QMP"] is null) answers.Add(message);
+                else if (message["QMP"] is null) responses.Add(message);
             }
         }
         catch (Exception ended) when (ended is IOException or ObjectDisposedException)

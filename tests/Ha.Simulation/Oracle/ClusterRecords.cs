@@ -17,7 +17,7 @@ public sealed class ClusterRecords
     private const long MaxPause = 40 * Micros.Second;
 
     // What was missing and has come: the driver tells most of it at once, the rest is tried again each few seconds.
-    private const long LookAgain = 8 * Micros.Second;
+    private const long InspectAgain = 8 * Micros.Second;
 
     private readonly Dictionary<string, int> indexById = new(StringComparer.Ordinal);
 
@@ -184,7 +184,7 @@ public sealed class ClusterRecords
     }
 
     /// <summary>A resource of a group lacks something on every node that runs, as far as the machines know.</summary>
-    public void Lacks(long now, int group) => Excuse(group, now + LookAgain);
+    public void Lacks(long now, int group) => Excuse(group, now + InspectAgain);
 
     /// <summary>The disk of a machine was set back to an earlier state.</summary>
     public void SetBack(int node) => Nodes[node].IsSetBack = true;
@@ -206,7 +206,7 @@ public sealed class ClusterRecords
     {
         var books = Nodes[node];
         var resource = run.ResourceIndex;
-        Excuse(Places[resource].Group, now + LookAgain);
+        Excuse(Places[resource].Group, now + InspectAgain);
         Coverage.Reach(CoverageMark.OperationPutOff);
         if (run.Kind == OperationKind.Stop) books.Unresolved[resource] = books.CouldNotStop[resource] = true;
         // Nobody knows whether it runs before somebody could look.

@@ -24,25 +24,25 @@ public sealed class FencingRule(ClusterRecords cluster) : SafetyRule(cluster)
     public bool RacesAreFair { get; set; } = true;
 
     /// <summary>An agent calls a fence device.</summary>
-    public void FenceAsked(long now, int node, int target, FenceNode asked)
+    public void FenceAsked(long now, int node, int target, FenceNode request)
     {
         // They may have met in this very moment, and one be asked to fence the other for a failed stop.
         NoteMeetings(now);
         fenceCalls.RemoveAll(call => call.At < now - FenceWindow && !call.UnderWay);
-        if (asked.Action == FenceAction.Monitor) return;
-        if (node == target) Fail("S3 fence", now, $"{Name(node)} fences itself by {asked.Device.Id}");
+        if (request.Action == FenceAction.Monitor) return;
+        if (node == target) Fail("S3 fence", now, $"{Name(node)} fences itself by {request.Device.Id}");
         var same = fenceCalls.FindAll(call => call.Node == node && call.Target == target);
         // What an earlier life began ended with it, as far as its agent is concerned.
-        if (same.Exists(call => call.UnderWay && call.Device == asked.Device.Id
+        if (same.Exists(call => call.UnderWay && call.Device == request.Device.Id
             && call.Generation == Nodes[node].Generation))
-            Fail("S3 fence", now, $"{Name(node)} calls {asked.Device.Id} against {Name(target)} twice at a time");
-        var life = Nodes[target].Generation;
-        if (same.Count(call => call.TargetLife == life) >= FenceCallsLimit)
+            Fail("S3 fence", now, $"{Name(node)} calls {request.Device.Id} against {Name(target)} twice at a time");
+        var incarnation = Nodes[target].Generation;
+        if (same.Count(call => call.TargetLife == incarnation) >= FenceCallsLimit)
             Fail("S3 fence storm", now,
                 $"{Name(node)} called devices against {Name(target)} {FenceCallsLimit} times in ten minutes");
-        if (asked.Action != FenceAction.On) CheckFenceReason(now, node, target);
+        if (request.Action != FenceAction.On) CheckFenceReason(now, node, target);
         fenceCalls.Add(new FenceCallRecords(
-            now, node, target, Nodes[node].Generation, asked.Number, asked.Device.Id, life)
+            now, node, target, Nodes[node].Generation, request.Number, request.Device.Id, incarnation)
         {
             UnderWay = true,
         });
@@ -103,8 +103,8 @@ public sealed class FencingRule(ClusterRecords cluster) : SafetyRule(cluster)
                 $"{Name(node)} fences {Name(target)} without having met all nodes since its boot");
         var silent = Profile.Nodes == 2
             ? Hearing.MayHoldForLost(now, node, target) : Hearing.AnyoneMayHoldForLost(now);
-        var neverHeard = !Hearing.HeardInThisLife(node, target);
-        if (silent || neverHeard || Nodes[target].StopFailedSince >= 0 || !Nodes[target].Alive) return;
+        var neverSeen = !Hearing.SeenInThisGeneration(node, target);
+        if (silent || neverSeen || Nodes[target].StopFailedSince >= 0 || !Nodes[target].Alive) return;
         Fail("S3 fence reason", now,
             $"{Name(node)} fences {Name(target)}, which it hears, which hears it, and which failed no stop");
     }
@@ -129,7 +129,8 @@ public sealed class FencingRule(ClusterRecords cluster) : SafetyRule(cluster)
             if (Nodes[node].MetAllSinceBoot || !Nodes[node].Alive) continue;
             var all = true;
             for (var other = 0; other < Nodes.Length && all; other++)
-                all = other == node || (Hearing.HeardInThisLife(node, other) && !Hearing.SilentNow(now, node, other));
+                all = other == node || (Hearing.SeenInThisGeneration(node, other)
+                    && !Hearing.SilentNow(now, node, other));
             Nodes[node].MetAllSinceBoot = all;
         }
     }

@@ -86,9 +86,9 @@ public sealed class HandsOffRule(ClusterRecords cluster) : SafetyRule(cluster)
     // operator was told: nothing gives it up (docs/authority.md).
     public bool IsKeptUnknownTo(long now, int node, int keeper, int resource)
     {
-        var unheard = !Nodes[keeper].Alive || !Hearing.HeardInThisLife(node, keeper)
+        var silent = !Nodes[keeper].Alive || !Hearing.SeenInThisGeneration(node, keeper)
             || Hearing.SilentNow(now, node, keeper);
-        return unheard && handsOff[keeper].Since(resource, keeper, watched: false) >= 0
+        return silent && handsOff[keeper].Since(resource, keeper, watched: false) >= 0
             && handsOff[node].Since(resource, keeper, watched: false) < 0;
     }
 

@@ -152,19 +152,19 @@ public sealed class LivenessChecker
             if (node.Mode == NodeMode.Standby) return $"cannot be judged: {node.Name} is still in standby";
         }
 
-        var told = snapshot.Groups[group];
-        if (told.State != GroupState.Active || told.ActiveOn is not [var active]
+        var reported = snapshot.Groups[group];
+        if (reported.State != GroupState.Active || reported.ActiveOn is not [var active]
             || active != SimulationProfile.NodeName(owner))
         {
-            return $"runs on {SimulationProfile.NodeName(owner)}, but {snapshot.Node} shows it as {told.State}: "
-                + told.Reason;
+            return $"runs on {SimulationProfile.NodeName(owner)}, but {snapshot.Node} shows it as {reported.State}: "
+                + reported.Reason;
         }
 
         if (checker.Cluster.IsTied(group)) return WhatIsWrongWithTies(group, owner);
-        if (profile.Unattended && nodes[owner].Documents.Newest.Intents.Pins.ContainsKey(told.Id)) return null;
+        if (profile.Unattended && nodes[owner].Documents.Newest.Intents.Pins.ContainsKey(reported.Id)) return null;
         var preferred = profile.Groups[group].PreferredNode;
         if (profile.AutoFailback == Core.Configuration.AutoFailback.Off || preferred == active) return null;
-        return $"runs on {active}, though failback is on and {preferred} is online: {told.Reason}";
+        return $"runs on {active}, though failback is on and {preferred} is online: {reported.Reason}";
     }
 
     private string? WhatIsWrongWithTies(int group, int owner)

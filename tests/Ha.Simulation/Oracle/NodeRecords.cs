@@ -77,7 +77,7 @@ public sealed class NodeRecords(int resources)
 
     public OperationKind?[] UnderWay { get; } = new OperationKind?[resources];
 
-    public void BeginLife(uint generation)
+    public void BeginGeneration(uint generation)
     {
         Generation = generation;
         Alive = true;
@@ -88,7 +88,7 @@ public sealed class NodeRecords(int resources)
         Forget();
     }
 
-    public void EndLife()
+    public void EndGeneration()
     {
         Alive = false;
         Forget();

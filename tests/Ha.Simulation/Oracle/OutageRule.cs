@@ -11,7 +11,7 @@ public sealed class OutageRule(ClusterRecords cluster, HandsOffRule handsOff, Ti
 {
     private const int Always = 1000;
     private readonly long[] outages = new long[cluster.Profile.Groups.Length];
-    private readonly long[] wellSince = new long[SimulatedWorld.MaxNodes];
+    private readonly long[] healthySince = new long[SimulatedWorld.MaxNodes];
     private readonly long[] neglected = new long[cluster.Profile.Groups.Length];
 
     /// <summary>
@@ -50,7 +50,7 @@ public sealed class OutageRule(ClusterRecords cluster, HandsOffRule handsOff, Ti
     {
         for (var node = 0; node < Nodes.Length; node++)
         {
-            if (trouble[node] > 0) wellSince[node] = now;
+            if (trouble[node] > 0) healthySince[node] = now;
         }
 
         foreach (var check in Profile.Checks)
@@ -58,7 +58,7 @@ public sealed class OutageRule(ClusterRecords cluster, HandsOffRule handsOff, Ti
             var group = Cluster.IndexOfGroup(check.Group);
             var stays = !Cluster.HasTwoOwners(group, out var owner, out _) && owner >= 0 && trouble[owner] == Always
                 && quiet && Hearing.IsSettled(now) && !Cluster.IsTied(group) && !IsExcused(now, group)
-                && IsAnotherWell(now, check, owner);
+                && IsAnotherHealthy(now, check, owner);
             neglected[group] = stays ? neglected[group] + tick : 0;
             if (neglected[group] <= Micros.From(check.LongestFall) + Cluster.OutageLimit) continue;
             Fail("L1 unhealthy", now, $"{check.Group} has stayed on {Name(owner)} for "
@@ -67,16 +67,16 @@ public sealed class OutageRule(ClusterRecords cluster, HandsOffRule handsOff, Ti
     }
 
     // All of them must be there: whoever is missing may be the one that nobody may act without.
-    private bool IsAnotherWell(long now, GroupCheck check, int owner)
+    private bool IsAnotherHealthy(long now, GroupCheck check, int owner)
     {
-        var well = false;
+        var healthy = false;
         for (var node = 0; node < Nodes.Length; node++)
         {
             if (!Cluster.IsThere(node)) return false;
-            well |= node != owner && now - wellSince[node] > Micros.From(check.LongestRecovery);
+            healthy |= node != owner && now - healthySince[node] > Micros.From(check.LongestRecovery);
         }
 
-        return well;
+        return healthy;
     }
 
     /// <summary>Somebody runs a group.</summary>

@@ -78,7 +78,7 @@ public sealed class OwnershipRule(ClusterRecords cluster, HandsOffRule handsOff,
     {
         var last = lastOwner[group];
         lastOwner[group] = node;
-        if (Enumerable.Range(0, Nodes.Length).All(other => other == node || !Hearing.HeardInThisLife(node, other)))
+        if (Enumerable.Range(0, Nodes.Length).All(other => other == node || !Hearing.SeenInThisGeneration(node, other)))
             Coverage.Reach(CoverageMark.StartedAlone);
         if (last < 0 || last == node || !Nodes[last].Alive || Hearing.MayHoldForLost(now, node, last)) return;
         Coverage.Reach(CoverageMark.GroupMoved);
@@ -91,7 +91,7 @@ public sealed class OwnershipRule(ClusterRecords cluster, HandsOffRule handsOff,
         if (waited >= initdead - (initdead / 900) - (2 * Micros.Millisecond)) return;
         for (var other = 0; other < Nodes.Length; other++)
         {
-            if (other == node || Hearing.HeardInThisLife(node, other)) continue;
+            if (other == node || Hearing.SeenInThisGeneration(node, other)) continue;
             // A third node that knows better may have ordered it.
             if (Nodes.Length > 2) return;
             Fail("S2 initdead", now,
@@ -106,7 +106,7 @@ public sealed class OwnershipRule(ClusterRecords cluster, HandsOffRule handsOff,
         {
             if (other == node || !Nodes[other].MayBeActive[resource]) continue;
             // Whoever has left is gone for all that did not hear it come back.
-            var isUnknown = Nodes[other].StartedInThisLife[resource] ? !Hearing.HeardPresentLife(node, other)
+            var isUnknown = Nodes[other].StartedInThisLife[resource] ? !Hearing.SeenCurrentGeneration(node, other)
                 : RestartsBesideUntold(Nodes[node], Nodes[other], resource);
             var excused = !Profile.ExcludesTwoOwners && (isUnknown || (Nodes.Length == 2
                 ? Hearing.MayHoldForLost(now, node, other) : Hearing.AnyoneMayHoldForLost(now)));

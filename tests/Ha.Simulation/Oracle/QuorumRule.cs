@@ -46,12 +46,12 @@ public sealed class QuorumRule(ClusterRecords cluster, HandsOffRule handsOff) : 
 
     private bool HasMajority(long now, int node, long longer)
     {
-        var heard = 1;
+        var received = 1;
         for (var other = 0; other < Nodes.Length; other++)
         {
-            if (other != node && !Hearing.SilentLongerThan(now, node, other, longer)) heard++;
+            if (other != node && !Hearing.SilentLongerThan(now, node, other, longer)) received++;
         }
 
-        return 2 * heard > Nodes.Length;
+        return 2 * received > Nodes.Length;
     }
 }

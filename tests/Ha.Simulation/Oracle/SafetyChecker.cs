@@ -71,7 +71,7 @@ public sealed class SafetyChecker
             Fail("S6 generation", now, $"{Name(node)} starts with generation {generation} after {books.Generation}");
         Cluster.LastLifeChange = now;
         books.IsSetBack = false;
-        books.BeginLife(generation);
+        books.BeginGeneration(generation);
         books.LifeSince = now;
         hearing.LifeStarted(now, node);
         Confirmations.ForgetConfirmationsOf(node);
@@ -83,7 +83,7 @@ public sealed class SafetyChecker
         Cluster.LastLifeChange = now;
         // They may have met in its last moments.
         Fencing.NoteMeetings(now);
-        nodes[node].EndLife();
+        nodes[node].EndGeneration();
         hearing.LifeEnded(now, node);
     }
 
@@ -125,33 +125,33 @@ public sealed class SafetyChecker
     public void CaughtUp(int node) => nodes[node].CatchUp();
 
     /// <summary>An agent asked its machine for an operation.</summary>
-    public void OperationAsked(long now, int node, RunOperation asked)
+    public void OperationAsked(long now, int node, RunOperation request)
     {
         var books = nodes[node];
-        if (!Cluster.TryFind(asked.Resource.Id, out var resource))
-            Fail("S8 operation", now, $"{Name(node)} runs {asked.Kind} of unknown {asked.Resource.Id}");
-        if (asked.Number <= books.LastOperation)
-            Fail("S8 numbers", now, $"{Name(node)} runs operation {asked.Number} after {books.LastOperation}");
-        books.LastOperation = asked.Number;
+        if (!Cluster.TryFind(request.Resource.Id, out var resource))
+            Fail("S8 operation", now, $"{Name(node)} runs {request.Kind} of unknown {request.Resource.Id}");
+        if (request.Number <= books.LastOperation)
+            Fail("S8 numbers", now, $"{Name(node)} runs operation {request.Number} after {books.LastOperation}");
+        books.LastOperation = request.Number;
         if (books.UnderWay[resource] is { } other)
         {
             Fail("S8 one at a time", now,
-                $"{Name(node)} runs {asked.Kind} of {asked.Resource.Id} while {other} of it is under way");
+                $"{Name(node)} runs {request.Kind} of {request.Resource.Id} while {other} of it is under way");
         }
 
-        books.UnderWay[resource] = asked.Kind;
-        HandsOff.CheckHandsOff(now, node, resource, asked.Kind);
-        if (asked.Kind is OperationKind.Start or OperationKind.Stop) LastChangeAskedAt = now;
-        if (asked.Kind == OperationKind.Start)
+        books.UnderWay[resource] = request.Kind;
+        HandsOff.CheckHandsOff(now, node, resource, request.Kind);
+        if (request.Kind is OperationKind.Start or OperationKind.Stop) LastChangeAskedAt = now;
+        if (request.Kind == OperationKind.Start)
         {
             StartAsked(now, node, resource);
         }
-        else if (asked.Kind == OperationKind.Stop)
+        else if (request.Kind == OperationKind.Stop)
         {
             order.CheckStopOrder(now, node, resource);
             Ties.CheckStoppedBefore(now, node, resource);
         }
-        else if (asked.Kind == OperationKind.Announce)
+        else if (request.Kind == OperationKind.Announce)
         {
             order.CheckAnnounce(now, node, resource);
         }
@@ -209,7 +209,7 @@ public sealed class SafetyChecker
                 if (!nodes[node].Alive) continue;
                 if (!hearing.SilentNow(now, node, absent) || hearing.IsMisled(now, node, absent)) return false;
                 // Whom it has never heard it waits for longer.
-                if (!hearing.HeardInThisLife(node, absent) && hearing.RunningTime(now, node)
+                if (!hearing.SeenInThisGeneration(node, absent) && hearing.RunningTime(now, node)
                     < Micros.From(Cluster.Profile.Initdead) + Micros.From(Cluster.Profile.Keepalive)) return false;
             }
         }
@@ -247,6 +247,6 @@ public sealed class SafetyChecker
 
     private static string Name(int node) => SimulationProfile.NodeName(node);
 
-    private static void Fail(string rule, long now, string sentence) =>
-        throw new ViolationException(new Violation(rule, now, sentence));
+    private static void Fail(string rule, long now, string text) =>
+        throw new ViolationException(new Violation(rule, now, text));
 }

@@ -27,9 +27,9 @@ public abstract class SafetyRule(ClusterRecords cluster)
     protected static string Name(int node) => SimulationProfile.NodeName(node);
 
     /// <summary>The rule is broken.</summary>
-    protected static void Fail(string rule, long now, string sentence) => throw Broken(rule, now, sentence);
+    protected static void Fail(string rule, long now, string text) => throw Broken(rule, now, text);
 
     /// <summary>The same, for where the compiler must know that nothing follows.</summary>
-    protected static ViolationException Broken(string rule, long now, string sentence) =>
-        new(new Violation(rule, now, sentence));
+    protected static ViolationException Broken(string rule, long now, string text) =>
+        new(new Violation(rule, now, text));
 }

@@ -36,7 +36,7 @@ public sealed class StepRule(ClusterRecords cluster, HandsOffRule handsOff, Conf
     public void StepDone(long now, int node, ClusterInput input, EffectList effects, bool replayed)
     {
         if (effects.Count == 0 && input is not OperatorCommanded) return;
-        var answers = 0;
+        var responses = 0;
         var events = 0;
         var datagrams = 0;
         foreach (var effect in effects.Items)
@@ -44,9 +44,9 @@ public sealed class StepRule(ClusterRecords cluster, HandsOffRule handsOff, Conf
             if (Nodes[node].HaltSeen) Fail("halt is last", now, $"{Name(node)} has effects after its halt");
             switch (effect)
             {
-                case AnswerCommand answer:
-                    answers++;
-                    CheckAnswer(now, node, input, answer);
+                case RespondToCommand response:
+                    responses++;
+                    CheckAnswer(now, node, input, response);
                     break;
                 case Halt:
                     Nodes[node].HaltSeen = true;
@@ -76,8 +76,9 @@ public sealed class StepRule(ClusterRecords cluster, HandsOffRule handsOff, Conf
                     _ => "",
                 })));
         var expected = input is OperatorCommanded ? 1 : 0;
-        if (answers != expected)
-            Fail("answers", now, $"{Name(node)} gave {answers} answers to {input.GetType().Name}, expected {expected}");
+        if (responses != expected)
+            Fail("answers", now,
+                $"{Name(node)} gave {responses} answers to {input.GetType().Name}, expected {expected}");
     }
 
     private static string TypeOf(SendDatagram send)
@@ -87,18 +88,18 @@ public sealed class StepRule(ClusterRecords cluster, HandsOffRule handsOff, Conf
         return Encoding.ASCII.GetString(type[..Math.Max(0, type.IndexOf((byte)','))]);
     }
 
-    private void CheckAnswer(long now, int node, ClusterInput input, AnswerCommand answer)
+    private void CheckAnswer(long now, int node, ClusterInput input, RespondToCommand response)
     {
-        if (input is OperatorCommanded commanded && commanded.Ticket != answer.Ticket)
-            Fail("answers", now, $"{Name(node)} answers ticket {answer.Ticket}, asked was {commanded.Ticket}");
-        if ((answer.Answer.OperationId is null) == (answer.Answer.Rejection is null))
+        if (input is OperatorCommanded commanded && commanded.Ticket != response.Ticket)
+            Fail("answers", now, $"{Name(node)} answers ticket {response.Ticket}, asked was {commanded.Ticket}");
+        if ((response.Answer.OperationId is null) == (response.Answer.Rejection is null))
             Fail("answers", now, $"{Name(node)}'s answer is neither or both of accepted and refused");
-        if (answer.Answer.Rejection is { Detail.Length: 0 } refused)
+        if (response.Answer.Rejection is { Detail.Length: 0 } refused)
             Fail("answers", now, $"{Name(node)} refuses with {refused.Code} without saying what to do");
-        if (input is OperatorCommanded { Command.Document: { } document } && answer.Answer.OperationId is not null
+        if (input is OperatorCommanded { Command.Document: { } document } && response.Answer.OperationId is not null
             && !configuration.IsWritten(ConfigurationText.Read(document.Span)))
             Fail("S5 mistaken document", now, $"{Name(node)} accepts a configuration with mistakes");
-        if (input is OperatorCommanded { Command: var command } && answer.Answer.OperationId is not null
+        if (input is OperatorCommanded { Command: var command } && response.Answer.OperationId is not null
             && !OperatorModel.IsWellFormed(command, Profile))
         {
             Fail("answers", now, $"{Name(node)} accepts a malformed {command.Kind} command");

@@ -12,22 +12,23 @@ public sealed class ViewChecker(SimulationProfile profile)
 {
     private readonly Dictionary<(string Id, long Life), ViewSnapshot> views = [];
     private readonly (string Id, long Life)?[] current = new (string Id, long Life)?[profile.Nodes];
-    private readonly uint[] lives = new uint[profile.Nodes];
+    private readonly uint[] incarnations = new uint[profile.Nodes];
     private readonly HashSet<(int Node, uint Life, (string Id, long Life) View)> left = [];
 
     /// <summary>A node, in one of its lives, says which view it is in.</summary>
-    public void Saw(long now, int node, uint life, ClusterSnapshot snapshot)
+    public void Saw(long now, int node, uint incarnation, ClusterSnapshot snapshot)
     {
         var view = snapshot.View;
-        var id = view is null ? ((string, long)?)null : KeyOf(node, life, view, LifeOf(snapshot, view.Coordinator));
+        var id = view is null ? ((string, long)?)null
+            : KeyOf(node, incarnation, view, IncarnationOf(snapshot, view.Coordinator));
         // Nobody says anything between two lives: the next one may come into any view.
-        if (lives[node] != life) current[node] = null;
-        lives[node] = life;
+        if (incarnations[node] != incarnation) current[node] = null;
+        incarnations[node] = incarnation;
         if (current[node] == id || IsStillIn(current[node], view)) return;
-        if (current[node] is { } before) left.Add((node, life, before));
+        if (current[node] is { } before) left.Add((node, incarnation, before));
         current[node] = id;
         if (view is null || id is not { } key) return;
-        if (left.Contains((node, life, key)))
+        if (left.Contains((node, incarnation, key)))
             Fail("S7 view", now, $"{Name(node)} is in view {view.Id} again, which it had left");
         if (!views.TryAdd(key, view) && views[key] is var known)
         {
@@ -50,17 +51,17 @@ public sealed class ViewChecker(SimulationProfile profile)
 
     // In one step it may have come into a view and learned that the coordinator of it lives anew: the view is that of
     // the earlier life, unless the node has left that one.
-    private (string Id, long Life) KeyOf(int node, uint ownLife, ViewSnapshot view, long life)
+    private (string Id, long Life) KeyOf(int node, uint ownLife, ViewSnapshot view, long incarnation)
     {
-        if ((views.TryGetValue((view.Id, life), out var known) && HasSameMembers(known, view))
-            || view.Coordinator == Name(node)) return (view.Id, life);
+        if ((views.TryGetValue((view.Id, incarnation), out var known) && HasSameMembers(known, view))
+            || view.Coordinator == Name(node)) return (view.Id, incarnation);
         foreach (var (key, earlier) in views)
         {
-            if (key.Id == view.Id && key.Life < life && HasSameMembers(earlier, view)
+            if (key.Id == view.Id && key.Life < incarnation && HasSameMembers(earlier, view)
                 && !left.Contains((node, ownLife, key))) return key;
         }
 
-        return (view.Id, life);
+        return (view.Id, incarnation);
     }
 
     private static bool HasSameMembers(ViewSnapshot one, ViewSnapshot other) =>
@@ -71,7 +72,7 @@ public sealed class ViewChecker(SimulationProfile profile)
         known is { } key && view is not null && key.Id == view.Id
         && HasSameMembers(views[key], view);
 
-    private static long LifeOf(ClusterSnapshot snapshot, string node)
+    private static long IncarnationOf(ClusterSnapshot snapshot, string node)
     {
         foreach (var one in snapshot.Nodes)
         {
@@ -83,6 +84,6 @@ public sealed class ViewChecker(SimulationProfile profile)
 
     private static string Name(int node) => SimulationProfile.NodeName(node);
 
-    private static void Fail(string rule, long now, string sentence) =>
-        throw new ViolationException(new Violation(rule, now, sentence));
+    private static void Fail(string rule, long now, string text) =>
+        throw new ViolationException(new Violation(rule, now, text));
 }

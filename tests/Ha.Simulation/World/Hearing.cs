@@ -8,7 +8,7 @@ public sealed class Hearing
 {
     private readonly SimulationProfile profile;
     private readonly Observer[] observers;
-    private readonly long[,] heardAt;
+    private readonly long[,] receivedAt;
     private readonly HearingTimes[,] times;
     private readonly long threshold;
 
@@ -20,10 +20,10 @@ public sealed class Hearing
         var deadtime = Micros.From(profile.Deadtime);
         threshold = deadtime - (deadtime / 900) - (2 * Micros.Millisecond);
         observers = [.. Enumerable.Range(0, profile.Nodes).Select(_ => new Observer(profile.Nodes))];
-        heardAt = new long[profile.Nodes, profile.Nodes];
+        receivedAt = new long[profile.Nodes, profile.Nodes];
         for (var a = 0; a < profile.Nodes; a++)
         {
-            for (var b = 0; b < profile.Nodes; b++) heardAt[a, b] = long.MinValue / 2;
+            for (var b = 0; b < profile.Nodes; b++) receivedAt[a, b] = long.MinValue / 2;
         }
 
         times = new HearingTimes[profile.Nodes, profile.Nodes];
@@ -89,8 +89,8 @@ public sealed class Hearing
         if (observer.Clock(now) - observer.LastIn[sender] >= threshold) observer.SilentUntil[sender] = now;
         observer.LastIn[sender] = observer.Clock(now);
         observer.Heard[sender] = true;
-        heardAt[receiver, sender] = now;
-        HearAnswer(now, receiver, sender, sentAt ?? now);
+        receivedAt[receiver, sender] = now;
+        ReceiveResponse(now, receiver, sender, sentAt ?? now);
         if (!currentLife) return true;
         observer = observers[sender];
         if (observer.Clock(now) - observer.LastOut[receiver] >= threshold) observer.SilentUntil[receiver] = now;
@@ -101,7 +101,7 @@ public sealed class Hearing
 
     // Whether it is heard, a node knows only from what the other says: which of its statuses that one had heard when it
     // said so.
-    private void HearAnswer(long now, int receiver, int sender, long sentAt)
+    private void ReceiveResponse(long now, int receiver, int sender, long sentAt)
     {
         var observer = observers[receiver];
         if (times[sender, receiver].Last(sentAt) is not { } clock) return;
@@ -183,10 +183,11 @@ public sealed class Hearing
     }
 
     /// <summary>Whether the observer heard the other in its present life.</summary>
-    public bool HeardInThisLife(int observer, int other) => observers[observer].Heard[other];
+    public bool SeenInThisGeneration(int observer, int other) => observers[observer].Heard[other];
 
     /// <summary>Whether the observer heard anything of the other's present life.</summary>
-    public bool HeardPresentLife(int observer, int other) => times[observer, other].Last(long.MaxValue) is not null;
+    public bool SeenCurrentGeneration(int observer, int other) =>
+        times[observer, other].Last(long.MaxValue) is not null;
 
     /// <summary>How long an agent has been running in its present life, pauses not counted.</summary>
     public long RunningTime(long now, int node) => observers[node].Clock(now);
@@ -201,7 +202,7 @@ public sealed class Hearing
             if (!observers[a].Runs || observers[a].Clock(now) < observers[a].DoubtsUntil) return false;
             for (var b = 0; b < profile.Nodes; b++)
             {
-                if (a != b && observers[b].Alive && now - heardAt[a, b] > fresh) return false;
+                if (a != b && observers[b].Alive && now - receivedAt[a, b] > fresh) return false;
             }
         }
 

@@ -11,7 +11,7 @@ namespace Ha.Simulation.World;
 /// <param name="Generation">The life that asks.</param>
 /// <param name="Want">Take or renew the grant, or give it back.</param>
 /// <param name="TimesOutAt">When the asker gives up.</param>
-public sealed record ArbiterQuestion(long Number, int Node, uint Generation, bool Want, long TimesOutAt);
+public sealed record ArbiterRequest(long Number, int Node, uint Generation, bool Want, long TimesOutAt);
 
 /// <summary>
 /// The arbiter: one linearizable register with a lease, on a machine of its own with its own clock. It may be down,
@@ -79,26 +79,26 @@ public sealed class SimulatedArbiter
     public long AnswerTakes() => random.Next(200, 15_000);
 
     /// <summary>Carries out a question: what it answers is true from this moment on.</summary>
-    public ArbiterResponded Answer(long now, ArbiterQuestion question)
+    public ArbiterResponded Answer(long now, ArbiterRequest request)
     {
         // Questions overtake each other. What was given back before the last grant does not end that.
-        if ((question.Generation, question.Number).CompareTo(newest[question.Node]) < 0)
-            return Say(question, ArbiterGrant.Unknown);
-        newest[question.Node] = (question.Generation, question.Number);
+        if ((request.Generation, request.Number).CompareTo(newest[request.Node]) < 0)
+            return Say(request, ArbiterGrant.Unknown);
+        newest[request.Node] = (request.Generation, request.Number);
         var held = Holder(now);
-        if (!question.Want)
+        if (!request.Want)
         {
-            if (held == question.Node) expiresAt = now;
-            return Say(question, held >= 0 && held != question.Node ? ArbiterGrant.Others : ArbiterGrant.Unknown);
+            if (held == request.Node) expiresAt = now;
+            return Say(request, held >= 0 && held != request.Node ? ArbiterGrant.Others : ArbiterGrant.Unknown);
         }
 
-        if (held >= 0 && held != question.Node) return Say(question, ArbiterGrant.Others);
-        if (now < grantsFrom) return Say(question, ArbiterGrant.Unknown);
-        if (held != question.Node) revision++;
-        holder = question.Node;
+        if (held >= 0 && held != request.Node) return Say(request, ArbiterGrant.Others);
+        if (now < grantsFrom) return Say(request, ArbiterGrant.Unknown);
+        if (held != request.Node) revision++;
+        holder = request.Node;
         // Its own clock is as wrong as any.
         expiresAt = now + lease + (lease * rate / 1_000_000);
-        return Say(question, ArbiterGrant.Mine);
+        return Say(request, ArbiterGrant.Mine);
     }
 
     private void LoseDisk(long now)
@@ -110,9 +110,9 @@ public sealed class SimulatedArbiter
         grantsFrom = now + lease + (lease / 500);
     }
 
-    private ArbiterResponded Say(ArbiterQuestion question, ArbiterGrant grant) => new()
+    private ArbiterResponded Say(ArbiterRequest request, ArbiterGrant grant) => new()
     {
-        Number = question.Number, Grant = grant, Epoch = epoch, Revision = revision,
+        Number = request.Number, Grant = grant, Epoch = epoch, Revision = revision,
         Lease = grant == ArbiterGrant.Mine ? Micros.Span(lease) : TimeSpan.Zero,
     };
 }

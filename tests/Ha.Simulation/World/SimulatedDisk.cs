@@ -34,7 +34,7 @@ public sealed class SimulatedDisk(uint generation, SplitMix64 random)
     /// The generation of the next life. It is kept in memory too: a full disk keeps no life from beginning.
     /// </summary>
     /// <param name="unixSeconds">Wall clock.</param>
-    public uint BeginLife(long unixSeconds)
+    public uint BeginGeneration(long unixSeconds)
     {
         var next = Math.Max(runtime, Math.Max(main ?? 0, copy ?? 0)) + 1;
         // A disk may have been set back: a new life is never older than the clock.
@@ -77,9 +77,9 @@ public sealed class SimulatedDisk(uint generation, SplitMix64 random)
     }
 
     /// <summary>The machine was reset to a snapshot: its disk is as it was that many lives ago.</summary>
-    public void RestoreSnapshot(int lives)
+    public void RestoreSnapshot(int incarnations)
     {
         var newest = main ?? copy ?? 1;
-        main = copy = durable = (uint)Math.Max(1, newest - lives);
+        main = copy = durable = (uint)Math.Max(1, newest - incarnations);
     }
 }

@@ -72,14 +72,14 @@ public sealed class SimulatedFencing
     /// <param name="now">World time.</param>
     /// <param name="caller">Who calls.</param>
     /// <param name="generation">Its life.</param>
-    /// <param name="asked">What it asks for.</param>
+    /// <param name="request">What it asks for.</param>
     /// <param name="target">Index of the node that it names.</param>
-    public FenceCall Begin(long now, int caller, uint generation, FenceNode asked, int target)
+    public FenceCall Begin(long now, int caller, uint generation, FenceNode request, int target)
     {
-        var timeout = Micros.From(asked.Timeout);
-        var device = devices[asked.Device.Id];
+        var timeout = Micros.From(request.Timeout);
+        var device = devices[request.Device.Id];
         var takes = Latency(device);
-        var touches = asked.Action is not FenceAction.Monitor;
+        var touches = request.Action is not FenceAction.Monitor;
         var (acts, ends, outcome) = (now + Within(takes), now + takes, FenceOutcome.Succeeded);
         if (Strikes(FaultKind.DeviceCut, device, caller))
             (acts, ends, outcome) = (-1, now + Math.Min(timeout, 3 * Micros.Second), FenceOutcome.Failed);
@@ -90,7 +90,7 @@ public sealed class SimulatedFencing
         if (ends > now + timeout) (ends, outcome) = (now + timeout, FenceOutcome.TimedOut);
         return new FenceCall
         {
-            Number = asked.Number, Caller = caller, Generation = generation, Target = target, Action = asked.Action,
+            Number = request.Number, Caller = caller, Generation = generation, Target = target, Action = request.Action,
             BeganAt = now, ActsAt = touches ? acts : -1, EndsAt = ends, Outcome = outcome,
         };
     }

@@ -44,41 +44,41 @@ public sealed class SimulatedHost
 
     /// <summary>Begins an operation and draws its end.</summary>
     /// <returns>The operation and how long it takes, in microseconds.</returns>
-    public (OperationRun Run, long Duration) Begin(long now, RunOperation asked, int resource, uint generation)
+    public (OperationRun Run, long Duration) Begin(long now, RunOperation request, int resource, uint generation)
     {
         var run = new OperationRun
         {
-            Number = asked.Number, Generation = generation, Resource = asked.Resource, ResourceIndex = resource,
-            Kind = asked.Kind, Counterpart = asked.Counterpart, BeganAt = now,
+            Number = request.Number, Generation = generation, Resource = request.Resource, ResourceIndex = resource,
+            Kind = request.Kind, Counterpart = request.Counterpart, BeganAt = now,
         };
-        if (WhatIsMissing(asked.Kind, resource) is { IsNone: false } missing)
+        if (WhatIsMissing(request.Kind, resource) is { IsNone: false } missing)
         {
             (run.Outcome, run.WaitsFor, run.Truth) = (OperationOutcome.Failed, missing, truth[resource]);
             underWay.Add(run);
             return (run, random.Next(500, 5_000));
         }
 
-        var timeout = Micros.From(asked.Timeout);
-        var duration = Duration(asked);
+        var timeout = Micros.From(request.Timeout);
+        var duration = Duration(request);
         if (Strikes(FaultKind.HangingOperations) || duration >= timeout)
         {
             duration = timeout;
             run.Outcome = OperationOutcome.TimedOut;
-            run.Truth = AfterFailure(resource, asked.Kind, 500);
+            run.Truth = AfterFailure(resource, request.Kind, 500);
         }
-        else if (Fails(asked.Kind))
+        else if (Fails(request.Kind))
         {
             run.Outcome = OperationOutcome.Failed;
-            run.Truth = AfterFailure(resource, asked.Kind, 300);
+            run.Truth = AfterFailure(resource, request.Kind, 300);
         }
         else
         {
             Succeed(run, resource);
         }
 
-        if (asked.Kind == OperationKind.Start && truth[resource] != ResourceTruth.Running)
+        if (request.Kind == OperationKind.Start && truth[resource] != ResourceTruth.Running)
             truth[resource] = ResourceTruth.Starting;
-        else if (asked.Kind == OperationKind.Stop && truth[resource] != ResourceTruth.Stopped)
+        else if (request.Kind == OperationKind.Stop && truth[resource] != ResourceTruth.Stopped)
             truth[resource] = ResourceTruth.Stopping;
         underWay.Add(run);
         return (run, duration);
@@ -251,16 +251,16 @@ public sealed class SimulatedHost
         return strongest;
     }
 
-    private long Duration(RunOperation asked)
+    private long Duration(RunOperation request)
     {
-        var vip = asked.Resource.IsVip;
-        var (low, high) = asked.Kind switch
+        var vip = request.Resource.IsVip;
+        var (low, high) = request.Kind switch
         {
             OperationKind.Probe or OperationKind.Monitor => vip ? (1, 4) : (5, 40),
             OperationKind.Start => vip ? (1, 8) : (40, 400),
             OperationKind.Stop => vip ? (1, 8) : (20, 200),
             OperationKind.Announce => (1, 4),
-            OperationKind.Cancel or OperationKind.Fence => throw NoOperation(asked.Kind),
+            OperationKind.Cancel or OperationKind.Fence => throw NoOperation(request.Kind),
         };
         return random.Next(low * 1000, high * 1000) * (long)Slowness;
     }

@@ -50,7 +50,7 @@ public sealed partial class SimulatedNode
         packetReceived.Medium = medium;
         packetReceived.Datagram = packet.Datagram;
         var oldLife = packet is { Replayed: true, Intact: true, OtherKey: false } && packet.From != Index
-            && packet.Generation < world.HeardGeneration(Index, packet.From);
+            && packet.Generation < world.ReceivedGeneration(Index, packet.From);
         if (oldLife)
         {
             world.Coverage.Reach(CoverageMark.OldLifeReplayed);
@@ -88,10 +88,10 @@ public sealed partial class SimulatedNode
         if (effects.Count > 0 || input is OperatorCommanded)
         {
             world.Checker.Steps.StepDone(now, Index, input, effects, replayed);
-            if (world.CarryOut(now, this, effects))
+            if (world.Execute(now, this, effects))
             {
                 Host.AgentEnded();
-                EndLife(now);
+                EndGeneration(now);
                 world.Checker.LifeEnded(now, Index);
                 world.AgentLeft(now, this);
                 return;

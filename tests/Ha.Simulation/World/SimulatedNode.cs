@@ -95,7 +95,7 @@ public sealed partial class SimulatedNode
     {
         if (Disk.IsFull) world.Coverage.Reach(CoverageMark.LifeWithFullDisk);
         if (Disk.HasForgottenALife) world.Checker.Cluster.SetBack(Index);
-        var generation = Disk.BeginLife(Clock.Read(now).UnixMilliseconds / 1000);
+        var generation = Disk.BeginGeneration(Clock.Read(now).UnixMilliseconds / 1000);
         Generation = generation;
         var options = profile.Options(Index, Documents.Read(now), generation, random.Next(), HasOtherKey) with
         {
@@ -153,14 +153,14 @@ public sealed partial class SimulatedNode
         if (Host.OperationsUnderWay > 0) world.Coverage.Reach(CoverageMark.KilledDuringOperation);
         Host.AgentEnded();
         Watchdog?.PettingStops(now);
-        EndLife(now);
+        EndGeneration(now);
         world.Checker.LifeEnded(now, Index);
     }
 
     /// <summary>The machine loses power.</summary>
     public void LosePower(long now)
     {
-        EndLife(now);
+        EndGeneration(now);
         Watchdog?.Disarm();
         Disk.LosePower();
         SeenFullView = false;
@@ -200,7 +200,7 @@ public sealed partial class SimulatedNode
         }
     }
 
-    private void EndLife(long now)
+    private void EndGeneration(long now)
     {
         if (engine is null) return;
         RepeatSteps(now);

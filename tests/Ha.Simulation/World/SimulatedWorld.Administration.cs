@@ -12,7 +12,7 @@ public sealed partial class SimulatedWorld
 {
     // Before the operator cleans up, he sees to it that everybody runs what he wants.
     private const long ResolveTime = 20 * Micros.Second;
-    private const long LookAgain = 2 * Micros.Second;
+    private const long InspectAgain = 2 * Micros.Second;
     private const long ReadingTime = 30 * Micros.Millisecond;
 
     private bool IsAdministered => plan.Faults.Any(fault => fault.Kind is FaultKind.Edit or FaultKind.EditedOffline
@@ -34,10 +34,10 @@ public sealed partial class SimulatedWorld
         Keep(at, node, state);
     }
 
-    private void EndReading(SimulatedNode node, uint generation, ReadDocument asked)
+    private void EndReading(SimulatedNode node, uint generation, ReadDocument request)
     {
         // It ended with its agent.
-        if (node.State != AgentState.Down && node.Generation == generation) node.Input(now, asked.Read());
+        if (node.State != AgentState.Down && node.Generation == generation) node.Input(now, request.Read());
     }
 
     private void Keep(long at, SimulatedNode node, KeptState state)
@@ -139,8 +139,8 @@ public sealed partial class SimulatedWorld
     // He looks again and again until all is as he wants it: the first document, everywhere, and no maintenance.
     private void Resolve(Calm calm)
     {
-        if (now + LookAgain < calm.Restore)
-            Queue.Schedule(now + LookAgain, WorldEventKind.Phase, (int)CalmPhase.Resolve, plan.Calms.IndexOf(calm));
+        if (now + InspectAgain < calm.Restore)
+            Queue.Schedule(now + InspectAgain, WorldEventKind.Phase, (int)CalmPhase.Resolve, plan.Calms.IndexOf(calm));
         if (nodes[0].State != AgentState.Running || nodes[0].Snapshot(now) is not { } snapshot) return;
         var conflict = snapshot.HasConfigurationConflict;
         if (!conflict && snapshot.Operations.Any(one => one.State is CommandState.Queued or CommandState.Running))

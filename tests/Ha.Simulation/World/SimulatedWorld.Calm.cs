@@ -75,7 +75,7 @@ public sealed partial class SimulatedWorld
                 LoseOne();
                 break;
             case CalmPhase.Over:
-                if (calm.Trial >= 0) JudgeTrial(calm);
+                if (calm.Trial >= 0) EvaluateTrial(calm);
                 InCalm = false;
                 break;
         }
@@ -87,9 +87,9 @@ public sealed partial class SimulatedWorld
         foreach (var node in nodes)
         {
             // He takes back what he has ordered, and nothing else.
-            var asked = !Profile.Unattended || Checker.HandsOff.IsInStandby(node.Index);
-            away[node.Index] = asked && node.State == AgentState.Down;
-            if (!asked) continue;
+            var requested = !Profile.Unattended || Checker.HandsOff.IsInStandby(node.Index);
+            away[node.Index] = requested && node.State == AgentState.Down;
+            if (!requested) continue;
             Command(node, OperatorModel.Online(node.Index, now));
         }
 

@@ -6,10 +6,10 @@ namespace Ha.Simulation.World;
 /// <summary>What health checks find: trouble that faults make, and services that do not run.</summary>
 public sealed partial class SimulatedWorld
 {
-    private void Look(long at, SimulatedNode node, RunCheck asked)
+    private void Look(long at, SimulatedNode node, RunCheck request)
     {
-        var duration = node.Host.LookTime(asked.Check.Timeout);
-        Queue.Schedule(at + duration, WorldEventKind.CheckEnds, node.Index, (int)node.Generation, asked);
+        var duration = node.Host.LookTime(request.Check.Timeout);
+        Queue.Schedule(at + duration, WorldEventKind.CheckEnds, node.Index, (int)node.Generation, request);
     }
 
     private void InspectHealth()
@@ -20,16 +20,16 @@ public sealed partial class SimulatedWorld
         Checker.Outages.InspectHealth(now, InspectEvery, Network.IsQuiet, trouble);
     }
 
-    private void EndLook(SimulatedNode node, uint generation, RunCheck asked)
+    private void EndProbe(SimulatedNode node, uint generation, RunCheck request)
     {
         // It was killed with its agent.
         if (node.State == AgentState.Down || node.Generation != generation) return;
         var isGood = !node.Host.FindsTrouble()
-            && (asked.Check.Where == CheckPlace.Everywhere || liveness.IsWhole(node.Index, asked.Check.Group!));
-        if (!isGood) Trace.World(now, node.Index, $"check {asked.Check.Id} finds trouble");
+            && (request.Check.Where == CheckPlace.Everywhere || liveness.IsWhole(node.Index, request.Check.Group!));
+        if (!isGood) Trace.World(now, node.Index, $"check {request.Check.Id} finds trouble");
         node.Input(now, new CheckCompleted
         {
-            Number = asked.Number, IsGood = isGood, Output = isGood ? "" : "simulated trouble", Duration = default,
+            Number = request.Number, IsGood = isGood, Output = isGood ? "" : "simulated trouble", Duration = default,
         });
     }
 }

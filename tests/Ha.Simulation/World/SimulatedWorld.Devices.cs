@@ -16,14 +16,15 @@ public sealed partial class SimulatedWorld
     private readonly bool[] fencedOff = new bool[MaxNodes];
     private readonly long[] watchdogDue = [.. Enumerable.Repeat(-1L, MaxNodes)];
 
-    private void Fence(long at, SimulatedNode node, FenceNode asked)
+    private void Fence(long at, SimulatedNode node, FenceNode request)
     {
-        Trace.World(at, node.Index, $"> fence {asked.Action} {asked.Target} by {asked.Device.Id} (#{asked.Number})");
-        var target = IndexOfNode(asked.Target);
-        Checker.Fencing.FenceAsked(at, node.Index, target, asked);
-        var call = fencing.Begin(at, node.Index, node.Generation, asked, target);
+        Trace.World(at, node.Index,
+            $"> fence {request.Action} {request.Target} by {request.Device.Id} (#{request.Number})");
+        var target = IndexOfNode(request.Target);
+        Checker.Fencing.FenceAsked(at, node.Index, target, request);
+        var call = fencing.Begin(at, node.Index, node.Generation, request, target);
         if (call.ActsAt >= 0) Queue.Schedule(call.ActsAt, WorldEventKind.FenceActs, target, 0, call);
-        else if (call.Outcome == FenceOutcome.Succeeded && asked.Action != FenceAction.Monitor)
+        else if (call.Outcome == FenceOutcome.Succeeded && request.Action != FenceAction.Monitor)
             Coverage.Reach(CoverageMark.DeviceLied);
         Queue.Schedule(call.EndsAt, WorldEventKind.FenceEnds, node.Index, 0, call);
     }
@@ -46,7 +47,7 @@ public sealed partial class SimulatedWorld
                 WatchdogDue(nodes[next.Node]);
                 break;
             case WorldEventKind.ArbiterHears:
-                ArbiterHears((ArbiterQuestion)next.Item!);
+                ArbiterReceives((ArbiterRequest)next.Item!);
                 break;
             case WorldEventKind.ArbiterReplies:
                 ArbiterReplies(nodes[next.Node], (uint)next.Index, (ArbiterResponded)next.Item!);
@@ -135,46 +136,46 @@ public sealed partial class SimulatedWorld
         Queue.Schedule(now + Boot(), WorldEventKind.PowerReturns, node.Index, 0);
     }
 
-    private void Ask(long at, SimulatedNode node, QueryArbiter asked)
+    private void Ask(long at, SimulatedNode node, QueryArbiter request)
     {
-        var question = new ArbiterQuestion(
-            asked.Number, node.Index, node.Generation, asked.Want, at + Micros.From(asked.Timeout));
-        Trace.World(at, node.Index, asked.Want ? "> asks the arbiter" : "> gives its grant back");
+        var query = new ArbiterRequest(
+            request.Number, node.Index, node.Generation, request.Want, at + Micros.From(request.Timeout));
+        Trace.World(at, node.Index, request.Want ? "> asks the arbiter" : "> gives its grant back");
         var reached = arbiter.ReachedAt(at, node.Index);
-        if (reached >= 0) Queue.Schedule(reached, WorldEventKind.ArbiterHears, node.Index, 0, question);
-        if (reached < 0 || reached >= question.TimesOutAt) Reply(question, question.TimesOutAt, Silence(question));
+        if (reached >= 0) Queue.Schedule(reached, WorldEventKind.ArbiterHears, node.Index, 0, query);
+        if (reached < 0 || reached >= query.TimesOutAt) Reply(query, query.TimesOutAt, Silence(query));
     }
 
-    private void ArbiterHears(ArbiterQuestion question)
+    private void ArbiterReceives(ArbiterRequest request)
     {
-        var answer = arbiter.Answer(now, question);
+        var response = arbiter.Answer(now, request);
         // Nobody waits any more for what a stopped arbiter did when it went on.
-        if (now >= question.TimesOutAt) return;
+        if (now >= request.TimesOutAt) return;
         var back = now + arbiter.AnswerTakes();
-        if (arbiter.ReachedAt(now, question.Node) < 0 || back >= question.TimesOutAt)
-            Reply(question, question.TimesOutAt, Silence(question));
+        if (arbiter.ReachedAt(now, request.Node) < 0 || back >= request.TimesOutAt)
+            Reply(request, request.TimesOutAt, Silence(request));
         else
-            Reply(question, back, answer);
+            Reply(request, back, response);
     }
 
-    private void ArbiterReplies(SimulatedNode node, uint generation, ArbiterResponded answer)
+    private void ArbiterReplies(SimulatedNode node, uint generation, ArbiterResponded response)
     {
         if (!Lives(node.Index, generation)) return;
-        Coverage.Reach(answer.Grant switch
+        Coverage.Reach(response.Grant switch
         {
             ArbiterGrant.Mine => CoverageMark.ArbiterGranted,
             ArbiterGrant.Others => CoverageMark.ArbiterRefused,
             ArbiterGrant.Unknown => CoverageMark.ArbiterSilent,
         });
-        Trace.World(now, node.Index, $"< arbiter: {answer.Grant}");
-        node.Input(now, answer);
+        Trace.World(now, node.Index, $"< arbiter: {response.Grant}");
+        node.Input(now, response);
     }
 
-    private void Reply(ArbiterQuestion question, long at, ArbiterResponded answer) =>
-        Queue.Schedule(at, WorldEventKind.ArbiterReplies, question.Node, (int)question.Generation, answer);
+    private void Reply(ArbiterRequest request, long at, ArbiterResponded response) =>
+        Queue.Schedule(at, WorldEventKind.ArbiterReplies, request.Node, (int)request.Generation, response);
 
-    private static ArbiterResponded Silence(ArbiterQuestion question) =>
-        new() { Number = question.Number, Grant = ArbiterGrant.Unknown };
+    private static ArbiterResponded Silence(ArbiterRequest request) =>
+        new() { Number = request.Number, Grant = ArbiterGrant.Unknown };
 
     private bool Lives(int node, uint generation) =>
         nodes[node].State != AgentState.Down && nodes[node].Generation == generation;

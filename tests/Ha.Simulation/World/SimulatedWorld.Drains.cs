@@ -47,7 +47,7 @@ public sealed partial class SimulatedWorld
         drain.Node == node.Index && drain.Generation == node.Generation && node.State != AgentState.Down;
 
     // An operator may power a node off as soon as its standby has succeeded.
-    private void JudgeStandby(long at, SimulatedNode coordinator, ClusterEvent happened)
+    private void EvaluateStandby(long at, SimulatedNode coordinator, ClusterEvent happened)
     {
         if (happened.Kind != EventKind.CommandSucceeded
             || happened.Fact("command") != Message.CodeOf(nameof(CommandKind.Standby))

@@ -7,7 +7,7 @@ public sealed partial class SimulatedWorld
 {
     /// <summary>Carries out the effects of a step, in order.</summary>
     /// <returns>True when the agent ends.</returns>
-    public bool CarryOut(long at, SimulatedNode node, EffectList effects)
+    public bool Execute(long at, SimulatedNode node, EffectList effects)
     {
         var ends = false;
         foreach (var effect in effects.Items)
@@ -19,19 +19,19 @@ public sealed partial class SimulatedWorld
                     Network.Send(
                         at, node.Index, node.Generation, send.MediaMask, send.Datagram.Span, node.HasOtherKey);
                     break;
-                case RunOperation asked:
-                    RunOperation(at, node, asked);
+                case RunOperation request:
+                    RunOperation(at, node, request);
                     break;
-                case RunCheck look:
-                    Look(at, node, look);
+                case RunCheck probe:
+                    Look(at, node, probe);
                     break;
                 case AppendEvent append:
                     Trace.Event(at, node.Index, append.Event);
-                    JudgeStandby(at, node, append.Event);
+                    EvaluateStandby(at, node, append.Event);
                     break;
-                case AnswerCommand answer:
-                    NoteAnswer(answer.Answer);
-                    Trace.World(at, node.Index, answer.Answer);
+                case RespondToCommand response:
+                    NoteAnswer(response.Answer);
+                    Trace.World(at, node.Index, response.Answer);
                     break;
                 case ReadDocument document:
                     Queue.Schedule(
@@ -49,8 +49,8 @@ public sealed partial class SimulatedWorld
                 case FenceNode fence:
                     Fence(at, node, fence);
                     break;
-                case QueryArbiter ask:
-                    Ask(at, node, ask);
+                case QueryArbiter query:
+                    Ask(at, node, query);
                     break;
                 case RenewAuthority renew:
                     RenewAuthority(at, node, renew);

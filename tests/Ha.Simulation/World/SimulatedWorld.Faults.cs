@@ -196,9 +196,9 @@ public sealed partial class SimulatedWorld
     }
 
     // The answer comes in the step that takes the command. What was refused cleans nothing up.
-    private void NoteAnswer(CommandAnswer answer)
+    private void NoteAnswer(CommandAnswer response)
     {
-        var accepted = answer.Rejection is null;
+        var accepted = response.Rejection is null;
         Coverage.Reach(accepted ? CoverageMark.CommandAccepted : CoverageMark.CommandRefused);
         if (!accepted || commanded is not { } order) return;
         if (order.Kind == CommandKind.Cleanup) Checker.Cluster.CleanedUp(now, order.Group);

@@ -11,11 +11,12 @@ public sealed partial class SimulatedWorld
 
     private readonly ImmutableArray<List<OperationRun>> ended;
 
-    private void RunOperation(long at, SimulatedNode node, RunOperation asked)
+    private void RunOperation(long at, SimulatedNode node, RunOperation request)
     {
-        Trace.Operation(at, node.Index, asked);
-        Checker.OperationAsked(at, node.Index, asked);
-        var (run, duration) = node.Host.Begin(at, asked, Checker.Cluster.IndexOf(asked.Resource.Id), node.Generation);
+        Trace.Operation(at, node.Index, request);
+        Checker.OperationAsked(at, node.Index, request);
+        var (run, duration) = node.Host.Begin(at, request, Checker.Cluster.IndexOf(request.Resource.Id),
+            node.Generation);
         Queue.Schedule(at + duration, WorldEventKind.OperationEnds, node.Index, 0, run);
     }
 

@@ -24,12 +24,12 @@ public sealed partial class SimulatedWorld
             Queue.Schedule(now + KillAgainAfter, WorldEventKind.ServiceKilled, node.Index, 0, fault);
     }
 
-    private void SetBack(SimulatedNode node, int lives)
+    private void SetBack(SimulatedNode node, int incarnations)
     {
         poweredOff[node.Index] = true;
         node.LosePower(now);
-        node.Disk.RestoreSnapshot(lives);
-        node.Documents.Restore(now, lives);
+        node.Disk.RestoreSnapshot(incarnations);
+        node.Documents.Restore(now, incarnations);
         Checker.Cluster.SetBack(node.Index);
         Coverage.Reach(CoverageMark.DiskSetBack);
     }
@@ -61,7 +61,7 @@ public sealed partial class SimulatedWorld
         serving.LosePower(now);
     }
 
-    private void JudgeTrial(Calm calm)
+    private void EvaluateTrial(Calm calm)
     {
         for (var group = 0; group < Profile.Groups.Length; group++)
         {

@@ -106,7 +106,7 @@ public sealed partial class SimulatedWorld
     public long Now => now;
 
     /// <summary>The newest life of a node that another has heard of.</summary>
-    public uint HeardGeneration(int receiver, int sender) => heardGeneration[receiver, sender];
+    public uint ReceivedGeneration(int receiver, int sender) => heardGeneration[receiver, sender];
 
     /// <summary>A status was processed; keeps the truth about who hears whom.</summary>
     public void StatusProcessed(long at, int receiver, Packet packet)
@@ -118,10 +118,10 @@ public sealed partial class SimulatedWorld
             return;
         }
 
-        ref var heard = ref heardGeneration[receiver, sender];
+        ref var received = ref heardGeneration[receiver, sender];
         var node = nodes[sender];
         var currentLife = node.State != AgentState.Down && node.Generation == packet.Generation;
-        heard = currentLife ? packet.Generation : Math.Max(heard, packet.Generation);
+        received = currentLife ? packet.Generation : Math.Max(received, packet.Generation);
         if (hearing.StatusProcessed(at, receiver, sender, currentLife, packet.Generation, packet.Sequence,
             packet.SentAt))
             Checker.Confirmations.StatusHeard(at, receiver, sender, packet.Generation);
@@ -152,7 +152,7 @@ public sealed partial class SimulatedWorld
                 KillService(nodes[next.Node], (Fault)next.Item!);
                 break;
             case WorldEventKind.CheckEnds:
-                EndLook(nodes[next.Node], (uint)next.Index, (RunCheck)next.Item!);
+                EndProbe(nodes[next.Node], (uint)next.Index, (RunCheck)next.Item!);
                 break;
             case WorldEventKind.DocumentRead:
                 EndReading(nodes[next.Node], (uint)next.Index, (ReadDocument)next.Item!);

@@ -39,7 +39,7 @@ internal sealed class CibConstraintImport(
 
     private string? Problem(XElement element, List<ResourceSet> sets)
     {
-        if (element.DescendantsAndSelf().Any(one => IsPromoted(one)))
+        if (element.DescendantsAndSelf().Any(child => IsPromoted(child)))
             return "promoted roles are not supported";
         if (Text(element, "rsc-pattern") is not null) return "rsc-pattern is not supported";
         if (CibDocument.Children(element, "lifetime").Any())
@@ -208,8 +208,9 @@ internal sealed class CibConstraintImport(
 
     private static bool HasNoEffect(List<ResourceSet> sets) => sets is [{ Resources.Count: 1 }];
 
-    private static bool IsPromoted(XElement element) => element.Attributes().Any(one =>
-        one.Name.LocalName is "role" or "rsc-role" or "with-rsc-role" && one.Value is "Promoted" or "Master");
+    private static bool IsPromoted(XElement element) => element.Attributes().Any(attribute =>
+        attribute.Name.LocalName is "role" or "rsc-role" or "with-rsc-role"
+            && attribute.Value is "Promoted" or "Master");
 
     private static int? ScoreOf(XElement element, int preset) =>
         Text(element, "score") is { } text ? Score.TryParse(text) : preset;

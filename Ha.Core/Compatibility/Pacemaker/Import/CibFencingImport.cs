@@ -106,13 +106,13 @@ internal sealed class CibFencingImport(
             return;
         }
 
-        var pairs = sources.SelectMany(one => CibPairs.Read(cib, one, "instance_attributes", report))
+        var pairs = sources.SelectMany(element => CibPairs.Read(cib, element, "instance_attributes", report))
             .DistinctBy(pair => pair.Name).ToList();
         var device = new ConfiguredDevice { Id = id, Agent = agent, Plugs = Plugs(primitive, pairs) };
         var parameters = SortedText.Empty.ToBuilder();
         foreach (var pair in pairs) device = Parameter(device, pair, parameters);
         devices.Add(device with { Parameters = parameters.ToImmutable() });
-        foreach (var operation in primitive.Descendants().Where(one => one.Name.LocalName == "op"))
+        foreach (var operation in primitive.Descendants().Where(element => element.Name.LocalName == "op"))
             report.NotSupportedAll(operation, "operations cannot be configured on fence devices");
     }
 

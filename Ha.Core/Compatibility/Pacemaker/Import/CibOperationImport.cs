@@ -19,7 +19,7 @@ internal sealed class CibOperationImport(CibDocument cib, CibImportReport report
     /// <summary>In a CIB, a resource without a monitor operation is not monitored.</summary>
     public ImmutableArray<ConfiguredOperation> Finish(XElement primitive)
     {
-        if (!operations.Exists(one => one.Name == OperationName.Monitor))
+        if (!operations.Exists(operation => operation.Name == OperationName.Monitor))
         {
             report.Translated(primitive,
                 "resource, not monitored in the CIB; to monitor it, remove its disabled monitor operation");
@@ -71,7 +71,7 @@ internal sealed class CibOperationImport(CibDocument cib, CibImportReport report
         {
             Name = name.Value, Interval = name == OperationName.Monitor ? interval : null,
         };
-        if (operations.Exists(one => one.Name == operation.Name && one.Interval == operation.Interval))
+        if (operations.Exists(other => other.Name == operation.Name && other.Interval == operation.Interval))
         {
             report.EqualByDefault(element, "duplicate of an earlier operation, which takes precedence");
             return;

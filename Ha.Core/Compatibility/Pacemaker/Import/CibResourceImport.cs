@@ -118,7 +118,8 @@ internal sealed class CibResourceImport(CibDocument cib, CibImportReport report)
     private (ImmutableSortedDictionary<string, string>, ImmutableArray<string>) Parameters(
         XElement element, string agentClass)
     {
-        var pairs = Sources(element).Concat(element.Ancestors().Where(one => one.Name.LocalName is "group" or "clone"))
+        var pairs = Sources(element)
+            .Concat(element.Ancestors().Where(child => child.Name.LocalName is "group" or "clone"))
             .SelectMany(source => CibPairs.Read(cib, source, "instance_attributes", report))
             .DistinctBy(pair => pair.Name).ToList();
         switch (agentClass)

@@ -55,7 +55,8 @@ internal static class HeartbeatTwoCib
     {
         if ((string?)element.Attribute("class") is not "ocf") element.Attribute("provider")?.Remove();
         var meta = new XElement("meta_attributes");
-        foreach (var attribute in element.Attributes().Where(one => !OfResources.Contains(one.Name.LocalName)).ToList())
+        foreach (var attribute in element.Attributes().Where(other => !OfResources.Contains(other.Name.LocalName))
+            .ToList())
         {
             meta.Add(new XElement("nvpair", new XAttribute("name", attribute.Name.LocalName.Replace('_', '-')),
                 new XAttribute("value", attribute.Value)));
@@ -63,7 +64,7 @@ internal static class HeartbeatTwoCib
         }
 
         foreach (var pair in element.Elements("instance_attributes").Elements("nvpair")
-            .Where(one => MetaAmongParameters.Contains((string?)one.Attribute("name"))).ToList())
+            .Where(child => MetaAmongParameters.Contains((string?)child.Attribute("name"))).ToList())
         {
             pair.Remove();
             Hyphens(pair);

@@ -49,7 +49,8 @@ internal sealed class LostProtection
         (string?)constraint.Attribute(attribute) is { } id ? $"'{id}'" : "another resource in the constraint";
 
     private static string Role(XElement constraint) => constraint.DescendantsAndSelf().Attributes()
-        .Any(one => one.Name.LocalName is "with-rsc-role" or "role" && one.Value is "Master" or "Promoted")
+        .Any(attribute => attribute.Name.LocalName is "with-rsc-role" or "role"
+        && attribute.Value is "Master" or "Promoted")
         ? " promoted (primary)" : " running";
 
     private static bool IsMandatory(XElement constraint)

@@ -4,7 +4,7 @@ using static Ha.Core.Tests.HeartbeatFiles.FoundFiles;
 namespace Ha.Core.Tests.HeartbeatFiles;
 
 /// <summary>What years and installers have left in the files: with each of them Heartbeat serves.</summary>
-public sealed class FilesAsPeopleHaveThemTests
+public sealed class FileVariantTests
 {
     [Theory]
     [InlineData("node s1 <==主节点\nnode s2", "[<==主节点]")]

@@ -5,7 +5,7 @@ namespace Ha.Core.Contracts;
 
 /// <summary>When a warning or an error no longer applies. The first condition that is met ends it.</summary>
 /// <param name="Events">Later events about the same subject that end it.</param>
-public sealed record TroubleEnd(params ImmutableArray<EventKind> Events)
+public sealed record EventResolution(params ImmutableArray<EventKind> Events)
 {
     /// <summary>Whether any node can report the end; otherwise only the node that reported the problem can.</summary>
     public bool IsClusterWide { get; init; }
@@ -18,25 +18,25 @@ public sealed record TroubleEnd(params ImmutableArray<EventKind> Events)
 }
 
 /// <summary>The end of each kind of event. A test checks that no kind is missing.</summary>
-public static class TroubleEnds
+public static class EventResolutions
 {
     // Not a state: it happened once, or it is reported again while it goes on.
-    private static readonly TroubleEnd Momentary = new() { Lifetime = TimeSpan.FromMinutes(1) };
+    private static readonly EventResolution Momentary = new() { Lifetime = TimeSpan.FromMinutes(1) };
 
     // Progress, or the end of another problem: never open, whatever its severity.
-    private static readonly TroubleEnd Immediate = new() { Lifetime = TimeSpan.Zero };
+    private static readonly EventResolution Immediate = new() { Lifetime = TimeSpan.Zero };
 
     private static readonly TimeSpan FailureLifetime = TimeSpan.FromMinutes(5);
 
     /// <summary>All kinds with their ends.</summary>
-    public static FrozenDictionary<EventKind, TroubleEnd> All { get; } = Table()
+    public static FrozenDictionary<EventKind, EventResolution> All { get; } = Table()
         .SelectMany(static row => row.Kinds, static (row, kind) => KeyValuePair.Create(kind, row.End))
         .ToDictionary().ToFrozenDictionary();
 
     /// <summary>The end of a kind; a kind from a newer node counts as momentary.</summary>
-    public static TroubleEnd Of(EventKind kind) => All.GetValueOrDefault(kind, Momentary);
+    public static EventResolution Of(EventKind kind) => All.GetValueOrDefault(kind, Momentary);
 
-    private static (EventKind[] Kinds, TroubleEnd End)[] Table() =>
+    private static (EventKind[] Kinds, EventResolution End)[] Table() =>
     [
         ([NodeDead, NodePartitioned], new(NodeHeard, NodeRestarted, PartitionHealed, NodeFenced)
         {

@@ -8,7 +8,7 @@ using static Ha.Core.Tests.HeartbeatFiles.FoundFiles;
 namespace Ha.Core.Tests.HeartbeatFiles;
 
 /// <summary>Letters, blanks and line ends as editors, web pages and power cuts leave them.</summary>
-public sealed class TextAsPeopleHaveItTests
+public sealed class TextVariantTests
 {
     [Fact]
     public void LettersBeyondAscii_AreReadAsTheyAreWritten()

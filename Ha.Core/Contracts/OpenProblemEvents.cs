@@ -1,7 +1,7 @@
 namespace Ha.Core.Contracts;
 
-/// <summary>Finds the warnings and errors among recent events that still apply (<see cref="TroubleEnds"/>).</summary>
-public static class OpenTroubles
+/// <summary>Finds the recent warnings and errors that still apply (<see cref="EventResolutions"/>).</summary>
+public static class OpenProblemEvents
 {
     /// <summary>Warnings and worse that have not ended, in the order of their times.</summary>
     /// <param name="events">Events of all nodes, in any order.</param>
@@ -16,7 +16,7 @@ public static class OpenTroubles
         {
             open.RemoveAll(earlier => Ends(entry.Event, earlier.Event));
             if (entry.Event.Severity >= EventSeverity.Warning
-                && TroubleEnds.Of(entry.Event.Kind).Lifetime != TimeSpan.Zero) open.Add(entry);
+                && EventResolutions.Of(entry.Event.Kind).Lifetime != TimeSpan.Zero) open.Add(entry);
         }
 
         return [.. open.Where(entry => cluster is null || Persists(entry.Event, cluster))];
@@ -24,7 +24,7 @@ public static class OpenTroubles
 
     private static bool Ends(ClusterEvent later, ClusterEvent problem)
     {
-        var end = TroubleEnds.Of(problem.Kind);
+        var end = EventResolutions.Of(problem.Kind);
         var isSameNode = later.Node == problem.Node;
         // An agent that starts reports again what is still wrong.
         if (later.Kind == EventKind.AgentStarted) return isSameNode;
@@ -35,7 +35,7 @@ public static class OpenTroubles
 
     private static bool Persists(ClusterEvent problem, ClusterSnapshot cluster)
     {
-        var end = TroubleEnds.Of(problem.Kind);
+        var end = EventResolutions.Of(problem.Kind);
         // A node that has been removed reports no end.
         return cluster.Nodes.Any(node => node.Name == problem.Node)
             && (end.Lifetime is not { } lifetime || cluster.TakenAt - problem.At < lifetime)

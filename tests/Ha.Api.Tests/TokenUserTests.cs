@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Ha.Api.Tests;
 
 /// <summary>Tokens with names and rights, and the record of what was done with them.</summary>
-public sealed class PeopleTests
+public sealed class TokenUserTests
 {
     private const string Path = "/api/v1/people";
 
@@ -78,7 +78,7 @@ public sealed class PeopleTests
         var user = await AddAsync(one.Client, """{"name":"user1","rights":["operate","configure"]}""");
         using var here = one.NewClient(user.Token);
         using var there = two.NewClient(user.Token);
-        await Until.TrueAsync(() => two.Parts.GetRequiredService<UserStore>().People.Any(), "s2 has the user");
+        await Until.TrueAsync(() => two.Parts.GetRequiredService<UserStore>().Users.Any(), "s2 has the user");
 
         one.Agent.Partition();
         two.Agent.Partition();
@@ -88,7 +88,7 @@ public sealed class PeopleTests
         Assert.Equal((HttpStatusCode.NoContent, HttpStatusCode.OK), (deleted.StatusCode, lowered.StatusCode));
         Heal(one, two, view: 3);
 
-        await Until.TrueAsync(() => !one.Parts.GetRequiredService<UserStore>().People.Any(), "s1 removes the user");
+        await Until.TrueAsync(() => !one.Parts.GetRequiredService<UserStore>().Users.Any(), "s1 removes the user");
         Assert.Equal(HttpStatusCode.Unauthorized, (await here.GetAsync("/api/v1/session")).StatusCode);
         Assert.Equal(HttpStatusCode.Unauthorized, (await there.GetAsync("/api/v1/session")).StatusCode);
     }

@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 namespace Ha.Web.Tests;
 
 /// <summary>Who may come in, what they may do, and what they did.</summary>
-public sealed class PeoplePageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
+public sealed class UsersPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     private static readonly Person Anna = new()
     {
@@ -75,7 +75,7 @@ public sealed class PeoplePageTests(Browser browser, DashboardSite site) : Dashb
     }
 
     [Fact]
-    public async Task WhoMayOnlyLook_SeesEverythingAndMovesNothing()
+    public async Task WhoMayOnlyProbe_SeesEverythingAndMovesNothing()
     {
         First.Caller = Second.Caller = new Caller("carla", [Right.Read]);
 

@@ -3,7 +3,7 @@ namespace Ha.Agent.Health;
 /// <summary>
 /// An HTTP/1.x response, parsed strictly and within limits because the server may be broken or hostile.
 /// </summary>
-internal sealed class HttpAnswer
+internal sealed class HttpCheckResponse
 {
     /// <summary>The byte limit for the status line and header fields.</summary>
     public const int MaxHeaderLength = 16 * 1024;
@@ -15,7 +15,7 @@ internal sealed class HttpAnswer
     private const int MaxReasonLength = 60;
     private const int MaxChunkLineLength = 200;
 
-    private HttpAnswer(Message problem) => Problem = problem;
+    private HttpCheckResponse(Message problem) => Problem = problem;
 
     /// <summary>Why the response is invalid; <see cref="Message.None"/> if it is valid.</summary>
     public Message Problem { get; }
@@ -29,21 +29,21 @@ internal sealed class HttpAnswer
     public byte[] Body { get; private init; } = [];
 
     /// <param name="receive">Receives some bytes; 0 at the end.</param>
-    public static HttpAnswer Read(HttpPipe.Receiver receive, bool wantsBody)
+    public static HttpCheckResponse Read(HttpPipe.Receiver receive, bool wantsBody)
     {
         var source = new Source(receive);
         for (var interim = 0; interim <= MaxInterim; interim++)
         {
-            if (ReadHead(source) is not { } head) return new HttpAnswer(source.Problem);
+            if (ReadHead(source) is not { } head) return new HttpCheckResponse(source.Problem);
             if (ParseStatus(head[0]) is not var (status, reason))
-                return new HttpAnswer(CheckResultMessages.HttpCheckNotHttp(Printable(head[0])));
+                return new HttpCheckResponse(CheckResultMessages.HttpCheckNotHttp(Printable(head[0])));
             if (status is >= 100 and < 200) continue;
             var body = wantsBody ? ReadBody(source, head) : [];
-            return body is null ? new HttpAnswer(CheckResultMessages.HttpCheckBodyMalformed())
-                : new HttpAnswer(Message.None) { Status = status, Reason = reason, Body = body };
+            return body is null ? new HttpCheckResponse(CheckResultMessages.HttpCheckBodyMalformed())
+                : new HttpCheckResponse(Message.None) { Status = status, Reason = reason, Body = body };
         }
 
-        return new HttpAnswer(CheckResultMessages.HttpCheckTooManyInterim());
+        return new HttpCheckResponse(CheckResultMessages.HttpCheckTooManyInterim());
     }
 
     private static List<string>? ReadHead(Source source)

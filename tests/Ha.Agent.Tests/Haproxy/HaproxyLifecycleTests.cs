@@ -8,7 +8,7 @@ using Ha.Core.Driver;
 namespace Ha.Agent.Tests.Haproxy;
 
 /// <summary>A real HAProxy is started, adopted, watched and stopped.</summary>
-public sealed class HaproxyLifeTests : IDisposable
+public sealed class HaproxyLifecycleTests : IDisposable
 {
     private const int Kill = 9, Continue = 18, Stop = 19;
 
@@ -41,15 +41,15 @@ public sealed class HaproxyLifeTests : IDisposable
     }
 
     [Fact]
-    public void Killed_ItIsReportedAtOnce_NotByTheNextLook()
+    public void Killed_ItIsReportedAtOnce_NotByTheNextProbe()
     {
         bench.Parameters["check_interval"] = "60000";
         bench.Run(OperationKind.Start);
 
         foreach (var process in bench.Processes) bench.Signal(process, Kill);
 
-        var told = bench.Await<ResourceDisturbed>(static one => one.Resource == HaproxyBench.Id, "its end is told");
-        Assert.Contains("exited", $"{told.Detail}", StringComparison.Ordinal);
+        var reported = bench.Await<ResourceDisturbed>(static one => one.Resource == HaproxyBench.Id, "its end is told");
+        Assert.Contains("exited", $"{reported.Detail}", StringComparison.Ordinal);
         Wait.Until(() => bench.Run(OperationKind.Monitor).Outcome == OperationOutcome.NotRunning,
             "nothing is left", 50);
         Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Stop).Outcome);
@@ -80,11 +80,11 @@ public sealed class HaproxyLifeTests : IDisposable
 
         bench.Signal(worker, Stop);
 
-        var told = bench.Await<ResourceDisturbed>(static one => one.Resource == HaproxyBench.Id, "it is noticed");
+        var reported = bench.Await<ResourceDisturbed>(static one => one.Resource == HaproxyBench.Id, "it is noticed");
         var stopped = HaproxyMessages.HaproxyProcessStopped(worker);
-        Assert.Equal(stopped.Text, $"{told.Detail}");
-        var look = bench.Run(OperationKind.Monitor);
-        Assert.Equal((OperationOutcome.Failed, $"{stopped}."), (look.Outcome, look.Output));
+        Assert.Equal(stopped.Text, $"{reported.Detail}");
+        var probe = bench.Run(OperationKind.Monitor);
+        Assert.Equal((OperationOutcome.Failed, $"{stopped}."), (probe.Outcome, probe.Output));
         Assert.Contains("is stopped (SIGSTOP)", bench.Status().Problem, StringComparison.Ordinal);
         Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Stop).Outcome);
         Assert.Empty(bench.Processes);
@@ -105,13 +105,13 @@ public sealed class HaproxyLifeTests : IDisposable
         }
 
         // It takes ten connections, and keeps those whose worker does not answer.
-        var answer = RuntimeSocket.AskMaster(bench.Settings.Socket, HaproxyBench.Limit, "show proc");
-        Assert.Null(answer.Problem);
-        Assert.Contains("worker", answer.Text, StringComparison.Ordinal);
+        var response = RuntimeSocket.QueryMaster(bench.Settings.Socket, HaproxyBench.Limit, "show proc");
+        Assert.Null(response.Problem);
+        Assert.Contains("worker", response.Text, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void StoppedForMomentsOnly_ItIsWell()
+    public void StoppedForMomentsOnly_ItIsHealthy()
     {
         bench.Parameters["check_interval"] = "100";
         bench.Run(OperationKind.Start);
@@ -146,9 +146,9 @@ public sealed class HaproxyLifeTests : IDisposable
 
         var idle = bench.Host.Run(() => Enumerable.Range(0, 20).Select(static _ => HaproxyBench.Connect()).ToList());
 
-        var told = bench.Await<ShellReported>(static one => one.Kind == EventKind.ShortageBegan, "it is told");
-        Assert.True(told.Message.Is(nameof(HaproxyMessages.HaproxyBusy)));
-        Assert.Equal("10", told.Message.Fact("maxconn"));
+        var reported = bench.Await<ShellReported>(static one => one.Kind == EventKind.ShortageBegan, "it is told");
+        Assert.True(reported.Message.Is(nameof(HaproxyMessages.HaproxyBusy)));
+        Assert.Equal("10", reported.Message.Fact("maxconn"));
         for (var i = 0; i < 5; i++) Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Monitor).Outcome);
         foreach (var one in idle) one.Dispose();
         bench.Await<ShellReported>(static one => one.Kind == EventKind.ShortageEnded, "it is over");
@@ -164,8 +164,8 @@ public sealed class HaproxyLifeTests : IDisposable
 
         File.Delete(bench.Socket);
 
-        var told = bench.Await<ResourceDisturbed>(static one => one.Resource == HaproxyBench.Id, "it is noticed");
-        Assert.Contains(bench.Socket, $"{told.Detail}", StringComparison.Ordinal);
+        var reported = bench.Await<ResourceDisturbed>(static one => one.Resource == HaproxyBench.Id, "it is noticed");
+        Assert.Contains(bench.Socket, $"{reported.Detail}", StringComparison.Ordinal);
         Assert.Equal(OperationOutcome.Failed, bench.Run(OperationKind.Monitor).Outcome);
         Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Stop).Outcome);
         Assert.Empty(bench.Processes);
@@ -177,10 +177,10 @@ public sealed class HaproxyLifeTests : IDisposable
         bench.Parameters["check_url"] = "http://127.0.0.1:8080/bad";
         bench.Run(OperationKind.Start);
 
-        var look = bench.Run(OperationKind.Monitor);
+        var probe = bench.Run(OperationKind.Monitor);
 
-        Assert.Equal(OperationOutcome.Failed, look.Outcome);
-        Assert.Matches(@"http://127\.0\.0\.1:8080/bad .* 503\.$", look.Output);
+        Assert.Equal(OperationOutcome.Failed, probe.Outcome);
+        Assert.Matches(@"http://127\.0\.0\.1:8080/bad .* 503\.$", probe.Output);
         bench.Parameters["check_url"] = "http://127.0.0.1:8080/good";
         Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Monitor).Outcome);
         bench.Parameters["check_url"] = "http://127.0.0.1:8081/";
@@ -194,19 +194,19 @@ public sealed class HaproxyLifeTests : IDisposable
             bench.File("stranger.pid"));
         Wait.Until(() => File.Exists(bench.File("stranger.pid"))
             && File.ReadAllText(bench.File("stranger.pid")).Length > 0, "it runs", 50);
-        var stranger = int.Parse(File.ReadAllText(bench.File("stranger.pid")));
+        var foreign = int.Parse(File.ReadAllText(bench.File("stranger.pid")));
         try
         {
             var start = bench.Run(OperationKind.Start);
 
             Assert.Equal(OperationOutcome.Failed, start.Outcome);
-            Assert.Contains($"{bench.Config} as process {stranger}", start.Output, StringComparison.Ordinal);
-            Assert.Equal(HaproxyMessages.HaproxyUnmanagedCondition(stranger).Description.Text, $"{start.WaitsFor}");
+            Assert.Contains($"{bench.Config} as process {foreign}", start.Output, StringComparison.Ordinal);
+            Assert.Equal(HaproxyMessages.HaproxyUnmanagedCondition(foreign).Description.Text, $"{start.WaitsFor}");
             Assert.Empty(bench.Processes);
         }
         finally
         {
-            bench.Signal(stranger, 15);
+            bench.Signal(foreign, 15);
         }
     }
 
@@ -220,7 +220,7 @@ public sealed class HaproxyLifeTests : IDisposable
         bench.Host.Execute("setsid", "-f", again, "-S", bench.Socket);
         Wait.Until(() => bench.Processes.Length == 1, "it runs", 50);
 
-        for (var look = 0; look < 300; look++) Assert.Single(bench.Processes);
+        for (var probe = 0; probe < 300; probe++) Assert.Single(bench.Processes);
     }
 
     [Fact]
