@@ -45,7 +45,6 @@ internal enum ArbiterVerb
 }
 
 /// <param name="Number">Echoed in the reply.</param>
-/// <param name="WithinMs">The timeout for the reply.</param>
 internal sealed record ArbiterRequest(long Number, ArbiterVerb Verb, long WithinMs);
 
 internal sealed record ArbiterReply(long Number, ArbiterGrant Grant)

@@ -23,7 +23,6 @@ internal static unsafe partial class ArbiterSystem
         return errno;
     }
 
-    /// <summary>Limits the private memory of a process.</summary>
     public static void LimitMemory(int process, long bytes)
     {
         var limit = stackalloc long[] { bytes, bytes };

@@ -31,13 +31,11 @@ internal sealed record BackupLayout(AgentPaths Paths, string Root = "/")
     /// <summary>The operator's settings for ha-api and ha-web.</summary>
     public static readonly string[] ServiceDefaults = [Files + "/etc/default/ha-api", Files + "/etc/default/ha-web"];
 
-    /// <summary>All files that the services read their environment from.</summary>
     public static readonly string[] EnvironmentFiles = [Settings + "/ha-api.env", WebSettings, .. ServiceDefaults];
 
     /// <summary>The audit log, with and without the package's state directory for ha-api.</summary>
     public static readonly string[] AuditLogs = [Api + "/api/audit.db", State + "/api/audit.db"];
 
-    /// <summary>The files that each node contributes to a backup.</summary>
     public static readonly string[] NodeFiles = [HaCf, .. ServiceDefaults, .. AuditLogs];
 
     /// <summary>

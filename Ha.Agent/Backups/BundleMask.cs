@@ -23,7 +23,6 @@ internal sealed partial class BundleMask
     private readonly bool isComplete;
 
     /// <param name="documents">The kept versions of the cluster configuration; empty if they cannot be read.</param>
-    /// <param name="secrets">Further values to mask.</param>
     /// <param name="nodes">The names of the nodes, which stay visible.</param>
     public BundleMask(IReadOnlyList<JsonNode?> documents, IEnumerable<string> secrets, IEnumerable<string> nodes)
     {

@@ -19,7 +19,6 @@ internal sealed class FileCollector(BackupLayout layout, Staging staging)
         "/api/statistics.db",
     ];
 
-    /// <summary>Adds all files of the cluster.</summary>
     /// <param name="serviceFiles">Absolute paths of further files and directories.</param>
     public void AddCluster(IEnumerable<string> serviceFiles)
     {

@@ -10,8 +10,6 @@ internal sealed record ChunkReply(string Id, long Offset, long Length, byte[]? D
 /// Serves this node's part of a backup or support bundle to another node. The requester pulls one chunk at a time, so a
 /// transfer never floods the heartbeat links.
 /// </summary>
-/// <param name="write">Writes the archive of a kind.</param>
-/// <param name="send">Sends a message to another node.</param>
 internal sealed class PeerArchiveServer(Func<string, Stream> write, Func<PeerMessage, string?> send)
 {
     public const string Topic = "archiveRequest";

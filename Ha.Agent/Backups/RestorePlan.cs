@@ -41,7 +41,6 @@ internal sealed class RestorePlan(
     public bool HasFilesOf(string node) =>
         node == manifest.Node || staging.Entries.ContainsKey($"{BackupLayout.Nodes}/{node}/{BackupLayout.HaCf}");
 
-    /// <summary>Adapts the files to a node.</summary>
     public void Adapt(string node, string hostName)
     {
         staging.Remove(NodeInfo);

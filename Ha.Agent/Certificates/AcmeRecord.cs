@@ -11,7 +11,6 @@ internal sealed record AcmeRecord(Guid Revision, ImmutableArray<string> Names, A
     /// <summary>Whether a user waits for an order.</summary>
     public bool IsRequested { get; init; }
 
-    /// <summary>When the last order ended.</summary>
     public DateTimeOffset? LastOrder { get; init; }
 
     /// <summary>The number of failed orders since the last success.</summary>

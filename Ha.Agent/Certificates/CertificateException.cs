@@ -3,7 +3,6 @@ namespace Ha.Agent.Certificates;
 /// <summary>A request about certificates is rejected. The message never quotes a key, password or credential.</summary>
 internal sealed class CertificateException(ChangeRejectionKind kind, string message) : Exception(message)
 {
-    /// <summary>A field is invalid.</summary>
     public CertificateException(string pointer, string message) : this(ChangeRejectionKind.Invalid, message) =>
         Rejection = Rejection with { Errors = [new(pointer, message)] };
 

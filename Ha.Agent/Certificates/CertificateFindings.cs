@@ -8,7 +8,6 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
     /// <summary>An ACME order or its rollout fails.</summary>
     public const string Order = "certificateOrder";
 
-    /// <summary>A certificate expires soon, or has expired.</summary>
     public const string Expiry = "managedCertificateExpiry";
 
     /// <summary>This node could not renew a certificate as the leader.</summary>

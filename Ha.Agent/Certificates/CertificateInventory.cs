@@ -41,7 +41,6 @@ internal sealed class CertificateInventory
     /// <summary>Created with the first ACME certificate, and never removed.</summary>
     public AcmeAccount? Account { get; }
 
-    /// <summary>The certificate of the dashboard and the API.</summary>
     public StoredCertificate? Dashboard { get; }
 
     public string AccountPath => Path.Join(Layout.AcmeDirectory, "account.key");

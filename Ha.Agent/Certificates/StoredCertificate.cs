@@ -1,7 +1,6 @@
 namespace Ha.Agent.Certificates;
 
 /// <summary>A certificate of the committed set.</summary>
-/// <param name="AcmeHash">The hash of that record's file.</param>
 internal sealed record StoredCertificate(
     string Name, ManagedFile File, CertificateFacts Facts, AcmeRecord? Acme, string? AcmeHash)
 {

@@ -13,7 +13,6 @@ internal sealed class EditorSession(TextReader responses, TextWriter output, Tex
 
     /// <summary>Runs the session; the result is the exit code.</summary>
     /// <param name="name">The draft's file name, by which editors select their highlighting.</param>
-    /// <param name="original">The text to edit.</param>
     /// <param name="preview">Prints the errors or the effect of the draft at a path; returns an exit code.</param>
     /// <param name="apply">Applies the draft at a path; returns an exit code.</param>
     public int Run(string name, byte[] original, Func<string, int> preview, Func<string, int> apply)

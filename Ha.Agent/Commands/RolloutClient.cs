@@ -8,7 +8,6 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>The reason that the history records.</summary>
     public string? Reason { get; init; }
 
     /// <summary>Whether to follow a rollout to its end, and not only through its validation.</summary>

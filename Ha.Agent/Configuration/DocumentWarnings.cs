@@ -14,7 +14,6 @@ internal sealed class DocumentWarnings
     private volatile ConfigurationFinding[] known;
     private ConfigurationFinding[] reported;
 
-    /// <summary>Reports the findings from startup.</summary>
     /// <param name="warn">Takes a subject and the warning.</param>
     /// <param name="cleared">Takes the subject and a message when a warning no longer applies.</param>
     public DocumentWarnings(BootstrapConfiguration files, ConfigurationStart start, string path,

@@ -16,7 +16,6 @@ internal sealed class GatewayPings
     private bool isAlone, hasRepliedAlone, isLost;
     private int missesWithPeers;
 
-    /// <summary>Whether an attempt waits for a reply.</summary>
     public bool IsWaiting => startedAt is not null;
 
     /// <summary>The last reply of a lost gateway; null if it is not lost, or this node has peers.</summary>

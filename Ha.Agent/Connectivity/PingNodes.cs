@@ -39,7 +39,6 @@ internal sealed class PingNodes : IDisposable
 
     /// <param name="nodes">The ping nodes, in the order of ha.cf.</param>
     /// <param name="keepalive">The heartbeat interval, at which Heartbeat also pings.</param>
-    /// <param name="deadping">The silence after which a ping node is dead.</param>
     public PingNodes(ImmutableArray<PingNode> nodes, TimeSpan keepalive, TimeSpan deadping,
         Func<ClusterInput, bool> post, Action<string> log)
     {

@@ -20,13 +20,12 @@ internal sealed class DocumentReader(ClusterFacts facts, Func<ConfigurationDocum
     }
 
     /// <summary>Parses for the engine in the background, and posts the result.</summary>
-    public static void Read(ReadDocument request,
-        Func<ClusterInput, bool> response) => ThreadPool.QueueUserWorkItem(_ =>
+    public static void Read(ReadDocument request, Func<ClusterInput, bool> post) => ThreadPool.QueueUserWorkItem(_ =>
     {
         Turn.Wait();
         try
         {
-            response(request.Read());
+            post(request.Read());
         }
         finally
         {

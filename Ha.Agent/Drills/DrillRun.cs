@@ -3,7 +3,6 @@ using Ha.Core.Monitoring.Drills;
 namespace Ha.Agent.Drills;
 
 /// <summary>A drill's callbacks into the agent that leads it.</summary>
-/// <param name="Submit">Submits a command.</param>
 /// <param name="Send">Sends a step to the active node.</param>
 internal sealed record DrillCallbacks(
     Func<ClusterSnapshot> Cluster, Func<OperatorCommand, Task<CommandAnswer>> Submit, Action<DrillStep> Send);

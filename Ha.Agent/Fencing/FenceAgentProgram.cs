@@ -21,10 +21,9 @@ internal sealed class FenceAgentProgram(FenceAgents agents, DeviceProcess proces
         if (Lines(device, verb, node) is not { } input)
             return new(FenceOutcome.Failed, "a device parameter contains a line break; remove it");
         var end = process.Run(path, [], input, limit);
-        var output = OutputText.OneLine(SecretParameters.Hide(end.Output, device.Parameters));
-        if (end.Failure is { } failure)
-            return failure with { Output =
-                OutputText.OneLine(SecretParameters.Hide(failure.Output, device.Parameters)) };
+        string Mask(string text) => OutputText.OneLine(SecretParameters.Hide(text, device.Parameters));
+        if (end.Failure is { } failure) return failure with { Output = Mask(failure.Output) };
+        var output = Mask(end.Output);
         var power = verb != DeviceVerb.Status ? DevicePower.Unknown
             : end.Code == 0 ? DevicePower.On : end.Code == IsOff ? DevicePower.Off : DevicePower.Unknown;
         return end.Code == 0 || power == DevicePower.Off

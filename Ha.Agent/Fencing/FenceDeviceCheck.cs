@@ -10,7 +10,6 @@ internal sealed class FenceDeviceCheck(FenceAgents agents, string? watchdogDefec
     /// <summary>The cluster supplies the action and the target on each call.</summary>
     public static readonly ImmutableArray<string> OwnParameters = ["action", "plug", "port", "nodename"];
 
-    /// <summary>Checks the devices that are new or changed.</summary>
     public ImmutableArray<DocumentFinding> Check(ConfigurationDocument document, ConfigurationDocument? before)
     {
         if (document.Fencing is not { } fencing) return [];
@@ -66,8 +65,7 @@ internal sealed class FenceDeviceCheck(FenceAgents agents, string? watchdogDefec
 
     private static bool IsKnown(ConfiguredDevice device, ConfigurationDocument? before) =>
         before?.Fencing?.Devices.FirstOrDefault(other => other.Id == device.Id) is { } known
-            && known.Agent == device.Agent
-            && known.Parameters.SequenceEqual(device.Parameters);
+            && known.Agent == device.Agent && known.Parameters.SequenceEqual(device.Parameters);
 
     /// <summary>Checks the parameters of the device at a JSON pointer against its agent's metadata.</summary>
     public static IEnumerable<DocumentFinding> Check(string at, ConfiguredDevice device, AgentMetaData agent)

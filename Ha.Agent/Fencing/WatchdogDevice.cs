@@ -36,7 +36,6 @@ internal sealed class WatchdogDevice : IDisposable
 
     public string Path { get; }
 
-    /// <summary>Name of its driver.</summary>
     public string Identity { get; }
 
     /// <summary>

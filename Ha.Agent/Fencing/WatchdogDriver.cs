@@ -6,16 +6,13 @@ internal enum WatchdogRequest : uint
     /// <summary>Reads <c>struct watchdog_info</c>.</summary>
     GetSupport = 0x80285700,
 
-    /// <summary>Sets the timeout in seconds.</summary>
     SetTimeout = 0xC0045706,
 
-    /// <summary>Reads the timeout in seconds.</summary>
     GetTimeout = 0x80045707,
 
     /// <summary>Sets how many seconds before the timeout the driver raises an interrupt; 0: never.</summary>
     SetPretimeout = 0xC0045708,
 
-    /// <summary>Reads the pretimeout in seconds.</summary>
     GetPretimeout = 0x80045709,
 }
 

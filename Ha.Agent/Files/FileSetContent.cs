@@ -1,6 +1,5 @@
 namespace Ha.Agent.Files;
 
 /// <summary>One whole version of a file set. The <see cref="BlobStore"/> has the bytes of its files.</summary>
-/// <param name="Definition">The service that the files belong to.</param>
 /// <param name="Files">The files, sorted by path.</param>
 internal sealed record FileSetContent(string Name, FileSetDefinition Definition, ImmutableArray<ManagedFile> Files);

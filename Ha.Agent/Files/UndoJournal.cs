@@ -48,7 +48,6 @@ internal sealed class UndoJournal(string directory)
         return true;
     }
 
-    /// <summary>Undoes an installation that was interrupted.</summary>
     public void Recover()
     {
         if (Read() is { IsWhole: false } record) Restore(record);

@@ -87,7 +87,6 @@ internal sealed unsafe class RunningProcess : IDisposable
         ReadText($"/proc/{id}/cgroup").Contains($"/{unit}\n", StringComparison.Ordinal)
         && Link($"/proc/{id}/ns/pid") is var space && (space is null || space == Link("/proc/self/ns/pid"));
 
-    /// <summary>Whether the program that a process runs has been deleted or replaced.</summary>
     public static bool RunsReplacedProgram(int id) =>
         Link($"/proc/{id}/exe")?.EndsWith(" (deleted)", StringComparison.Ordinal) == true;
 

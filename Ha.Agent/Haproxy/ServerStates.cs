@@ -28,7 +28,6 @@ internal static class ServerStates
         return definitions;
     }
 
-    /// <summary>Saves the states for the next worker.</summary>
     /// <remarks>
     /// A saved state overrides the configured port, so changed servers are omitted. So are those that are simply up,
     /// because HAProxy reads the file once for each backend.

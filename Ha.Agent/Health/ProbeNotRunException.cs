@@ -3,7 +3,6 @@ namespace Ha.Agent.Health;
 /// <summary>A probe could not run because of a temporary condition, so it has no result.</summary>
 internal sealed class ProbeNotRunException(string lack, Exception? inner = null) : Exception(lack, inner)
 {
-    /// <summary>Throws if the process of a probe could not run.</summary>
     public static void ThrowIfWaiting(WaitCondition condition)
     {
         if (!condition.IsNone) throw new ProbeNotRunException(condition.Description.Text);

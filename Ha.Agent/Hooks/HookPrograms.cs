@@ -24,7 +24,6 @@ internal sealed class HookPrograms(string directory, ImmutableArray<string> vari
             .Take(MaxPrograms),
     ];
 
-    /// <summary>The whole environment of a program that an event calls.</summary>
     public IReadOnlyList<string> Environment(ClusterEvent happened)
     {
         var all = new List<string>(variables);

@@ -14,7 +14,6 @@ internal sealed record AgentPaths(string ConfigDirectory, string StateDirectory,
     public const string DefaultStateDirectory = "/var/lib/ha-appliance";
     public const string DefaultRuntimeDirectory = "/run/ha-appliance";
 
-    /// <summary>The paths of a machine with one agent.</summary>
     public static readonly AgentPaths Default =
         new(DefaultConfigDirectory, DefaultStateDirectory, DefaultRuntimeDirectory, Node: null);
 }

@@ -7,7 +7,6 @@ internal static class ValueText
     public static string Of<TEnum>(TEnum value) where TEnum : struct, Enum =>
         JsonNamingPolicy.CamelCase.ConvertName(value.ToString());
 
-    /// <summary>A compact, readable duration.</summary>
     public static string Duration(TimeSpan time) => time switch
     {
         { Ticks: <= 0 } => "0 s",

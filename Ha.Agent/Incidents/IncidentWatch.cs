@@ -34,7 +34,6 @@ internal sealed class IncidentWatch : IDisposable
     /// <param name="file">The stored incidents. The watch disposes of it.</param>
     /// <param name="publication">Supplies the snapshots, which get the problems' start times here.</param>
     /// <param name="post">Hands events and messages to the engine.</param>
-    /// <param name="warn">Reports a defect of the tracker.</param>
     public IncidentWatch(IncidentTracker tracker, IncidentFile file, Publication publication,
         Func<ClusterInput, bool> post, Action<string> warn)
     {

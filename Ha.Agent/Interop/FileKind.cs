@@ -22,11 +22,9 @@ internal static partial class FileKind
     /// <summary>Returns <see cref="Missing"/> if the query fails.</summary>
     public static int Of(string path) => Mode(path) & KindMask;
 
-    /// <summary>Whether it is a regular file with an execute bit.</summary>
     public static bool IsExecutable(string path) =>
         Mode(path) is var mode && (mode & KindMask) == Regular && (mode & ExecuteMask) != 0;
 
-    /// <summary>Permission bits of an open file.</summary>
     public static int Permissions(SafeFileHandle file)
     {
         Span<byte> buffer = stackalloc byte[StatxBytes];

@@ -24,7 +24,6 @@ internal sealed class KnownEvents
             static generation => string.Join(',', Ranges(generation.Value).TakeLast(MaxRanges)),
             StringComparer.Ordinal);
 
-    /// <summary>Whether a description of another journal has an event.</summary>
     public static bool Has(IReadOnlyDictionary<string, string> described, ClusterEvent happened) =>
         !TrySplit(happened.Id, out var generation, out var number)
         || (described.TryGetValue(generation, out var ranges) && ranges.Split(',').Any(range => Covers(range, number)));

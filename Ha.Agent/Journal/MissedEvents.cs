@@ -105,9 +105,8 @@ internal sealed class MissedEvents(
     private void Respond(string peer, IReadOnlyDictionary<string, string> known, DateTimeOffset? since)
     {
         ImmutableArray<ClusterEvent> missing = [.. Newest().Select(static entry => entry.Event)
-            .Where(logged => logged.Node != peer && (since is null || logged.At >= since)
-            && !KnownEvents.Has(known, logged))
-            .Take(Page)];
+            .Where(logged => logged.Node != peer && (since is null || logged.At >= since))
+            .Where(logged => !KnownEvents.Has(known, logged)).Take(Page)];
         if (!missing.IsEmpty) Send(peer, new MissedEventsMessage { Events = missing });
     }
 

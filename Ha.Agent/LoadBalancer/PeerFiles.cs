@@ -9,7 +9,6 @@ internal static class PeerFiles
 {
     private const string ListName = "peers.json";
 
-    /// <summary>The peers that a version was generated with.</summary>
     public static ImmutableArray<TablePeer> Read(FileSetContent content, GeneratedLayout layout, BlobStore blobs) =>
         Find(content, Path.Join(layout.Directory, ListName), blobs) is { } json
             ? JsonSerializer.Deserialize(json, LoadBalancerJson.Default.ImmutableArrayTablePeer) : [];

@@ -17,7 +17,6 @@ internal sealed record ServiceHost
     /// <summary>An HAProxy by its resource id; null while its files are unknown.</summary>
     public required Func<string, LocalHaproxy?> Haproxy { get; init; }
 
-    /// <summary>The committed version of a file set.</summary>
     public required Func<string, FileSetContent?> Committed { get; init; }
 
     /// <summary>Validates a version without installing it. Blocks.</summary>

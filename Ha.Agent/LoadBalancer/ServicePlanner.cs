@@ -43,7 +43,6 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
             : Validate(document with { Services = document.Services.Remove(current!) }, document);
     }
 
-    /// <summary>Validates a whole configuration.</summary>
     public EditPlan Validate(ConfigurationDocument next, ConfigurationDocument present)
     {
         var proposed = Read(next, present);

@@ -58,11 +58,9 @@ internal sealed class AgentReports : IDisposable
         Post(EventKind.FencingNeedsAttention, EventSeverity.Critical, node, message);
     }
 
-    /// <summary>A service has reloaded its configuration.</summary>
     public void OfReload(string resource, string actor) => Post(EventKind.ServiceReloaded, EventSeverity.Info, resource,
         HostNoticeMessages.HostServiceReloaded(resource, node, actor));
 
-    /// <summary>A drill has started or ended.</summary>
     public void OfDrill(EventKind kind, DrillReport report, Message message) => inputs.TryPost(new ShellReported
     {
         Kind = kind, Severity = EventSeverity.Info, Subject = report.Group, Message = message, Data = report.ToData(),

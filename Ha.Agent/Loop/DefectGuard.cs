@@ -7,7 +7,6 @@ internal sealed class DefectGuard(string warning, Action<string> warn)
 {
     private bool hasFailed;
 
-    /// <summary>Runs the work, and returns whether it completed.</summary>
     public bool Run(Action work)
     {
         try

@@ -16,7 +16,6 @@ internal sealed class SnapshotScheduler(LoopEngine engine, LoopClocks clocks, Pu
     private MonotonicTime restUntil;
     private long published = -1;
 
-    /// <summary>When a deferred snapshot is due.</summary>
     public MonotonicTime NextDue { get; private set; } = MonotonicTime.Never;
 
     /// <summary>Publishes a snapshot if one is needed and the rate limit allows it.</summary>

@@ -144,6 +144,5 @@ internal sealed class ArpAnnouncer : IDisposable
 
 /// <summary>How often an address is announced.</summary>
 /// <param name="Count">Announcements per claim, including the first.</param>
-/// <param name="Interval">The time between these announcements.</param>
 /// <param name="Refresh">The period of later announcements; zero disables them.</param>
 internal sealed record AnnouncementSchedule(int Count, TimeSpan Interval, TimeSpan Refresh);

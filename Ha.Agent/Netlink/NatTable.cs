@@ -3,10 +3,8 @@ namespace Ha.Agent.Netlink;
 /// <summary>One direction of a tracked TCP connection.</summary>
 internal readonly record struct FlowTuple(UInt128 Source, ushort SourcePort, UInt128 Target, ushort TargetPort)
 {
-    /// <summary>The connection as its target sees it.</summary>
     public ClientConnection AtTarget => new(Target, TargetPort, Source, SourcePort);
 
-    /// <summary>The connection as its source sees it.</summary>
     public ClientConnection AtSource => new(Source, SourcePort, Target, TargetPort);
 }
 

@@ -35,7 +35,6 @@ internal sealed record RouteFound(int InterfaceIndex, int PrefixLength, bool IsC
 
 /// <summary>How an address is reached over one interface.</summary>
 /// <param name="Neighbour">The address to resolve: the destination itself, or its gateway.</param>
-/// <param name="Source">The local source address.</param>
 internal sealed record NextHop(IPAddress Neighbour, IPAddress Source);
 
 /// <param name="Label">IPv4 label, beginning with the interface's name; null: none.</param>

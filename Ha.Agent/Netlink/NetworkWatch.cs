@@ -21,7 +21,6 @@ internal enum NetworkChangeKind
 }
 
 /// <param name="InterfaceIndex">0 for an overrun.</param>
-/// <param name="Link">The interface, for <see cref="NetworkChangeKind.Link"/>.</param>
 /// <param name="Address">The address, or the gateway of a route; null when there is none.</param>
 internal readonly record struct NetworkChange(
     NetworkChangeKind Kind, int InterfaceIndex, NetworkInterface? Link, IPAddress? Address, int PrefixLength);

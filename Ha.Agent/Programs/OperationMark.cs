@@ -22,7 +22,6 @@ internal readonly record struct OperationMark(long Value)
         _ = Libc.SetLimit(process, FileLocks, limit, null);
     }
 
-    /// <summary>Lists the running processes that carry the mark.</summary>
     /// <param name="lowest">Processes with a lower id are not examined.</param>
     public List<ProcessStatus> Find(int lowest = 0)
     {

@@ -21,7 +21,6 @@ internal record ProgramCall(OperationKind Kind, TimeSpan Limit, Action<ChildProc
     /// <summary>The result of the last program; null if none has run.</summary>
     public ProgramEnd? Program { get; private set; }
 
-    /// <summary>Whether the call is read-only.</summary>
     public bool IsReadOnly => Kind is OperationKind.Probe or OperationKind.Monitor;
 
     public ProgramEnd Ran(ProgramEnd end)

@@ -7,7 +7,6 @@ internal sealed record ScriptEnvironment(string ConfigurationDirectory, Immutabl
 {
     public const string SearchPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    /// <summary>Directories that are searched for a script, in order.</summary>
     public ImmutableArray<string> ScriptDirectories { get; init; } =
         [Path.Combine(ConfigurationDirectory, "resource.d"), "/etc/init.d"];
 

@@ -8,7 +8,6 @@ internal static class UserSwitch
 {
     private const string Program = "/usr/bin/setpriv";
 
-    /// <summary>The command and the environment that start a program as a user.</summary>
     /// <param name="user">A name, or <c>USER:GROUP</c>.</param>
     /// <exception cref="IOException">The user does not exist, or another user could replace an executable that root
     /// runs.</exception>

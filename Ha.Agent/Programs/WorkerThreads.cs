@@ -19,7 +19,6 @@ internal sealed class WorkerThreads : IDisposable
     private bool closed;
 
     /// <summary>Starts the first thread; each thread starts the next.</summary>
-    /// <param name="name">The prefix of the thread names.</param>
     /// <param name="work">Processes one work item; must not throw.</param>
     public WorkerThreads(string name, int max, Action work)
     {

@@ -2,7 +2,6 @@ using Ha.Agent.Configuration;
 
 namespace Ha.Agent.Provisioning;
 
-/// <param name="Interface">The local interface that reaches the peer.</param>
 internal sealed record PeerPath(string Address, string Interface);
 
 internal sealed record NewCluster

@@ -63,7 +63,6 @@ internal static class HostNetwork
         }
     }
 
-    /// <summary>Whether the address is in a directly connected network.</summary>
     public static bool IsOnLink(IPAddress address) => Addresses().Any(one => one.Unicast.Address is var own
         && own.AddressFamily == address.AddressFamily && !IPAddress.IsLoopback(own)
         && new IPNetwork(Masked(own, one.Unicast.PrefixLength), one.Unicast.PrefixLength).Contains(address));

@@ -29,7 +29,6 @@ internal sealed class OrphanCleanup(IAgentClass scripts, ScriptEnvironment envir
         return call.Kind == OperationKind.Start ? Start(call, file) : Stop(call, file);
     }
 
-    /// <summary>The daemons that the starts of a resource have left running.</summary>
     public static List<StartedDaemon> DaemonsOf(ResourceDefinition resource, ScriptEnvironment environment) =>
         FileOf(resource, environment) is { } file ? DaemonFile.Read(file) : [];
 

@@ -4,7 +4,6 @@ namespace Ha.Agent.Rollouts;
 /// <param name="View">The id of the membership; null while this node is not a member.</param>
 /// <param name="Coordinator">The member that leads rollouts.</param>
 /// <param name="Members">The members with which files can be exchanged, including this node.</param>
-/// <param name="Nodes">All configured nodes.</param>
 internal sealed record ClusterConditions(
     string? View, string? Coordinator, ImmutableArray<string> Members, ImmutableArray<string> Nodes)
 {

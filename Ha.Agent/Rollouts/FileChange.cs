@@ -38,9 +38,6 @@ internal sealed record ChangeResult(Rollout? Rollout, ChangeRejection? Rejection
 internal sealed record Generation(ImmutableArray<GeneratedFile> Files, ImmutableArray<FileError> Errors);
 
 /// <summary>The failed rollout of the files that a configuration generates.</summary>
-/// <param name="Set">The name of the set.</param>
-/// <param name="Failed">The version of that configuration.</param>
 /// <param name="Live">A version that generates the committed files; null if none were ever generated.</param>
-/// <param name="Errors">The causes.</param>
 internal sealed record ConfigurationFailure(
     string Set, ConfigurationVersion Failed, ConfigurationVersion? Live, ImmutableArray<FileError> Errors);

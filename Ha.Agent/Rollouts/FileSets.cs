@@ -124,7 +124,6 @@ internal sealed class FileSets : IDisposable
         return cause is null ? null : new() { Kind = ChangeRejectionKind.Unavailable, Detail = cause };
     }
 
-    /// <summary>Queues a change.</summary>
     public ChangeResult Submit(FileChange change)
     {
         if (Unavailable() is { } unavailable) return new(null, unavailable);

@@ -2,7 +2,6 @@ namespace Ha.Agent.Rollouts;
 
 /// <summary>The stored record of what a node has installed of one set.</summary>
 /// <param name="Manifest">The files of the last committed version that it has installed; null if none.</param>
-/// <param name="Version">That version.</param>
 /// <param name="Changes">That version's <see cref="Revision.Changes"/>.</param>
 /// <param name="Attempt">An installation on top of that version, which is yet to be kept or undone.</param>
 /// <param name="OverwritesAll">Whether all files must be installed again, because an attempt cannot be undone.</param>

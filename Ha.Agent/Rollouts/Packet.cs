@@ -20,7 +20,6 @@ internal sealed record NodeStatus(ConfigurationVersion? Configuration, Immutable
 internal sealed record Submission(string Id, string Set, string Change);
 
 /// <param name="Head">The blob of the revision that the node has committed.</param>
-/// <param name="Installed">The installed version.</param>
 /// <param name="IsSettled">Whether the node has nothing to install or undo.</param>
 /// <param name="Drifted">The first paths that differ on disk.</param>
 /// <param name="Problem">Why the node cannot install the committed version.</param>

@@ -22,7 +22,6 @@ internal sealed class RequestedSet
         Overview = sets.Overview[Content.Name];
     }
 
-    /// <summary>The committed files.</summary>
     public FileSetContent Content { get; }
 
     public SetOverview Overview { get; }

@@ -19,7 +19,6 @@ internal sealed class RevisionStore(IStoreDisk disk)
     public static bool IsFailure(Exception error) =>
         error is IOException or UnauthorizedAccessException or StateException or JsonException;
 
-    /// <summary>The record that makes a revision the head.</summary>
     public static byte[] HeadRecord(Revision revision) =>
         JsonSerializer.SerializeToUtf8Bytes(revision.Hash, RolloutJson.Default.String);
 
@@ -29,7 +28,6 @@ internal sealed class RevisionStore(IStoreDisk disk)
     public Revision? ReadHead(string set) =>
         disk.ReadRecord(Heads, set) is { } record ? ReadRevision(Parse(record, RolloutJson.Default.String)) : null;
 
-    /// <summary>Commits a stored revision.</summary>
     public void WriteHead(string set, Revision revision) => disk.WriteRecord(Heads, set, HeadRecord(revision));
 
     public Installation ReadInstallation(string set) =>

@@ -33,12 +33,10 @@ internal sealed class RolloutContext(
 
     public RolloutEffects Effects => effects;
 
-    /// <summary>The time of this step.</summary>
     public ClusterTime Time { get; private set; }
 
     public MonotonicTime Now => Time.Monotonic;
 
-    /// <summary>The cluster in this step.</summary>
     public ClusterConditions Cluster { get; private set; } = ClusterConditions.Unknown;
 
     public IEnumerable<string> Peers => Cluster.Members.Where(member => member != node);

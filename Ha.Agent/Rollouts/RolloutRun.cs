@@ -29,7 +29,6 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
     /// <summary>The order for the members; null before and after the trial of the proposal.</summary>
     public RolloutOrder? Order { get; private set; }
 
-    /// <summary>The progress or outcome.</summary>
     public Rollout Rollout => _outcome with
     {
         Steps = [.. _steps.Select(static step =>

@@ -4,7 +4,6 @@ namespace Ha.Agent.Rollouts;
 
 /// <summary>One set after a step of the protocol, for other threads.</summary>
 /// <param name="Head">The committed revision; null before the first.</param>
-/// <param name="Content">Its files.</param>
 /// <param name="Statuses">The states of the members that have reported one.</param>
 /// <param name="HasFailedConfiguration">Whether this node has failed to roll out the configuration.</param>
 internal sealed record SetOverview(Revision? Head, FileSetContent? Content,

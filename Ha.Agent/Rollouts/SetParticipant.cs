@@ -24,7 +24,6 @@ internal sealed class SetParticipant(
     private TimeSpan _retryDelay = FirstRetry;
     private string? _lastHead;
 
-    /// <summary>The state for the other members.</summary>
     public SetStatus Status => new(replica.Name, replica.Head?.Hash, _installer.State.Version, IsSettled, _drifted,
         _problem ?? replica.Problem, _progress, Order: null);
 

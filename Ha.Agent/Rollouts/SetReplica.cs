@@ -21,7 +21,6 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
     /// <summary>The committed revision; null before the first.</summary>
     public Revision? Head { get; private set; }
 
-    /// <summary>The files of that revision.</summary>
     public FileSetContent? Content { get; private set; }
 
     /// <summary>Whether it is known that no member has a version that <see cref="Head"/> lacks.</summary>

@@ -7,8 +7,6 @@ namespace Ha.Agent.Service;
 internal sealed record FoundPort(ServicePort Port, int? Process = 0);
 
 /// <summary>Finds the ports that the services of this node offer on a virtual IP.</summary>
-/// <param name="haproxies">Reads the configurations of HAProxy.</param>
-/// <param name="owns">Whether a process belongs to a resource.</param>
 internal sealed class PortSearch(ClientRequests haproxies, Func<ResourceDefinition, ListenerOwner, bool> owns)
 {
     private static readonly string[] AdministrativePrograms = ["sshd", "ha-agent", "ha-api", "ha-web"];

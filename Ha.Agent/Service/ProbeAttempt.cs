@@ -8,7 +8,6 @@ internal enum AttemptOutcome
     /// <summary>A fault of this node prevented the attempt.</summary>
     NotRun,
 
-    /// <summary>No connection was established.</summary>
     NotConnected,
 
     /// <summary>The port accepted the connection, but the response was missing or invalid.</summary>

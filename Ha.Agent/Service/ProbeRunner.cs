@@ -26,7 +26,6 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
     private string node = "";
     private DateTimeOffset lastStepAt;
 
-    /// <summary>The results of this node.</summary>
     public IEnumerable<ServiceProbe> Results => entries.Values.Where(static entry => entry.IsPublished)
         .Select(static entry => entry.ActiveNodeProbe is { Result.Problem: null } && entry.Probe.Result is { } own
             ? own with { ReachesActiveNode = true } : entry.Probe.Result).OfType<ServiceProbe>();

@@ -21,9 +21,6 @@ internal enum ProbeRoute
 /// <summary>The address of another node in the network of a virtual IP.</summary>
 internal sealed record PeerAddress(string Node, IPAddress Address);
 
-/// <param name="Group">The group that contains the virtual IP.</param>
-/// <param name="Resource">The id of the virtual IP.</param>
-/// <param name="Address">The virtual IP.</param>
 internal sealed record ProbeTarget(string Group, string Resource, IPAddress Address, ServicePort Port, ProbeRoute Route)
 {
     /// <summary>The maximum number of targets of one node. Their results fit into one side message.</summary>

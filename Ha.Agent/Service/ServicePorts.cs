@@ -38,13 +38,11 @@ internal sealed record ServicePort(int Number, string Protocol, PortOrigin Origi
 }
 
 /// <summary>A port of a virtual IP that a node also serves on its own address, as that node announces it.</summary>
-/// <param name="Address">The virtual IP.</param>
 /// <param name="OwnAddress">The node's address in the network of the virtual IP.</param>
 internal sealed record WildcardPort(string Node, string Address, int Port, string OwnAddress);
 
 /// <summary>The ports of one virtual IP, as its holder announces them.</summary>
 /// <param name="Node">The holder.</param>
-/// <param name="Address">The virtual IP.</param>
 /// <param name="Ports">The ports, in ascending order.</param>
 internal sealed record ServicePorts(string Node, string Address, ImmutableArray<ServicePort> Ports)
 {

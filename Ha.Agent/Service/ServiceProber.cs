@@ -23,7 +23,6 @@ internal sealed class ServiceProber : IDisposable
 
     /// <param name="post">Passes a message to the engine.</param>
     /// <param name="shortages">Is notified when a probe cannot run.</param>
-    /// <param name="warn">Reports a defect.</param>
     public ServiceProber(
         Publication publication, Func<ClusterInput, bool> post, Shortages shortages, Action<string> warn)
     {

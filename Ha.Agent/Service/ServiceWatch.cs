@@ -4,7 +4,6 @@ using Ha.Agent.Logging;
 namespace Ha.Agent.Service;
 
 /// <summary>The sources of <see cref="ServiceWatch"/> on this node.</summary>
-/// <param name="Haproxies">Reads the status of the HAProxies.</param>
 /// <param name="Serves">Whether clients use the HAProxy with this id.</param>
 /// <param name="FindUnits">Finds systemd units that run although the cluster has stopped them.</param>
 /// <param name="Planner">Decides which ports are probed. The watch disposes of it.</param>
@@ -49,7 +48,6 @@ internal sealed class ServiceWatch : IDisposable
 
     /// <param name="post">Passes an event or a message to the engine.</param>
     /// <param name="shortages">Is notified when a round cannot run.</param>
-    /// <param name="warn">Reports a defect.</param>
     /// <param name="interval">The time between two rounds. Default: one second.</param>
     public ServiceWatch(Publication publication, ServiceSources sources, Func<ClusterInput, bool> post,
         Shortages shortages, Action<string> warn, TimeSpan? interval = null)

@@ -36,7 +36,6 @@ internal sealed class SharedObservations : IDisposable
 
     /// <param name="publication">Provides the snapshots, which are completed here.</param>
     /// <param name="post">Passes a message to the engine.</param>
-    /// <param name="warn">Reports a defect.</param>
     public SharedObservations(
         Publication publication, DuplicateDetector detector, Func<ClusterInput, bool> post, Action<string> warn)
     {

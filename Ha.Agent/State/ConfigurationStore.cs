@@ -30,7 +30,6 @@ internal sealed class ConfigurationStore : IDisposable
         thread = BackgroundThread.Start("ha-config", Write);
     }
 
-    /// <summary>The configurations that this node has adopted.</summary>
     public ConfigurationHistory Current => current;
 
     /// <summary>Loop thread only.</summary>

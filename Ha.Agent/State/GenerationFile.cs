@@ -11,7 +11,6 @@ internal sealed class GenerationFile(string stateDirectory, string runtimeDirect
     /// <summary>Name of the file in both directories.</summary>
     public const string Name = "generation";
 
-    /// <summary>Name of its copy in the state directory.</summary>
     public const string CopyName = Name + ".bak";
 
     private const string HeartbeatsFile = "heartbeat/hb_generation";

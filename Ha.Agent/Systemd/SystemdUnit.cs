@@ -11,7 +11,6 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
 {
     private const int MaxShowBytes = 64 * 1024;
 
-    /// <summary>Whether systemd is the init system of this host.</summary>
     public bool IsInit => Directory.Exists(environment.UnitDirectory);
 
     public OperationResult Run(AgentCall call)
@@ -20,7 +19,6 @@ internal sealed class SystemdUnit(ScriptEnvironment environment, ProgramRun prog
         return Unit(call.Resource.Type, out var unit) is { } refused ? refused : Change(call, call.Kind, unit);
     }
 
-    /// <summary>Whether a unit is active.</summary>
     /// <param name="name">Without a suffix, a service is assumed.</param>
     public OperationResult QueryStatus(ProgramCall call, string name) => QueryStatus(call, name, out _);
 

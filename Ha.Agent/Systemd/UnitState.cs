@@ -59,7 +59,6 @@ internal sealed class UnitState
     /// <summary>Whether systemctl may start it: it is not masked, and does not refuse manual starts.</summary>
     public bool CanStart => this["CanStart"] == "yes" && this["LoadState"] == "loaded";
 
-    /// <summary>Whether systemctl may stop it.</summary>
     public bool CanStop => this["CanStop"] == "yes" && this["LoadState"] == "loaded";
 
     /// <summary>False for a part that is inactive by design: masked, skipped by a condition, or a one-off.</summary>

@@ -19,7 +19,6 @@ internal sealed record CheckConfigOptions
 }
 
 /// <summary>The result of <c>check-config --json</c>.</summary>
-/// <param name="Node">Name that this node was checked under.</param>
 /// <param name="Valid">Whether the daemon would start.</param>
 internal sealed record CheckConfigReport(string Node, bool Valid, ImmutableArray<ConfigurationFinding> Findings);
 

@@ -101,10 +101,9 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
     private static TimeSpan Debounce(ManagedAddress vip, NetworkInterface? link) => vip.Settings.CarrierDebounce
         ?? (link?.Kind is "bond" or "team" ? TimeSpan.FromMilliseconds(500) : TimeSpan.Zero);
 
-    private bool HasOwnAddress(int interfaceIndex, AddressFamily family) =>
-        routes.ListAddresses()
-            .Exists(address => address.InterfaceIndex == interfaceIndex && address.Address.AddressFamily == family
-            && !address.Address.IsIPv6LinkLocal && addresses.IsHostAddress(address.Address));
+    private bool HasOwnAddress(int interfaceIndex, AddressFamily family) => routes.ListAddresses().Exists(own =>
+        own.InterfaceIndex == interfaceIndex && own.Address.AddressFamily == family && !own.Address.IsIPv6LinkLocal
+        && addresses.IsHostAddress(own.Address));
 
     /// <summary>False during the debounce time of a carrier loss.</summary>
     private static bool Lacks(ManagedAddress vip, NetworkInterface? link, MonotonicTime now)

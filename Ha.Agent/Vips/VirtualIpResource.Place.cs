@@ -92,10 +92,8 @@ internal sealed partial class VirtualIpResource
     /// <summary>Whether another address of the interface has a wider network that covers this one.</summary>
     private static bool IsWithin(VipClaim claim, List<InterfaceAddress> present) =>
         claim.Address.AddressFamily == AddressFamily.InterNetwork && claim.PrefixLength < 32
-        && present.Exists(
-            address => address.InterfaceIndex == claim.InterfaceIndex && address.PrefixLength < claim.PrefixLength
-            && AreOfOneNetwork(address,
-                new InterfaceAddress(address.InterfaceIndex, claim.Address, address.PrefixLength, "")));
+        && present.Exists(own => own.InterfaceIndex == claim.InterfaceIndex && own.PrefixLength < claim.PrefixLength
+            && AreOfOneNetwork(own, own with { Address = claim.Address }));
 
     private static bool AreOfOneNetwork(InterfaceAddress left, InterfaceAddress right)
     {
@@ -136,11 +134,10 @@ internal sealed partial class VirtualIpResource
     /// <summary>Whether an interface is not set up (yet): it may bring any network.</summary>
     private bool AnyInterfaceIsBare(AddressFamily family)
     {
-        var addresses = routes.ListAddresses();
-        return routes.ListInterfaces()
-            .Exists(link => link is { IsLoopback: false, ResolvesNeighbours: true, IsPort: false }
-            && !(link is { IsUp: true, HasCarrier: true }
-                && addresses.Exists(address => address.InterfaceIndex == link.Index
-                && address.Address.AddressFamily == family && !address.Address.IsIPv6LinkLocal)));
+        var usable = routes.ListAddresses()
+            .FindAll(own => own.Address.AddressFamily == family && !own.Address.IsIPv6LinkLocal);
+        return routes.ListInterfaces().Exists(link =>
+            link is { IsLoopback: false, ResolvesNeighbours: true, IsPort: false }
+            && !(link is { IsUp: true, HasCarrier: true } && usable.Exists(own => own.InterfaceIndex == link.Index)));
     }
 }

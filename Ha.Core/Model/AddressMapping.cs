@@ -4,5 +4,4 @@ namespace Ha.Core.Model;
 /// <param name="Resource">Resource id of the virtual IP.</param>
 /// <param name="Hardware">The owner's MAC address, as <c>02:00:00:00:00:01</c>. Empty if no host responds; null if this
 /// node cannot see the link.</param>
-/// <param name="IsOwn">Whether this node is the owner.</param>
 public sealed record AddressMapping(string Resource, string? Hardware, bool IsOwn);

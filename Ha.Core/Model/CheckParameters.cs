@@ -45,10 +45,8 @@ public static class CheckParameters
 
     public const string Port = "port";
 
-    /// <summary>Outgoing interface.</summary>
     public const string Interface = "interface";
 
-    /// <summary>Local source address.</summary>
     public const string Source = "source";
 
     public const string Url = "url";

@@ -8,7 +8,6 @@ public static class HaproxyParameters
     /// <summary>The systemd service that runs HAProxy. If omitted, the agent starts the process itself.</summary>
     public const string Unit = "unit";
 
-    /// <summary>The unit of the distributions' packages.</summary>
     public const string DistributionUnit = "haproxy.service";
 
     /// <summary>Its configuration files and directories, separated by spaces.</summary>

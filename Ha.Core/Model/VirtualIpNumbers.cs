@@ -1,6 +1,5 @@
 namespace Ha.Core.Model;
 
-/// <param name="Preset">The default.</param>
 /// <param name="Unit">For messages.</param>
 public sealed record WholeNumber(string Name, int Preset, int Min, int Max, string Unit);
 

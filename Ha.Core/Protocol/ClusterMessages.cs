@@ -7,7 +7,6 @@ internal static class ClusterMessageTypes
 {
     public static ReadOnlySpan<byte> Prefix => "ha_"u8;
 
-    /// <summary>View proposal or commit.</summary>
     public static ReadOnlySpan<byte> View => "ha_view"u8;
 
     public static ReadOnlySpan<byte> ViewAck => "ha_viewack"u8;
@@ -61,7 +60,6 @@ internal static class ClusterProtocol
     /// <summary>Managed files, and the <c>services</c> section of the configuration.</summary>
     public const int ManagedFiles = 4;
 
-    /// <summary>The version of this build.</summary>
     public const int Present = ManagedFiles;
 }
 
@@ -71,7 +69,6 @@ internal static class ClusterFields
     /// <summary>The <see cref="ClusterProtocol"/> version. Only HaAppliance sends this field.</summary>
     public static ReadOnlySpan<byte> Product => "hap"u8;
 
-    /// <summary>The view the sender is in.</summary>
     public static ReadOnlySpan<byte> View => "vw"u8;
 
     /// <summary>Greatest view epoch the sender has seen, hex.</summary>
@@ -123,7 +120,6 @@ internal sealed record ViewMessage(
     string View, ViewPhase Phase, ImmutableArray<Member> Members, ImmutableArray<string>? Nodes = null);
 
 /// <summary>The actions of one transition for one node. Resent until the node reports the outcome.</summary>
-/// <param name="Transition">Number of the transition in that view.</param>
 /// <param name="Actions">Empty cancels earlier actions that have not started.</param>
 /// <param name="Releases">The receiver's <see cref="NodeReport.Releases"/> when the actions were issued.</param>
 /// <param name="Setbacks">Likewise for <see cref="NodeReport.Setbacks"/>.</param>

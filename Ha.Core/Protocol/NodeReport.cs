@@ -50,7 +50,6 @@ internal sealed record NodeReport
     /// <summary>Other ha.cf directives that should match on all nodes.</summary>
     public ImmutableArray<string> Directives { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>The operators' intents, as known to this node.</summary>
     public required ClusterIntents Intents { get; init; }
 
     /// <summary>The self-fencing times; null without a watchdog.</summary>

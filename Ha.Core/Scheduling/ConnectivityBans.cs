@@ -3,7 +3,6 @@ using Ha.Core.Configuration;
 namespace Ha.Core.Scheduling;
 
 /// <summary>Bans a group from a node because another node reaches more ping nodes.</summary>
-/// <param name="Why">The comparison with the other node.</param>
 public sealed record ConnectivityBan(string Group, string Node, NodeReason Why)
 {
     public LocationConstraint ToConstraint() => new()
@@ -45,7 +44,6 @@ internal static class ConnectivityBans
         return bans.ToImmutable();
     }
 
-    /// <summary>Whether a node has lost a ping node that another one reaches.</summary>
     public static bool HasLostPingNodes(ClusterState state, NodeSituation node)
     {
         var nodes = Compared(state);

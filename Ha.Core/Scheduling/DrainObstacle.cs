@@ -11,8 +11,6 @@ namespace Ha.Core.Scheduling;
 public sealed record DrainObstacle(string Id, bool IsCheck)
 {
     /// <summary>Finds the first obstacle on one node; null if it may drain.</summary>
-    /// <param name="group">The group of the virtual IP.</param>
-    /// <param name="resourceState">The state of a resource on that node.</param>
     /// <param name="checkState">The state of a health check on that node.</param>
     /// <param name="runsElsewhere">Whether a resource is started on another node.</param>
     public static DrainObstacle? Find(ActiveConfiguration configuration, ResourceGroup group,

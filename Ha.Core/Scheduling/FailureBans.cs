@@ -12,7 +12,6 @@ public sealed record FailureBan
     /// <summary>The group's failed resources; empty if only a resource that it depends on has failed.</summary>
     public required ImmutableArray<string> Resources { get; init; }
 
-    /// <summary>The failure that decides.</summary>
     public required NodeReason Why { get; init; }
 
     /// <summary>Time since the last failure, ms.</summary>

@@ -117,7 +117,6 @@ internal static class HealthBans
     private static bool Passes(NodeSituation node, CheckDefinition check) => !check.IsFor(node.Name)
         || check.Where == CheckPlace.Active || Verdict(node, check) == CheckVerdict.Healthy;
 
-    /// <summary>The attributes that checks give a node.</summary>
     public static ImmutableArray<AttributeSet> Attributes(ActiveConfiguration configuration, NodeSituation node)
     {
         var values = ImmutableArray.CreateBuilder<KeyValuePair<string, string>>();

@@ -19,7 +19,6 @@ internal static class MoveClassifier
             && ChangesNodes(configuration, state, action, cause)) ? move : MoveKind.None;
     }
 
-    /// <summary>The kind of any move with this cause.</summary>
     public static MoveKind KindOf(TransitionCause cause) => cause.Kind switch
     {
         CauseKind.NodeDead or CauseKind.NodeOneWay or CauseKind.ResourcesReleased or CauseKind.ConnectivityLost

@@ -53,7 +53,6 @@ internal sealed class NodeBans
     /// <summary>Health bans that are lifted because their groups would run nowhere.</summary>
     public ImmutableArray<HealthBan> Overruled { get; private set; } = [];
 
-    /// <summary>Health bans in effect.</summary>
     public ImmutableArray<HealthBan> Health => allHealth.RemoveRange(Overruled);
 
     public IEnumerable<LocationConstraint> Constraints => Health.Select(ban => ban.ToConstraint())
@@ -67,7 +66,6 @@ internal sealed class NodeBans
             }))
         .Concat(detours.SelectMany(static detour => detour.Bans).Where(ban => !IsCoveredByFailure(ban)));
 
-    /// <summary>The configured order constraints in effect.</summary>
     public ImmutableArray<OrderConstraint> Orders => detours.IsEmpty ? configuration.Model.Orders
         : configuration.Model.Orders
             .RemoveAll(detours.SelectMany(static detour => detour.Skipped).ToHashSet().Contains);

@@ -76,7 +76,6 @@ public sealed record TransitionPlan(ClusterPlan Plan, TransitionGraph Graph)
     /// <summary>Moves that take place only if the owner cannot run the group.</summary>
     public ImmutableArray<Preemption> Withheld { get; init; } = [];
 
-    /// <summary>Health bans in effect.</summary>
     public ImmutableArray<HealthBan> Bans { get; init; } = [];
 
     /// <summary>Retries on nodes where a group has failed, because no other node is left.</summary>

@@ -3,7 +3,6 @@ using System.Net.Sockets;
 namespace Ha.Web.Client;
 
 /// <summary>A failed API request, described for the user.</summary>
-/// <param name="Title">A short summary.</param>
 /// <param name="Detail">The cause and remedy; may be empty.</param>
 /// <param name="TraceId">Identifies the request in the API's log.</param>
 public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, string? TraceId = null)

@@ -2,7 +2,6 @@ namespace Ha.Web.Client;
 
 /// <summary>The newest configuration that one node stores. In a conflict, the cluster may use another.</summary>
 /// <param name="Api">The API that returned it, which alone can restore its masked values.</param>
-/// <param name="Tag">Its ETag.</param>
 /// <param name="Origin">Its version, author and reason.</param>
 /// <param name="Document">Its masked content.</param>
 public sealed record NodeConfiguration(

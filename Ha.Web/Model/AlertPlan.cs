@@ -25,7 +25,6 @@ public static class AlertPlan
             "Receives events or incidents as signed JSON. The signing key is shown once."),
     ];
 
-    /// <summary>The choices for the minimum severity.</summary>
     public static readonly ImmutableArray<(EventSeverity Least, string Name)> Severities =
     [
         (EventSeverity.Error, "errors"), (EventSeverity.Warning, "errors and warnings"),

@@ -39,7 +39,6 @@ public sealed record ChangePlan(string Title, string Confirm, string Done, Chang
 /// <param name="Fault">Why the request failed, or why the rollout could not be followed.</param>
 public sealed record ChangeOutcome(Rollout? Rollout, ApiFault? Fault)
 {
-    /// <summary>Nothing was sent.</summary>
     public static readonly ChangeOutcome None = new(null, null);
 
     /// <summary>The last known state of a change of the cluster configuration; null if none began.</summary>

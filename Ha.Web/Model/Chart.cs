@@ -6,7 +6,6 @@ namespace Ha.Web.Model;
 /// <param name="Unit">The name of a format in the script.</param>
 public sealed record Chart(string Id, string Title, string Unit, ImmutableArray<ChartLine> Lines)
 {
-    /// <summary>The charts for which a report has values.</summary>
     public static List<Chart> Of(StatisticsReport report)
     {
         ChartLine[] classes =

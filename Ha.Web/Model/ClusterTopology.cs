@@ -9,7 +9,6 @@ public sealed class ClusterTopology
     /// <summary>With more groups, their cards are collapsed and have no wires to standby nodes.</summary>
     public const int MaxExpandedGroups = 2;
 
-    /// <summary>The anchor of the summarized services.</summary>
     public const string MoreAnchor = "more";
 
     private readonly ClusterSnapshot cluster;

@@ -3,7 +3,6 @@ using Ha.Core.Monitoring.Health;
 namespace Ha.Web.Model;
 
 /// <summary>An action offered to the user: its labels, its effects and the request that it sends.</summary>
-/// <param name="Title">Heading of the dialog.</param>
 /// <param name="Confirm">The label of the confirm button, which names the effect.</param>
 /// <param name="Effects">One sentence per effect.</param>
 /// <param name="Done">The message on success.</param>

@@ -12,7 +12,6 @@ public static class ConfigurationPlan
     /// <summary>Validates and simulates a configuration.</summary>
     public static ChangeRequest Check(ConfigurationTree edited) => new(HttpMethod.Post, $"{Path}/check", edited.Root);
 
-    /// <summary>Applies an edited configuration.</summary>
     /// <param name="verb">"Add", "Change" or "Apply".</param>
     /// <param name="subject">The item that the user edited.</param>
     /// <param name="effects">The edited configuration and its simulation.</param>

@@ -62,6 +62,5 @@ public sealed class ConfigurationSummary
 
 /// <summary>One item in the summary of a configuration.</summary>
 /// <param name="Subtitle">Its type or id.</param>
-/// <param name="Settings">Its main settings.</param>
 /// <param name="Relation">Where it runs, or what it acts on.</param>
 public sealed record ConfigurationRow(string Id, string Title, string Subtitle, string Settings, string Relation);

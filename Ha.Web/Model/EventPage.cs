@@ -4,7 +4,6 @@ namespace Ha.Web.Model;
 
 /// <summary>A page of the event list. The API pages by events, the list by entries, which hide and fold them.</summary>
 /// <param name="Entries">The entries, newest first.</param>
-/// <param name="Hidden">The number of routine events that are hidden.</param>
 /// <param name="Next">The next page; null if this is the last.</param>
 public sealed record EventPage(ImmutableArray<FoldedEvent> Entries, int Hidden, HistoryQuery? Next)
 {

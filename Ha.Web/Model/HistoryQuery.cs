@@ -67,7 +67,6 @@ public sealed record HistoryQuery
         ["cursor"] = Cursor,
     }));
 
-    /// <summary>The API path of the query.</summary>
     public string Path => View switch
     {
         HistoryView.Actions => QueryHelpers.AddQueryString($"{Api}operations", NonNull(

@@ -28,8 +28,8 @@ public sealed record LastDay(DateTimeOffset Now, ImmutableArray<ClusterEvent> Ev
             ["limit"] = $"{MaxEvents}",
         });
 
-    public int Failures(string resource,
-        string node) => Events.Count(logged => logged.Subject == resource && logged.Node == node
+    public int Failures(string resource, string node) => Events.Count(logged =>
+        logged.Subject == resource && logged.Node == node
         && logged.Kind is EventKind.OperationFailed or EventKind.ResourceDisturbed);
 
     /// <summary>How often packets of a node were missed by the others.</summary>

@@ -5,7 +5,6 @@ namespace Ha.Web.Model;
 /// <summary>A figure of the overview with its recent history.</summary>
 /// <param name="Value">The current value; null if unknown.</param>
 /// <param name="Unit">The text after the value.</param>
-/// <param name="Link">The page with the details.</param>
 public sealed record OverviewTile(string Id, string Title, double? Value, string Unit, string Link)
 {
     /// <summary>The last value counts as current for this many steps, because a node's sample can be late.</summary>

@@ -34,7 +34,6 @@ public sealed class ReceiverDraft
 
     public EventSeverity Severity { get; set; } = EventSeverity.Error;
 
-    /// <summary>The receiver's name in dialogs.</summary>
     public string Title => Name.Trim() is { Length: > 0 } name ? name : AlertPlan.Host(Url);
 
     private string Url => Format switch

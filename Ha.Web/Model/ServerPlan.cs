@@ -50,9 +50,8 @@ public sealed record ServerPlan(HaproxyOnNodes Haproxy, ImmutableArray<ServerLin
     private List<(string Name, List<string> Left)> Remaining() =>
     [
         .. Servers.GroupBy(server => server.Backend).Select(changed => (changed.Key, Haproxy.Servers
-            .Where(other => other.Backend == changed.Key && other.IsServing
-            && !changed.Any(line => line.Id == other.Id))
-            .Select(other => other.Name).ToList())),
+            .Where(other => other.Backend == changed.Key && other.IsServing)
+            .Where(other => !changed.Any(line => line.Id == other.Id)).Select(other => other.Name).ToList())),
     ];
 
     private CommandPlan Plan(string confirm, ImmutableArray<string> effects, string done, ServerStateChange change)

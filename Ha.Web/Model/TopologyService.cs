@@ -2,7 +2,6 @@ namespace Ha.Web.Model;
 
 /// <summary>Where a node sends traffic: a service, a section of haproxy.cfg, or another resource.</summary>
 /// <param name="Detail">Its protocol and ports, or its kind.</param>
-/// <param name="Resource">The id of the resource that provides it.</param>
 /// <param name="Nodes">The nodes through which clients reach it.</param>
 public sealed record TopologyService(
     string Name, string Detail, string Resource, Appearance Appearance, ImmutableArray<string> Nodes)

@@ -21,6 +21,5 @@ internal sealed class CookieNames
 
     public string Session { get; }
 
-    /// <summary>The antiforgery cookie.</summary>
     public string Form { get; }
 }

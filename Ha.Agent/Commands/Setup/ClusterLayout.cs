@@ -30,7 +30,6 @@ internal sealed record ClusterLayout
     /// <summary>Whether <see cref="Services"/> run on all nodes. Otherwise they move with the virtual IPs.</summary>
     public bool OnAllNodes { get; init; }
 
-    /// <summary>TCP ports that get a health check.</summary>
     public ImmutableArray<int> CheckPorts { get; init; } = [];
 
     /// <summary>Id of the resource or group that moves between the nodes.</summary>

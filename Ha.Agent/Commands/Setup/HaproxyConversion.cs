@@ -14,8 +14,6 @@ internal static class HaproxyConversion
         resource.Type == HaproxyParameters.Type && resource.Parameters.ContainsKey(HaproxyParameters.Unit)
         && document.Clones.Any(clone => clone.Resource == resource.Id));
 
-    /// <summary>The converted document.</summary>
-    /// <param name="document">The active configuration.</param>
     /// <param name="deadtime">The shortest deadtime of all nodes.</param>
     /// <exception cref="SetupException">The configuration has more than such a group.</exception>
     public static ConfigurationDocument Convert(ConfigurationDocument document, TimeSpan deadtime)

@@ -87,8 +87,7 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
             && !current.Document.Checks.Any(static check => check.Type == CheckKind.Service);
         return isImported || canFetch ? access : throw new SetupException(
             $"{request.Node} has an older ha-appliance, which cannot run this cluster's configuration; "
-            + "install the package "
-            + $"that {files.Node} has, and run the same line again");
+            + $"install the package that {files.Node} has, and run the same line again");
     }
 
     private ImmutableArray<string> ManagedPaths()

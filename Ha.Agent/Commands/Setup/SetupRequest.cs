@@ -16,7 +16,6 @@ internal sealed record SetupRequest
     /// <summary>Whether the cluster configuration is only printed.</summary>
     public bool Print { get; init; }
 
-    /// <summary>Whether a running cluster is converted.</summary>
     public bool Convert { get; init; }
 
     /// <summary>Whether the conversion is only checked and printed.</summary>

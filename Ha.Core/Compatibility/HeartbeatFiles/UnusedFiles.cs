@@ -50,7 +50,7 @@ public static class UnusedFiles
         {
             if (group.PreferredNode is not { } node
                 || document.Locations.FirstOrDefault(location => location.Resource == group.Id
-                && location is { Node: not null, Score: > 0 })?.Node is not { } other || other == node) continue;
+                    && location is { Node: not null, Score: > 0 })?.Node is not { } other || other == node) continue;
             differences.Add($"{Quote(group.Id)} prefers {node} in haresources but {other} in the configuration");
         }
 

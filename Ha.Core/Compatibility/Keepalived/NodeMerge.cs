@@ -40,8 +40,8 @@ internal sealed class NodeMerge(
         ConfigurationText.Hash(new ConfigurationDocument { VirtualServers = [service with { Id = "", Nodes = [] }] });
 
     private static int ScoreOf(ConfigurationDocument of, string group) => of.Locations
-        .Where(location => location.Resource == group && location.Node is not null).Max(static other => other.Score)
-        ?? 0;
+        .Where(location => location.Resource == group && location.Node is not null)
+        .Max(static location => location.Score) ?? 0;
 
     // An empty list means all nodes, also those that join later.
     private ImmutableArray<string> With(ImmutableArray<string> nodes) =>
@@ -75,9 +75,8 @@ internal sealed class NodeMerge(
         document = document with
         {
             Resources = document.Resources.AddRange(added),
-            Groups = document.Groups.Replace(
-                known, known with { Meta = meta,
-                    Members = [.. known.Members, .. added.Select(static candidate => candidate.Id)] }),
+            Groups = document.Groups.Replace(known,
+                known with { Meta = meta, Members = [.. known.Members, .. added.Select(static member => member.Id)] }),
         };
     }
 

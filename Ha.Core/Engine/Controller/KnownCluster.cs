@@ -85,7 +85,6 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
     /// <summary>Why a node may not, as a predicate that follows its name; empty when it may.</summary>
     public string WhyNot(int node) => FindObstacle(node)?.Describe().Text ?? "";
 
-    /// <summary>Whether a node is draining connections.</summary>
     public bool HasClientsLeft(string node) => node == nodes.LocalName ? executor.Resources.AnyDrain
         : nodes.Find(nodes.IndexOf(node))?.Report?.Resources.Any(static report => report.Drain is not null) == true;
 

@@ -202,8 +202,8 @@ internal sealed class ServiceFiles(EngineStep step, NodeTable nodes, EventLog ev
     private bool CouldRun(int node, string resource)
     {
         var group = running.Active.GroupOf(resource);
-        return !running.Active.Model.Locations.Any(
-            constraint => constraint.Score <= -Score.Infinity && constraint.Node == nodes.NameOf(node)
+        return !running.Active.Model.Locations.Any(constraint =>
+            constraint.Score <= -Score.Infinity && constraint.Node == nodes.NameOf(node)
             && (constraint.Resource == resource || constraint.Resource == group?.Id));
     }
 

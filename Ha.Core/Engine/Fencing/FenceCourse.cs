@@ -33,7 +33,6 @@ internal sealed class FenceCourse(string target)
 
     public int Attempts { get; set; }
 
-    /// <summary>Whether the last attempt failed on every level.</summary>
     public bool LastAttemptFailed { get; set; }
 
     /// <summary>The levels of the current attempt: a new configuration does not change them.</summary>

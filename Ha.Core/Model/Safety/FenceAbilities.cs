@@ -24,7 +24,6 @@ public sealed record FenceAbilities
     /// <summary>Why the device must not be used at all; null when it may.</summary>
     public string? Refusal { get; init; }
 
-    /// <summary>Derives the abilities of a fence agent from its metadata.</summary>
     /// <param name="metaData">Its metadata. Without declared actions, off, on and status are assumed.</param>
     public static FenceAbilities OfAgent(
         string agent, AgentMetaData? metaData, IReadOnlyDictionary<string, string> parameters)

@@ -24,7 +24,6 @@ public enum NoQuorumDemand
 /// </param>
 /// <param name="RecoverAfter">Time from a lost node's last packet until its resources may be recovered without fencing;
 /// null if fencing is required.</param>
-/// <param name="Description">The text for the guarantee.</param>
 public sealed record NoQuorum(
     NoQuorumDemand Demand, TimeSpan? QuietWithin, TimeSpan? RecoverAfter, Message Description)
 {

@@ -17,10 +17,8 @@ public enum PromiseMode
     /// <summary>As <see cref="Classic"/>, but a node that reaches no ping node releases its resources.</summary>
     Veto = 3,
 
-    /// <summary>An arbiter, and watchdogs that enforce its decision.</summary>
     ArbiterAndWatchdog = 4,
 
-    /// <summary>An arbiter without watchdogs.</summary>
     Arbiter = 5,
 
     /// <summary>Three or more nodes with quorum.</summary>

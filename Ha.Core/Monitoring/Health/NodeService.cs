@@ -4,7 +4,6 @@ namespace Ha.Core.Monitoring.Health;
 
 /// <summary>How one node serves the clients of a group, or would serve them after a failover.</summary>
 /// <param name="Ports">The result of each port that is probed on this node.</param>
-/// <param name="Down">Its backend servers that are down.</param>
 /// <param name="Empty">Its backends that are known to have no server left.</param>
 /// <param name="Running">Ids of the group's resources and clones that run on it.</param>
 internal sealed record NodeService(

@@ -15,7 +15,6 @@ public static class ProbeResults
     public static List<ServiceProbe> OfStandby(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
         [.. ByPort(All(cluster, group).Where(probe => probe.IsStandby && probe.On == node)).Select(CombineStandby)];
 
-    /// <summary>Whether a result shows that clients fail.</summary>
     public static bool IsFailure(ServiceProbe probe) => probe is { Problem: not null, IsNeverReached: false };
 
     private static IEnumerable<IEnumerable<ServiceProbe>> ByPort(IEnumerable<ServiceProbe> probes) =>

@@ -1,14 +1,12 @@
 namespace Ha.Core.Monitoring.Incidents;
 
 /// <summary>The state that nodes exchange and store. A message may be partial; the receiver merges it.</summary>
-/// <param name="Timelines">The observations of each node.</param>
 /// <param name="ObservedFrom">When a node first saw a group being served; null if none has.</param>
 /// <param name="EvictedUntil">The latest end of an incident that is no longer retained.</param>
 public sealed record IncidentState(ImmutableArray<NodeTimeline> Timelines, ImmutableArray<Incident> Incidents,
     DateTimeOffset? ObservedFrom, DateTimeOffset EvictedUntil);
 
 /// <summary>One node's observations of the service. Only that node changes them.</summary>
-/// <param name="ObservedUntil">The time of the last observation.</param>
 /// <param name="Gaps">The periods in which the node saw a group not being served.</param>
 /// <param name="Led">
 /// The periods in which the node led the tracking. Within them, it vouches that groups were served outside its gaps.

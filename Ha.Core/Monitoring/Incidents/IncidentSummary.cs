@@ -35,7 +35,6 @@ internal static class IncidentSummary
         };
     }
 
-    /// <summary>Whether the incident is critical at this moment.</summary>
     public static bool IsCritical(Incident incident) =>
         incident.Severity == EventSeverity.Critical && IsAffecting(incident);
 

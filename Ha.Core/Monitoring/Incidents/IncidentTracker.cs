@@ -102,7 +102,6 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         mayHaveDuplicates |= store.Version != before;
     }
 
-    /// <summary>Whether the tracker needs events of this kind.</summary>
     public static bool Uses(EventKind kind) => kind is EventKind.DrillBegan or EventKind.DrillEnded
         or EventKind.LoopStalled or EventKind.TransitionStarted;
 

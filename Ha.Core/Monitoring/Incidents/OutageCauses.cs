@@ -15,7 +15,6 @@ internal sealed record OutageCause(string Text, DateTimeOffset From, OutageEvide
 /// <summary>The evidence for an outage's cause. A failure replaces the others when it becomes known.</summary>
 internal enum OutageEvidence
 {
-    /// <summary>The group has stopped.</summary>
     Stop,
 
     /// <summary>A probe fails.</summary>
@@ -44,7 +43,6 @@ internal sealed class OutageCauses(TimeSpan deadping)
     /// <summary>Whether an operator or a failback caused the last transition; null if that is not known.</summary>
     public bool? IsTransitionPlanned { get; private set; }
 
-    /// <summary>Takes the event of a transition's start.</summary>
     public void RecordTransition(ClusterEvent started, DateTimeOffset now)
     {
         (transitionAt, transitionText) = (now, started.Sentence.TrimEnd('.'));

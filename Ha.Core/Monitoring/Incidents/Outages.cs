@@ -35,7 +35,6 @@ internal static class Outages
             .Select(static same => same.MinBy(static drill => drill.To)),
     ];
 
-    /// <summary>Whether an outage lies within a drill.</summary>
     public static bool IsDrill(ServiceOutage outage, List<Period> drills, DateTimeOffset now) =>
         drills.Exists(drill => outage.From >= drill.From - BeforeDrill && drill.Contains(outage.To ?? now));
 

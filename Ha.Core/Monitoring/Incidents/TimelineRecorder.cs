@@ -68,7 +68,6 @@ internal sealed class TimelineRecorder(string localNode, OutageCauses causes)
         foreach (var group in Tracked(cluster)) Of(group.Id).Stall(group, localNode, stall, cluster.Maintenance);
     }
 
-    /// <summary>Takes the event of a transition's start.</summary>
     public void Transition(ClusterEvent started, DateTimeOffset now)
     {
         causes.RecordTransition(started, now);

@@ -19,7 +19,6 @@ internal sealed class DelayTail
     private readonly double power;
 
     /// <param name="usual">The undisturbed duration.</param>
-    /// <param name="measured">The length of the measurement.</param>
     public DelayTail(DelayRecord record, TimeSpan usual, TimeSpan measured)
     {
         longest = [.. record.LongestTimes().Where(length => length > usual)];

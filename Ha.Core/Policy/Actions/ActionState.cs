@@ -19,7 +19,6 @@ internal readonly record struct ActionState(bool Optional, bool Runnable)
         return here with { Runnable = here.Runnable || everywhere.Runnable };
     }
 
-    /// <summary>The state of one part's action for a node.</summary>
     public static ActionState OfPart(PlannedAction action, NodeView? node) =>
         action.Resource is { Kind: not ResourceKind.Primitive } whole
             ? OfParts(action, whole, node) : new ActionState(action.Optional, action.Runnable);

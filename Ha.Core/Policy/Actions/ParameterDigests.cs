@@ -34,7 +34,6 @@ internal static class ParameterDigests
         return values;
     }
 
-    /// <summary>Whether an operation has operation-specific parameters.</summary>
     public static bool HasOwn(WorkingCluster cluster, Instance resource, NodeView node, string operation) =>
         Own(new OperationSettings(cluster, resource, operation, intervalMs: 0), cluster.Context(node)).Count > 0;
 

@@ -17,7 +17,6 @@ internal sealed class DependentPreferences(WorkingCluster cluster)
     private int visitsLeft;
     private bool hasChoice;
 
-    /// <summary>Applies the preferences of direct and indirect dependents to a primary.</summary>
     public void Apply(Instance primary)
     {
         foreach (var colocation in primary.WithThis)

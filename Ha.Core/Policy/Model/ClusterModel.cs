@@ -28,10 +28,8 @@ public sealed record ClusterModel
 
     public ImmutableArray<FailCount> FailCounts { get; init; } = [];
 
-    /// <summary>Defaults of resource meta attributes.</summary>
     public ImmutableArray<AttributeSet> ResourceDefaults { get; init; } = [];
 
-    /// <summary>Defaults of operation settings.</summary>
     public ImmutableArray<AttributeSet> OperationDefaults { get; init; } = [];
 
     /// <summary>The moment the plan is made for: decides date rules and whether failures have expired.</summary>

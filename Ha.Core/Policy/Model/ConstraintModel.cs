@@ -44,10 +44,8 @@ public sealed record ColocationConstraint
 {
     public required string Id { get; init; }
 
-    /// <summary>The resource that follows.</summary>
     public required string Dependent { get; init; }
 
-    /// <summary>The resource that is followed.</summary>
     public required string Primary { get; init; }
 
     /// <summary>Positive: together; negative: apart; infinite: must.</summary>

@@ -62,10 +62,8 @@ public sealed record OperationRecord
     /// <summary>Whether it is the copy that is kept of the last failure.</summary>
     public bool IsLastFailure { get; init; }
 
-    /// <summary>When its result last changed.</summary>
     public DateTimeOffset? LastChange { get; init; }
 
-    /// <summary>Digest of the parameters it ran with.</summary>
     public string? Digest { get; init; }
 
     /// <summary>Digest of those parameters that need a restart.</summary>

@@ -8,7 +8,6 @@ public sealed record NodeReason(NodeReasonKind Kind, string Subject = "", string
     /// <summary>The reason of a configured location constraint with a node and a positive score.</summary>
     public static NodeReason Preferred { get; } = new(NodeReasonKind.Preferred);
 
-    /// <summary>The number of failures.</summary>
     public int Count { get; init; }
 
     /// <summary>The migration threshold; 0 if it is not shown.</summary>
@@ -23,5 +22,4 @@ public sealed record NodeReason(NodeReasonKind Kind, string Subject = "", string
 
 /// <summary>One contribution to the score of a node.</summary>
 /// <param name="Score">0 for a reason that is only informative.</param>
-/// <param name="ShowsScore">Whether output shows the amount.</param>
 public readonly record struct ScorePart(NodeReason Reason, int Score, bool ShowsScore);

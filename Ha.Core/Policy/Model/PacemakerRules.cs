@@ -4,7 +4,6 @@ namespace Ha.Core.Policy.Model;
 /// Bugs and quirks of Pacemaker 2.1, one per row of the table in docs/policy.md. They apply only when predicting
 /// Pacemaker's behavior from a CIB, never to an HaAppliance cluster.
 /// </summary>
-/// <param name="Holds">Whether these rules apply.</param>
 public readonly record struct PacemakerRules(bool Holds)
 {
     /// <summary>Reschedules an expired monitor even if the resource stops there in the same plan.</summary>

@@ -12,7 +12,6 @@ public enum PlacementKind
     /// <summary>No reason favors the chosen node over the other eligible ones.</summary>
     Tie,
 
-    /// <summary>All nodes are excluded.</summary>
     NoEligibleNode,
 
     /// <summary>A failure blocks the resource until a cleanup.</summary>
@@ -21,10 +20,8 @@ public enum PlacementKind
     /// <summary>The resource or the cluster is in maintenance mode.</summary>
     InMaintenance,
 
-    /// <summary>The node of the resource is in maintenance mode.</summary>
     NodeInMaintenance,
 
-    /// <summary>Fencing is enabled without a device.</summary>
     NoFenceDevice,
 
     /// <summary>The resource is not managed.</summary>
@@ -36,7 +33,6 @@ public enum PlacementKind
     /// <summary>The clone has enough other instances.</summary>
     SurplusInstance,
 
-    /// <summary>An operation with on-fail stop has failed.</summary>
     StoppedOnFailure,
 
     /// <summary>The target role is stopped.</summary>

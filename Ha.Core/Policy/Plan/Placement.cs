@@ -24,7 +24,6 @@ public sealed record Placement(string Group, string? Node, PlacementKind Kind, I
     public IEnumerable<Candidate> Excluded =>
         Candidates.Where(candidate => candidate.Node != Node && candidate.Score < 0);
 
-    /// <summary>The decision as text, for output.</summary>
     public string Reason => Describe().Text;
 
     /// <summary>The decision as a clause.</summary>
@@ -67,7 +66,6 @@ public sealed record Candidate(string Node, int Score, ImmutableArray<ScorePart>
     public IEnumerable<NodeReason> Favoring =>
         Parts.Where(static part => part.Score >= 0).Select(static part => part.Reason).Distinct();
 
-    /// <summary>The reasons against the node.</summary>
     public IEnumerable<NodeReason> Against => Obstacle is not null ? [Obstacle]
         : Parts.Where(static part => part.Score < 0).Select(static part => part.Reason).Distinct();
 

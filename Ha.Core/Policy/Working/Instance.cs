@@ -40,7 +40,6 @@ internal sealed class Instance(ResourceModel model, string id, Instance? parent,
     /// <summary>Clone instances are numbered (<c>web:0</c>).</summary>
     public string Id { get; } = id;
 
-    /// <summary>The name nodes report it by.</summary>
     public string ReportedName { get; set; } = id;
 
     /// <summary>Anonymous clone instances share the plain name, unless nodes number them.</summary>

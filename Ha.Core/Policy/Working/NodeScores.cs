@@ -58,7 +58,6 @@ internal sealed class NodeScores
 
     /// <summary>Adds to a node that is enabled.</summary>
     /// <param name="reason">The reason; null if it is not worth reporting.</param>
-    /// <param name="showsScore">Whether output shows a finite score with the reason.</param>
     public void Add(int node, int score, NodeReason? reason, bool showsScore = true)
     {
         if (!enabled[node] || score == 0) return;

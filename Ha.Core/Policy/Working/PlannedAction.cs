@@ -9,10 +9,8 @@ public enum ActionKind
 
     Stop,
 
-    /// <summary>Start a recurring monitor.</summary>
     Monitor,
 
-    /// <summary>Cancel a recurring monitor.</summary>
     Cancel,
 
     /// <summary>Apply changed parameters without a restart.</summary>
@@ -71,7 +69,6 @@ internal sealed class PlannedAction(int number, ActionKind kind, Instance? resou
 
     public List<Ordering> After { get; } = [];
 
-    /// <summary>Whether the action is queued for re-evaluation.</summary>
     public bool IsQueued { get; set; }
 
     /// <summary>Whether this is a pseudo-action, which executes nothing.</summary>

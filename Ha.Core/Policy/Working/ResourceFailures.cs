@@ -9,7 +9,6 @@ internal sealed class ResourceFailures
     /// <summary>Whether a failure still requires recovery.</summary>
     public bool Unanswered { get; set; }
 
-    /// <summary>Whether the recovery is a stop.</summary>
     public bool NeedsStop { get; set; }
 
     public List<NodeView> RestartOn { get; } = [];

@@ -9,7 +9,6 @@ internal sealed class ResourceReports(int nodes)
     /// <summary>By node index: whether the reports show if the resource is running.</summary>
     public bool[] Known { get; } = new bool[nodes];
 
-    /// <summary>Nodes that report the resource with a different agent.</summary>
     public List<NodeView> OtherAgentOn { get; } = [];
 
     public bool StartPending { get; set; }

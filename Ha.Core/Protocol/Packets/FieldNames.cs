@@ -31,7 +31,6 @@ public static class FieldNames
     /// <summary>Clock of the sender: hexadecimal seconds since 1970.</summary>
     public static ReadOnlySpan<byte> Timestamp => "ts"u8;
 
-    /// <summary>Load average of the sender.</summary>
     public static ReadOnlySpan<byte> Load => "ld"u8;
 
     /// <summary>Hop limit, decimal.</summary>

@@ -38,7 +38,6 @@ public sealed class MessageDecoder(AuthenticationKeys keys)
     /// <summary>Whether the last message was signed with a weaker key than the active one.</summary>
     public bool IsWeak => Key.Method < keys.Active.Method;
 
-    /// <summary>The key that the last message was signed with.</summary>
     public AuthenticationKey Key { get; private set; } = keys.Active;
 
     /// <summary>Call once every node signs with a key as strong as the active one.</summary>

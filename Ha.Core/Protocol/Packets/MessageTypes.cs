@@ -3,7 +3,6 @@ namespace Ha.Core.Protocol.Packets;
 /// <summary>Values of the field <c>t</c> (docs/wire-format.md), as bytes.</summary>
 public static class MessageTypes
 {
-    /// <summary>A heartbeat.</summary>
     public static ReadOnlySpan<byte> Status => "status"u8;
 
     public static ReadOnlySpan<byte> Acknowledgement => "NS_ackmsg"u8;

@@ -45,7 +45,6 @@ public sealed class SentHistory
     /// <summary>Number of the oldest message that is kept; 0 when there is none.</summary>
     public ulong Lowest { get; private set; }
 
-    /// <summary>Keeps a copy of a datagram that is sent.</summary>
     /// <param name="sequence">Its sequence number, greater than all before.</param>
     /// <param name="datagram">Its bytes, at most <see cref="MessageDecoder.MaxDatagramLength"/>.</param>
     /// <exception cref="ArgumentException">The number does not grow or the datagram is too long.</exception>

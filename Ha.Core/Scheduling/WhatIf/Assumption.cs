@@ -43,9 +43,8 @@ public sealed record Assumption(ClusterState? State, string Text)
 
         if (node is not null && UnknownNode(state, node) is { } unknown) return unknown;
         ImmutableArray<string> runsOn = [.. state.Nodes
-            .Where(situation => situation.Presence == NodePresence.Member
-            && IsThere(state.Find(situation.Name, resource)))
-            .Select(situation => situation.Name)];
+            .Where(peer => peer.Presence == NodePresence.Member && IsThere(state.Find(peer.Name, resource)))
+            .Select(peer => peer.Name)];
         if (node is not null && !runsOn.Contains(node))
             return Reject($"{resource} is not running on {node}: it {Place(runsOn)}");
         if (runsOn.Length != 1 && node is null)

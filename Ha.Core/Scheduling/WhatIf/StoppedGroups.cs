@@ -37,6 +37,6 @@ public static class StoppedGroups
 
     private static bool GoesOn(ResourceGroup group, ActiveConfiguration next) =>
         next.Groups.Any(candidate => candidate.Id == group.Id)
-            || group.Resources.Any(resource => next.Find(resource.Id) is not null
+        || group.Resources.Any(resource => next.Find(resource.Id) is not null
             || next.Groups.Any(candidate => candidate.Resources.Any(other => Replacement.Overlaps(resource, other))));
 }

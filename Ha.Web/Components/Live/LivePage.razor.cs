@@ -242,7 +242,6 @@ public sealed partial class LivePage
         return lease.Session.CommandAsync(apis, command with { For = BrowserAddress }, key, stop.Token);
     }
 
-    /// <summary>Shows the outcome of the command that this page submitted.</summary>
     private void ShowOutcome(ClusterSnapshot cluster)
     {
         if (this.followed is not { } followed

@@ -39,7 +39,7 @@ internal sealed class CibConstraintImport(
 
     private string? Problem(XElement element, List<ResourceSet> sets)
     {
-        if (element.DescendantsAndSelf().Any(child => IsPromoted(child)))
+        if (element.DescendantsAndSelf().Any(IsPromoted))
             return "promoted roles are not supported";
         if (Text(element, "rsc-pattern") is not null) return "rsc-pattern is not supported";
         if (CibDocument.Children(element, "lifetime").Any())

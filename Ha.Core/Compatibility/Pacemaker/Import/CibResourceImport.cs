@@ -119,7 +119,7 @@ internal sealed class CibResourceImport(CibDocument cib, CibImportReport report)
         XElement element, string agentClass)
     {
         var pairs = Sources(element)
-            .Concat(element.Ancestors().Where(child => child.Name.LocalName is "group" or "clone"))
+            .Concat(element.Ancestors().Where(parent => parent.Name.LocalName is "group" or "clone"))
             .SelectMany(source => CibPairs.Read(cib, source, "instance_attributes", report))
             .DistinctBy(pair => pair.Name).ToList();
         switch (agentClass)

@@ -50,7 +50,7 @@ internal sealed class LostProtection
 
     private static string Role(XElement constraint) => constraint.DescendantsAndSelf().Attributes()
         .Any(attribute => attribute.Name.LocalName is "with-rsc-role" or "role"
-        && attribute.Value is "Master" or "Promoted")
+            && attribute.Value is "Master" or "Promoted")
         ? " promoted (primary)" : " running";
 
     private static bool IsMandatory(XElement constraint)

@@ -76,8 +76,8 @@ internal sealed partial class HaproxyControl
             if (Stopwatch.GetElapsedTime(begin) >= limit || master.EndsWithin(pause))
             {
                 if (reloads && !master.HasEnded) return probe with { IsLate = true, IsReloading = true };
-                return probe with { IsLate =
-                    probe.IsLate && all.Where((process, i) => process.IsBusySince(work[i])).Any() };
+                var isBusy = probe.IsLate && all.Where((process, i) => process.IsBusySince(work[i])).Any();
+                return probe with { IsLate = isBusy };
             }
 
             pause = Min(pause * 2, MaxPause);
