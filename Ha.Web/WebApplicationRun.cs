@@ -80,18 +80,13 @@ internal static class WebApplicationRun
     private static void CreatePrivateFolder(string path)
     {
         if (!Directory.Exists(path))
-        {
             Directory.CreateDirectory(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        }
     }
 
     private static void ConfigureServices(WebApplicationBuilder builder, WebOptions options, CertificatePins pins)
     {
         ImmutableArray<ApiEndpoint> apis = [.. options.Apis.Select(address => new ApiEndpoint(address, pins))];
-        if (string.IsNullOrEmpty(builder.Configuration["urls"]))
-        {
-            builder.WebHost.UseUrls(DefaultUrl);
-        }
+        if (string.IsNullOrEmpty(builder.Configuration["urls"])) builder.WebHost.UseUrls(DefaultUrl);
 
         // Lets an unpublished build find its static assets.
         builder.WebHost.UseStaticWebAssets();

@@ -38,11 +38,7 @@ internal sealed record WebOptions
         var apis = ReadApis(configuration["api"], errors);
         var fingerprints = ReadFingerprints(configuration["api-fingerprint"], errors);
         var stateDirectory = configuration["state-dir"] is { Length: > 0 } given ? given : DefaultStateDirectory;
-        if (errors.Count > 0)
-        {
-            return (null, errors.ToImmutable());
-        }
-
+        if (errors.Count > 0) return (null, errors.ToImmutable());
         var options = new WebOptions { Apis = apis, StateDirectory = stateDirectory, Fingerprints = fingerprints };
         return (options, []);
     }
@@ -69,34 +65,18 @@ internal sealed record WebOptions
             return [];
         }
 
-        if (words.Length > MaxApis)
-        {
-            errors.Add($"--api: {words.Length} URLs given; the maximum is {MaxApis}");
-        }
-
+        if (words.Length > MaxApis) errors.Add($"--api: {words.Length} URLs given; the maximum is {MaxApis}");
         var apis = ImmutableArray.CreateBuilder<Uri>();
         foreach (var word in words)
         {
             if (!Uri.TryCreate(word, UriKind.Absolute, out var uri) || uri.Scheme is not ("https" or "http"))
-            {
                 errors.Add($"--api: '{word}' is not a valid URL; use https://NODE:PORT");
-            }
             else if (uri.AbsolutePath != "/" || uri.Query.Length > 0 || uri.UserInfo.Length > 0)
-            {
                 errors.Add($"--api: '{word}' must contain only a host and port; use https://{uri.Authority}");
-            }
             else if (uri.Scheme == "http" && !uri.IsLoopback)
-            {
                 errors.Add($"--api: '{word}' would send the token in clear text; use https://{uri.Authority}");
-            }
-            else if (apis.Contains(uri))
-            {
-                errors.Add($"--api: '{word}' is listed twice; remove the duplicate");
-            }
-            else
-            {
-                apis.Add(uri);
-            }
+            else if (apis.Contains(uri)) errors.Add($"--api: '{word}' is listed twice; remove the duplicate");
+            else apis.Add(uri);
         }
 
         return apis.ToImmutable();
@@ -108,11 +88,7 @@ internal sealed record WebOptions
         foreach (var word in SplitList(text))
         {
             var hex = word.Replace(":", "", StringComparison.Ordinal).ToUpperInvariant();
-            if (hex.StartsWith("SHA256", StringComparison.Ordinal))
-            {
-                hex = hex[6..].TrimStart('=');
-            }
-
+            if (hex.StartsWith("SHA256", StringComparison.Ordinal)) hex = hex[6..].TrimStart('=');
             if (hex.Length == 64 && hex.All(char.IsAsciiHexDigit))
             {
                 fingerprints.Add(hex);

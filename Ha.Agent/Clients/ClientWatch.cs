@@ -326,10 +326,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         catch (NetlinkException refused)
         {
             if (problem != refused.Message)
-            {
                 Report(EventSeverity.Warning, "clients", ClientResetMessages.ConnectionsUnreadable(refused.Message));
-            }
-
             problem = refused.Message;
             return false;
         }

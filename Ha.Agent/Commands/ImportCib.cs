@@ -33,15 +33,8 @@ internal static class ImportCib
 
         var written = ConfigurationText.Write(importing.Document);
         var reading = ConfigurationReader.Read(written, new ClusterFacts(importing.Nodes, Deadtime, Keepalive));
-        if (target is null)
-        {
-            output.WriteLine(System.Text.Encoding.UTF8.GetString(written));
-        }
-        else if (!WriteFile(target, [.. written, (byte)'\n'], errors))
-        {
-            return ExitCode.Failed;
-        }
-
+        if (target is null) output.WriteLine(System.Text.Encoding.UTF8.GetString(written));
+        else if (!WriteFile(target, [.. written, (byte)'\n'], errors)) return ExitCode.Failed;
         report.WriteLine(Summary(importing, target ?? "the configuration"));
         foreach (var finding in reading.Findings)
         {

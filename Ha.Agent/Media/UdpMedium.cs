@@ -141,10 +141,7 @@ internal sealed unsafe class UdpMedium : IMedium
         var type = MemoryMarshal.Read<int>(control[12..]);
         var info = control[ControlHeader..];
         if (level == Libc.Ip && type == Libc.IpPacketInfo && info.Length >= 12)
-        {
             return BinaryPrimitives.ReadUInt32BigEndian(info[4..]) != BinaryPrimitives.ReadUInt32BigEndian(info[8..]);
-        }
-
         return level == Libc.Ip6 && type == Libc.Ip6PacketInfo && info.Length >= 16 && info[0] == 0xFF;
     }
 }

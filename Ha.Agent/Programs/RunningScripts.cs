@@ -105,10 +105,7 @@ internal sealed class RunningScripts(string path) : IDisposable
 
     private SafeFileHandle Opened()
     {
-        lock (gate)
-        {
-            return file ??= File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
-        }
+        lock (gate) return file ??= File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
     }
 
     private static bool End(int process, string startTime)

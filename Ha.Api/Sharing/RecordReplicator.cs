@@ -125,10 +125,7 @@ internal abstract class RecordReplicator<T>(AgentClient agent, string topic, Tim
     {
         try
         {
-            foreach (var message in messages())
-            {
-                await agent.SendToPeersAsync(message, cancel);
-            }
+            foreach (var message in messages()) await agent.SendToPeersAsync(message, cancel);
 
             return true;
         }

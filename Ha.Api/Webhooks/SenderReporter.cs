@@ -23,9 +23,7 @@ internal sealed class SenderReporter(
             try
             {
                 if (report is not null)
-                {
                     await agent.RequestAsync(new(ControlMethod.AlertSender) { AlertSender = report }, stoppingToken);
-                }
             }
             catch (AgentUnavailableException)
             {

@@ -41,17 +41,11 @@ public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, st
     {
         for (var inner = error; inner is not null; inner = inner.InnerException)
         {
-            if (inner is ApiException known)
-            {
-                return known.Fault;
-            }
+            if (inner is ApiException known) return known.Fault;
 
             // A timeout that aborted the socket call itself.
             if (inner is SocketException { SocketErrorCode: SocketError.OperationAborted or SocketError.TimedOut })
-            {
                 return Late(api);
-            }
-
             if (inner is SocketException socket)
             {
                 return Unreachable(api, socket.SocketErrorCode switch

@@ -33,14 +33,10 @@ public sealed class ApiReader
         lock (gate)
         {
             foreach (var old in recent.Where(pair => time.GetElapsedTime(pair.Value.At) >= CacheDuration).ToList())
-            {
                 recent.Remove(old.Key);
-            }
 
             if (recent.TryGetValue((api, path), out var known) && known.Answer is Task<ApiResponse<T>> response)
-            {
                 return response;
-            }
 
             // Other pages may share the request, so only the connection's timeouts cancel it.
             response = session.ReadAsync<T>(apis.First(other => other.Name == api), path, CancellationToken.None);
@@ -69,11 +65,7 @@ public sealed class ApiReader
         var response = await send(first);
         foreach (var api in apis.Where(api => api != first))
         {
-            if (response.Fault is not { Kind: ApiFaultKind.Unreachable or ApiFaultKind.NotReady })
-            {
-                break;
-            }
-
+            if (response.Fault is not { Kind: ApiFaultKind.Unreachable or ApiFaultKind.NotReady }) break;
             response = await send(api);
         }
 

@@ -17,11 +17,7 @@ internal sealed partial record ApiSession
         {
             var response = await api.Downloads.SendAsync(
                 request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
-            if (response.IsSuccessStatusCode)
-            {
-                return (response, null);
-            }
-
+            if (response.IsSuccessStatusCode) return (response, null);
             using (response)
             {
                 return (null, await FaultOfAsync(api, response, cancellationToken));

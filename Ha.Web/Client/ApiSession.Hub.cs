@@ -37,10 +37,7 @@ internal sealed partial record ApiSession
         var history = ReadHistoryAsync(api, historyWanted.Reader, messages.Writer, historyStop.Token);
         try
         {
-            await foreach (var message in messages.Reader.ReadAllAsync(cancellationToken))
-            {
-                yield return message;
-            }
+            await foreach (var message in messages.Reader.ReadAllAsync(cancellationToken)) yield return message;
         }
         finally
         {
@@ -52,9 +49,7 @@ internal sealed partial record ApiSession
         void Push(ApiMessage message)
         {
             if (!messages.Writer.TryWrite(message))
-            {
                 messages.Writer.TryComplete(new IOException($"more than {MaxPendingMessages} unread messages"));
-            }
         }
     }
 

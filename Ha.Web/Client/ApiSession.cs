@@ -60,10 +60,7 @@ internal sealed partial record ApiSession(string Token)
                 }
 
                 last = await FaultOfAsync(api, response, cancellationToken);
-                if (last.Kind != ApiFaultKind.NotReady)
-                {
-                    return new CommandOutcome.Refused(last);
-                }
+                if (last.Kind != ApiFaultKind.NotReady) return new CommandOutcome.Refused(last);
             }
             catch (Exception error) when (IsConnectionFailure(error, cancellationToken))
             {
@@ -96,10 +93,7 @@ internal sealed partial record ApiSession(string Token)
         where T : class
     {
         if (!response.IsSuccessStatusCode)
-        {
             return new ApiResponse<T>(api.Name, null, await FaultOfAsync(api, response, cancellationToken));
-        }
-
         var value = typeof(T) == typeof(byte[])
             ? await response.Content.ReadAsByteArrayAsync(cancellationToken) as T
             : await JsonSerializer.DeserializeAsync<T>(
@@ -121,25 +115,15 @@ internal sealed partial record ApiSession(string Token)
     {
         using var request = new HttpRequestMessage(method, path);
         request.Headers.Authorization = Token.Length == 0 ? null : new AuthenticationHeaderValue("Bearer", Token);
-        if (key is not null)
-        {
-            request.Headers.Add("Idempotency-Key", key);
-        }
-
-        if (requested is not null)
-        {
-            request.Headers.TryAddWithoutValidation("X-Asked-For", requested);
-        }
-
+        if (key is not null) request.Headers.Add("Idempotency-Key", key);
+        if (requested is not null) request.Headers.TryAddWithoutValidation("X-Asked-For", requested);
         if (body is DocumentText document)
         {
             // Sent verbatim, because the API validates it.
             request.Content = new ByteArrayContent(document.Text.ToArray());
             request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/json", "utf-8");
             if (document.Version is { } version)
-            {
                 request.Headers.IfMatch.Add(new EntityTagHeaderValue($"\"{version}\""));
-            }
         }
         else if (body is not null)
         {
@@ -153,11 +137,7 @@ internal sealed partial record ApiSession(string Token)
         ApiEndpoint api, HttpResponseMessage reply, CancellationToken cancellationToken)
     {
         var general = ApiFault.OfStatus(reply.StatusCode, api.Name) with { Status = reply.StatusCode };
-        if (reply.Content.Headers.ContentType?.MediaType != "application/problem+json")
-        {
-            return general;
-        }
-
+        if (reply.Content.Headers.ContentType?.MediaType != "application/problem+json") return general;
         try
         {
             var body = await reply.Content.ReadAsStreamAsync(cancellationToken);

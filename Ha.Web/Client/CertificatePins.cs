@@ -30,10 +30,7 @@ internal sealed class CertificatePins
     {
         var path = Path.Combine(stateDirectory, FileName);
         if (!File.Exists(path))
-        {
             return new CertificatePins(fingerprints, path, ImmutableSortedDictionary<string, string>.Empty);
-        }
-
         try
         {
             var read = JsonSerializer.Deserialize<Dictionary<string, string>>(File.ReadAllBytes(path));
@@ -50,11 +47,7 @@ internal sealed class CertificatePins
     /// <summary>The reason for rejecting a certificate, with the remedy; null if it is accepted.</summary>
     public string? Refusal(Uri api, X509Certificate2? certificate, SslPolicyErrors errors)
     {
-        if (certificate is null)
-        {
-            return $"{api.Authority} presented no certificate.";
-        }
-
+        if (certificate is null) return $"{api.Authority} presented no certificate.";
         var presented = certificate.GetCertHashString(HashAlgorithmName.SHA256);
         if (pinned.Length > 0)
         {

@@ -68,11 +68,7 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
     public async Task WaitForChangeAsync(ClusterView seen, TimeSpan max, CancellationToken cancellationToken)
     {
         var change = changed.Task;
-        if (!ReferenceEquals(view, seen))
-        {
-            return;
-        }
-
+        if (!ReferenceEquals(view, seen)) return;
         using var timer = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         await Task.WhenAny(change, Task.Delay(max, time, timer.Token));
         await timer.CancelAsync();
@@ -97,11 +93,7 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
             Publish(Enter(view, FeedState.Connecting) with { Api = api.Name });
             var begun = time.GetTimestamp();
             var fault = await FollowAsync(api, stop);
-            if (stop.IsCancellationRequested)
-            {
-                return;
-            }
-
+            if (stop.IsCancellationRequested) return;
             LogLost(api.Name, fault.Message);
             failuresInRow = time.GetElapsedTime(begun) >= HealthyAfter ? 0 : failuresInRow + 1;
             Publish(Enter(WithTrial(view, api, fault), FeedState.Connecting));

@@ -20,10 +20,7 @@ internal sealed class FeedPool(
     {
         get
         {
-            lock (gate)
-            {
-                return entries.Count;
-            }
+            lock (gate) return entries.Count;
         }
     }
 
@@ -57,10 +54,7 @@ internal sealed class FeedPool(
         using var timer = new PeriodicTimer(SweepInterval, time);
         try
         {
-            while (await timer.WaitForNextTickAsync(stoppingToken))
-            {
-                await DisposeAllAsync(TakeIdle());
-            }
+            while (await timer.WaitForNextTickAsync(stoppingToken)) await DisposeAllAsync(TakeIdle());
         }
         catch (OperationCanceledException)
         {
@@ -72,10 +66,7 @@ internal sealed class FeedPool(
 
     private static async Task DisposeAllAsync(IEnumerable<Entry> entries)
     {
-        foreach (var entry in entries)
-        {
-            await entry.Feed.DisposeAsync();
-        }
+        foreach (var entry in entries) await entry.Feed.DisposeAsync();
     }
 
     private void Release(Entry entry)

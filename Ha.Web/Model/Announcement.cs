@@ -7,11 +7,7 @@ public static class Announcement
 {
     public static string? Between(ClusterSnapshot? before, ClusterSnapshot after)
     {
-        if (before is null)
-        {
-            return null;
-        }
-
+        if (before is null) return null;
         var messages = after.Groups
             .Select(group => OfGroup(before.Groups.FirstOrDefault(old => old.Id == group.Id), group))
             .Concat(after.Nodes.Select(node => OfNode(before.Nodes.FirstOrDefault(old => old.Name == node.Name), node)))

@@ -40,10 +40,7 @@ public sealed class CertificateDraft(ManagedCertificate? current)
             Files.Where(IsPem).Select(static file => Encoding.UTF8.GetString(file).TrimStart('\uFEFF')).Append(Pem)));
         var archives = Files.RemoveAll(IsPem);
         if (archives.Length != (pem is null ? 1 : 0))
-        {
             errors.Add(new("/pkcs12", "Provide either the certificate and its key as PEM, or one PKCS#12 file."));
-        }
-
         return new()
         {
             Source = Source, Pem = pem, Pkcs12 = archives.FirstOrDefault(),

@@ -23,29 +23,18 @@ public sealed record EventPage(ImmutableArray<FoldedEvent> Entries, int Hidden, 
         {
             var response = await read(query.Path);
             var end = response.Value is { } full ? EndOfPage(query, events.AddRange(full.Items)) : null;
-            if (end == events.Length)
-            {
-                return new(response.Api, Of(query, events, query), null);
-            }
-
+            if (end == events.Length) return new(response.Api, Of(query, events, query), null);
             if (end is { } length)
             {
                 // Cursors are opaque: only the API can name the position in the middle of a batch.
                 response = await read(query.EventsPath(length - events.Length));
             }
 
-            if (response.Value is not { } batch)
-            {
-                return new(response.Api, null, response.Fault);
-            }
-
+            if (response.Value is not { } batch) return new(response.Api, null, response.Fault);
             events = events.AddRange(batch.Items);
             var next = query.After(batch.NextLink);
             if (next is null || end is not null || query.ShowRoutine || batches == MaxBatches)
-            {
                 return new(response.Api, Of(query, events, next), null);
-            }
-
             query = next;
         }
     }

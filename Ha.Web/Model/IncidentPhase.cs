@@ -25,11 +25,7 @@ public sealed record IncidentPhase(string Title, ImmutableArray<ClusterEvent> St
             steps.Add(one);
         }
 
-        if (steps.Count > 0)
-        {
-            phases.Add(new IncidentPhase(title, [.. steps]));
-        }
-
+        if (steps.Count > 0) phases.Add(new IncidentPhase(title, [.. steps]));
         return phases.ToImmutable();
     }
 

@@ -47,11 +47,7 @@ public sealed record LastDay(DateTimeOffset Now, ImmutableArray<ClusterEvent> Ev
         var state = changes.Count > 0
             ? changes[0].State == CheckState.Healthy ? CheckState.Unhealthy : CheckState.Healthy
             : present.Since <= Begin ? present.State : CheckState.Unknown;
-        if (changes.Count == 0 && present.Since is { } since)
-        {
-            changes.Add((since, present.State));
-        }
-
+        if (changes.Count == 0 && present.Since is { } since) changes.Add((since, present.State));
         var slots = ImmutableArray.CreateBuilder<CheckState>(Slots);
         for (var slot = 0; slot < Slots; slot++)
         {

@@ -17,10 +17,7 @@ public static class NodeText
         var names = string.Join(
             "; ", cluster.Groups.Where(group => group.ActiveOn.Contains(node.Name)).Select(GroupAppearance.Names));
         if (cluster.Maintenance)
-        {
             return names.Length > 0 ? $"Last seen running {names}" : "No failover during maintenance";
-        }
-
         var obstacle = CandidatesOf(cluster, node).FirstOrDefault(candidate => candidate.Against is not null)?.Against;
         return (names, obstacle) switch
         {

@@ -112,9 +112,7 @@ public sealed class ServiceDraft(ServiceDefinition service)
     private void SuggestPort(string? previous, string? port)
     {
         foreach (var listen in Listen.Where(listen => Optional(listen.Port) is null || listen.Port == previous))
-        {
             listen.Port = port;
-        }
 
         suggestedPort = port;
     }

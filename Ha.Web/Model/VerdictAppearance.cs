@@ -23,11 +23,7 @@ public static class VerdictAppearance
     public static string Title(ClusterSnapshot? cluster, Freshness fresh, Moment now, string? page = null)
     {
         var name = page is null ? "" : $"{page} · ";
-        if (cluster is null)
-        {
-            return $"{name}Connecting · HaAppliance";
-        }
-
+        if (cluster is null) return $"{name}Connecting · HaAppliance";
         var verdict = Evaluate(cluster, fresh, now);
         var sign = verdict.Level switch
         {

@@ -52,10 +52,7 @@ internal static class BackupDownload
                     response.Content.Headers.ContentDisposition?.FileNameStar ?? "ha-archive");
             }
 
-            if (last?.Kind is not (ApiFaultKind.Unreachable or ApiFaultKind.NotReady))
-            {
-                break;
-            }
+            if (last?.Kind is not (ApiFaultKind.Unreachable or ApiFaultKind.NotReady)) break;
         }
 
         return Failure(last?.Message ?? "", StatusCodes.Status502BadGateway);

@@ -33,15 +33,9 @@ internal static class EndedSessions
             ReadChanges();
             Ended[id] = ends;
             foreach (var over in Ended.Where(pair => pair.Value <= now.ToUnixTimeSeconds()).ToList())
-            {
                 Ended.Remove(over.Key);
-            }
 
-            if (file is null)
-            {
-                return;
-            }
-
+            if (file is null) return;
             var temporary = $"{file}.{Guid.NewGuid():N}";
             File.WriteAllLines(temporary,
                 Ended.Select(pair => string.Create(CultureInfo.InvariantCulture, $"{pair.Key} {pair.Value}")));
@@ -64,11 +58,7 @@ internal static class EndedSessions
     {
         try
         {
-            if (file is null || File.GetLastWriteTimeUtc(file) is var written && written == readAt)
-            {
-                return;
-            }
-
+            if (file is null || File.GetLastWriteTimeUtc(file) is var written && written == readAt) return;
             foreach (var line in File.Exists(file) ? File.ReadAllLines(file) : [])
             {
                 if (line.Split(' ') is [var id, var ends]

@@ -12,9 +12,6 @@ internal sealed class ExpiredForm(RequestDelegate next)
         var failedSignIn = context.Response is { StatusCode: StatusCodes.Status400BadRequest, HasStarted: false }
             && HttpMethods.IsPost(context.Request.Method)
             && context.Request.Path.StartsWithSegments("/sign-in");
-        if (failedSignIn)
-        {
-            context.Response.Redirect("/sign-in?expired=true");
-        }
+        if (failedSignIn) context.Response.Redirect("/sign-in?expired=true");
     }
 }

@@ -15,11 +15,7 @@ internal static class RecordDownload
 
     private static async Task<IResult> SendAsync(string api, HttpContext context, FeedPool feeds)
     {
-        if (feeds.Apis.FirstOrDefault(other => other.Name == api) is not { } endpoint)
-        {
-            return Results.NotFound();
-        }
-
+        if (feeds.Apis.FirstOrDefault(other => other.Name == api) is not { } endpoint) return Results.NotFound();
         using var request = new HttpRequestMessage(HttpMethod.Get, "api/v1/audit/export");
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", Session.Token(context.User));
         try
@@ -34,11 +30,7 @@ internal static class RecordDownload
                     statusCode: StatusCodes.Status403Forbidden);
             }
 
-            if (!response.IsSuccessStatusCode)
-            {
-                return Refusal(ApiFault.OfStatus(response.StatusCode, api));
-            }
-
+            if (!response.IsSuccessStatusCode) return Refusal(ApiFault.OfStatus(response.StatusCode, api));
             var node = response.Headers.TryGetValues(ServedBy, out var names) ? names.First() : endpoint.Address.Host;
             return Results.Stream(await response.Content.ReadAsStreamAsync(context.RequestAborted),
                 "text/csv; charset=utf-8", $"audit-{node}.csv");

@@ -50,10 +50,7 @@ internal static class Session
     /// <summary>Ends the session for every page and every copy of its cookie.</summary>
     public static void End(ClaimsPrincipal user, DateTimeOffset now)
     {
-        if (Ends(user) is { } ends)
-        {
-            EndedSessions.Add(Id(user), ends, now);
-        }
+        if (Ends(user) is { } ends) EndedSessions.Add(Id(user), ends, now);
     }
 
     /// <summary>Checks on each request that the session has not ended.</summary>

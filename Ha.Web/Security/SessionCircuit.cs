@@ -28,8 +28,6 @@ internal sealed class SessionCircuit(AuthenticationStateProvider signedIn, Clust
     {
         var user = (await signedIn.GetAuthenticationStateAsync()).User;
         if (user.Identity is not { IsAuthenticated: true } || !Session.HasEnded(user, time.GetUtcNow()))
-        {
             await next(activity);
-        }
     };
 }

@@ -24,19 +24,11 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
     /// <param name="address">The client address, by which attempts are counted.</param>
     public async Task<SignInRefusal?> CheckAsync(string token, string address, CancellationToken cancellationToken)
     {
-        if (token.Length > MaxTokenLength || token.Any(character => character is <= ' ' or > '~'))
-        {
-            return WrongToken;
-        }
-
+        if (token.Length > MaxTokenLength || token.Any(character => character is <= ' ' or > '~')) return WrongToken;
         await checks.WaitAsync(cancellationToken);
         try
         {
-            if (await VerifyAsync(token, cancellationToken) is not { } refusal)
-            {
-                return null;
-            }
-
+            if (await VerifyAsync(token, cancellationToken) is not { } refusal) return null;
             using var lease = limiter.AttemptAcquire(address);
             return lease.IsAcquired ? refusal : new SignInRefusal(
                 $"More than {TriesPerMinute} failed attempts in a minute. Check the token before you retry.", []);
@@ -56,11 +48,7 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
             await foreach (var check in Task.WhenEach(apis.Select(api => session.VerifyAsync(api, cancellationToken))))
             {
                 // An API whose agent is unreachable has still accepted the token. The dashboard shows that fault.
-                if (await check is not { } fault || fault.Kind == ApiFaultKind.NotReady)
-                {
-                    return null;
-                }
-
+                if (await check is not { } fault || fault.Kind == ApiFaultKind.NotReady) return null;
                 faults.Add(fault);
             }
 
@@ -86,10 +74,7 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
     private static SignInRefusal Explain(List<ApiFault> faults)
     {
         if (faults.Exists(fault => fault.Kind == ApiFaultKind.RateLimited))
-        {
             return new SignInRefusal("Too many sign-in attempts. Wait a minute and retry.", []);
-        }
-
         return faults.Exists(fault => fault.Kind == ApiFaultKind.TokenRefused)
             ? WrongToken
             : new SignInRefusal("Cannot connect to any node's API.", [.. faults.Select(fault => fault.Message)]);

@@ -115,9 +115,7 @@ internal sealed class ConstraintChecks
             names.MustExist(at + "/first", first);
             names.MustExist(at + "/then", then);
             if (first.Length > 0 && first == then)
-            {
                 names.Findings.Error(at, $"{Quote(first)} is ordered after itself", "specify two different resources");
-            }
         }
 
         Sets(at + "/sets", [.. order.Sets.Select(set => set.Resources)]);

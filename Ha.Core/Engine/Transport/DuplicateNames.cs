@@ -23,10 +23,7 @@ internal sealed class DuplicateNames
     public bool Rejects(Peer peer, uint generation, Guid uuid, UInt128 source, TimeSpan timeout, MonotonicTime now)
     {
         if (!others.TryGetValue(peer.Index, out var other) || other.Generation != generation || other.Source != source)
-        {
             others[peer.Index] = other = new Other(generation, source, Name(uuid, source), now);
-        }
-
         other.LastReceived = now;
         if (now - MonotonicTime.Max(peer.Heartbeats.Last, other.Since) <= timeout) return true;
         others.Remove(peer.Index);

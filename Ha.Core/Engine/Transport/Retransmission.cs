@@ -26,10 +26,7 @@ internal sealed class Retransmission(EngineOptions options, EngineStep step, Nod
             sender.SendUnsequenced(peer);
         }
 
-        if (peer.NextReportRequest != default && step.At >= peer.NextReportRequest)
-        {
-            AskForReport(peer);
-        }
+        if (peer.NextReportRequest != default && step.At >= peer.NextReportRequest) AskForReport(peer);
     }
 
     /// <summary>

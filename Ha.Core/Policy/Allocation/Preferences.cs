@@ -24,10 +24,7 @@ internal static class Preferences
     // Scores from the history are kept; all others start as "not allowed".
     private static void RequireEnabling(WorkingCluster cluster)
     {
-        foreach (var instance in cluster.Resources.SelectMany(AllIn))
-        {
-            instance.Scores.RequireEnabling();
-        }
+        foreach (var instance in cluster.Resources.SelectMany(AllIn)) instance.Scores.RequireEnabling();
     }
 
     private static IEnumerable<Instance> AllIn(Instance instance) =>

@@ -35,21 +35,12 @@ public sealed class LineFault(int baud, TimeSpan timeout)
     {
         if (!begun) Reset(now);
         if (Problem is not null || now - receivedAt <= timeout) return;
-        if (isEcho)
-        {
-            Problem = LinkMessages.SerialLineEchoes();
-        }
+        if (isEcho) Problem = LinkMessages.SerialLineEchoes();
         else if (reader.Strange >= Evidence && reader.Unreadable * 4 > reader.Strange)
-        {
             Problem = LinkMessages.SerialLineGarbled(baud);
-        }
         else if (reader.Strange >= Evidence)
-        {
             Problem = reader.HasPrompt ? LinkMessages.SerialLineHasLoginConsole() : LinkMessages.SerialLineInUse();
-        }
         else if (isReachableElsewhere)
-        {
             Problem = isStuck ? LinkMessages.SerialLineBlocked() : LinkMessages.SerialLineIdle();
-        }
     }
 }

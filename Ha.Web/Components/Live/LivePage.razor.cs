@@ -179,11 +179,7 @@ public sealed partial class LivePage
 
     private async Task<ChangeOutcome> ChangeAsync(ChangePlan requested)
     {
-        if (change is not null)
-        {
-            return ChangeOutcome.None;
-        }
-
+        if (change is not null) return ChangeOutcome.None;
         var closed = new TaskCompletionSource<ChangeOutcome>();
         change = (requested, closed);
         StateHasChanged();
@@ -197,11 +193,7 @@ public sealed partial class LivePage
 
     private async Task ConfirmAsync(ConfirmDialog.Confirmation given)
     {
-        if (this.plan is not { } plan || sending)
-        {
-            return;
-        }
-
+        if (this.plan is not { } plan || sending) return;
         sending = true;
         var until = given.For is { } span ? Now.ClusterNow + span : (DateTimeOffset?)null;
         var answered = await new CommandSequence(SendAsync, lease.Feed, Time).RunAsync(
@@ -253,10 +245,7 @@ public sealed partial class LivePage
 
         this.followed = null;
         if (operation is { Kind: CommandKind.Configure or CommandKind.RollBack, State: CommandState.Succeeded })
-        {
             reconfigurations++;
-        }
-
         var took = operation.FinishedAt is { } end ? $" Completed in {Moment.Span(end - operation.RequestedAt)}." : "";
         var text = operation.State == CommandState.Succeeded
             ? followed.Plan.Done + took
