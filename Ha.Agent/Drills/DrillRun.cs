@@ -104,17 +104,17 @@ internal sealed class DrillRun(DrillRequest request, DrillRoles parts, DrillRepo
 
     private async Task<string?> MoveAsync(string group, string to, CancellationToken end)
     {
-        var request = await callbacks.Submit(new OperatorCommand
+        var submitted = await callbacks.Submit(new OperatorCommand
         {
             Id = Guid.NewGuid().ToString("N"), Kind = CommandKind.Move, Group = group, To = to, Actor = begun.Actor,
             Reason = $"drill {begun.Id}",
         });
-        if (request.Rejection is { } rejection) return rejection.Detail;
+        if (submitted.Rejection is { } rejection) return rejection.Detail;
         HasActed = true;
         CommandSnapshot? seen = null;
         var isOver = await UntilAsync(cluster =>
         {
-            seen = cluster.Operations.FirstOrDefault(command => command.Id == request.OperationId);
+            seen = cluster.Operations.FirstOrDefault(command => command.Id == submitted.OperationId);
             return seen is { State: CommandState.Succeeded or CommandState.Failed };
         }, end);
         if (!isOver) return DrillMessages.DrillSwitchoverTimedOut(to).Text;

@@ -37,8 +37,8 @@ public sealed class ChangeOverTests(ITestOutputHelper output) : PackageScenario
         // An administrator's own settings: nobody can be asked about them here.
         S1.Host.Write("/etc/default/ha-api", "ASPNETCORE_URLS=https://*:9443\n");
 
-        var output = S1.Install();
-        Assert.Contains("'ha-agent check-config' accepts it", output, StringComparison.Ordinal);
+        var printed = S1.Install();
+        Assert.Contains("'ha-agent check-config' accepts it", printed, StringComparison.Ordinal);
         S1.Shell("chown -R ha-api:ha /var/lib/ha-api && chown -R ha-web:ha-web /var/lib/ha-web");
         S1.Run(["systemctl", "disable", "--now", "--quiet", "haproxy"]);
         S1.Run(["systemctl", "enable", "--now", "--quiet", .. Own]);
