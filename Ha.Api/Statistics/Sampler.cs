@@ -30,9 +30,12 @@ internal sealed class Sampler
         foreach (var (address, node) in owners) table.Of($"{OwnerPrefix}{address} {node}")[Amount.Readings] = 1;
         workers = counters.Haproxy.ToDictionary(
             static haproxy => haproxy.Resource, haproxy => AddTraffic(table, haproxy, isStandby));
-        if (generation == cluster.Generation) AddHeartbeats(table, counters.Heartbeats);
+        // A node that has gone back to keepalived is not expected to send heartbeats.
+        var peers = counters.Heartbeats.RemoveAll(peer =>
+            cluster.Nodes.Any(node => node.Name == peer.Node && node.Product == NodeProduct.Keepalived));
+        if (generation == cluster.Generation) AddHeartbeats(table, peers);
         var isFirst = generation is null;
-        (heartbeats, generation) = (counters.Heartbeats, cluster.Generation);
+        (heartbeats, generation) = (peers, cluster.Generation);
         return isFirst ? [] : table;
     }
 

@@ -25,6 +25,21 @@ public sealed class SamplerTests
         Assert.Equal((2000, 1), (table["cluster"][Amount.ResponseMs], table["cluster"][Amount.ServersUp]));
     }
 
+    [Theory]
+    [InlineData(NodeProduct.HaAppliance, 20)]
+    [InlineData(NodeProduct.Keepalived, 0)]
+    public void SilentPeer_CountsAsHeartbeatLoss_UnlessItRunsKeepalived(NodeProduct product, int missed)
+    {
+        var cluster = Sample.Cluster();
+        cluster = cluster with { Nodes = cluster.Nodes.SetItem(1, cluster.Nodes[1] with { Product = product }) };
+        var heartbeats = new Sampler();
+        heartbeats.Next(new([], [new("s2", 100, 0, 0)]), cluster);
+
+        var table = heartbeats.Next(new([], [new("s2", 100, 20, 0)]), cluster);
+
+        Assert.Equal(missed, table.Of(StatisticsSubject.Node("s2").Id)[Amount.MissedHeartbeats]);
+    }
+
     [Fact]
     public void Standby_RecordsTraffic_ButNoServerStates()
     {
