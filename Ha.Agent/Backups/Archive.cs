@@ -55,19 +55,20 @@ internal static class Archive
     public static Manifest Read(Stream packed, Staging into)
     {
         Manifest? manifest = null;
+        var isIntact = IsIntact(packed);
+        packed.Position = 0;
         try
         {
             using var unpacked = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
             using var tar = new TarReader(unpacked, leaveOpen: true);
             manifest = ReadManifest(tar.GetNextEntry());
+            if (!isIntact) throw Damaged();
             ReadFiles(tar, into);
-            // gzip verifies its checksum, which also covers modes and owners, at the end of the stream. It accepts a
-            // stream that ends early, so the length in its trailer is the only sign that the check took place.
-            unpacked.CopyTo(Stream.Null);
-            return HasTrailer(packed) ? manifest : throw Damaged();
+            return manifest;
         }
         catch (Exception e) when (e is InvalidDataException or EndOfStreamException or JsonException
-            or FormatException or OverflowException or NotSupportedException or ArgumentException)
+            or FormatException or OverflowException or NotSupportedException or ArgumentException
+            || (!isIntact && e is not BackupException))
         {
             throw manifest is null ? NotAnArchive() : Damaged();
         }
@@ -82,16 +83,27 @@ internal static class Archive
     private static BackupException NotAnArchive() =>
         new("the file is not an archive of 'ha-agent backup', or its beginning is damaged");
 
-    private static bool HasTrailer(Stream packed)
+    // gzip verifies its checksum, which also covers names, modes and owners, at the end of the stream. It accepts a
+    // stream that ends early, so the length in its trailer is the only sign that the check took place.
+    private static bool IsIntact(Stream packed)
     {
         packed.Position = 0;
         using var unpacked = new GZipStream(packed, CompressionMode.Decompress, leaveOpen: true);
         var buffer = new byte[64 * 1024];
         long length = 0;
-        while (unpacked.Read(buffer) is var count and > 0) length += count;
+        try
+        {
+            while (length <= 2L * MaxUnpackedBytes && unpacked.Read(buffer) is var count and > 0) length += count;
+        }
+        catch (InvalidDataException)
+        {
+            return false;
+        }
+
+        if (length == 0) return false;
         packed.Seek(-sizeof(uint), SeekOrigin.End);
         packed.ReadExactly(buffer, 0, sizeof(uint));
-        return System.Buffers.Binary.BinaryPrimitives.ReadUInt32LittleEndian(buffer) == unchecked((uint)length);
+        return BinaryPrimitives.ReadUInt32LittleEndian(buffer) == unchecked((uint)length);
     }
 
     private static void Write(Stream packed, Manifest manifest, Staging content)

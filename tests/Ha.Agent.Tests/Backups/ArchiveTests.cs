@@ -48,7 +48,7 @@ public sealed class ArchiveTests : IDisposable
     }
 
     [Fact]
-    public void ArchiveWithAChangedByte_IsRejected()
+    public void ArchiveWithAChangedByte_IsRejectedBeforeAnythingIsUnpacked()
     {
         Save(null);
         var whole = File.ReadAllBytes(Saved);
@@ -58,8 +58,19 @@ public sealed class ArchiveTests : IDisposable
         {
             byte[] changed = [.. whole];
             changed[at] ^= 0x55;
-            Assert.Throws<BackupException>(() => Read(changed));
+            // A changed reference into a run of zeros can leave the content as it is.
+            if (Decompress(changed).SequenceEqual(Decompress(whole))) return;
+            using var unpacked = new Staging();
+            Assert.Throws<BackupException>(() => Archive.Read(new MemoryStream(changed), unpacked));
+            Assert.Empty(unpacked.Entries);
         });
+
+        static byte[] Decompress(byte[] packed)
+        {
+            using var content = new MemoryStream();
+            using var gzip = new GZipStream(new MemoryStream(packed), CompressionMode.Decompress);
+            return Record.Exception(() => gzip.CopyTo(content)) is null ? content.ToArray() : [];
+        }
     }
 
     [Fact]
