@@ -41,7 +41,7 @@ install_tools() {
         # The last line is what package.sh needs: two builds side by side cannot both call apt.
         names+=(ca-certificates containernetworking-plugins curl haproxy heartbeat iproute2 iptables kmod mmdebstrap
             nftables nginx-light openssl podman podman-compose procps resource-agents runc socat systemd
-            fence-agents ipmitool keepalived openipmi psmisc util-linux
+            fence-agents ipmitool keepalived openipmi psmisc python3-aiosmtpd util-linux
             binutils git lowdown man-db rpm)
     fi
     if selected machines; then

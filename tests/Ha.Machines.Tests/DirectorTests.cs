@@ -137,6 +137,78 @@ public sealed class DirectorTests(ITestOutputHelper output) : MachineScenario(ou
         Assert.Equal("-A -t 192.168.1.99:80 -s rr", S2.Run("ipvsadm", "--save", "-n").Trim());
     }
 
+    [Fact]
+    public void KeepalivedMaster_MigratesWithItsConnections_AndGoesBack()
+    {
+        Boot();
+        using var first = new RealServer(Rack, "lan", "192.168.1.31", DirectRoutingSetup);
+        using var second = new RealServer(Rack, "lan", "192.168.1.32", DirectRoutingSetup);
+        StartKeepalived(S1, 101);
+        WaitUntilOwnedBy(S1);
+        StartKeepalived(S2, 100);
+        Parallel.Invoke(() => InstallAgent(S1), () => InstallAgent(S2));
+        // An emulated machine stalls for seconds, so the timers that setup writes are replaced with this suite's.
+        S1.Write("/etc/systemd/system/ha-agent.service.d/lab.conf", "[Service]\nExecStartPre=+/bin/sh /etc/timers\n");
+        S1.Write("/etc/timers", """
+            sed -Ei '/^(keepalive|deadtime|warntime|initdead|realtime)/d' /etc/ha.d/ha.cf
+            printf 'keepalive 2\ndeadtime 20\ninitdead 40\nrealtime off\n' >>/etc/ha.d/ha.cf
+            sed -Ei 's/("lease": *)"[0-9]+"/\1"15"/' /var/lib/ha-appliance/cluster.json
+            """);
+        second.Stop();
+        WaitUntil(() => IsBalanced(DirectRouting, [first]), "keepalived keeps the failed server");
+        using var open = new WebConnection(Rack, DirectRouting);
+        var requests = 0;
+
+        S1.Shell("systemd-run -u setup -p StandardOutput=file:/run/setup ha-agent setup --from-keepalived --peer s2");
+        WaitUntil(() =>
+        {
+            Assert.Equal(first.Address, open.Request());
+            Assert.True(IsBalanced(DirectRouting, [first]));
+            requests += 5;
+            return S1.Shell("test -L /run/systemd/units/invocation:setup.service; cat /run/setup")
+                .Contains("--join", StringComparison.Ordinal);
+        }, "the agent does not take over");
+
+        Print($"{requests} requests succeeded during:\n{S1.Shell("systemctl stop setup; cat /run/setup")}");
+        Assert.Equal(1, S1.Try("pidof", "keepalived").ExitCode);
+        WaitUntil(() => Saw(S1, static logged => logged.Kind == EventKind.TransitionCompleted), "no transition ends");
+        second.Start();
+        WaitUntil(() => IsBalanced(DirectRouting, [first, second]), "the agent does not add the recovered server");
+        Assert.Equal(first.Address, open.Request());
+        Assert.Equal([S1.HardwareAddress], Claims.Owners);
+
+        S1.Run("ha-agent", "setup", "--to-keepalived");
+        WaitUntil(() => Claims.LastOf(S1) > Claims.LastOf(S2), "keepalived does not take the address back");
+        first.Stop();
+        WaitUntil(() => IsBalanced(DirectRouting, [second]), "keepalived does not manage the table again");
+    }
+
+    private static void StartKeepalived(Machine machine, int priority)
+    {
+        static string Server(int host) => $"real_server 192.168.1.{host} {RealServer.Port} {{\n TCP_CHECK {{\n }}\n }}";
+        machine.Write("/etc/keepalived/keepalived.conf", $$"""
+            vrrp_instance web {
+              interface eth0
+              virtual_router_id 51
+              priority {{priority}}
+              advert_int 3
+              virtual_ipaddress {
+                {{VirtualAddress}}/24
+              }
+            }
+            virtual_server {{VirtualAddress}} {{RealServer.Port}} {
+              protocol TCP
+              lb_algo rr
+              lb_kind DR
+              delay_loop 3
+              {{Server(31)}}
+              {{Server(32)}}
+            }
+
+            """);
+        machine.Run("systemctl", "start", "keepalived");
+    }
+
     private void FailRealServersAndDirector(string document)
     {
         StartAndServe(document, static machine =>

@@ -47,14 +47,20 @@ public abstract class MachineScenario(ITestOutputHelper output) : IDisposable
         string? document = null, Action<Machine>? prepare = null, string settings = Watchdog)
     {
         var from = LabClock.Now;
-        rack = new Rack();
-        claims = rack.Watch(VirtualAddress);
-        Print($"both machines are up after {Seconds(from)}");
+        Boot();
         if (prepare is not null) Parallel.Invoke(() => prepare(S1), () => prepare(S2));
         Parallel.Invoke(() => Install(S1, S2, document, settings), () => Install(S2, S1, document, settings));
         WaitUntilOwnedBy(S1);
         WaitUntil(() => Status(S2).Contains("ACTIVE on s1", StringComparison.Ordinal), "the cluster does not settle");
         Print($"s1 serves after {Seconds(from)}");
+    }
+
+    private protected void Boot()
+    {
+        var from = LabClock.Now;
+        rack = new Rack();
+        claims = rack.Watch(VirtualAddress);
+        Print($"both machines are up after {Seconds(from)}");
     }
 
     /// <summary>Adds a line to the test's output.</summary>
@@ -91,7 +97,7 @@ public abstract class MachineScenario(ITestOutputHelper output) : IDisposable
     private static string Events(Machine machine, string format) =>
         machine.Try("ha-agent", "events", format, "--limit", "60").Output;
 
-    private static void Install(Machine machine, Machine peer, string? document, string settings)
+    private protected static void InstallAgent(Machine machine)
     {
         machine.Shell("""
             mount -t 9p -o trans=virtio,version=9p2000.L,msize=524288 program /mnt
@@ -101,6 +107,11 @@ public abstract class MachineScenario(ITestOutputHelper output) : IDisposable
             """);
         machine.Write("/usr/lib/systemd/system/ha-agent.service",
             File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "unit", "ha-agent.service")));
+    }
+
+    private static void Install(Machine machine, Machine peer, string? document, string settings)
+    {
+        InstallAgent(machine);
         // A machine that is reset after 10 s is back after 30 at the earliest: it has to be missed by then.
         // No real-time priority: a garbage collection signals the other threads every 128 microseconds until they stop.
         // One emulated processor cannot handle the signals at that rate, so the agent would hang and be reset.

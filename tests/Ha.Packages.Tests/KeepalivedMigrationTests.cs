@@ -49,6 +49,7 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
         master.Run("systemctl", "start", "keepalived");
         Assert.Empty(master.Processes("keepalived"));
         AssertFailsOver(master, backup, service);
+        Eventually(() => HasMail(S1) || HasMail(S2), () => Api(S1, "webhooks"));
 
         from = LabClock.Now;
         foreach (var server in (Server[])[S1, S2])
@@ -71,6 +72,9 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
         "curl -ks -H \"Authorization: Bearer $(cat /etc/ha-appliance/api-token)\" "
         + $"https://127.0.0.1:8443/api/v1/{path}");
 
+    private static bool HasMail(Server server) =>
+        server.Try("grep", "-r", "X-RcptTo: ops@example.org", "/run/mail").ExitCode == 0;
+
     private static JsonNode Configuration(Server server) => JsonNode.Parse(server.Run("ha-agent", "config", "show"))!;
 
     private static bool ReportsOwner(Server server, Server owner) =>
@@ -80,6 +84,7 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
     private static void Prepare(Server server, Server peer, string service, int priority, string setting)
     {
         server.Boot();
+        server.Shell("systemd-run /bin/python3 -m aiosmtpd -nl 127.0.0.1:25 -c aiosmtpd.handlers.Mailbox /run/mail");
         server.Host.Write("/etc/haproxy/haproxy.cfg", server.Host.Read("/etc/haproxy/haproxy.cfg") + Website);
         server.Host.Write(
             "/etc/nginx/nginx.conf", "pid /run/nginx.pid; events {} http { access_log off; server { listen 80; "
