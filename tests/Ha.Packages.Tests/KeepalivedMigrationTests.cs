@@ -69,7 +69,9 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
             .Single(part => part.StartsWith(heading, StringComparison.Ordinal)).Split("```\n")[1].Trim().Split('\n');
 
     private static string Api(Server server, string path) => server.Shell(
-        "curl -ks -H \"Authorization: Bearer $(cat /etc/ha-appliance/api-token)\" "
+        // Setup starts the API, but does not wait until it listens.
+        "curl -ks --retry 90 --retry-delay 1 --retry-connrefused "
+        + "-H \"Authorization: Bearer $(cat /etc/ha-appliance/api-token)\" "
         + $"https://127.0.0.1:8443/api/v1/{path}");
 
     private static bool HasMail(Server server) =>
