@@ -48,7 +48,7 @@ public sealed class HaproxyLifecycleTests : IDisposable
 
         foreach (var process in bench.Processes) bench.Signal(process, Kill);
 
-        var reported = bench.Await<ResourceDisturbed>(static one => one.Resource == HaproxyBench.Id, "its end is told");
+        var reported = bench.Await<ResourceDisturbed>(static one => one.Resource == HaproxyBench.Id, "the exit event");
         Assert.Contains("exited", $"{reported.Detail}", StringComparison.Ordinal);
         Wait.Until(() => bench.Run(OperationKind.Monitor).Outcome == OperationOutcome.NotRunning,
             "nothing is left", 50);
@@ -65,7 +65,7 @@ public sealed class HaproxyLifecycleTests : IDisposable
 
         bench.Signal(bench.FindWorker(), Kill);
 
-        bench.Await<ResourceDisturbed>(static one => one.Resource == HaproxyBench.Id, "its end is told");
+        bench.Await<ResourceDisturbed>(static one => one.Resource == HaproxyBench.Id, "the exit event");
         Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Start).Outcome);
         Wait.Until(() => bench.Processes.Length == 2, "one master, one worker", 50);
         Assert.Equal("hello", bench.Request());
@@ -146,7 +146,7 @@ public sealed class HaproxyLifecycleTests : IDisposable
 
         var idle = bench.Host.Run(() => Enumerable.Range(0, 20).Select(static _ => HaproxyBench.Connect()).ToList());
 
-        var reported = bench.Await<ShellReported>(static one => one.Kind == EventKind.ShortageBegan, "it is told");
+        var reported = bench.Await<ShellReported>(static one => one.Kind == EventKind.ShortageBegan, "the event");
         Assert.True(reported.Message.Is(nameof(HaproxyMessages.HaproxyBusy)));
         Assert.Equal("10", reported.Message.Fact("maxconn"));
         for (var i = 0; i < 5; i++) Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Monitor).Outcome);

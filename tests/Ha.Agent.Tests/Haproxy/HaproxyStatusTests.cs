@@ -106,7 +106,7 @@ public sealed class HaproxyStatusTests : IDisposable
     {
         bench.Run(OperationKind.Start);
         Want(Intent("nobody", HaproxyServerAdmin.Drain, null), Intent("a", HaproxyServerAdmin.Drain, null));
-        var reported = bench.Await<ShellReported>(static one => one.Kind == EventKind.ServerIntentFailed, "it is told");
+        var reported = bench.Await<ShellReported>(static one => one.Kind == EventKind.ServerIntentFailed, "the event");
         var rejection =
             HaproxyMessages.HaproxyOverrideRejection("set server app/nobody state drain", "No such server.");
         Assert.Equal(HaproxyMessages.HaproxyOverridesRejected("web", "s1", [rejection]), reported.Message);

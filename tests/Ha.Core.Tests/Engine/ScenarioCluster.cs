@@ -62,7 +62,7 @@ internal sealed class ScenarioCluster
     /// <summary>Why it does not answer a node; null: it does.</summary>
     public Func<string, string?> ArbiterProblem { get; set; } = _ => null;
 
-    /// <summary>Ping nodes of ha.cf; who sees them is told by <see cref="ScenarioNode.ReceivesPing"/>.</summary>
+    /// <summary>Ping nodes of ha.cf; <see cref="ScenarioNode.ReceivesPing"/> sets which are reachable.</summary>
     public ImmutableArray<string> PingNodes { get; set; } = [];
 
     /// <summary>Whether ha.cf has ipfail.</summary>
