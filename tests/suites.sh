@@ -196,6 +196,11 @@ run_suites() {
         worker=$!
     fi
     for suite in "${foreground[@]}"; do
+        if [ -n "${HA_START_WITHIN:-}" ] && [ "$SECONDS" -ge "$HA_START_WITHIN" ]; then
+            summary+=("NOT RUN: $suite could not start within the time limit; run './test.sh $suite'")
+            echo "[$(elapsed)] ${summary[-1]}"
+            continue
+        fi
         if prepare "$suite"; then
             echo "[$(elapsed)] running $suite"
             run "$suite"
