@@ -12,10 +12,6 @@ internal sealed record ChunkReply(string Id, long Offset, long Length, byte[]? D
 /// </summary>
 internal sealed class PeerArchiveServer(Func<string, Stream> write, Func<PeerMessage, string?> send)
 {
-    public const string Topic = "archiveRequest";
-
-    public const string ReplyTopic = "archiveChunk";
-
     /// <summary>The hidden command that writes such an archive.</summary>
     public const string Verb = "node-archive";
 
@@ -76,7 +72,7 @@ internal sealed class PeerArchiveServer(Func<string, Stream> write, Func<PeerMes
         {
             if (JsonSerializer.Deserialize(message.Text, BackupJson.Default.ChunkRequest) is not { } request) return;
             var reply = JsonSerializer.Serialize(Reply(request), BackupJson.Default.ChunkReply);
-            send(new PeerMessage(ReplyTopic, reply) { Node = message.Peer });
+            send(PeerTopics.ArchiveChunk.Message(reply, message.Peer));
         }
         catch (Exception e) when (e is JsonException or IOException)
         {

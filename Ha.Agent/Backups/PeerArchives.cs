@@ -72,11 +72,11 @@ internal static class PeerArchives
         return Pull(kind, request =>
         {
             var text = JsonSerializer.Serialize(request, BackupJson.Default.ChunkRequest);
-            var query = new PeerMessage(PeerArchiveServer.Topic, text) { Node = node };
+            var query = PeerTopics.ArchiveRequest.Message(text, node);
             requests.Request(new(ControlMethod.SendToPeers) { Message = query });
             for (var clock = Stopwatch.StartNew(); ReplyTimeout - clock.Elapsed is { Ticks: > 0 } left;)
             {
-                if (replies.Next(left)?.Message is { Topic: PeerArchiveServer.ReplyTopic } message
+                if (replies.Next(left)?.Message is { } message && message.Topic == PeerTopics.ArchiveChunk.Name
                     && message.Node == node
                     && JsonSerializer.Deserialize(message.Text, BackupJson.Default.ChunkReply) is { } reply
                     && (reply.Id, reply.Offset) == (request.Id, request.Offset)) return reply;

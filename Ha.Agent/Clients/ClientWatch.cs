@@ -341,7 +341,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private void SendQueued(MonotonicTime now)
     {
         if (now < sendAt || !outgoing.TryPeek(out var text)) return;
-        if (post(new SendSideMessage(peer: null, ConnectionUpdate.Topic, text))) outgoing.Dequeue();
+        if (post(new SendSideMessage(peer: null, PeerTopics.Clients, text))) outgoing.Dequeue();
         sendAt = now + SendInterval;
     }
 

@@ -22,8 +22,6 @@ internal enum ClientChange
 /// <param name="Connections">The connections, all of one IP version.</param>
 internal sealed record ConnectionUpdate(ClientChange Change, ulong Series, IReadOnlyList<ClientConnection> Connections)
 {
-    public const string Topic = "clients";
-
     // Keeps a message and its envelope in one packet, for nodes that cannot reassemble fragments.
     private const int MaxBytes = 480;
     private const int FourBytes = 12;

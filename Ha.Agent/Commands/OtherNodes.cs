@@ -40,14 +40,14 @@ internal sealed class OtherNodes(Action<string> notify)
         agent.Request(new(ControlMethod.Subscribe));
         using (var requests = ControlClient.Connect(paths.RuntimeDirectory))
         {
-            var request = new PeerMessage(PeerValidationResponder.Topic, Encoding.UTF8.GetString(text));
+            var request = PeerTopics.ValidationRequest.Message(Encoding.UTF8.GetString(text));
             requests.Request(new(ControlMethod.SendToPeers) { Message = request });
         }
 
         while (nodes.Count > 0 && WaitTimeout - clock.Elapsed is { Ticks: > 0 } left)
         {
-            if (agent.Next(left)?.Message
-                is not { Topic: PeerValidationResponder.ResponseTopic, Node: { } node } message
+            if (agent.Next(left)?.Message is not { Node: { } node } message
+                || message.Topic != PeerTopics.ValidationResponse.Name
                 || JsonSerializer.Deserialize(message.Text, ValidationJson.Default.ValidationResponse)
                     is not { } response
                 || response.Hash != hash || !nodes.Remove(node)) continue;

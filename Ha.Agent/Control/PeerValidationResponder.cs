@@ -9,12 +9,6 @@ namespace Ha.Agent.Control;
 internal sealed class PeerValidationResponder(
     DocumentReader reader, DocumentCheck check, Func<PeerMessage, string?> send)
 {
-    /// <summary>The request, whose text is the configuration.</summary>
-    public const string Topic = "documentCheck";
-
-    /// <summary>The response, whose text is a <see cref="ValidationResponse"/>.</summary>
-    public const string ResponseTopic = "documentFindings";
-
     private const int MaxWaiting = 8;
     private const int MaxFindings = 100;
     private int waiting;
@@ -35,11 +29,8 @@ internal sealed class PeerValidationResponder(
             var findings = reading.Document is { } document ? await check.FindAllAsync(document)
                 : reading.Findings.Where(static finding => finding.Severity == FindingSeverity.Error);
             var response = new ValidationResponse(ConfigurationText.Hash(text), [.. findings.Take(MaxFindings)]);
-            send(new PeerMessage(
-                ResponseTopic, JsonSerializer.Serialize(response, ValidationJson.Default.ValidationResponse))
-            {
-                Node = received.Peer,
-            });
+            send(PeerTopics.ValidationResponse.Message(
+                JsonSerializer.Serialize(response, ValidationJson.Default.ValidationResponse), received.Peer));
         }
         finally
         {

@@ -219,14 +219,14 @@ internal sealed class AgentDaemon : IDisposable
 
     private PeerMessageRouter RoutePeerMessages() => new(services, messages, publication, new()
     {
-        [MissedEvents.Topic] = missed.Receive,
-        [PeerValidationResponder.Topic] = new PeerValidationResponder(reader, documents, inputs.SendToPeers).Receive,
-        [ConnectionUpdate.Topic] = services.Clients.Receive,
-        [NodeDrills.Topic] = drills.Receive,
-        [PeerArchiveServer.Topic] = new PeerArchiveServer(archives.Part, inputs.SendToPeers).Receive,
-        [IncidentWatch.Topic] = incidents.Receive,
-        [FileSets.Topic] = managed.Files.Receive,
-        [PeerDirectory.Topic] = managed.Peers.Receive,
+        [PeerTopics.MissedEvents] = missed.Receive,
+        [PeerTopics.ValidationRequest] = new PeerValidationResponder(reader, documents, inputs.SendToPeers).Receive,
+        [PeerTopics.Clients] = services.Clients.Receive,
+        [PeerTopics.Drill] = drills.Receive,
+        [PeerTopics.ArchiveRequest] = new PeerArchiveServer(archives.Part, inputs.SendToPeers).Receive,
+        [PeerTopics.Incidents] = incidents.Receive,
+        [PeerTopics.Files] = managed.Files.Receive,
+        [PeerTopics.TablePeers] = managed.Peers.Receive,
     });
 
     private int Live(ControlAccess access)

@@ -52,9 +52,7 @@ internal sealed class NodeQueries(EngineOptions options, NodeServices services, 
     public DrillReport? BeginDrill(DrillRequest request, string actor, out CommandRejection? refusal) =>
         drills.Begin(request, actor, out refusal);
 
-    public string? SendToPeers(PeerMessage message) =>
-        message.Topic == FileSets.Topic ? $"the topic {message.Topic} is reserved for agents"
-            : inputs.SendToPeers(message);
+    public string? SendToPeers(PeerMessage message) => inputs.SendToPeers(message);
 
     private static JsonElement Parse(byte[] text)
     {

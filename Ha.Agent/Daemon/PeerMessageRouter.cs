@@ -5,11 +5,11 @@ namespace Ha.Agent.Daemon;
 
 /// <summary>Delivers a peer's message to the owner of its topic, or else to the control socket's subscribers.</summary>
 internal sealed class PeerMessageRouter(NodeServices services, PeerMessages subscribers, Publication publication,
-    Dictionary<string, Action<SideMessageReceived>> owners)
+    Dictionary<PeerTopic, Action<SideMessageReceived>> owners)
 {
     public void Deliver(SideMessageReceived message)
     {
-        if (owners.TryGetValue(message.Topic, out var owner)) owner(message);
+        if (PeerTopics.Find(message.Topic) is { } topic && owners.TryGetValue(topic, out var owner)) owner(message);
         else if (!services.Watch.Takes(message) && !services.Observations.Takes(message))
         {
             subscribers.Add(new PeerMessage(message.Topic, message.Text) { Node = message.Peer });

@@ -12,8 +12,6 @@ namespace Ha.Agent.Drills;
 /// </summary>
 internal sealed class NodeDrills : IDisposable
 {
-    public const string Topic = "drill";
-
     private const int HttpPort = 80;
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(5);
 
@@ -133,7 +131,7 @@ internal sealed class NodeDrills : IDisposable
     };
 
     private void Send(string node, DrillMessage message) => agent.Reports.Warn(agent.Inputs.SendToPeers(
-        new PeerMessage(Topic, JsonSerializer.Serialize(message, HaJson.Default.DrillMessage)) { Node = node }));
+        PeerTopics.Drill.Message(JsonSerializer.Serialize(message, HaJson.Default.DrillMessage), node)));
 
     private void ReportEnd(DrillReport drill, bool hasActed)
     {

@@ -9,8 +9,6 @@ namespace Ha.Agent.Incidents;
 /// </summary>
 internal sealed class IncidentWatch : IDisposable
 {
-    public const string Topic = "incidents";
-
     private const int MaxQueued = 256;
     private const int MaxCharactersPerRound = 32 * 1024;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
@@ -148,8 +146,8 @@ internal sealed class IncidentWatch : IDisposable
         while (sendingDebt < MaxCharactersPerRound && unsent.TryPeek(out var next))
         {
             var text = JsonSerializer.Serialize(next, IncidentJson.Default.IncidentState);
-            if (text.Length <= SendSideMessage.MaxTextLength && !post(new SendSideMessage(peer: null, Topic, text)))
-                return;
+            var message = new SendSideMessage(peer: null, PeerTopics.Incidents, text);
+            if (!message.IsTooLong && !post(message)) return;
             sendingDebt += text.Length;
             unsent.Dequeue();
         }

@@ -10,8 +10,6 @@ internal sealed class MissedEvents(
     EventJournal journal, string localNode, Func<IEnumerable<string>> others, Func<ClusterInput, bool> post)
     : IDisposable
 {
-    public const string Topic = "missedEvents";
-
     /// <summary>How far back journals are compared.</summary>
     private const int Window = 3000;
 
@@ -144,8 +142,8 @@ internal sealed class MissedEvents(
         return newest;
     }
 
-    private void Send(string peer, MissedEventsMessage message) => post(new SendSideMessage(peer, Topic,
-        JsonSerializer.Serialize(message, MissedEventsJson.Default.MissedEventsMessage)));
+    private void Send(string peer, MissedEventsMessage message) => post(new SendSideMessage(peer,
+        PeerTopics.MissedEvents, JsonSerializer.Serialize(message, MissedEventsJson.Default.MissedEventsMessage)));
 }
 
 /// <summary>A request with the known events, or a response with the missing ones.</summary>

@@ -11,8 +11,6 @@ namespace Ha.Agent.LoadBalancer;
 internal sealed class PeerDirectory(
     string node, ImmutableArray<string> nodes, Func<string, TablePeer?> describe, Action<PeerMessage> send)
 {
-    public const string Topic = "table-peers";
-
     private const int MaxPending = 32;
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(1);
 
@@ -92,8 +90,8 @@ internal sealed class PeerDirectory(
         }
     }
 
-    private void Send(string to, PeerAnnouncement announcement) => send(
-        new(Topic, JsonSerializer.Serialize(announcement, LoadBalancerJson.Default.PeerAnnouncement)) { Node = to });
+    private void Send(string to, PeerAnnouncement announcement) => send(PeerTopics.TablePeers.Message(
+        JsonSerializer.Serialize(announcement, LoadBalancerJson.Default.PeerAnnouncement), to));
 }
 
 /// <summary>The sender's entry for an HAProxy resource or, without one, the request for the receiver's.</summary>

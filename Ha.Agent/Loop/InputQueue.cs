@@ -37,11 +37,13 @@ internal sealed class InputQueue : IDisposable
     }
 
     /// <summary>Sends a message to other nodes. Returns the error, or null.</summary>
-    public string? SendToPeers(PeerMessage message) =>
-        message.Text.Length > SendSideMessage.MaxTextLength
-            ? $"the message exceeds {SendSideMessage.MaxTextLength} characters"
-            : TryPost(new SendSideMessage(message.Node, message.Topic, message.Text)) ? null
-            : "too many messages are queued; retry later";
+    public string? SendToPeers(PeerMessage message)
+    {
+        var side = new SendSideMessage(message.Node, message.Topic, message.Text);
+        return side.IsConfidential ? $"the topic {message.Topic} is reserved for agents"
+            : side.IsTooLong ? $"the message exceeds {side.MaxLength} characters"
+            : TryPost(side) ? null : "too many messages are queued; retry later";
+    }
 
     /// <summary>Wakes the loop without an input.</summary>
     public void Wake() => LoopCalls.Signal(wake);

@@ -10,8 +10,6 @@ internal sealed record FileSetsOptions(string Node, string StateDirectory, bool 
 /// </summary>
 internal sealed class FileSets : IDisposable
 {
-    public const string Topic = "files";
-
     /// <summary>The limit of sets that users define.</summary>
     public const int MaxSets = 32;
 
@@ -41,11 +39,8 @@ internal sealed class FileSets : IDisposable
             options.Node, NewId(), new RevisionStore(new StoreDisk(options.StateDirectory, blobs)), local, effects);
         _node = new RolloutNode(_context, warn);
 
-        void Send(string peer, Packet packet) =>
-            post(new SendSideMessage(peer, Topic, JsonSerializer.Serialize(packet, RolloutJson.Default.Packet))
-            {
-                IsConfidential = true,
-            });
+        void Send(string peer, Packet packet) => post(new SendSideMessage(
+            peer, PeerTopics.Files, JsonSerializer.Serialize(packet, RolloutJson.Default.Packet)));
     }
 
     /// <summary>Follows a commit, the end of a rollout or a change of leadership. Handlers must not block.</summary>

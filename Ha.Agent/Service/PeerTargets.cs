@@ -7,10 +7,8 @@ namespace Ha.Agent.Service;
 /// <param name="post">Passes a message to the engine.</param>
 internal sealed class PeerTargets(Func<ClusterInput, bool> post) : IDisposable
 {
-    public const string Topic = "wildcard-ports";
-
-    private readonly SharedList<WildcardPort> announcements = new(
-        Topic, ServiceJson.Default.ImmutableArrayWildcardPort, static port => port.Node, post, ServicePorts.MaxPorts);
+    private readonly SharedList<WildcardPort> announcements = new(PeerTopics.WildcardPorts,
+        ServiceJson.Default.ImmutableArrayWildcardPort, static port => port.Node, post, ServicePorts.MaxPorts);
 
     private readonly LocalNetwork network = new();
 

@@ -5,11 +5,6 @@ namespace Ha.Agent.Service;
 /// <summary>Shares probe results between the members, and converts their times. Belongs to one thread.</summary>
 internal sealed class ProbeExchange
 {
-    public const string ProbesTopic = "service-probes";
-
-    /// <summary>The topic of <see cref="ClientLook"/>s, which older nodes read and send.</summary>
-    public const string ResultsTopic = "client-looks";
-
     /// <summary>A smaller clock difference is indistinguishable from message delay.</summary>
     private static readonly TimeSpan Tolerance = TimeSpan.FromMilliseconds(250);
 
@@ -23,9 +18,12 @@ internal sealed class ProbeExchange
     public ProbeExchange(Func<DateTimeOffset> clock, Func<ClusterInput, bool> post)
     {
         MonotonicTime Now() => new(clock().UtcTicks / TimeSpan.TicksPerMicrosecond);
-        probes = new(ProbesTopic, ServiceJson.Default.ImmutableArrayServiceProbe, static probe => probe.From,
-            message => post(WithTime((SendSideMessage)message, clock())), ProbeTarget.Max) { Clock = Now };
-        looks = new(ResultsTopic, HaJson.Default.ImmutableArrayClientLook, static attempt => attempt.From, post)
+        probes = new(PeerTopics.ServiceProbes, ServiceJson.Default.ImmutableArrayServiceProbe,
+            static probe => probe.From, message => post(WithTime((SendSideMessage)message, clock())), ProbeTarget.Max)
+        {
+            Clock = Now,
+        };
+        looks = new(PeerTopics.GroupProbes, HaJson.Default.ImmutableArrayClientLook, static result => result.From, post)
         {
             Clock = Now,
         };
@@ -37,7 +35,7 @@ internal sealed class ProbeExchange
     public void Receive(SideMessageReceived message, DateTimeOffset receivedAt)
     {
         looks.Receive(message);
-        if (message.Topic != ProbesTopic) return;
+        if (!probes.Takes(message)) return;
         try
         {
             if (JsonSerializer.Deserialize(message.Text, ServiceJson.Default.ProbeMessage)

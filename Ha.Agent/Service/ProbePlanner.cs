@@ -11,10 +11,8 @@ namespace Ha.Agent.Service;
 internal sealed class ProbePlanner(
     Func<ActiveConfiguration> configuration, PortSearch search, Func<ClusterInput, bool> post) : IDisposable
 {
-    public const string Topic = "service-ports";
-
-    private readonly SharedList<ServicePorts> announcements = new(
-        Topic, ServiceJson.Default.ImmutableArrayServicePorts, static ports => ports.Node, post, ProbeTarget.Max);
+    private readonly SharedList<ServicePorts> announcements = new(PeerTopics.ServicePorts,
+        ServiceJson.Default.ImmutableArrayServicePorts, static ports => ports.Node, post, ProbeTarget.Max);
 
     private readonly PeerTargets peers = new(post);
     private readonly ListenerTable listeners = new();

@@ -40,7 +40,8 @@ internal sealed class ServiceProber : IDisposable
     /// <summary>Queues a peer's results on the loop thread; false for another topic.</summary>
     public bool Takes(SideMessageReceived message)
     {
-        if (message.Topic is not (ProbeExchange.ProbesTopic or ProbeExchange.ResultsTopic)) return false;
+        if (message.Topic != PeerTopics.ServiceProbes.Name && message.Topic != PeerTopics.GroupProbes.Name)
+            return false;
         if (inbox.Count < MaxInbox) inbox.Enqueue((message, Now()));
         return true;
     }

@@ -16,9 +16,6 @@ internal sealed record ServiceSources(Func<ImmutableArray<HaproxyStatus>> Haprox
 /// </summary>
 internal sealed class ServiceWatch : IDisposable
 {
-    private const string EmptyBackends = "empty-backends";
-    private const string DownServers = "down-servers";
-    private const string ServiceFindings = "service-findings";
     private const int MaxDownServers = 256;
     private const int MaxInbox = 256;
 
@@ -56,10 +53,12 @@ internal sealed class ServiceWatch : IDisposable
         this.interval = interval ?? Interval;
         history = new(input => post(input));
         serverSearch = new(sources.Serves, post);
-        findings = new(ServiceFindings, HaJson.Default.ImmutableArrayServiceFinding, static found => found.Node, post);
-        backends = new(EmptyBackends, HaJson.Default.ImmutableArrayEmptyBackend, static backend => backend.Node, post);
-        servers = new(
-            DownServers, ServiceJson.Default.ImmutableArrayDownServer, static down => down.Node, post, MaxDownServers);
+        findings = new(
+            PeerTopics.ServiceFindings, HaJson.Default.ImmutableArrayServiceFinding, static found => found.Node, post);
+        backends = new(
+            PeerTopics.EmptyBackends, HaJson.Default.ImmutableArrayEmptyBackend, static backend => backend.Node, post);
+        servers = new(PeerTopics.DownServers, ServiceJson.Default.ImmutableArrayDownServer, static down => down.Node,
+            post, MaxDownServers);
         guard = new DefectGuard("Observing the services failed, so their health may be outdated", warn);
         prober = new ServiceProber(publication, post, shortages, warn);
         thread = BackgroundThread.Start("service watch", Work);
@@ -71,8 +70,8 @@ internal sealed class ServiceWatch : IDisposable
     /// <summary>Queues a peer's observations on the loop thread; false for another topic.</summary>
     public bool Takes(SideMessageReceived message)
     {
-        if (message.Topic is not (EmptyBackends or DownServers or ServiceFindings or ProbePlanner.Topic
-            or PeerTargets.Topic))
+        if (!backends.Takes(message) && !servers.Takes(message) && !findings.Takes(message)
+            && message.Topic != PeerTopics.ServicePorts.Name && message.Topic != PeerTopics.WildcardPorts.Name)
             return prober.Takes(message);
         if (inbox.Count < MaxInbox) inbox.Enqueue(message);
         return true;

@@ -6,7 +6,7 @@ namespace Ha.Agent.Service;
 /// <param name="nodeOf">The node that made an observation. A peer may send only its own.</param>
 /// <param name="post">Passes a message to the engine.</param>
 /// <param name="maxItems">The maximum length of one node's list.</param>
-internal sealed class SharedList<T>(string topic, JsonTypeInfo<ImmutableArray<T>> json, Func<T, string> nodeOf,
+internal sealed class SharedList<T>(PeerTopic topic, JsonTypeInfo<ImmutableArray<T>> json, Func<T, string> nodeOf,
     Func<ClusterInput, bool> post, int maxItems = 64)
 {
     /// <summary>Side messages can be lost.</summary>
@@ -24,10 +24,13 @@ internal sealed class SharedList<T>(string topic, JsonTypeInfo<ImmutableArray<T>
 
     public ImmutableArray<T> Own { get; private set; } = [];
 
+    /// <summary>Whether a message has this list's topic. Any thread may call it.</summary>
+    public bool Takes(SideMessageReceived message) => message.Topic == topic.Name;
+
     /// <summary>Stores a peer's list. Ignores other topics and invalid messages.</summary>
     public void Receive(SideMessageReceived message)
     {
-        if (message.Topic != topic) return;
+        if (!Takes(message)) return;
         var items = json.ParseOrDefault(message.Text);
         if (!items.IsDefault && items.Length <= maxItems
             && items.All(item => item is not null && nodeOf(item) == message.Peer)) byNode[message.Peer] = items;

@@ -11,9 +11,6 @@ internal sealed class SharedObservations : IDisposable
     /// <summary>The time between two calls of <see cref="Tick"/>.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
-    private const string DuplicatesTopic = "duplicate-addresses";
-    private const string SendersTopic = "alert-senders";
-    private const string ForeignClaimTopic = "foreign-claim";
     private const int MaxQueued = 256;
     private const int TicksBetweenForeignClaims = 20;
 
@@ -42,11 +39,13 @@ internal sealed class SharedObservations : IDisposable
         (this.publication, this.detector, this.post) = (publication, detector, post);
         guard = new DefectGuard("Sharing duplicate addresses and alert senders failed, so they may be outdated", warn);
         MonotonicTime Now() => default(MonotonicTime) + (tick * Interval);
-        duplicates = new(DuplicatesTopic, HaJson.Default.ImmutableArrayDuplicateAddress, static d => d.Node, post)
+        duplicates = new(
+            PeerTopics.DuplicateAddresses, HaJson.Default.ImmutableArrayDuplicateAddress, static d => d.Node, post)
         {
             RepeatDelay = RepeatDelay, Clock = Now,
         };
-        senders = new(SendersTopic, HaJson.Default.ImmutableArrayAlertSender, static s => s.Node, post, maxItems: 1)
+        senders = new(
+            PeerTopics.AlertSenders, HaJson.Default.ImmutableArrayAlertSender, static s => s.Node, post, maxItems: 1)
         {
             RepeatDelay = RepeatDelay, Clock = Now,
         };
@@ -63,8 +62,8 @@ internal sealed class SharedObservations : IDisposable
     /// <summary>Accepts a peer's message on the loop thread; false for another topic.</summary>
     public bool Takes(SideMessageReceived message)
     {
-        if (message.Topic == ForeignClaimTopic) detector.RequestSweep();
-        else if (message.Topic is not (DuplicatesTopic or SendersTopic)) return false;
+        if (message.Topic == PeerTopics.ForeignClaim.Name) detector.RequestSweep();
+        else if (!duplicates.Takes(message) && !senders.Takes(message)) return false;
         else if (received.Count < MaxQueued) received.Enqueue(message);
         return true;
     }
@@ -106,7 +105,7 @@ internal sealed class SharedObservations : IDisposable
         senders.Publish(cluster, LocalSender.Advance(cluster.Node) is { } sender ? [sender] : []);
         if (tick < nextForeignClaim || !detector.TakeForeignClaim()) return;
         nextForeignClaim = tick + TicksBetweenForeignClaims;
-        post(new SendSideMessage(peer: null, ForeignClaimTopic, ""));
+        post(new SendSideMessage(peer: null, PeerTopics.ForeignClaim, ""));
     }
 
     private sealed record Lists(ImmutableArray<DuplicateAddress> Duplicates, ImmutableArray<AlertSender> Senders)

@@ -52,13 +52,13 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
     /// <summary>Handles the other nodes' messages of one topic until it is canceled.</summary>
     /// <param name="poll">Runs before each batch of messages, and at least once a second.</param>
     public async Task ServePeersAsync(
-        string topic, Func<PeerMessage, CancellationToken, Task> handle, Action? poll, CancellationToken cancel)
+        PeerTopic topic, Func<PeerMessage, CancellationToken, Task> handle, Action? poll, CancellationToken cancel)
     {
         using var listener = Listen(eventCapacity: 0);
         while (!cancel.IsCancellationRequested)
         {
             poll?.Invoke();
-            foreach (var message in listener.Take().Messages.Where(message => message.Topic == topic))
+            foreach (var message in listener.Take().Messages.Where(message => message.Topic == topic.Name))
             {
                 try
                 {

@@ -14,7 +14,7 @@ internal sealed class AlertSettingsStore : RecordReplicator<SettingRecord>
 
     public AlertSettingsStore(
         ApiOptions options, AgentClient agent, TimeProvider clock, ILogger<AlertSettingsStore> log)
-        : base(agent, "alert-settings", clock)
+        : base(agent, PeerTopics.AlertSettings, clock)
     {
         (path, this.log) = (options.OwnFile("alert-settings.json"), log);
         try

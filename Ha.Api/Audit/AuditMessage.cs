@@ -3,8 +3,6 @@ namespace Ha.Api.Audit;
 /// <summary>A message between the APIs about the audit log. Version 0.1.0 ignores its topic.</summary>
 internal sealed record AuditMessage
 {
-    public const string Topic = "audit-entries";
-
     /// <summary>The size of the entries in one message. A single larger entry is sent alone.</summary>
     public const int MaxEntryCharacters = 8 * 1024;
 
@@ -28,7 +26,7 @@ internal sealed record AuditMessage
 
     /// <summary>Null for another topic or a malformed message.</summary>
     public static AuditMessage? Read(PeerMessage message) =>
-        message.Topic == Topic
+        message.Topic == PeerTopics.AuditEntries.Name
             ? AuditJson.Default.AuditMessage.ParseOrDefault(message.Text) : null;
 
     /// <summary>The first entries that fit into one message, and at least one.</summary>
@@ -48,7 +46,7 @@ internal sealed record AuditMessage
 
     /// <summary>Addresses the message to one node, or with null to all.</summary>
     public PeerMessage To(string? node) =>
-        new(Topic, JsonSerializer.Serialize(this, AuditJson.Default.AuditMessage)) { Node = node };
+        PeerTopics.AuditEntries.Message(JsonSerializer.Serialize(this, AuditJson.Default.AuditMessage), node);
 }
 
 /// <summary>The lowest keys that the sender retains. A comparison below them would never match.</summary>

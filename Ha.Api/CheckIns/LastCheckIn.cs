@@ -10,7 +10,7 @@ internal sealed record CheckInRecord(string Id, long Setting, long Stamp, CheckI
 
 /// <summary>Replicates the last call of any node. It changes every minute, so it is kept only in memory.</summary>
 internal sealed class LastCheckIn(AgentClient agent, TimeProvider clock)
-    : RecordReplicator<CheckInRecord>(agent, "check-ins", clock)
+    : RecordReplicator<CheckInRecord>(agent, PeerTopics.CheckIns, clock)
 {
     private readonly Lock gate = new();
     private volatile CheckInRecord? last;

@@ -6,7 +6,6 @@ namespace Ha.Api.Haproxy;
 /// <summary>Exchanges HAProxy files with the APIs on other nodes, through the agents.</summary>
 internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProvider clock) : BackgroundService
 {
-    private const string Topic = "haproxy-files";
     private const int MaxPacked = 180_000; // in base64 it fits into one message
     private const int MaxUnpacked = 8 * 1024 * 1024;
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(2);
@@ -38,7 +37,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        agent.ServePeersAsync(Topic, ReceiveAsync, poll: null, stoppingToken);
+        agent.ServePeersAsync(PeerTopics.HaproxyFiles, ReceiveAsync, poll: null, stoppingToken);
 
     private async Task ReceiveAsync(PeerMessage message, CancellationToken cancel)
     {
@@ -52,7 +51,7 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
     private async Task SendAsync(string? node, FilesMessage message, CancellationToken cancel)
     {
         var text = JsonSerializer.Serialize(message, ApiJson.Shared.FilesMessage);
-        await agent.SendToPeersAsync(new PeerMessage(Topic, text) { Node = node }, cancel);
+        await agent.SendToPeersAsync(PeerTopics.HaproxyFiles.Message(text, node), cancel);
     }
 
     private static byte[] Pack(ImmutableArray<FilesOfNode> files)

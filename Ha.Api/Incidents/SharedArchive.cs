@@ -4,7 +4,8 @@ namespace Ha.Api.Incidents;
 /// Replicates one table of the incident archive, so that a replaced node gets it back. Local changes start no round,
 /// because the other nodes get the same incidents from their own agents.
 /// </summary>
-internal abstract class SharedArchive<T>(IncidentArchive archive, AgentClient agent, string topic, TimeProvider clock)
+internal abstract class SharedArchive<T>(
+    IncidentArchive archive, AgentClient agent, PeerTopic topic, TimeProvider clock)
     : RecordReplicator<T>(agent, topic, clock) where T : class, IReplicated
 {
     private (ImmutableDictionary<string, T>? Table, Replica<T> Replica) last = (null, new([], []));
@@ -37,7 +38,7 @@ internal abstract class SharedArchive<T>(IncidentArchive archive, AgentClient ag
 }
 
 internal sealed class SharedIncidents(IncidentArchive archive, AgentClient agent, TimeProvider clock)
-    : SharedArchive<IncidentRecord>(archive, agent, "incident-records", clock)
+    : SharedArchive<IncidentRecord>(archive, agent, PeerTopics.IncidentRecords, clock)
 {
     protected override ImmutableDictionary<string, IncidentRecord> Table(ArchiveContent content) => content.Incidents;
 
@@ -46,7 +47,7 @@ internal sealed class SharedIncidents(IncidentArchive archive, AgentClient agent
 }
 
 internal sealed class SharedObservationStarts(IncidentArchive archive, AgentClient agent, TimeProvider clock)
-    : SharedArchive<ObservationStart>(archive, agent, "observation-starts", clock)
+    : SharedArchive<ObservationStart>(archive, agent, PeerTopics.ObservationStarts, clock)
 {
     protected override ImmutableDictionary<string, ObservationStart> Table(ArchiveContent content) => content.Starts;
 

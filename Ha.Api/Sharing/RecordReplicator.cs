@@ -6,7 +6,7 @@ namespace Ha.Api.Sharing;
 /// Replicates one kind of record through the agents. A node starts a round after each change, in each new membership
 /// view and twice a minute: it sends its digests, and both sides then send the records that differ.
 /// </summary>
-internal abstract class RecordReplicator<T>(AgentClient agent, string topic, TimeProvider clock) : BackgroundService
+internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, TimeProvider clock) : BackgroundService
     where T : class, IReplicated
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
@@ -47,7 +47,7 @@ internal abstract class RecordReplicator<T>(AgentClient agent, string topic, Tim
     {
         try
         {
-            if (message.Topic == topic && JsonSerializer.Deserialize(message.Text, messageShape) is { } received)
+            if (message.Topic == topic.Name && JsonSerializer.Deserialize(message.Text, messageShape) is { } received)
                 return Reply(message.Node, received);
             return LegacyRequest is { } request && message.Topic == request.Topic && message.Text != request.Text
                 && MergeLegacy(message.Text) is { } corrections ? [message with { Text = corrections }] : [];
@@ -104,7 +104,7 @@ internal abstract class RecordReplicator<T>(AgentClient agent, string topic, Tim
     }
 
     private PeerMessage Message(string? node, SyncMessage<T> message) =>
-        new(topic, JsonSerializer.Serialize(message, messageShape)) { Node = node };
+        topic.Message(JsonSerializer.Serialize(message, messageShape), node);
 
     private async Task BeginRoundWhenDueAsync(CancellationToken cancel)
     {

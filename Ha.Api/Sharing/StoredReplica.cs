@@ -21,7 +21,7 @@ internal abstract class StoredReplica<T> : RecordReplicator<T> where T : class, 
     private volatile Replica<T> known = new([], []);
     private bool unsaved;
 
-    protected StoredReplica(string topic, string path, AgentClient agent, TimeProvider clock, ILogger log)
+    protected StoredReplica(PeerTopic topic, string path, AgentClient agent, TimeProvider clock, ILogger log)
         : base(agent, topic, clock)
     {
         (this.agent, this.path, this.log) = (agent, path, log);

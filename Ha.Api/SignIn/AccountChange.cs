@@ -9,9 +9,6 @@ namespace Ha.Api.SignIn;
 /// <param name="Command">The command, for the audit log.</param>
 internal sealed record AccountChange(string Command, AccountRecord Account)
 {
-    public const string RequestTopic = "account-change";
-    public const string ConfirmationTopic = "account-changed";
-
     /// <summary>The files of changes that the service has not applied yet, oldest first.</summary>
     public static IEnumerable<string> Pending(ApiOptions options) => Directory.Exists(options.OwnDirectory)
         ? Directory.GetFiles(options.OwnDirectory, "account-change-*.json").Order(StringComparer.Ordinal) : [];

@@ -15,7 +15,7 @@ internal sealed class AccountChangeListener(
     private bool faultLogged;
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        agent.ServePeersAsync(AccountChange.RequestTopic, ConfirmAsync, ApplyPending, stoppingToken);
+        agent.ServePeersAsync(PeerTopics.AccountChange, ConfirmAsync, ApplyPending, stoppingToken);
 
     private void ApplyPending() => Try(() =>
     {
@@ -56,6 +56,6 @@ internal sealed class AccountChangeListener(
     private async Task ConfirmAsync(PeerMessage request, CancellationToken cancel)
     {
         accounts.Apply(new([AccountChange.Parse(request.Text).Account], []));
-        await agent.SendToPeersAsync(request with { Topic = AccountChange.ConfirmationTopic }, cancel);
+        await agent.SendToPeersAsync(request with { Topic = PeerTopics.AccountChanged.Name }, cancel);
     }
 }

@@ -128,8 +128,8 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
     {
         try
         {
-            var nodes = await RenewalRollout.RunAsync(options, new(AccountChange.RequestTopic, change.Serialize()),
-                AccountChange.ConfirmationTopic, () => !File.Exists(change.FileIn(options)));
+            var nodes = await RenewalRollout.RunAsync(options, PeerTopics.AccountChange.Message(change.Serialize()),
+                PeerTopics.AccountChanged, () => !File.Exists(change.FileIn(options)));
             foreach (var (node, confirmed) in nodes)
                 await report.WriteLineAsync(
                     $"{node.Name}: {(confirmed ? "applied" : $"NOT CONFIRMED. {Cause(node)}")}");

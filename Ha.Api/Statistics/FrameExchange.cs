@@ -8,8 +8,6 @@ namespace Ha.Api.Statistics;
 /// </summary>
 internal sealed class FrameExchange(FrameStore store, TimeProvider clock)
 {
-    public const string Topic = "statistics";
-
     private const int ResponseBytes = 8000;
     private const int MaxParts = 1000;
 
@@ -84,7 +82,7 @@ internal sealed class FrameExchange(FrameStore store, TimeProvider clock)
     }
 
     private static PeerMessage Message(string peer, FrameMessage message) =>
-        new(Topic, JsonSerializer.Serialize(message, FrameJson.Default.FrameMessage)) { Node = peer };
+        PeerTopics.Statistics.Message(JsonSerializer.Serialize(message, FrameJson.Default.FrameMessage), peer);
 
     private sealed class Transfer(int database)
     {

@@ -50,7 +50,7 @@ internal sealed class FrameReplication(AgentClient agent, FrameExchange exchange
     {
         foreach (var message in messages)
         {
-            if (message is not { Topic: FrameExchange.Topic, Node: { } peer }) continue;
+            if (message.Topic != PeerTopics.Statistics.Name || message.Node is not { } peer) continue;
             var (response, hasProgressed) = exchange.Receive(cluster.Node, peer, message.Text);
             if (response is not null) await agent.SendToPeersAsync(response, cancel);
             if (hasProgressed) due.Add(peer);

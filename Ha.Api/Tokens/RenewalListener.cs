@@ -6,16 +6,13 @@ namespace Ha.Api.Tokens;
 /// </summary>
 internal sealed class RenewalListener(TokenStore tokens, AgentClient agent) : BackgroundService
 {
-    public const string RequestTopic = "token-renewal";
-    public const string ConfirmationTopic = "token-renewed";
-
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        agent.ServePeersAsync(RequestTopic, ConfirmAsync, tokens.Refresh, stoppingToken);
+        agent.ServePeersAsync(PeerTopics.TokenRenewal, ConfirmAsync, tokens.Refresh, stoppingToken);
 
     private async Task ConfirmAsync(PeerMessage request, CancellationToken cancel)
     {
         if (JsonSerializer.Deserialize(request.Text, ApiJson.Shared.TokenRecord)
             is not { Id: not null, Sha256: not null } renewal || !tokens.Apply(renewal)) return;
-        await agent.SendToPeersAsync(request with { Topic = ConfirmationTopic }, cancel);
+        await agent.SendToPeersAsync(request with { Topic = PeerTopics.TokenRenewed.Name }, cancel);
     }
 }

@@ -13,12 +13,12 @@ internal static class RenewalRollout
     /// <exception cref="AgentUnavailableException">The local agent does not respond.</exception>
     public static Task<List<(NodeSnapshot Node, bool Confirmed)>> RunAsync(ApiOptions options, TokenRecord renewal) =>
         RunAsync(options,
-            new(RenewalListener.RequestTopic, JsonSerializer.Serialize(renewal, ApiJson.Shared.TokenRecord)),
-            RenewalListener.ConfirmationTopic, () => IsAcceptedHere(options, renewal));
+            PeerTopics.TokenRenewal.Message(JsonSerializer.Serialize(renewal, ApiJson.Shared.TokenRecord)),
+            PeerTopics.TokenRenewed, () => IsAcceptedHere(options, renewal));
 
     /// <summary>The same for any request that an API confirms by returning it under another topic.</summary>
     public static async Task<List<(NodeSnapshot Node, bool Confirmed)>> RunAsync(
-        ApiOptions options, PeerMessage request, string confirmationTopic, Func<bool> isAppliedHere)
+        ApiOptions options, PeerMessage request, PeerTopic confirmation, Func<bool> isAppliedHere)
     {
         using var agent = new AgentClient(options, TimeProvider.System, NullLogger<AgentClient>.Instance);
         var reply = await agent.RequestAsync(new(ControlMethod.Snapshot), CancellationToken.None);
@@ -41,7 +41,7 @@ internal static class RenewalRollout
 
                 await listener.WaitAsync(PollInterval, CancellationToken.None);
                 confirmed.UnionWith(listener.Take().Messages
-                    .Where(message => message.Topic == confirmationTopic && message.Text == request.Text)
+                    .Where(message => message.Topic == confirmation.Name && message.Text == request.Text)
                     .Select(static message => message.Node));
                 if (isAppliedHere()) confirmed.Add(reply.Snapshot.Node);
             }

@@ -20,7 +20,7 @@ internal sealed class TokenStore : RecordReplicator<TokenRecord>
     /// <exception cref="InvalidDataException">There is a token file that must not or cannot be used.</exception>
     public TokenStore(
         ApiOptions options, TextWriter announce, AgentClient agent, TimeProvider clock, ILogger<TokenStore> log)
-        : base(agent, "cluster-tokens", clock)
+        : base(agent, PeerTopics.ClusterTokens, clock)
     {
         (files, this.log) = (new(options), log);
         if (options.TokenFile is null && !files.HasIssued(TokenScope.Api))

@@ -2,7 +2,7 @@ namespace Ha.Api.Users;
 
 /// <summary>The users with passwords. Older releases know neither this file nor this topic.</summary>
 internal sealed class AccountStore(ApiOptions options, AgentClient agent, TimeProvider clock, ILogger<AccountStore> log)
-    : StoredReplica<AccountRecord>("accounts", options.OwnFile(FileName), agent, clock, log)
+    : StoredReplica<AccountRecord>(PeerTopics.Accounts, options.OwnFile(FileName), agent, clock, log)
 {
     public const string FileName = "accounts.json";
     public const int MaxAccounts = 200;

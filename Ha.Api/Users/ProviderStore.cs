@@ -3,7 +3,8 @@ namespace Ha.Api.Users;
 /// <summary>The cluster's OpenID Connect provider.</summary>
 internal sealed class ProviderStore(
     ApiOptions options, AgentClient agent, TimeProvider clock, ILogger<ProviderStore> log)
-    : StoredReplica<ProviderRecord>("single-sign-on", options.OwnFile("single-sign-on.json"), agent, clock, log)
+    : StoredReplica<ProviderRecord>(
+        PeerTopics.SingleSignOn, options.OwnFile("single-sign-on.json"), agent, clock, log)
 {
     /// <summary>Null if single sign-on is off.</summary>
     public ProviderRecord? Current => All.Records.FirstOrDefault();

@@ -21,7 +21,7 @@ internal sealed class SignOutStore : RecordReplicator<SignOutRecord>
         ImmutableDictionary<string, SignOutRecord>.Empty;
 
     public SignOutStore(ApiOptions options, AgentClient agent, TimeProvider clock, ILogger<SignOutStore> log)
-        : base(agent, "sign-outs", clock)
+        : base(agent, PeerTopics.SignOuts, clock)
     {
         (path, this.log) = (options.OwnFile("sign-outs.json"), log);
         try

@@ -3,13 +3,13 @@ namespace Ha.Api.Users;
 /// <summary>Users belong to the cluster: a token that one node issues is valid on all.</summary>
 internal sealed class UserReplicator(
     UserStore people, AgentClient agent, TimeProvider clock, ILogger<UserReplicator> log)
-    : RecordReplicator<UserRecord>(agent, "user-records", clock)
+    : RecordReplicator<UserRecord>(agent, PeerTopics.UserRecords, clock)
 {
     private static readonly LegacyUser Placeholder = new("p-request", "", "", "", 0, 0);
 
     // An older node replies only to a list that differs from its own, and its own never has an id twice.
     protected override PeerMessage LegacyRequest { get; } =
-        new("people", Serialize(new([Placeholder, Placeholder], Asks: true)));
+        PeerTopics.LegacyUsers.Message(Serialize(new([Placeholder, Placeholder], Asks: true)));
 
     protected override Replica<UserRecord> Read() => people.All;
 

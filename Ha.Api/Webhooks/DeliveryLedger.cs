@@ -16,7 +16,7 @@ internal sealed class DeliveryLedger : RecordReplicator<LedgerEntry>
     private volatile Dictionary<(string Receiver, string Subject), LedgerEntry> entries = [];
 
     public DeliveryLedger(ApiOptions options, AgentClient agent, TimeProvider clock, ILogger<DeliveryLedger> log)
-        : base(agent, "alert-ledger", clock)
+        : base(agent, PeerTopics.AlertLedger, clock)
     {
         (path, this.log) = (options.OwnFile("alert-ledger.json"), log);
         var stored = Load();

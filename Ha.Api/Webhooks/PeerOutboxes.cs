@@ -5,7 +5,6 @@ internal sealed class PeerOutboxes(
     SqliteFile<WebhooksContext> file, AgentClient agent, TimeProvider clock, ILogger<PeerOutboxes> log)
     : BackgroundService
 {
-    private const string Topic = "webhook-status";
     private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Lock gate = new();
@@ -33,7 +32,7 @@ internal sealed class PeerOutboxes(
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        agent.ServePeersAsync(Topic, ReceiveAsync, poll: null, stoppingToken);
+        agent.ServePeersAsync(PeerTopics.WebhookStatus, ReceiveAsync, poll: null, stoppingToken);
 
     private async Task RequestAsync(Round request)
     {
@@ -78,7 +77,7 @@ internal sealed class PeerOutboxes(
     private async Task SendAsync(string? node, OutboxMessage message, CancellationToken cancel)
     {
         var text = JsonSerializer.Serialize(message, ApiJson.Shared.OutboxMessage);
-        await agent.SendToPeersAsync(new PeerMessage(Topic, text) { Node = node }, cancel);
+        await agent.SendToPeersAsync(PeerTopics.WebhookStatus.Message(text, node), cancel);
     }
 
     private sealed class Round(ImmutableHashSet<string> peers)

@@ -5,12 +5,12 @@ namespace Ha.Api.Webhooks;
 /// <summary>Webhooks belong to the cluster: each node stores all of them, so that any node can send.</summary>
 internal sealed class SharedWebhooks(
     SqliteFile<WebhooksContext> file, AgentClient agent, OutboxSignal outbox, TimeProvider clock,
-    ILogger<SharedWebhooks> log) : RecordReplicator<WebhookRecord>(agent, "webhook-records", clock)
+    ILogger<SharedWebhooks> log) : RecordReplicator<WebhookRecord>(agent, PeerTopics.WebhookRecords, clock)
 {
     private const string Placeholder = "wh-request";
 
     // An older node replies only to a list that differs from its own, and its own never has a removed webhook.
-    protected override PeerMessage LegacyRequest { get; } = new("webhooks", Serialize(new(
+    protected override PeerMessage LegacyRequest { get; } = PeerTopics.LegacyWebhooks.Message(Serialize(new(
         [new(Placeholder, "", "", false, null, EventSeverity.Info, "[]", 0, 0)], new() { [Placeholder] = 0 },
         Asks: true)));
 

@@ -194,9 +194,9 @@ public sealed record ControlPush
     public PeerMessage? Message { get; init; }
 }
 
-/// <summary>What a program on one node says to its like on the others.</summary>
-/// <param name="Topic">What it is about; who does not know the topic leaves it alone.</param>
-/// <param name="Text">At most 256 Ki characters.</param>
+/// <summary>A message from a program on one node to the same program on other nodes.</summary>
+/// <param name="Topic">The name of one of the <see cref="PeerTopics"/>. Receivers ignore unknown topics.</param>
+/// <param name="Text">At most <see cref="PeerTopic.MaxLength"/> characters.</param>
 public sealed record PeerMessage(string Topic, string Text)
 {
     /// <summary>The node it goes to (null: all) or comes from.</summary>

@@ -6,11 +6,13 @@ namespace Ha.Core.Driver;
 /// </summary>
 /// <param name="peer">The recipient; null for all nodes.</param>
 /// <param name="topic">Receivers ignore unknown topics.</param>
-/// <param name="text">At most <see cref="MaxTextLength"/> characters.</param>
 public sealed class SendSideMessage(string? peer, string topic, string text) : ClusterInput
 {
-    /// <summary>Longer messages are not sent.</summary>
-    public const int MaxTextLength = 256 * 1024;
+    private readonly PeerTopic? declared = PeerTopics.Find(topic);
+
+    public SendSideMessage(string? peer, PeerTopic topic, string text) : this(peer, topic.Name, text)
+    {
+    }
 
     public string? Peer { get; } = peer;
 
@@ -22,7 +24,13 @@ public sealed class SendSideMessage(string? peer, string topic, string text) : C
     /// Whether it is dropped unless it is encrypted and addressed to one peer that supports managed files. An older
     /// peer would pass an unknown topic to the subscribers of its control socket.
     /// </summary>
-    public bool IsConfidential { get; init; }
+    public bool IsConfidential => declared?.Confidentiality == TopicConfidentiality.AgentsOnly;
+
+    /// <summary>The limit of its topic, in characters.</summary>
+    public int MaxLength => declared?.MaxLength ?? PeerTopic.DefaultMaxLength;
+
+    /// <summary>Such a message is not sent.</summary>
+    public bool IsTooLong => Text.Length > MaxLength;
 }
 
 /// <summary>A <see cref="SendSideMessage"/> of another node has come in.</summary>

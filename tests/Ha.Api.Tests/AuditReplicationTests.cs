@@ -234,7 +234,7 @@ public sealed class AuditReplicationTests : IDisposable
     {
         var s1 = cluster.Add("s1");
 
-        s1.Exchange.Receive(new(AuditMessage.Topic, text) { Node = "s2" });
+        s1.Exchange.Receive(new(PeerTopics.AuditEntries.Name, text) { Node = "s2" });
 
         Assert.Empty(s1.Entries);
     }

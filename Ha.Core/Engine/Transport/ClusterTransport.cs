@@ -118,7 +118,7 @@ internal sealed class ClusterTransport
 
     public void Send(SendSideMessage side)
     {
-        if (step.IsStalled || side.Text.Length > SendSideMessage.MaxTextLength) return;
+        if (step.IsStalled || side.IsTooLong) return;
         var to = side.Peer is null ? null : nodes.Peers.FirstOrDefault(peer => peer.Name == side.Peer);
         var isReachable = side.Peer is null ? nodes.AnyListens()
             : to is { IsAlive: true, Product: NodeProduct.HaAppliance };

@@ -108,7 +108,7 @@ public sealed class MissedEventsTests : IDisposable
         {
             var reported = Assert.IsType<SendSideMessage>(input);
             Assert.Equal(Other!.Name, reported.Peer);
-            Assert.InRange(reported.Text.Length, 1, SendSideMessage.MaxTextLength);
+            Assert.InRange(reported.Text.Length, 1, PeerTopics.MissedEvents.MaxLength);
             Other.Missed.Receive(new SideMessageReceived(Name, reported.Topic, reported.Text));
             return true;
         }

@@ -61,7 +61,7 @@ public sealed class ProbeExchangeTests
     [InlineData("""{"probes":[{"from":"s1"}]}""")]
     public void InvalidMessage_IsIgnored(string text)
     {
-        s1.Receive(new SideMessageReceived("s2", ProbeExchange.ProbesTopic, text), Start);
+        s1.Receive(new SideMessageReceived("s2", PeerTopics.ServiceProbes.Name, text), Start);
 
         Assert.Empty(s1.All(Snapshot("s1"), TimeSpan.Zero));
     }

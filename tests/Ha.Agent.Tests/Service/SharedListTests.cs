@@ -13,7 +13,7 @@ public sealed class SharedListTests
     public void EmptyList_IsSentTwice_OnceTheQueueTakesIt(int queueFullUntil, int[] expected)
     {
         var (second, sent, cluster) = (0, new List<int>(), ProbedCluster.Snapshot("s1"));
-        var list = new SharedList<DownServer>("topic", ServiceJson.Default.ImmutableArrayDownServer,
+        var list = new SharedList<DownServer>(PeerTopics.DownServers, ServiceJson.Default.ImmutableArrayDownServer,
             static server => server.Node, _ =>
             {
                 if (second >= queueFullUntil) sent.Add(second);

@@ -211,7 +211,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     public void Relay(string? peer, string topic, string text) => Step(new SendSideMessage(peer, topic, text));
 
     public void SendConfidential(string? peer, string text) =>
-        Step(new SendSideMessage(peer, "files", text) { IsConfidential = true });
+        Step(new SendSideMessage(peer, PeerTopics.Files, text));
 
     public void Installs(params InstalledFileSet[] sets) => Step(new FileSetsInstalled([.. sets]));
 

@@ -1,0 +1,189 @@
+using static Ha.Core.Contracts.TopicConfidentiality;
+using static Ha.Core.Contracts.TopicOwner;
+
+namespace Ha.Core.Contracts;
+
+/// <summary>
+/// Every topic of messages between the nodes. Released nodes read the payloads, so a payload may only gain optional
+/// fields (tests/releases).
+/// </summary>
+public static class PeerTopics
+{
+    // First, because the declarations below fill it.
+    private static readonly OrderedDictionary<string, PeerTopic> ByName = new(StringComparer.Ordinal);
+
+    public static IEnumerable<PeerTopic> All => ByName.Values;
+
+    public static PeerTopic Clients { get; } = Declare(new(
+        "clients", Agent, "text", State, "0.1.0",
+        "Connections to the sender's virtual IPs, which the next owner resets") { MaxLength = 960 });
+
+    public static PeerTopic MissedEvents { get; } = Declare(new(
+        "missedEvents", Agent, "MissedEventsMessage", Secret, "0.1.0",
+        "Events that a node missed while it was unreachable"));
+
+    public static PeerTopic Drill { get; } = Declare(new(
+        "drill", Agent, "DrillMessage", State, "0.1.0",
+        "A step of a drill"));
+
+    public static PeerTopic ValidationRequest { get; } = Declare(new(
+        "documentCheck", Agent, "text", Secret, "0.1.0",
+        "A cluster configuration for the receiver to validate"));
+
+    public static PeerTopic ValidationResponse { get; } = Declare(new(
+        "documentFindings", Agent, "ValidationResponse", Secret, "0.1.0",
+        "The findings of that validation"));
+
+    public static PeerTopic Files { get; } = Declare(new(
+        "files", Agent, "Packet", AgentsOnly, "0.2.0",
+        "Rollouts and content of managed files"));
+
+    public static PeerTopic TablePeers { get; } = Declare(new(
+        "table-peers", Agent, "PeerAnnouncement", State, "0.2.0",
+        "The sender's entry for HAProxy's peers section, or a request for it"));
+
+    public static PeerTopic ArchiveRequest { get; } = Declare(new(
+        "archiveRequest", Agent, "ChunkRequest", State, "0.2.0",
+        "A request for a chunk of a backup or support bundle"));
+
+    public static PeerTopic ArchiveChunk { get; } = Declare(new(
+        "archiveChunk", Agent, "ChunkReply", Secret, "0.2.0",
+        "That chunk"));
+
+    public static PeerTopic Incidents { get; } = Declare(new(
+        "incidents", Agent, "IncidentState", Secret, "0.2.0",
+        "The sender's timeline of outages, and the leader's incidents"));
+
+    public static PeerTopic ServicePorts { get; } = Declare(new(
+        "service-ports", Agent, "ServicePorts[]", State, "0.2.0",
+        "The ports on which the sender serves each group"));
+
+    public static PeerTopic WildcardPorts { get; } = Declare(new(
+        "wildcard-ports", Agent, "WildcardPort[]", State, "0.2.0",
+        "The ports that peers can probe on the sender's own address"));
+
+    public static PeerTopic ServiceProbes { get; } = Declare(new(
+        "service-probes", Agent, "ProbeMessage", State, "0.2.0",
+        "The sender's probe results, as a ServiceProbe list with the time"));
+
+    public static PeerTopic GroupProbes { get; } = Declare(new(
+        "client-looks", Agent, "ClientLook[]", State, "0.2.0",
+        "One probe result for each group"));
+
+    public static PeerTopic EmptyBackends { get; } = Declare(new(
+        "empty-backends", Agent, "EmptyBackend[]", State, "0.2.0",
+        "Backends without an available server"));
+
+    public static PeerTopic DownServers { get; } = Declare(new(
+        "down-servers", Agent, "DownServer[]", State, "0.2.0",
+        "Backend servers that are down"));
+
+    public static PeerTopic ServiceFindings { get; } = Declare(new(
+        "service-findings", Agent, "ServiceFinding[]", Secret, "0.2.0",
+        "Problems of the sender's services"));
+
+    public static PeerTopic DuplicateAddresses { get; } = Declare(new(
+        "duplicate-addresses", Agent, "DuplicateAddress[]", State, "0.2.0",
+        "Other hosts that respond for the sender's virtual IPs"));
+
+    public static PeerTopic ForeignClaim { get; } = Declare(new(
+        "foreign-claim", Agent, "text", State, "0.2.0",
+        "A request to probe for such hosts; the text is empty") { MaxLength = 0 });
+
+    public static PeerTopic AlertSenders { get; } = Declare(new(
+        "alert-senders", Agent, "AlertSender[]", State, "0.2.0",
+        "Whether the sender's API can deliver alerts"));
+
+    public static PeerTopic HaproxyFiles { get; } = Declare(new(
+        "haproxy-files", Api, "FilesMessage", Secret, "0.1.0",
+        "A request for HAProxy's files, or the compressed files"));
+
+    public static PeerTopic LegacyUsers { get; } = Declare(new(
+        "people", Api, "LegacyUsers", Secret, "0.1.0",
+        "All API tokens, for nodes of version 0.1.0"));
+
+    public static PeerTopic LegacyWebhooks { get; } = Declare(new(
+        "webhooks", Api, "LegacyWebhooks", Secret, "0.1.0",
+        "All receivers, for nodes of version 0.1.0"));
+
+    public static PeerTopic UserRecords { get; } = Declare(new(
+        "user-records", Api, "SyncMessage<UserRecord>", Secret, "0.2.0",
+        "Named API tokens"));
+
+    public static PeerTopic ClusterTokens { get; } = Declare(new(
+        "cluster-tokens", Api, "SyncMessage<TokenRecord>", Secret, "0.2.0",
+        "The cluster's valid and replaced API tokens"));
+
+    public static PeerTopic TokenRenewal { get; } = Declare(new(
+        "token-renewal", Api, "TokenRecord", Secret, "0.2.0",
+        "A token that the command line has replaced"));
+
+    public static PeerTopic TokenRenewed { get; } = Declare(new(
+        "token-renewed", Api, "TokenRecord", Secret, "0.2.0",
+        "Its confirmation, which repeats the text"));
+
+    public static PeerTopic Accounts { get; } = Declare(new(
+        "accounts", Api, "SyncMessage<AccountRecord>", Secret, "0.2.0",
+        "Users with passwords"));
+
+    public static PeerTopic AccountChange { get; } = Declare(new(
+        "account-change", Api, "AccountChange", Secret, "0.2.0",
+        "A user that the command line has changed"));
+
+    public static PeerTopic AccountChanged { get; } = Declare(new(
+        "account-changed", Api, "AccountChange", Secret, "0.2.0",
+        "Its confirmation, which repeats the text"));
+
+    public static PeerTopic SingleSignOn { get; } = Declare(new(
+        "single-sign-on", Api, "SyncMessage<ProviderRecord>", Secret, "0.2.0",
+        "The OpenID Connect provider"));
+
+    public static PeerTopic SignOuts { get; } = Declare(new(
+        "sign-outs", Api, "SyncMessage<SignOutRecord>", State, "0.2.0",
+        "Ended dashboard sessions"));
+
+    public static PeerTopic AuditEntries { get; } = Declare(new(
+        "audit-entries", Api, "AuditMessage", Secret, "0.2.0",
+        "Entries of the audit log, and their comparison"));
+
+    public static PeerTopic WebhookRecords { get; } = Declare(new(
+        "webhook-records", Api, "SyncMessage<WebhookRecord>", Secret, "0.2.0",
+        "Alert receivers"));
+
+    public static PeerTopic WebhookStatus { get; } = Declare(new(
+        "webhook-status", Api, "OutboxMessage", State, "0.2.0",
+        "A request for the state of the delivery queues, or the response"));
+
+    public static PeerTopic AlertLedger { get; } = Declare(new(
+        "alert-ledger", Api, "SyncMessage<LedgerEntry>", State, "0.2.0",
+        "The alerts that each receiver has got"));
+
+    public static PeerTopic AlertSettings { get; } = Declare(new(
+        "alert-settings", Api, "SyncMessage<SettingRecord>", Secret, "0.2.0",
+        "The mail server, the dead man's switch and the dashboard's URL"));
+
+    public static PeerTopic CheckIns { get; } = Declare(new(
+        "check-ins", Api, "SyncMessage<CheckInRecord>", State, "0.2.0",
+        "The last check-in at the dead man's switch"));
+
+    public static PeerTopic IncidentRecords { get; } = Declare(new(
+        "incident-records", Api, "SyncMessage<IncidentRecord>", Secret, "0.2.0",
+        "The archive of incidents"));
+
+    public static PeerTopic ObservationStarts { get; } = Declare(new(
+        "observation-starts", Api, "SyncMessage<ObservationStart>", State, "0.2.0",
+        "When the availability records of each virtual IP begin"));
+
+    public static PeerTopic Statistics { get; } = Declare(new(
+        "statistics", Api, "FrameMessage", State, "0.2.0",
+        "A request for blocks of statistics, or the blocks"));
+
+    /// <summary>Null for the topic of a later version, or of another client of the control socket.</summary>
+    public static PeerTopic? Find(string name) => ByName.GetValueOrDefault(name);
+
+    private static PeerTopic Declare(PeerTopic topic)
+    {
+        ByName.Add(topic.Name, topic);
+        return topic;
+    }
+}
