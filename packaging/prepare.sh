@@ -98,7 +98,7 @@ unless_current() {
     local stamp=$1 sources
     read -ra sources <<<"$2"
     shift 2
-    if [ -f "$stamp" ] && [ -z "$(cd "$root" && find "${sources[@]}" Directory.* global.json \
+    if [ -f "$stamp" ] && [ -z "$(cd "$root" && find "${sources[@]}" Directory.* global.json packaging/prepare.sh \
         -newer "$stamp" -print -quit)" ]; then
         return
     fi
@@ -108,35 +108,48 @@ unless_current() {
     mv "$stamp.new" "$stamp"
 }
 
+# sources_of PROJECT... : the directories of these projects, and of all projects that they reference.
+sources_of() {
+    local project reference
+    for project in "$@"; do
+        printf '%s ' "$project"
+        sed -n 's/.*<ProjectReference Include="\([^"]*\)".*/\1/p' "$root/$project"/*.csproj | while read -r reference; do
+            sources_of "$(realpath --relative-to="$root" "$root/$project/$(dirname "$reference")")"
+        done
+    done
+}
+
 # publish_programs [OPTION...] : ha-agent, ha-api, ha-web and ha-lab for the JIT compiler, in artifacts/publish.
 publish_programs() {
     unless_current "$root/artifacts/publish/stamp" \
-        "Ha.Core Ha.Agent Ha.Api Ha.Web tests/Ha.Lab tests/Ha.Simulation packaging/systemd packaging/examples" \
+        "$(sources_of Ha.Agent Ha.Api Ha.Web tests/Ha.Lab tests/Ha.Simulation) packaging/systemd packaging/examples" \
         "building the programs" compile publish "$root/tests/Ha.Lab/programs.slnf" -c Release -p:Analyze=false "$@"
 }
 
 # publish_native NAME... : programs compiled ahead of time, in artifacts/programs: ha-agent as native code, the others
-# as ReadyToRun. The lab uses those that HA_LAB_NATIVE lists.
+# as ReadyToRun. The packages contain them, and the lab uses those that HA_LAB_NATIVE lists.
 publish_native() {
     local name precompiled=(--no-self-contained -p:PublishReadyToRun=true)
+    # ha-api and ha-web share the .NET runtime beside their directories.
+    local bundled=(-p:AppHostDotNetSearch=AppRelative -p:AppHostRelativeDotNet=../dotnet)
     publish_programs || return
     for name in "$@"; do
         case "$name" in
         ha-agent) need_packages gcc zlib1g-dev && publish_one Ha.Agent "$name" ;;
-        ha-api) publish_one Ha.Api "$name" "${precompiled[@]}" ;;
-        ha-web) publish_one Ha.Web "$name" "${precompiled[@]}" ;;
+        ha-api) publish_one Ha.Api "$name" "${precompiled[@]}" "${bundled[@]}" ;;
+        ha-web) publish_one Ha.Web "$name" "${precompiled[@]}" "${bundled[@]}" ;;
         ha-lab) publish_one tests/Ha.Lab "$name" "${precompiled[@]}" ;;
         esac || return
     done
 }
 
-# publish_one PROJECT NAME OPTION... : for this machine's architecture, reusing Ha.Core from publish_programs.
+# publish_one PROJECT NAME OPTION... : for this machine's architecture, reusing the libraries of publish_programs.
 publish_one() {
     local project=$1 name=$2
     shift 2
-    unless_current "$root/artifacts/programs/$name.stamp" "Ha.Core $project" "compiling $name ahead of time" \
-        compile publish "$root/$project" -c Release -r "$(runtime_identifier)" --no-dependencies \
-        -p:BuildProjectReferences=false -p:Analyze=false -o "$root/artifacts/programs/$name" "$@"
+    unless_current "$root/artifacts/programs/$name.stamp" "$(sources_of "$project")" \
+        "compiling $name ahead of time" compile publish "$root/$project" -c Release -r "$(runtime_identifier)" \
+        --no-dependencies -p:BuildProjectReferences=false -p:Analyze=false -o "$root/artifacts/programs/$name" "$@"
 }
 
 # use_native_lab : builds all programs ahead of time, makes the lab use them, and sets $lab to its assembly.

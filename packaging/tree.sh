@@ -1,22 +1,13 @@
 # Builds the file tree that both packages install. Sourced by package.sh.
 # shellcheck shell=bash
 
-# publish_for_package : the native ha-agent, and ha-api and ha-web, which share one bundled .NET runtime.
-publish_for_package() {
-    publish_native ha-agent
-    local shared=(--no-self-contained -p:PublishReadyToRun=true
-        -p:AppHostDotNetSearch=AppRelative -p:AppHostRelativeDotNet=../dotnet)
-    publish_one Ha.Api package/ha-api "${shared[@]}"
-    publish_one Ha.Web package/ha-web "${shared[@]}"
-}
-
 # fill_tree ROOT TREE : every file that the packages install, relative to /.
 fill_tree() {
-    local root=$1 tree=$2 programs=$1/artifacts/programs/package lib=$2/usr/lib/ha-appliance name
+    local root=$1 tree=$2 programs=$1/artifacts/programs lib=$2/usr/lib/ha-appliance name
     rm -rf "$tree"
     mkdir -p "$lib" "$tree/usr/sbin" "$tree/usr/lib/systemd/system" "$tree/usr/lib/ocf/resource.d/haappliance" \
         "$tree/etc/default" "$tree/etc/logrotate.d"
-    install -m 755 "$root/artifacts/programs/ha-agent/ha-agent" "$lib/ha-agent"
+    install -m 755 "$programs/ha-agent/ha-agent" "$lib/ha-agent"
     for name in ha-api ha-web; do
         cp -r "$programs/$name" "$lib/$name"
         find "$lib/$name" -name '*.pdb' -delete
@@ -117,8 +108,9 @@ write_licences() {
         printf 'HaAppliance itself: HaAppliance.txt; .NET: dotnet-LICENSE.txt, dotnet-notices.txt\n'
         printf 'The editor of the dashboard: CodeMirror.txt; its charts: uPlot.txt\n'
         printf 'Bundled third-party packages:\n\n'
-        find "$root/artifacts/programs/package" "$root"/artifacts/bin/Ha.Agent/release_* -name '*.deps.json' -exec \
-            grep -hB 1 '"type": "package"' {} + | sed -n 's/^ *"\(.*\)\/\(.*\)": {/\1 \2/p' | sort -u |
+        find "$root"/artifacts/programs/ha-{api,web} "$root"/artifacts/bin/Ha.Agent/release_* \
+            -name '*.deps.json' -exec grep -hB 1 '"type": "package"' {} + |
+            sed -n 's/^ *"\(.*\)\/\(.*\)": {/\1 \2/p' | sort -u |
             while read -r name version; do
                 printf '%-52s %-10s %s\n' "$name" "$version" "$(licence_of "$name" "$version" "$target")"
             done

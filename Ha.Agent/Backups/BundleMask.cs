@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Ha.Api.Masking;
+using Ha.Core.Masking;
 
 namespace Ha.Agent.Backups;
 

@@ -1,4 +1,5 @@
 using Ha.Api.Masking;
+using Ha.Core.Masking;
 
 namespace Ha.Api.Configuration;
 

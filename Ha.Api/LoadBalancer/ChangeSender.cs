@@ -1,6 +1,7 @@
 using Ha.Api.Audit;
 using Ha.Api.Masking;
 using Ha.Api.Operations;
+using Ha.Core.Masking;
 
 namespace Ha.Api.LoadBalancer;
 

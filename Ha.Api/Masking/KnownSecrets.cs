@@ -1,3 +1,5 @@
+using Ha.Core.Masking;
+
 namespace Ha.Api.Masking;
 
 /// <summary>

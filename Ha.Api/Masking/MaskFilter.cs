@@ -1,4 +1,5 @@
 using Ha.Api.Users;
+using Ha.Core.Masking;
 
 namespace Ha.Api.Masking;
 

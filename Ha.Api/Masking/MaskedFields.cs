@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Text.Json.Serialization.Metadata;
+using Ha.Core.Masking;
 
 namespace Ha.Api.Masking;
 

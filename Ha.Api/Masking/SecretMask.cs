@@ -1,3 +1,5 @@
+using Ha.Core.Masking;
+
 namespace Ha.Api.Masking;
 
 /// <summary>Masks secrets for callers without the permission <c>configure</c>, and in alerts. Immutable.</summary>

@@ -1,6 +1,7 @@
 using System.Reflection;
 using Ha.Api.Masking;
 using Ha.Core.Catalog;
+using Ha.Core.Masking;
 
 namespace Ha.Api.Tests;
 

@@ -1,5 +1,5 @@
 using Ha.Api.Haproxy;
-using Ha.Api.Masking;
+using Ha.Core.Masking;
 using Ha.Core.Primitives;
 using Microsoft.Extensions.DependencyInjection;
 

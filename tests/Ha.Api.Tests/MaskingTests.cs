@@ -6,6 +6,7 @@ using Ha.Api.Masking;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
+using Ha.Core.Masking;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Reflection.Metadata;
 
 namespace Ha.Tests;
 
@@ -39,6 +40,20 @@ public abstract class ArchitectureRules(Assembly assembly, string root)
     [Fact]
     public void Project_ReferencesNoOtherProgram() => Assert.DoesNotContain(
         assembly.GetReferencedAssemblies(), static other => other.Name is "ha-agent" or "ha-api" or "ha-web");
+
+    // The scripts rebuild a program when it or a referenced project changes, and would miss a linked file.
+    [Fact]
+    public void Project_CompilesNoFileOfAnotherProject()
+    {
+        using var symbols = MetadataReaderProvider.FromPortablePdbStream(
+            File.OpenRead(Path.ChangeExtension(assembly.Location, ".pdb")));
+        var reader = symbols.GetMetadataReader();
+        var files = reader.Documents
+            .Select(file => Path.GetFullPath(reader.GetString(reader.GetDocument(file).Name))).ToList();
+
+        Assert.NotEmpty(files);
+        Assert.DoesNotContain(files, file => !file.Replace('/', '.').Contains($".{root}.", StringComparison.Ordinal));
+    }
 
     [Fact]
     public void OnlyTheAgent_ReferencesTheEngine() => Assert.Equal(

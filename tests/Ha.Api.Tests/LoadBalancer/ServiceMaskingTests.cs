@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Ha.Api.Configuration;
 using Ha.Api.Haproxy;
 using Ha.Api.Masking;
+using Ha.Core.Masking;
 
 namespace Ha.Api.Tests.LoadBalancer;
 

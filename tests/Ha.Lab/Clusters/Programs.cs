@@ -14,6 +14,8 @@ public static class Programs
     private static Lazy<IReadOnlyDictionary<string, string>> AllPublished { get; } =
         new(static () => new SortedDictionary<string, string>
         {
+            // The precompiled ha-api and ha-web are those of the package, and expect the runtime here.
+            ["dotnet"] = Command.DotnetRoot,
             ["ha-agent"] = Folder("ha-agent", "Ha.Agent"),
             ["ha-api"] = Folder("ha-api", "Ha.Api"),
             ["ha-web"] = Folder("ha-web", "Ha.Web"),

@@ -1,7 +1,7 @@
-namespace Ha.Api.Masking;
+namespace Ha.Core.Masking;
 
 /// <summary>Replaces many strings in a text in one pass. At each position the longest match wins.</summary>
-internal sealed class Replacements
+public sealed class Replacements
 {
     private const int MaxNodes = 500_000;
     private const int MaxLength = 512;

@@ -1,14 +1,14 @@
 using System.Text.RegularExpressions;
 
-namespace Ha.Api.Masking;
+namespace Ha.Core.Masking;
 
 /// <summary>
-/// Masks what a message quotes from sources that this API cannot read: files on other nodes, rejected or expired
+/// Masks what a message quotes from sources that the caller cannot read: files on other nodes, rejected or expired
 /// configurations, and the output of programs. Stored events and older agents supply these only as finished sentences,
 /// so the quotation is found by the words that introduce it. It extends to the end of the text. Never remove a pattern:
 /// stored events keep their wording.
 /// </summary>
-internal static partial class Quotations
+public static partial class Quotations
 {
     private const string Replacement = "${kept}" + SafeValues.Mask;
 

@@ -1,13 +1,13 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
 
-namespace Ha.Api.Masking;
+namespace Ha.Core.Masking;
 
 /// <summary>
 /// Masks a line of <c>haproxy.cfg</c> from the first word that is not known to be safe. Keywords, the names of proxies
 /// and servers, addresses, ports, limits and timeouts stay.
 /// </summary>
-internal static partial class HaproxyLines
+public static partial class HaproxyLines
 {
     // The word after these is a name that the statistics show as well.
     private static readonly FrozenSet<string> Named = Tokenize(

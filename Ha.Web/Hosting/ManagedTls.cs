@@ -3,6 +3,9 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace Ha.Hosting;
 
@@ -10,7 +13,7 @@ namespace Ha.Hosting;
 /// Serves the managed certificate that the agent exports, but only to clients that request one of its names. All
 /// others get the program's own certificate, so pinned connections and access by IP address always keep working.
 /// </summary>
-internal sealed partial class ManagedTls(string path, ILogger log)
+public sealed partial class ManagedTls(string path, ILogger log)
 {
     /// <summary>The setting that overrides the path of the exported file.</summary>
     public const string PathSetting = "ManagedCertificate:Path";

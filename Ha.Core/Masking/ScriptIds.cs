@@ -1,13 +1,13 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 
-namespace Ha.Api.Masking;
+namespace Ha.Core.Masking;
 
 /// <summary>
 /// An id from <c>haresources</c> contains the arguments of its script: <c>db::root::hunter2</c>. Such an id gets an
 /// alias, <c>db::***</c> and then <c>db::***2</c>, which requests can use in its place.
 /// </summary>
-internal sealed partial class ScriptIds
+public sealed partial class ScriptIds
 {
     public const string Marker = "::" + SafeValues.Mask;
     public static readonly ScriptIds None = new([]);

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Microsoft.Extensions.Hosting;
 
 namespace Ha.Hosting;
 
@@ -6,7 +7,7 @@ namespace Ha.Hosting;
 /// Handles termination signals. One that arrives during startup is deferred, because an aborted start would exit as a
 /// failure.
 /// </summary>
-internal sealed class StopSignals(IHostApplicationLifetime program) : IHostLifetime, IDisposable
+public sealed class StopSignals(IHostApplicationLifetime program) : IHostLifetime, IDisposable
 {
     private static readonly PosixSignal[] Known = [PosixSignal.SIGTERM, PosixSignal.SIGINT, PosixSignal.SIGQUIT];
     private PosixSignalRegistration[] registrations = [];

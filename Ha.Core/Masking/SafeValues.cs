@@ -1,14 +1,13 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Ha.Core.Model;
 
-namespace Ha.Api.Masking;
+namespace Ha.Core.Masking;
 
 /// <summary>
 /// The configured values that every token may read. A parameter is safe only when both its name and the form of its
 /// value are listed here; all others are masked.
 /// </summary>
-internal static partial class SafeValues
+public static partial class SafeValues
 {
     public const string Mask = SecretParameters.Hidden;
     public const int TimeoutMs = 10_000;

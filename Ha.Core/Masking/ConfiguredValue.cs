@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
-using Ha.Core.Model;
 
-namespace Ha.Api.Masking;
+namespace Ha.Core.Masking;
 
 /// <summary>
 /// A free-form value of a cluster configuration: a parameter, an argument, an arbiter endpoint, or a service's header
@@ -11,7 +10,7 @@ namespace Ha.Api.Masking;
 /// <param name="Container">The member that holds it: one of <see cref="Containers"/>.</param>
 /// <param name="Name">The name of a parameter; empty otherwise.</param>
 /// <param name="Place">Identifies it across versions: list items count by their ids.</param>
-internal sealed record ConfiguredValue(JsonValue Node, string Container, string Name, string Pointer, string Place)
+public sealed record ConfiguredValue(JsonValue Node, string Container, string Name, string Pointer, string Place)
 {
     /// <summary>The shortest part of a value that is recognized alone.</summary>
     public const int MinPart = 4;
