@@ -143,13 +143,14 @@ publish_native() {
     done
 }
 
-# publish_one PROJECT NAME OPTION... : for this machine's architecture, reusing the libraries of publish_programs.
+# publish_one PROJECT NAME OPTION... : for this machine's architecture, from the assemblies of publish_programs.
 publish_one() {
     local project=$1 name=$2
     shift 2
     unless_current "$root/artifacts/programs/$name.stamp" "$(sources_of "$project")" \
         "compiling $name ahead of time" compile publish "$root/$project" -c Release -r "$(runtime_identifier)" \
-        --no-dependencies -p:BuildProjectReferences=false -p:Analyze=false -o "$root/artifacts/programs/$name" "$@"
+        --no-dependencies -p:BuildProjectReferences=false -p:ReuseCompilation=true -p:ProduceReferenceAssembly=false \
+        -o "$root/artifacts/programs/$name" "$@"
 }
 
 # use_native_lab : builds all programs ahead of time, makes the lab use them, and sets $lab to its assembly.
