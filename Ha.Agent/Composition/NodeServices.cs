@@ -217,10 +217,9 @@ internal sealed class NodeServices : IDisposable
     private NodeSnapshot? Node(string name) =>
         agent.Publication.Current?.Snapshot.Nodes.FirstOrDefault(node => node.Name == name);
 
-    // A node that is out of contact may have taken over. An announcement would reset its clients before the cluster
-    // has chosen the owner.
-    private TimeSpan ReturnDelay() =>
-        agent.Publication.Current?.Snapshot.Nodes.Any(static node => node.MayStillServe) == true
+    // An announcement would reset the clients of a node that has taken over, before the cluster has chosen the owner.
+    private TimeSpan ReturnDelay(string resource) =>
+        agent.Publication.Current?.Snapshot is { } cluster && HealAnnouncements.MayRunElsewhere(cluster, resource)
             ? agent.Settings.Deadtime : TimeSpan.Zero;
 
     private bool IsLeaving() => Node(agent.Node) is { State: NodeState.Leaving };

@@ -77,6 +77,8 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
                 && place.Link is not { IsUp: true, HasCarrier: true })
                 vip.NetworkAwaitedUntil = now + NetworkTimeout;
             if (!lack.IsNone && !Lacks(vip, place.Link, now)) return;
+            // A periodic announcement could otherwise be the first frame when the link returns.
+            if (!lack.IsNone && vip.IsServing) resource.Silence(vip);
             if (vip.Phase == AddressPhase.Held) vip.Link = place.Link ?? vip.Link;
             if (lack.IsNone) lack = HasAll(vip, now);
             if (!lack.IsNone && vip.AwayFor is not null) vip.AwaitNetwork(lack);
@@ -92,7 +94,14 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
         vip.AnnounceAt = MonotonicTime.Never;
         lock (vip.Gate)
         {
-            if (!vip.IsServing || !callbacks.MayClaim()) return;
+            if (!vip.IsServing) return;
+            // The periodic announcements have stopped with the link, and only this one resumes them.
+            if (!callbacks.MayClaim())
+            {
+                vip.AnnounceAt = now + AddressLeases.NoAuthorityPause;
+                return;
+            }
+
             vip.AnnouncedAt = now;
             resource.AnnounceAgain(vip);
         }
@@ -133,8 +142,8 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
         // A link that flaps is not answered by a storm.
         if (lacked)
         {
-            vip.AnnounceAt =
-                MonotonicTime.Max(now + callbacks.ReturnDelay(), vip.AnnouncedAt + TimeSpan.FromMilliseconds(500));
+            vip.AnnounceAt = MonotonicTime.Max(
+                now + callbacks.ReturnDelay(vip.Resource), vip.AnnouncedAt + TimeSpan.FromMilliseconds(500));
         }
 
         return WaitCondition.None;

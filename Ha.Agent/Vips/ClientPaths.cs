@@ -19,7 +19,7 @@ internal sealed class ClientPaths(string marker, Func<string, string?>? nft = nu
     private static readonly TimeSpan NftTimeout = TimeSpan.FromSeconds(1);
 
     private static readonly string[] Prefixes =
-        [DrainRules.SilentPrefix, DrainRules.ForwardingPrefix, DrainRules.LocalPrefix];
+        [DrainRules.SilentPrefix, DrainRules.ForwardingPrefix, DrainRules.LocalPrefix, DrainRules.ReturningPrefix];
 
     private readonly HashSet<string> acceptingLocal = new(StringComparer.Ordinal);
     private NetlinkSocket? netfilter;

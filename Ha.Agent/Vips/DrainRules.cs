@@ -19,6 +19,7 @@ internal sealed class DrainRules(IPAddress vip)
     public const string SilentPrefix = "ha_silent_";
     public const string ForwardingPrefix = "ha_pass_";
     public const string LocalPrefix = "ha_local_";
+    public const string ReturningPrefix = "ha_return_";
 
     /// <summary>nft needs a fifth of a second for so many set elements, and its timeout is one second.</summary>
     public const int MaxKnown = 16_384;
@@ -51,10 +52,15 @@ internal sealed class DrainRules(IPAddress vip)
         : new("ip6", SilentPrefix + Suffix, $$"""
             chain incoming { type filter hook input priority 0;
               icmpv6 type nd-neighbor-solicit @th,64,128 0x{{Suffix}} drop; }
-            chain outgoing { type filter hook output priority 0;
-              icmpv6 type nd-neighbor-solicit ip6 saddr {{address}} {{(linkLocal is null ? "drop"
-                  : $"ip6 saddr set {WithoutZone(linkLocal)}")}}; }
+            chain outgoing { type filter hook output priority 0; {{HideSource(linkLocal)}}; }
             """);
+
+    /// <summary>The rule that gives this node's own queries from the address another source.</summary>
+    /// <param name="linkLocal">The interface's own IPv6 address; null for IPv4, or if there is none.</param>
+    public string HideSource(IPAddress? linkLocal) => isFour
+        ? $"arp operation request arp saddr ip {address} arp saddr ip set 0.0.0.0"
+        : $"icmpv6 type nd-neighbor-solicit ip6 saddr {address} "
+            + (linkLocal is null ? "drop" : $"ip6 saddr set {WithoutZone(linkLocal)}");
 
     /// <summary>
     /// New node: records its own connections in a set, whichever side opens them. The egress hook sees packets after

@@ -37,6 +37,16 @@ internal sealed class HealAnnouncements(Func<ClusterSnapshot?> cluster)
         return due;
     }
 
+    /// <summary>
+    /// Whether another node may serve a resource: it is out of contact, or its contact is so new that it has not yet
+    /// reported the resource as stopped.
+    /// </summary>
+    public static bool MayRunElsewhere(ClusterSnapshot snapshot, string resource) => snapshot.Nodes.Any(node =>
+        !node.IsLocal && (node.MayStillServe || node.State is NodeState.Joining or NodeState.HalfConnected
+            || (node is { State: NodeState.Online or NodeState.Leaving, Product: NodeProduct.HaAppliance }
+                && snapshot.Groups.SelectMany(static group => group.Resources).Where(one => one.Id == resource)
+                    .Any(one => !IsStoppedOn(one, node)))));
+
     /// <summary>The resources that every other node in contact reports as stopped.</summary>
     internal static HashSet<string> Uncontested(ClusterSnapshot snapshot)
     {
@@ -46,9 +56,11 @@ internal sealed class HealAnnouncements(Func<ClusterSnapshot?> cluster)
         return
         [
             .. snapshot.Groups.SelectMany(static group => group.Resources)
-                .Where(resource => others.TrueForAll(node => resource.Nodes.Any(
-                    there => there.Node == node.Name && there.State == ResourceState.Stopped)))
+                .Where(resource => others.TrueForAll(node => IsStoppedOn(resource, node)))
                 .Select(static resource => resource.Id),
         ];
     }
+
+    private static bool IsStoppedOn(ResourceSnapshot resource, NodeSnapshot node) =>
+        resource.Nodes.Any(there => there.Node == node.Name && there.State == ResourceState.Stopped);
 }

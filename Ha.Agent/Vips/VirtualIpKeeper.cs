@@ -20,6 +20,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     private readonly InterfaceWatch interfaces;
     private readonly UnresolvedNeighbours awaited;
     private readonly HealAnnouncements heals;
+    private readonly ReturningAddresses returning;
     private readonly EventRateLimit rateLimit = new();
     private readonly ManagedAddresses addresses = new();
     private readonly AddressLeases leases;
@@ -64,6 +65,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         Duplicates = new DuplicateDetector(callbacks, defence.ProbeForDuplicates, defence.IsLocalHardware);
         interfaces = new InterfaceWatch(routes, mediaInterfaces, callbacks);
         heals = new HealAnnouncements(callbacks.Cluster);
+        returning = new ReturningAddresses(callbacks.Paths, routes);
         awaited = new UnresolvedNeighbours(routes, frames);
         thread = new Thread(() =>
         {
@@ -246,6 +248,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         }
 
         drains.ForgetClients();
+        returning.End();
         while (moves.TryDequeue(out var move)) move();
         if (leaving) leases.MakePermanent();
     }
@@ -263,7 +266,8 @@ internal sealed class VirtualIpKeeper : IDisposable
         }
 
         probes.Advance(now);
-        foreach (var vip in heals.TakeDue(addresses.All, now)) vip.AnnounceAt = now + callbacks.ReturnDelay();
+        foreach (var vip in heals.TakeDue(addresses.All, now))
+            vip.AnnounceAt = now + callbacks.ReturnDelay(vip.Resource);
         var mustCheck = guardChanged;
         guardChanged = false;
         foreach (var vip in addresses.All)
@@ -278,6 +282,7 @@ internal sealed class VirtualIpKeeper : IDisposable
             owners.FindHolder(vip, now);
         }
 
+        returning.Advance(addresses.All, now);
         owners.ReportOwners();
         interfaces.Advance(now);
         awaited.Advance(now);
@@ -288,7 +293,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     {
         if (!moves.IsEmpty) return default;
         var next = MonotonicTime.Min(
-            probes.Next, interfaces.Next, awaited.Next, filter.NextCheck, heals.Next, Duplicates.Next);
+            probes.Next, interfaces.Next, awaited.Next, filter.NextCheck, heals.Next, Duplicates.Next, returning.Next);
         foreach (var vip in addresses.All)
         {
             next = MonotonicTime.Min(

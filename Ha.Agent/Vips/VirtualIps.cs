@@ -108,7 +108,7 @@ internal sealed record KeeperCallbacks(Func<bool> MayClaim, Action<ClusterInput>
     public Func<string, bool> IsGone { get; init; } = static _ => false;
 
     /// <summary>How long an address waits with its announcement after its link has returned.</summary>
-    public Func<TimeSpan> ReturnDelay { get; init; } = static () => TimeSpan.Zero;
+    public Func<string, TimeSpan> ReturnDelay { get; init; } = static _ => TimeSpan.Zero;
 
     /// <summary>The cluster as this node sees it; null before the first snapshot.</summary>
     public Func<ClusterSnapshot?> Cluster { get; init; } = static () => null;

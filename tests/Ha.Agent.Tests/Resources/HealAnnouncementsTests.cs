@@ -52,6 +52,21 @@ public sealed class HealAnnouncementsTests
         Assert.Equal(MonotonicTime.Never, announcements.Next);
     }
 
+    [Theory]
+    [InlineData(NodeState.Joining, ResourceState.Stopped, true)]
+    [InlineData(NodeState.HalfConnected, ResourceState.Stopped, true)]
+    [InlineData(NodeState.Online, ResourceState.Unknown, true)]
+    [InlineData(NodeState.Online, ResourceState.Started, true)]
+    [InlineData(NodeState.Online, ResourceState.Stopped, false)]
+    [InlineData(NodeState.Left, ResourceState.Unknown, false)]
+    public void PeerIsBackInContact_ItMayServeTheAddress_UntilItReportsItAsStopped(
+        NodeState node, ResourceState address, bool mayServe)
+    {
+        SetPeer(node, address);
+
+        Assert.Equal(mayServe, HealAnnouncements.MayRunElsewhere(cluster, Id));
+    }
+
     private int AnnouncementsIn(int seconds) => Enumerable.Range(0, seconds * 10)
         .Sum(_ => announcements.TakeDue([vip], now += TimeSpan.FromMilliseconds(100)).Count);
 

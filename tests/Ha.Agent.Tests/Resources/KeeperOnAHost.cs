@@ -27,13 +27,18 @@ public abstract class KeeperOnAHost : IDisposable
     private protected readonly ConcurrentQueue<ClusterInput> posted = new();
     private protected readonly ConcurrentQueue<AddressMapping> mappings = new();
     private protected volatile bool mayClaim = true;
+    private protected TimeSpan returnDelay;
+    private readonly TemporaryFolder folder = new();
     private long number;
 
     protected KeeperOnAHost()
     {
         (routes, announcer) = hosts.One.Run(() => (new RouteSocket(), new ArpAnnouncer(() => mayClaim)));
         keeper = hosts.One.Run(() => new VirtualIpKeeper(
-            announcer, ["eth0"], new KeeperCallbacks(() => mayClaim, Post),
+            announcer, ["eth0"], new KeeperCallbacks(() => mayClaim, Post)
+            {
+                ReturnDelay = _ => returnDelay, Paths = new ClientPaths(folder.File("paths")),
+            },
             // As in the agent: a busy machine must not keep it from renewing a lease of a second.
             prepareThread: static () => RealTime.ScheduleCallingThread(1)));
         keeper.Guard([Address, "fd77::100"]);
@@ -46,6 +51,7 @@ public abstract class KeeperOnAHost : IDisposable
         announcer.Dispose();
         routes.Dispose();
         hosts.Dispose();
+        folder.Dispose();
         GC.SuppressFinalize(this);
     }
 

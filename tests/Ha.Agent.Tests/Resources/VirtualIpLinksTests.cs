@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
 using Ha.Agent.Programs;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Vips;
@@ -30,6 +32,46 @@ public sealed class VirtualIpLinksTests : KeeperOnAHost
         Wait.Until(() => WaitsFor() == WaitCondition.None, "taken back");
         Wait.Until(() => Reports(EventKind.InterfaceRecovered).Any(), "the event");
         Assert.Empty(posted.OfType<ResourceDisturbed>());
+    }
+
+    [Theory]
+    [InlineData(Address, "10.77.0.2")]
+    [InlineData("fd77::100", "fd77::2")]
+    public void CarrierReturnsWhileAnotherNodeMayServe_OldConnectionsDoNotClaimTheAddress(string address, string client)
+    {
+        const string OtherNode = "02:00:00:00:00:02";
+        returnDelay = TimeSpan.FromHours(1);
+        var vip = Vip(address, ("arp_count", "1"));
+        Do(vip, OperationKind.Start);
+        Wait.Until(() => keeper.Managed[0].RouterUpdates == 0, "the last request from the address");
+        hosts.Two.Run(static () => File.WriteAllText("/proc/sys/net/ipv6/conf/eth0/keep_addr_on_down", "1"));
+        hosts.Two.Execute("ip", "link", "set", "eth0", "down");
+        Wait.Until(() => Rules().Contains(address, StringComparison.Ordinal), Rules);
+        hosts.Two.Execute("ip", "link", "set", "eth0", "up");
+        Wait.Until(() => WaitsFor() == WaitCondition.None && HostPair.IsReady(hosts.Two), "the link");
+        hosts.Two.Execute("ip", "neigh", "replace", address, "lladdr", OtherNode, "nud", "stale", "dev", "eth0");
+
+        using var connection = hosts.One.Run(() => new UdpClient(new IPEndPoint(IPAddress.Parse(address), 0)));
+        using var receiver = hosts.Two.Run(() => new UdpClient(new IPEndPoint(IPAddress.Parse(client), 9)));
+        Wait.Until(() => connection.Send([1], (IPEndPoint)receiver.Client.LocalEndPoint!) > 0 && receiver.Available > 0,
+            "the packet");
+
+        Assert.Contains(OtherNode, hosts.Two.Execute("ip", "neigh", "show", address), StringComparison.Ordinal);
+        Do(vip, OperationKind.Stop);
+        Wait.Until(() => Rules().Length == 0, Rules);
+    }
+
+    [Fact]
+    public void ReturnIsAnnounced_NoRuleIsLeft()
+    {
+        Do(Vip(Address), OperationKind.Start);
+        hosts.Two.Execute("ip", "link", "set", "eth0", "down");
+        Wait.Until(() => Rules().Contains(Address, StringComparison.Ordinal), Rules);
+
+        hosts.Two.Execute("ip", "link", "set", "eth0", "up");
+
+        Wait.Until(() => Rules().Length == 0, Rules);
+        Assert.True(Has(Address));
     }
 
     [Theory]
@@ -182,6 +224,8 @@ public sealed class VirtualIpLinksTests : KeeperOnAHost
     }
 
     /// <summary>No longer than this it was lost.</summary>
+    private string Rules() => hosts.One.Execute("nft", "list", "ruleset").Trim();
+
     private TimeSpan LoseCarrierForAMoment()
     {
         var begin = Stopwatch.GetTimestamp();

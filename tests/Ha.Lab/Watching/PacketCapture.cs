@@ -20,6 +20,12 @@ public sealed record Frame(long At, byte[] Bytes)
             && Bytes.AsSpan(28, 4).SequenceEqual(ip) && Bytes.AsSpan(38, 4).SequenceEqual(ip);
     }
 
+    /// <summary>True for an ARP request from which its receivers learn that a host has an address.</summary>
+    public bool IsArpRequestFrom(LabHost host, string address) =>
+        EtherType == 0x0806 && Bytes.Length >= 42 && Bytes[21] == 1
+        && Bytes.AsSpan(22, 6).SequenceEqual(Convert.FromHexString(host.HardwareAddress.Replace(":", "")))
+        && Bytes.AsSpan(28, 4).SequenceEqual(IPAddress.Parse(address).GetAddressBytes());
+
     /// <summary>True for the first packet of a TCP connection to a host's network card.</summary>
     /// <param name="hardwareAddress">The card's address, for example <c>02:68:c0:a8:01:ca</c>.</param>
     public bool IsConnectionAttempt(string hardwareAddress)
