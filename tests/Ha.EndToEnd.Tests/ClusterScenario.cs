@@ -13,6 +13,7 @@ namespace Ha.EndToEnd.Tests;
 public abstract class ClusterScenario(ITestOutputHelper output) : IDisposable
 {
     private ReferenceCluster? cluster;
+    private SharedCluster? sharedWith;
 
     /// <summary>
     /// When a test gives up waiting. How long a fail-over, a move or a start takes is no matter of tests: a busy
@@ -59,8 +60,15 @@ public abstract class ClusterScenario(ITestOutputHelper output) : IDisposable
     {
         Build(timers, nodes, haproxy);
         Cluster.StartAndServe();
-        WaitUntil(() => Cluster.Nodes.All(n => n.Snapshot is { Transition: null } now
-            && now.View?.Members.Length == nodes), "the nodes do not agree on a view of all");
+        WaitUntil(IsAtRest, "the nodes do not agree on a view of all");
+    }
+
+    /// <summary>Like <see cref="BuildAndServe"/>, for a test that leaves the cluster as it was.</summary>
+    protected void ShareAndServe(SharedCluster shared, TimerProfile timers)
+    {
+        (cluster, sharedWith) = (shared.Take(timers), shared);
+        if (cluster is null) BuildAndServe(timers);
+        else Probe.WaitUntilServedBy(S1.Node, Soon);
     }
 
     /// <summary>Changes one resource of the cluster configuration, and waits until all is at rest again.</summary>
@@ -132,8 +140,13 @@ public abstract class ClusterScenario(ITestOutputHelper output) : IDisposable
         if (cluster is not null)
         {
             output.WriteLine(cluster.Transcript);
-            cluster.Dispose();
+            // A test that has failed may not have restored it.
+            if (sharedWith is not null && IsAtRest() && cluster.Lab.Vip.IsOnlyOn(S1.Node)) sharedWith.Keep(cluster);
+            else cluster.Dispose();
         }
         GC.SuppressFinalize(this);
     }
+
+    private bool IsAtRest() => Cluster.Nodes.All(node =>
+        node.Snapshot is { Transition: null } now && now.View?.Members.Length == Cluster.Nodes.Count);
 }

@@ -1,17 +1,33 @@
 using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
+using Ha.Lab.Hosts;
 using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The kernel takes a virtual IP away that nobody renews any more.</summary>
-public sealed class LeaseTests(ITestOutputHelper output) : ClusterScenario(output)
+public sealed class LeaseTests(ITestOutputHelper output, SharedCluster shared)
+    : ClusterScenario(output), IClassFixture<SharedCluster>
 {
+    private const long LeaseSeconds = 3;
+
     /// <summary>
     /// The lease of 3 s, the second that the kernel may be late by, and ample room for a busy machine.
     /// </summary>
     private const double LongestMs = 4000 + 26_000;
+
+    [Fact]
+    [Trait(Category.Name, Category.Smoke)]
+    public void OwnerRenewsTheAddress_TheKernelReportsTheDefaultLeaseAndNeverMore()
+    {
+        ShareAndServe(shared, Quick);
+        var from = LabClock.Now;
+
+        // Without a renewal, the full lease would not be seen again after so long.
+        WaitUntil(() => Lifetime() == LeaseSeconds && LabClock.Milliseconds(from, LabClock.Now) > LeaseSeconds * 1000,
+            "the kernel does not report the full lease");
+    }
 
     [Theory]
     [InlineData(false)]
@@ -21,6 +37,7 @@ public sealed class LeaseTests(ITestOutputHelper output) : ClusterScenario(outpu
         BuildAndServe(Quick);
         var from = LabClock.Now;
         Assert.NotEqual(0, frozen ? S1.Node.Freeze(HaNode.AgentProcess) : S1.Node.Kill(HaNode.AgentProcess));
+        WaitUntil(() => Lifetime() is null, "the kernel keeps the address");
         Probe.WaitUntilServedBy(S2.Node, Soon);
         WaitUntil(() => Cluster.Lab.Vip.IsOnlyOn(S2.Node), "the address stays on s1");
 
@@ -36,7 +53,7 @@ public sealed class LeaseTests(ITestOutputHelper output) : ClusterScenario(outpu
     [Fact]
     public void AddressPutOnTheStandbyByHand_IsRemovedAndReported()
     {
-        BuildAndServe(Quick);
+        ShareAndServe(shared, Quick);
 
         S2.Node.Run("ip", "addr", "add", "192.168.1.100/24", "dev", "eth0");
         WaitUntil(() => S2.Saw(EventKind.AddressStray), "nothing is said");
@@ -46,7 +63,7 @@ public sealed class LeaseTests(ITestOutputHelper output) : ClusterScenario(outpu
     [Fact]
     public void AddressOfTheActiveNodeRemovedByHand_IsPutBackAtOnce()
     {
-        BuildAndServe(Quick);
+        ShareAndServe(shared, Quick);
 
         var from = LabClock.Now;
         S1.Node.Run("ip", "addr", "del", "192.168.1.100/24", "dev", "eth0");
@@ -58,5 +75,14 @@ public sealed class LeaseTests(ITestOutputHelper output) : ClusterScenario(outpu
         var ownership = Cluster.Lab.Vip.Ownership;
         Print(ownership.Since(from));
         Assert.True(Cluster.Lab.Vip.IsOnlyOn(S1.Node), ownership.Since(from));
+    }
+
+    // The kernel's own figure does not depend on the speed of the machine, so it can be judged exactly.
+    private long? Lifetime()
+    {
+        Last(0.1);
+        var seconds = S1.Node.LifetimeOf(Laboratory.VirtualAddress);
+        Assert.InRange(seconds ?? 0, 0, LeaseSeconds);
+        return seconds;
     }
 }

@@ -7,7 +7,8 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The network cuts, loses, repeats or brings what nobody asked for.</summary>
-public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterScenario(output)
+public sealed class NetworkTroubleTests(ITestOutputHelper output, SharedCluster shared)
+    : ClusterScenario(output), IClassFixture<SharedCluster>
 {
     private const int Port = 694;
 
@@ -84,7 +85,7 @@ public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterScena
     [Fact]
     public void PacketsOfAnEarlierGenerationReplayed_AreRejected()
     {
-        BuildAndServe(Calm);
+        ShareAndServe(shared, Calm);
         var old = new List<Frame>();
         using (var capture = PacketCapture.AtPortOf(S2.Node, f => IsFrom(f, S2.Node.Address)))
         {
@@ -120,7 +121,7 @@ public sealed class NetworkTroubleTests(ITestOutputHelper output) : ClusterScena
     [Fact]
     public void GarbageEmptyAndHugeDatagrams_ChangeNothing()
     {
-        BuildAndServe(Calm);
+        ShareAndServe(shared, Calm);
 
         var from = LabClock.Now;
         var random = new Random(2);

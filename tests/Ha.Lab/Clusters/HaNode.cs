@@ -25,6 +25,8 @@ public sealed class HaNode(LabNode node)
     // In memory: gone when the machine dies, as they are.
     private const string KeptFile = "/run/web-kept";
 
+    private long ignored;
+
     /// <summary>The running agent; null before the first start.</summary>
     public Daemon? Agent { get; private set; }
 
@@ -126,8 +128,12 @@ public sealed class HaNode(LabNode node)
     /// <summary>What this node's agent knows of a node; null while it does not answer.</summary>
     public NodeSnapshot? View(string name) => Snapshot?.Nodes.SingleOrDefault(n => n.Name == name);
 
-    /// <summary>Every event in this node's journal.</summary>
-    public IReadOnlyList<ClusterEvent> Events => [.. ControlClient.Events(node).Select(entry => entry.Event)];
+    /// <summary>The events in this node's journal.</summary>
+    public IReadOnlyList<ClusterEvent> Events =>
+        [.. ControlClient.Events(node).Where(entry => entry.Position > ignored).Select(entry => entry.Event)];
+
+    /// <summary>Omits the present events from <see cref="Events"/>, because another test has caused them.</summary>
+    public void IgnoreEarlierEvents() => ignored = ControlClient.Events(node)[^1].Position;
 
     /// <summary>True when the journal has such an event.</summary>
     public bool Saw(EventKind kind, Func<ClusterEvent, bool>? where = null) =>

@@ -51,6 +51,13 @@ public sealed class ReferenceCluster : IDisposable
     /// <summary>The probe; starts when first used.</summary>
     public Probe Probe => probe ??= new Probe(Lab);
 
+    /// <summary>Ends the probe, with its recording. Its next use starts a new one.</summary>
+    public void StopProbe()
+    {
+        probe?.Dispose();
+        probe = null;
+    }
+
     /// <summary>Starts all agents at the same moment.</summary>
     public void StartAgents()
     {

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using System.Text.Json.Nodes;
 using Ha.Lab.Interop;
 
 namespace Ha.Lab.Hosts;
@@ -63,6 +64,11 @@ public class LabHost
     internal Daemon StartServer(string log, params string[] arguments) => new(
         Start(["unshare", "--pid", "--fork", "--kill-child", "sh", "-c", "\"$@\" & read -r _", log, .. arguments]),
         Path.Combine(Lab.Folder, "logs", $"{Name}-{log}.log"), keepInput: true);
+
+    /// <summary>The seconds for which the kernel keeps an address of this host; null if it lacks the address.</summary>
+    public long? LifetimeOf(string address) => JsonNode.Parse(Run("ip", "-json", "address"))!.AsArray()
+        .SelectMany(static link => link!["addr_info"]!.AsArray()).Where(found => (string?)found!["local"] == address)
+        .Max(static found => (long?)found!["valid_life_time"]);
 
     /// <summary>Sends one UDP datagram from this host.</summary>
     public void SendDatagram(string address, int port, ReadOnlySpan<byte> payload)
