@@ -17,6 +17,36 @@ public static class OwnerBar
         .SelectMany(static address => address.Periods.Take(1)).Select(static period => period.From)
         .DefaultIfEmpty(history.To).Min();
 
+    /// <summary>
+    /// Continues the samples with the present owners. Samples are up to half a minute old, which is most of the life
+    /// of a young cluster, and would hide a failover that the rest of the page shows.
+    /// </summary>
+    /// <param name="now">The time up to which the snapshot is known to hold.</param>
+    public static OwnerHistory UpToNow(OwnerHistory history, ClusterSnapshot cluster, DateTimeOffset now)
+    {
+        var end = Later(history.To, now);
+        return new(history.From, end,
+        [
+            .. from served in cluster.Groups
+               from address in served.Resources.Select(static resource => resource.Vip?.Address).OfType<string>()
+               select new AddressOwners(address, [.. Continue(PeriodsOf(history, address), served)]),
+        ]);
+
+        IEnumerable<OwnerPeriod> Continue(ImmutableArray<OwnerPeriod> sampled, GroupSnapshot group)
+        {
+            // Samples of several owners are not attributed to one of them.
+            if (group.ActiveOn.Length > 1 || group.Since >= end) return sampled;
+            var present = new OwnerPeriod(Later(history.From, group.Since), end, group.ActiveOn.FirstOrDefault());
+            List<OwnerPeriod> periods = [.. sampled.Where(period => period.From < present.From)];
+            if (periods is not [.., var last] || (last.To < present.From && last.To < history.To))
+                return [.. periods, present];
+            // The last sampled owner held the address until the snapshot's state began.
+            periods.RemoveAt(periods.Count - 1);
+            return last.Node == present.Node ? [.. periods, last with { To = end }]
+                : [.. periods, last with { To = present.From }, present];
+        }
+    }
+
     /// <summary>The periods of an address, widest first, so that short ones are drawn on top.</summary>
     public static List<OwnerSegment> Segments(OwnerHistory history, string address)
     {
@@ -24,7 +54,7 @@ public static class OwnerBar
         var length = history.To - first;
         return
         [
-            .. from period in history.Items.FirstOrDefault(item => item.Address == address)?.Periods ?? []
+            .. from period in PeriodsOf(history, address)
                let width = Math.Max(MinWidth, 100 * ((period.To - period.From) / length))
                let start = Math.Min(100 - width, 100 * ((period.From - first) / length))
                orderby width descending
@@ -36,6 +66,11 @@ public static class OwnerBar
     public static string ColourOf(ClusterSnapshot cluster, string? node) => node is null ? "owner-none"
         : cluster.Nodes.Select(static member => member.Name).ToList().IndexOf(node) is >= 0 and var index
             ? $"owner-{index % Colours}" : "owner-removed";
+
+    private static ImmutableArray<OwnerPeriod> PeriodsOf(OwnerHistory history, string address) =>
+        history.Items.FirstOrDefault(item => item.Address == address)?.Periods ?? [];
+
+    private static DateTimeOffset Later(DateTimeOffset first, DateTimeOffset second) => first > second ? first : second;
 }
 
 /// <summary>A period with its start and width in percent of the bar.</summary>

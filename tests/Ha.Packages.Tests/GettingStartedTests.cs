@@ -44,6 +44,7 @@ public sealed class GettingStartedTests(ITestOutputHelper output) : PackageScena
             await AssertSessionAsync(visitor, server, through: S2);
             await page.GotoAsync(Dashboard);
             await Expect(page.GetByText("on s2", new() { Exact = true }).First).ToBeVisibleAsync();
+            await Expect(page.Locator(".owner-bar > .owner-1")).ToHaveCountAsync(1, new() { Timeout = 60_000 });
             await SaveScreenshotAsync(page, "failover");
 
             // Beyond the page: the sandboxed units can read a managed certificate.

@@ -57,6 +57,32 @@ public sealed class OverviewFiguresTests
                 Day(new(Then.AddHours(-12), Then.AddSeconds(-1), "s1"), new(Then.AddSeconds(-1), Then, null)), "a")
             .Select(segment => (segment.Start, segment.Width, segment.Period.Node)));
 
+    // Times are seconds after the last sample, and the present is 20 s after it.
+    [Theory]
+    [InlineData("", "s1", 5, "s1 5 20")]
+    [InlineData("s1 -30 0", "s1", -27, "s1 -30 20")]
+    [InlineData("s1 -30 0", "s2", 12, "s1 -30 12, s2 12 20")]
+    [InlineData("s1 -30 -10, s2 -10 0", "s2", -7, "s1 -30 -10, s2 -10 20")]
+    [InlineData("s1 -30 0", "s2", -4, "s1 -30 -4, s2 -4 20")]
+    [InlineData("s1 -30 0", null, 12, "s1 -30 12,  12 20")]
+    [InlineData("s1 -90 -60", "s1", 5, "s1 -90 -60, s1 5 20")]
+    [InlineData("s1 -30 0", "s1 s2", 12, "s1 -30 0")]
+    public void Bar_ContinuesTheSamplesWithThePresentOwner(string sampled, string? owners, int since, string expected)
+    {
+        var group = Group("s1", Then) with { ActiveOn = [.. owners?.Split(' ') ?? []], Since = Then.AddSeconds(since) };
+        var periods = sampled.Split(", ", StringSplitOptions.RemoveEmptyEntries).Select(static text => text.Split(' '))
+            .Select(static words => new OwnerPeriod(At(words[1]), At(words[2]), words[0]));
+        var history = new OwnerHistory(Then.AddMinutes(-15), Then, [new("192.168.1.100", [.. periods])]);
+
+        var shown = OwnerBar.UpToNow(history, AtRest() with { Groups = [group] }, Then.AddSeconds(20));
+
+        Assert.Equal(Then.AddSeconds(20), shown.To);
+        Assert.Equal(expected, string.Join(", ", Assert.Single(shown.Items).Periods.Select(static period =>
+            $"{period.Node} {(period.From - Then).TotalSeconds} {(period.To - Then).TotalSeconds}")));
+
+        static DateTimeOffset At(string seconds) => Then.AddSeconds(int.Parse(seconds));
+    }
+
     private static OwnerHistory Day(params ImmutableArray<OwnerPeriod> periods) =>
         new(Then.AddDays(-1), Then, [new("a", periods)]);
 
