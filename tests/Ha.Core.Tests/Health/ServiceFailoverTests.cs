@@ -77,6 +77,27 @@ public sealed class ServiceFailoverTests
     }
 
     [Fact]
+    public void OwnProbesOfTheActiveNodeTimeOutLater_ThePeersFailureCountsFromItsStart()
+    {
+        var cluster = new ProbedCluster
+        {
+            Distort = static snapshot => snapshot with
+            {
+                ServiceProbes = snapshot.ServiceProbes.RemoveAll(static probe =>
+                    !probe.IsStandby && probe.From == probe.On),
+            },
+        };
+        cluster.Run(2);
+        cluster.Broken.Add(("s1", 443));
+        cluster.Run(3);
+        cluster.Distort = static snapshot => snapshot;
+
+        cluster.Run(14);
+
+        Assert.Equal("s1 s2", cluster.Holders);
+    }
+
+    [Fact]
     public void BothNodesFail_AndOnlyTheStandbyRecovers_FailsOver()
     {
         var cluster = new ProbedCluster();
