@@ -9,31 +9,36 @@ namespace Ha.Core.Tests.Transitions;
 /// </summary>
 public sealed class PlannerScalingTests(ITestOutputHelper output)
 {
-    private const double MaxGrowth = 15;
+    /// <summary>How much faster than the number of resources a cost may grow.</summary>
+    private const double Tolerance = 1.5;
 
     public static TheoryData<string> Shapes => new(LargeDocuments.Names);
 
     [Theory]
     [MemberData(nameof(Shapes))]
     public void TenTimesTheResources_CostAtMostFifteenTimesAsMuch(string shape) =>
-        AssertLinear(Walk(shape, 20, stepsPerPlan: 1), Walk(shape, 200, stepsPerPlan: 100));
+        AssertLinear(shape, (20, 1), (200, 100));
 
+    // A cost that depends on the step shows at any size, and a walk of this kind costs the square of its size.
     [Theory]
     [Trait(Category.Name, Category.Extended)]
     [MemberData(nameof(Shapes))]
-    public void UpToTheLimitOfResources_TheCostStaysLinear(string shape) => AssertLinear(
-        Walk(shape, 20, stepsPerPlan: 1),
-        Walk(shape, 200, stepsPerPlan: shape.Contains("address", StringComparison.Ordinal) ? 1 : 5),
-        // A plan at each of the 20,000 steps would take half an hour for one shape.
-        Walk(shape, 2000, stepsPerPlan: 1000));
+    public void WithAPlanAtEveryStep_TheCostStaysLinear(string shape) => AssertLinear(shape, (20, 1), (60, 1));
 
-    private static void AssertLinear(params ReplanningWalk[] walks)
+    // A plan at each of the 20,000 steps would take half an hour for one shape.
+    [Theory]
+    [Trait(Category.Name, Category.Extended)]
+    [MemberData(nameof(Shapes))]
+    public void UpToTheLimitOfResources_TheCostStaysLinear(string shape) =>
+        AssertLinear(shape, (200, 5), (2000, 2000));
+
+    private void AssertLinear(string shape, (int Size, int StepsPerPlan) from, (int Size, int StepsPerPlan) to)
     {
-        foreach (var (small, large) in walks.Zip(walks.Skip(1)))
-        {
-            Assert.InRange(large.MaxBytes, 1, small.MaxBytes * MaxGrowth);
-            Assert.InRange(large.MaxEdges, 1, small.MaxEdges * MaxGrowth);
-        }
+        var (small, large) = (Walk(shape, from.Size, from.StepsPerPlan), Walk(shape, to.Size, to.StepsPerPlan));
+        var maxGrowth = Tolerance * to.Size / from.Size;
+
+        Assert.InRange(large.MaxBytes, 1, small.MaxBytes * maxGrowth);
+        Assert.InRange(large.MaxEdges, 1, small.MaxEdges * maxGrowth);
     }
 
     private ReplanningWalk Walk(string shape, int resources, int stepsPerPlan)
