@@ -1,8 +1,10 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json.Serialization.Metadata;
+using Ha.Api.Agent;
 using Ha.Api.History;
 using Ha.Api.Operations;
 using Ha.Api.Storage;
@@ -17,10 +19,18 @@ namespace Ha.Api.Tests;
 /// <summary>The real program on real Kestrel, real SQLite and a fake agent, in a directory of its own.</summary>
 internal sealed class ApiApplication : IAsyncDisposable
 {
+    private static readonly ConcurrentBag<ApiApplication> Idle = [];
+
     private readonly string directory;
     private readonly List<string> logged = [];
     private readonly string[] settings;
     private WebApplication app;
+    private bool isBorrowed;
+
+    static ApiApplication() => AppDomain.CurrentDomain.ProcessExit += static (_, _) =>
+    {
+        foreach (var idle in Idle) Directory.Delete(idle.directory, recursive: true);
+    };
 
     private ApiApplication(string directory, string[] settings, bool withAgent)
     {
@@ -66,6 +76,23 @@ internal sealed class ApiApplication : IAsyncDisposable
         before?.Invoke(application);
         await application.StartProgramAsync();
         if (withAgent) await application.StateIsKnownAsync();
+        return application;
+    }
+
+    /// <summary>
+    /// A program that other tests have used, with a new agent. For tests that store no user, token or setting, and
+    /// that read only what comes from the agent.
+    /// </summary>
+    public static async Task<ApiApplication> BorrowAsync()
+    {
+        if (Idle.TryTake(out var application))
+        {
+            application.StartAgent();
+            await application.StateIsKnownAsync();
+        }
+
+        application ??= await StartAsync();
+        application.isBorrowed = true;
         return application;
     }
 
@@ -185,6 +212,14 @@ internal sealed class ApiApplication : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        if (isBorrowed)
+        {
+            await StopAgentAsync();
+            await Until.TrueAsync(() => !Parts.GetRequiredService<AgentClient>().State.Connected, "the agent is gone");
+            Idle.Add(this);
+            return;
+        }
+
         await StopProgramAsync();
         if (Agent is not null) await Agent.DisposeAsync();
         await DeleteAsync(directory);

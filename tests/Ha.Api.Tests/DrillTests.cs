@@ -17,7 +17,7 @@ public sealed class DrillTests
     [Fact]
     public async Task DrillBegins_ItsAddressReturnsTheReportWhenItIsOver()
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
         DrillRequest? requested = null;
         api.Agent.OnDrill = request =>
         {
@@ -45,7 +45,7 @@ public sealed class DrillTests
     [Fact]
     public async Task DrillThatMayNotBegin_OrIsUnknown_IsExplained()
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
 
         var refused = await ApiApplication.ProblemAsync(
             await api.Client.PostAsync(Path, CommandTests.Json("""{"kind":"cut"}""")), HttpStatusCode.Conflict,

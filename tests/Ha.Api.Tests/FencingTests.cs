@@ -34,7 +34,7 @@ public sealed class FencingTests
     [Fact]
     public async Task NoReason_IsRefused()
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
         using var client = api.NewClient(await NewTokenAsync(api));
 
         using var response = await PostAsync(client, "fence", """{"action":"reboot","reason":" "}""");

@@ -17,7 +17,7 @@ public sealed class HaproxyTests
     [Fact]
     public async Task WhatTheNodeReads_HasItsOwnAddresses()
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
         api.Agent.Haproxies = [Live("haproxy")];
 
         var all = await api.GetAsync(Path, HaJson.Default.HaproxyOverview);
@@ -36,7 +36,7 @@ public sealed class HaproxyTests
     [Fact]
     public async Task WhatIsNotThere_IsAProblemThatSaysWhatIs()
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
 
         await ApiApplication.ProblemAsync(await api.Client.GetAsync(Path + "/info"), HttpStatusCode.NotFound,
             "unknown-resource");
@@ -59,7 +59,7 @@ public sealed class HaproxyTests
     [Fact]
     public async Task Reload_SaysWhoAskedAndWhatIsInTheWay()
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
         api.Agent.Haproxies = [Live("haproxy")];
 
         using var done = await api.Client.PostAsync(Path + "/reload", null);
@@ -76,7 +76,7 @@ public sealed class HaproxyTests
     [Fact]
     public async Task StateOfAServer_IsAnIntentThatReachesTheAgent()
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
 
         using var response = await api.Client.PutAsync(State,
             CommandTests.Json("""{"state":"maintenance","weight":5,"until":"2030-01-01T00:00:00Z","reason":"disk"}"""));
@@ -97,7 +97,7 @@ public sealed class HaproxyTests
     [InlineData("""{"state":"drain","resource":"a b"}""", "/resource")]
     public async Task MalformedState_NeverReachesTheAgent(string body, string pointer)
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
 
         var problem = await ApiApplication.ProblemAsync(
             await api.Client.PutAsync(State, CommandTests.Json(body)), HttpStatusCode.BadRequest, "malformed-request");

@@ -20,7 +20,7 @@ public sealed class JitterTests
     [Fact]
     public async Task WhatTheAgentHasMeasured_IsTheAnswer()
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
         api.Agent.Jitter = Measured;
 
         var report = await api.GetAsync(Path, HaJson.Default.JitterReport);
@@ -35,7 +35,7 @@ public sealed class JitterTests
     [Fact]
     public async Task WithoutAnAnswer_OrWithAWrongQuestion_ItSaysWhy()
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
 
         await ApiApplication.ProblemAsync(await api.Client.GetAsync(Path), HttpStatusCode.BadGateway, "agent-refused");
         await ApiApplication.ProblemAsync(

@@ -14,7 +14,7 @@ public sealed class ResourceResultsTests(SharedApi shared)
     [Fact]
     public async Task ResultsOfAResource_AreThoseThatTheAgentReports()
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
         const string id = "192.168.1.100/24/eth0:0";
         api.Agent.Results = [new(id, "s1", [Result])];
 

@@ -25,7 +25,7 @@ public sealed class VerdictTests(SharedApi shared)
     [Fact]
     public async Task PeerInStandby_ReportsTheRemedyAsTextAndAsAnAction()
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
         var cluster = Sample.Cluster(version: 2);
         api.Agent.Show(cluster with { Nodes = [cluster.Nodes[0], cluster.Nodes[1] with { Mode = NodeMode.Standby }] });
 
@@ -50,7 +50,7 @@ public sealed class VerdictTests(SharedApi shared)
     [Fact]
     public async Task AgentStops_HealthIsUnknownBecauseTheStateIsStale()
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
 
         await api.StopAgentAsync();
 
@@ -74,7 +74,7 @@ public sealed class VerdictTests(SharedApi shared)
     [Fact]
     public async Task MaintenanceWithAnEnd_TheAgentReceivesTheTime()
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
 
         await api.Client.PutAsync("/api/v1/maintenance",
             CommandTests.Json("""{"enabled":true,"until":"2026-12-20T18:00:00+01:00"}"""));
@@ -87,7 +87,7 @@ public sealed class VerdictTests(SharedApi shared)
     [InlineData(false)]
     public async Task Maintenance_BeginsAndEndsOverRest(bool enabled)
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
 
         using var response = await api.Client.PutAsync("/api/v1/maintenance",
             CommandTests.Json($$"""{"enabled":{{(enabled ? "true" : "false")}},"reason":"new disks"}"""));
@@ -105,7 +105,7 @@ public sealed class VerdictTests(SharedApi shared)
     [InlineData("""{"enabled":true,"reason":"a\u0007"}""", "/reason")]
     public async Task MalformedMaintenance_NeverReachesTheAgent(string body, string pointer)
     {
-        await using var api = await ApiApplication.StartAsync();
+        await using var api = await ApiApplication.BorrowAsync();
 
         var problem = await ApiApplication.ProblemAsync(await api.Client.PutAsync("/api/v1/maintenance",
             CommandTests.Json(body)), HttpStatusCode.BadRequest, "malformed-request");
