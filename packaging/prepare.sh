@@ -113,9 +113,10 @@ sources_of() {
     local project reference
     for project in "$@"; do
         printf '%s ' "$project"
-        sed -n 's/.*<ProjectReference Include="\([^"]*\)".*/\1/p' "$root/$project"/*.csproj | while read -r reference; do
-            sources_of "$(realpath --relative-to="$root" "$root/$project/$(dirname "$reference")")"
-        done
+        sed -n 's/.*<ProjectReference Include="\([^"]*\)".*/\1/p' "$root/$project"/*.csproj |
+            while read -r reference; do
+                sources_of "$(realpath --relative-to="$root" "$root/$project/$(dirname "$reference")")"
+            done
     done
 }
 

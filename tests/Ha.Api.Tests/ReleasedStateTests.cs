@@ -1,5 +1,10 @@
 using System.Net;
+using System.Text.Json.Nodes;
+using Ha.Api.Incidents;
+using Ha.Api.Storage;
+using Ha.Api.Tests.Statistics;
 using Ha.Api.Webhooks;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.Tests;
 
@@ -71,11 +76,66 @@ public sealed class ReleasedStateTests
         Assert.DoesNotContain(api.Logged, line => line.Contains("damaged", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task Of0ed38202_Accounts_Tokens_SingleSignOn_AlertSettings_AndTheirHistory_AreThere()
+    {
+        await using var api = await ApiApplication.StartAsync(
+            ["--Api:HistoryDays=36500"], withAgent: false, before: api => Restore(api, "0ed38202"));
+        using var signIn = await api.Anonymous.PostAsync(
+            "/auth/v1/password", CommandTests.Json("""{"name":"anna","password":"correct horse battery"}"""));
+        using var anna = api.NewClient((string?)JsonNode.Parse(await signIn.Content.ReadAsStringAsync())!["token"]);
+        using var fencing = api.NewClient("ha_AM9TcKADj91cmzp0M_WuH5u5nu0zwdj3lRXj2lHvu7w");
+
+        Assert.Equal(["anna administrator", "oscar operator"],
+            (await ItemsAsync("accounts")).Select(static user => $"{user!["name"]} {user["role"]}"));
+        Assert.NotNull(Assert.Single(await ItemsAsync("users"))!["expiresAt"]);
+        Assert.Equal(HttpStatusCode.OK, (await fencing.GetAsync("/api/v1/session")).StatusCode);
+        Assert.Equal("noc", (string?)(await JsonAsync("single-sign-on"))["settings"]!["groups"]![0]!["group"]);
+        var alerts = await JsonAsync("alert-settings");
+        Assert.Equal("mail.example.test", (string?)alerts["mail"]!["server"]!["host"]);
+        Assert.NotNull(alerts["deadMansSwitch"]!["url"]);
+        Assert.Equal(["chat", "pager"], (await ItemsAsync("webhooks")).Select(static one => $"{one!["name"]}").Order());
+        Assert.Equal(138, (await ItemsAsync("events?limit=500")).Count);
+        Assert.Equal(6, (await ItemsAsync("operations")).Count);
+        Assert.Equal(11, (await ItemsAsync("audit")).Count(static entry => (long)entry!["id"]! <= 11));
+        Assert.DoesNotContain(api.Logged, line => line.Contains("damaged", StringComparison.Ordinal));
+
+        async Task<JsonNode> JsonAsync(string path) => JsonNode.Parse(await anna.GetStringAsync($"/api/v1/{path}"))!;
+        async Task<JsonArray> ItemsAsync(string path) => (await JsonAsync(path))["items"]!.AsArray();
+    }
+
+    // These two expire by the clock, so they are read without the program.
+    [Fact]
+    public void Of0ed38202_StatisticsAndIncidents_AreThere()
+    {
+        using var node = new StatisticsNode("s1") { Now = 1798553340 };
+        var directory = Directory.CreateDirectory(Path.GetDirectoryName(node.Path)!).FullName;
+        foreach (var name in (string[])["statistics.db", "incidents.db"])
+            File.Copy(Path.Combine(StateOf("0ed38202"), name), Path.Combine(directory, name));
+        using var incidents = new SqliteFile<IncidentsContext>(
+            Path.Combine(directory, "incidents.db"), static options => new(options), node, NullLogger.Instance);
+        var range = StatisticsRange.All[0];
+
+        var owners = Assert.Single(node.Reader.Owners(range).Items).Periods;
+        var servers = node.Reader.Report(StatisticsSubject.Service("shop"), range).Series
+            .Single(static series => series.Metric == StatisticsMetric.Servers);
+        var archive = incidents.Use(static database => database.Load());
+
+        Assert.Equal(["s1", "s2"], node.Store.Origins().Order());
+        Assert.Equal((1798553230, 1798553340), (owners[0].From.ToUnixTimeSeconds(), owners[^1].To.ToUnixTimeSeconds()));
+        Assert.Equal(1, servers.Values.Max());
+        Assert.Equal([IncidentKind.Failure, IncidentKind.Switchover, IncidentKind.Drill, IncidentKind.Failure],
+            archive.Incidents.Values.OrderBy(static one => one.Id).Select(static one => one.Incident.Kind));
+        Assert.Equal(2, archive.Starts.Count);
+    }
+
+    private static string StateOf(string release) =>
+        Path.Combine(AppContext.BaseDirectory, $"releases/{release}/var/lib/ha-api/api");
+
     private static void Restore(ApiApplication api, string release)
     {
         Directory.CreateDirectory(api.StateFile(""));
-        foreach (var file in Directory.EnumerateFiles(
-            Path.Combine(AppContext.BaseDirectory, $"releases/{release}/var/lib/ha-api/api")))
+        foreach (var file in Directory.EnumerateFiles(StateOf(release)))
         {
             var copy = api.StateFile(Path.GetFileName(file));
             File.Copy(file, copy);

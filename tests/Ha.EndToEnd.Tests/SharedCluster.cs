@@ -2,7 +2,7 @@ using Ha.Lab.Clusters;
 
 namespace Ha.EndToEnd.Tests;
 
-/// <summary>The cluster that one test of a class has restored, and that the next one uses instead of a new one.</summary>
+/// <summary>The cluster that one test of a class has restored, and that the next one uses.</summary>
 public sealed class SharedCluster : IDisposable
 {
     private ReferenceCluster? idle;

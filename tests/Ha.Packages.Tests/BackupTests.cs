@@ -27,12 +27,11 @@ public sealed class BackupTests : PackageScenario
 
     private string token = "";
 
-    private Server[] Both => [S1, S2];
-
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void OneArchive_RestoresTwoBlankHosts_WithServiceDashboardUsersReceiversAuditAndHistory()
     {
-        SetUpCluster();
+        BootCluster();
         token = S1.Host.Read("/etc/ha-appliance/api-token").Trim();
         AddTlsAndAPassword();
         Eventually(() => Both.All(server => Get(server, "cluster") is not null), () => Journal(S1));
@@ -177,11 +176,8 @@ public sealed class BackupTests : PackageScenario
 
     private static void Replace(Server server, byte[] archive)
     {
-        if (server.Host.IsRunning) server.Host.Die();
-        Directory.Delete(server.Host.Disk, recursive: true);
-        server.Boot();
-        server.Shell("systemctl enable --now --quiet haproxy; mkdir -p /var/backups");
-        server.Install();
+        BootBlank(server);
+        server.Run("mkdir", "-p", "/var/backups");
         File.WriteAllBytes(server.Host.PathOf(Archive), archive);
     }
 

@@ -15,7 +15,7 @@ public sealed class DashboardFencingTests(ITestOutputHelper output) : PackageSce
     [Fact]
     public async Task Administrator_AddsAndTestsDevices_FencesANode_AndConfirmsOneOffWhoseDeviceIsDead()
     {
-        SetUpCluster();
+        BootCluster();
         WaitForDashboards();
         using var bmc1 = BoardController.OnGateway(S1.Host, "192.168.1.212", S1.Boot);
         using var bmc2 = BoardController.OnGateway(S2.Host, "192.168.1.213", S2.Boot);

@@ -9,6 +9,7 @@ namespace Ha.Packages.Tests;
 public sealed class FirstStartTests(ITestOutputHelper output) : PackageScenario
 {
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void Installed_SetUp_Joined_TheyServe_ThroughUpgradeAndDeath_AndPurgeLeavesNothing()
     {
         BootBoth();

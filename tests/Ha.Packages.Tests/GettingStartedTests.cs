@@ -18,6 +18,7 @@ public sealed class GettingStartedTests(ITestOutputHelper output) : PackageScena
     private const string Dashboard = $"https://{Laboratory.VirtualAddress}:8080/";
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task FreshCluster_GetsAnHttpsSiteFromTheBrowser_AndKeepsASessionWhenTheActiveNodeFails()
     {
         using var servers = new WebServers(Lab);
@@ -44,7 +45,7 @@ public sealed class GettingStartedTests(ITestOutputHelper output) : PackageScena
             await AssertSessionAsync(visitor, server, through: S2);
             await page.GotoAsync(Dashboard);
             await Expect(page.GetByText("on s2", new() { Exact = true }).First).ToBeVisibleAsync();
-            await Expect(page.Locator(".owner-bar > .owner-1")).ToHaveCountAsync(1, new() { Timeout = 60_000 });
+            await page.Locator(".owner-bar[aria-label^='Latest owners: s2 ']").WaitForAsync();
             await SaveScreenshotAsync(page, "failover");
 
             // Beyond the page: the sandboxed units can read a managed certificate.

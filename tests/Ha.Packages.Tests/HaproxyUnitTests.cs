@@ -38,7 +38,7 @@ public sealed class HaproxyUnitTests(ITestOutputHelper output) : PackageScenario
     [Fact]
     public void AdministratorsCommands_ReachTheClustersHaproxy()
     {
-        SetUpCluster();
+        BootCluster();
         // From the source, because a minimal host may not unpack documentation.
         S1.Host.Write("/run/warm.json",
             File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "packaging", "examples", "warm.json")));

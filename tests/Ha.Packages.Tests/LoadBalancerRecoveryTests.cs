@@ -15,8 +15,6 @@ public sealed class LoadBalancerRecoveryTests(ITestOutputHelper output) : Packag
     private const string DnsFile = "/etc/dnsmasq.d/shop.conf";
     private const string DnsRecord = $"host-record={Name},192.168.1.100\n";
 
-    private Server[] Both => [S1, S2];
-
     [Fact]
     public void FirstService_CutsNoConnection_AndEverythingReturnsAfterARestoreAndANodeReplacement()
     {
@@ -25,7 +23,7 @@ public sealed class LoadBalancerRecoveryTests(ITestOutputHelper output) : Packag
         var (first, second) = (new LoadBalancerClient(Lab.S1), new LoadBalancerClient(Lab.S2));
         try
         {
-            SetUpCluster();
+            BootCluster();
             first.WaitUntilCurrent();
             AssertFirstServiceCutsNothing();
             AddFilesAndAnHttpsService(authority);
@@ -100,7 +98,7 @@ public sealed class LoadBalancerRecoveryTests(ITestOutputHelper output) : Packag
         foreach (var server in Both) server.Host.Die();
         Parallel.ForEach(Both, server =>
         {
-            Reinstall(server);
+            BootBlank(server);
             File.WriteAllBytes(server.Host.PathOf(Archive), archive);
         });
         Parallel.ForEach(Both, server => Run(server, $"ha-agent restore {Archive}"));
@@ -109,19 +107,11 @@ public sealed class LoadBalancerRecoveryTests(ITestOutputHelper output) : Packag
     private void ReplaceS2()
     {
         S2.Host.Die();
-        Reinstall(S2);
+        BootBlank(S2);
         Eventually(() => S1.Snapshot()?.Nodes[1].State == NodeState.Dead, S1.StatusText);
         Run(S1, $"ha-agent node replace s2 {S2.Host.Address}");
         using var invitation = S1.Start("ha-agent", "setup", "--invite");
         output.WriteLine(S2.Join(invitation));
-    }
-
-    private static void Reinstall(Server server)
-    {
-        Directory.Delete(server.Host.Disk, recursive: true);
-        server.Boot();
-        server.Run("systemctl", "enable", "--now", "--quiet", "haproxy");
-        server.Install();
     }
 
     private void AssertHasEverything(Server server, FileSet files)

@@ -4,22 +4,25 @@ using Ha.Lab.Probing;
 
 namespace Ha.Packages.Tests;
 
-/// <summary>A cluster of the released package db4ea691 and the package of this build.</summary>
+/// <summary>A cluster of a released package and the package of this build.</summary>
 public sealed class MixedVersionTests : PackageScenario
 {
     private const string Agent = "/usr/lib/ha-appliance/ha-agent";
 
     // s1 creates the cluster, coordinates it and serves first; s2 joins.
     [Theory]
-    [InlineData("s1")]
-    [InlineData("s2")]
-    public void EachVersionCommandsReplicatesAndTakesOver_AndTheUpgradeInterruptsNothing(string released)
+    [InlineData(Release.FirstPackaged, "s1")]
+    [InlineData(Release.FirstPackaged, "s2")]
+    [InlineData(Release.Previous, "s1")]
+    [InlineData(Release.Previous, "s2")]
+    public void EachVersionCommandsReplicatesAndTakesOver_AndTheUpgradeInterruptsNothing(
+        string commit, string released)
     {
         var (old, current) = released == "s1" ? (S1, S2) : (S2, S1);
         BootBoth();
-        Parallel.Invoke(() => Release.InstallPackageOn(old), () => current.Install());
+        Parallel.Invoke(() => Release.InstallPackageOn(old, commit), () => current.Install());
         Assert.NotEqual(current.Run("sha256sum", Agent), old.Run("sha256sum", Agent));
-        if (old == S1) SetUpAsTheReadmeSays();
+        if (old == S1 || commit == Release.Previous) SetUpAsTheReadmeSays();
         else InviteToReleasedCluster();
         WaitUntilServedBy(S1);
         WaitUntilBothAreOnline();

@@ -81,7 +81,7 @@ public sealed class OperationsManualTests : PackageScenario
         Assert.Equal(Recipe.Titles(manual).Order(StringComparer.Ordinal),
             recipes.Select(static recipe => recipe.Title).Order(StringComparer.Ordinal));
 
-        SetUpCluster();
+        BootCluster();
         token = S1.Run("cat", "/etc/ha-appliance/api-token").Trim();
         WaitUntilReady(Pair);
         var runner = new RecipeRunner((node, line) => Node(node).Start("bash", "-c", line),

@@ -16,7 +16,7 @@ public sealed class OutcomeTests : PackageScenario
     [Fact]
     public void CommandsAndHealth_FollowTheService()
     {
-        SetUpCluster();
+        BootCluster();
         token = S1.Run("cat", "/etc/ha-appliance/api-token").Trim();
         WaitUntilHealthy();
 

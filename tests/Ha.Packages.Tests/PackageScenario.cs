@@ -45,6 +45,8 @@ public abstract class PackageScenario : IDisposable
 
     protected Server S2 { get; }
 
+    protected Server[] Both => [S1, S2];
+
     public void Dispose()
     {
         Lab.Dispose();
@@ -62,22 +64,53 @@ public abstract class PackageScenario : IDisposable
         }
     }
 
-    /// <summary>Builds the cluster of the README, with Debian's haproxy.cfg and a website in it. s1 serves.</summary>
-    /// <returns>The output of the first server's setup.</returns>
-    protected string SetUpCluster()
+    /// <summary>Boots the cluster of the README, with Debian's haproxy.cfg and a website in it. s1 serves.</summary>
+    protected void BootCluster()
     {
-        Parallel.Invoke(S1.Boot, S2.Boot);
-        foreach (var server in (Server[])[S1, S2])
+        // In this order, s1 gets the address however slowly s2 boots.
+        foreach (var server in Both)
         {
-            server.Host.Write("/etc/haproxy/haproxy.cfg", server.Host.Read("/etc/haproxy/haproxy.cfg") + Website);
-            server.Run("systemctl", "enable", "--quiet", "haproxy");
-            server.Run("systemctl", "restart", "haproxy");
+            PreparedDisks.CopyClusterTo(server);
+            server.Boot();
         }
 
-        var output = FollowReadme();
+        foreach (var server in Both)
+            Eventually(() => server.Placement() == "haproxy-clone: s1 s2 | vip: s1", server.StatusText);
         WaitUntilServedBy(S1);
-        return output;
     }
+
+    /// <summary>Replaces s1 or s2 by a host that has Debian's HAProxy and the package, and nothing else.</summary>
+    protected static void BootBlank(Server server)
+    {
+        if (server.Host.IsRunning) server.Host.Die();
+        PreparedDisks.CopyInstalledTo(server);
+        server.Boot();
+    }
+
+    /// <summary>Builds the same cluster as <see cref="BootCluster"/> with the package of a release.</summary>
+    protected void SetUpRelease(string commit)
+    {
+        Parallel.ForEach(Both, server =>
+        {
+            server.Boot();
+            StartWebsite(server);
+            Release.InstallPackageOn(server, commit);
+        });
+        SetUpAsTheReadmeSays();
+        WaitUntilServedBy(S1);
+        WaitForDashboards();
+    }
+
+    /// <summary>Adds the website to Debian's haproxy.cfg, and lets HAProxy serve it from now on.</summary>
+    protected static void StartWebsite(Server server)
+    {
+        server.Host.Write("/etc/haproxy/haproxy.cfg", server.Host.Read("/etc/haproxy/haproxy.cfg") + Website);
+        server.Run("systemctl", "enable", "--quiet", "haproxy");
+        server.Run("systemctl", "restart", "haproxy");
+    }
+
+    protected static void WaitUntilReadyForFailover(Server server) => Eventually(() => server.Try("ha-agent", "status")
+        .Output.Contains($"{server.Host.Name} is ready for failover", StringComparison.Ordinal), server.StatusText);
 
     protected void WaitForDashboards()
     {

@@ -2,9 +2,15 @@ using Ha.Lab;
 
 namespace Ha.Packages.Tests;
 
-/// <summary>The released versions: 046c8d14, installed by hand as its manual says, and the package db4ea691.</summary>
+/// <summary>The released versions: 046c8d14, installed by hand as its manual says, and the packages.</summary>
 internal static class Release
 {
+    /// <summary>Version 0.1.0.</summary>
+    public const string FirstPackaged = "db4ea691";
+
+    /// <summary>Version 0.2.0. tests/suites.sh starts its build early.</summary>
+    public const string Previous = "0ed38202";
+
     /// <summary>The API token of 046c8d14 in tests/releases.</summary>
     public const string Token = "ha_dWYam0DsvjUh_9UkntRg6kyIg3__XROKm_-uC750mOk";
 
@@ -17,14 +23,13 @@ internal static class Release
         """;
 
     private const string Commit = "046c8d14";
-    private const string PackagedCommit = "db4ea691";
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(30);
 
-    /// <summary>Installs db4ea691 with apt.</summary>
-    public static void InstallPackageOn(Server server)
+    /// <summary>Installs the package of a release with apt.</summary>
+    public static void InstallPackageOn(Server server, string commit)
     {
-        Build(PackagedCommit);
-        server.Shell($"apt-get install -y /run/lab/released/{PackagedCommit}/ha-appliance_*.deb");
+        Build(commit);
+        server.Shell($"apt-get install -y /run/lab/released/{commit}/ha-appliance_*.deb");
     }
 
     /// <summary>Installs and starts 046c8d14 on a server that has its configuration. It needs .NET there.</summary>

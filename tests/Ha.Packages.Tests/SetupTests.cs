@@ -63,7 +63,7 @@ public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes
     public void ReleasedCluster_IsUnchangedByTheUpgrade_AndConvertedWithoutAFailedRequestOrAnError()
     {
         BootBoth();
-        Release.InstallPackageOn(S1);
+        Release.InstallPackageOn(S1, Release.FirstPackaged);
         S2.Install();
         SetUpAsTheReadmeSays();
         WaitUntilPlaced(S2, "192.168.1.100/24: s1");
@@ -105,7 +105,7 @@ public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes
     public void OtherService_RunsOnAllNodesWithAHealthCheck_AndAnOlderNodeMustUpgradeToJoin()
     {
         Parallel.Invoke(S1.Boot, S2.Boot);
-        Parallel.Invoke(() => S1.Install(), () => Release.InstallPackageOn(S2));
+        Parallel.Invoke(() => S1.Install(), () => Release.InstallPackageOn(S2, Release.FirstPackaged));
         foreach (var server in (Server[])[S1, S2])
         {
             server.Host.Write("/etc/nginx/nginx.conf", "pid /run/nginx.pid; events {} "

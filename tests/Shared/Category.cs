@@ -11,6 +11,9 @@ internal static class Category
     /// <summary>The gate runs it although its class or assembly is <see cref="Extended"/>.</summary>
     public const string Smoke = "Smoke";
 
+    /// <summary>CI runs it after the gate, although its class or assembly is <see cref="Extended"/>.</summary>
+    public const string Ci = "Ci";
+
     /// <summary>Prints timings: only <c>./bench.sh components</c> runs it.</summary>
     public const string Benchmark = "Benchmark";
 }

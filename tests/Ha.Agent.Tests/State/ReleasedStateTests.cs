@@ -1,10 +1,16 @@
+using Ha.Agent.Certificates;
 using Ha.Agent.Configuration;
+using Ha.Agent.Files;
 using Ha.Agent.Hosting;
+using Ha.Agent.Incidents;
 using Ha.Agent.Journal;
+using Ha.Agent.Rollouts;
 using Ha.Agent.State;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
+using static Ha.Core.Contracts.IncidentKind;
 
 namespace Ha.Agent.Tests.State;
 
@@ -70,6 +76,52 @@ public sealed class ReleasedStateTests : IDisposable
         Assert.Equal(("hello", "gateway", 5), (server.Backend, server.Server, server.Weight));
     }
 
+    [Fact]
+    public void LoadBalancer_IsRead_WithItsServicesAndHistory()
+    {
+        Restore("0ed38202");
+        var start = ConfigurationFiles.Read(State, Bootstrap, TimeProvider.System);
+
+        Assert.Equal(["1.0", "2.0", "3.0", "4.0"], start.History.Records.Select(one => one.Version.ToString()).Order());
+        Assert.StartsWith("bf48d3f793f7", start.Active!.Hash, StringComparison.Ordinal);
+        var services = ConfigurationReader.Read(File.ReadAllBytes(ConfigurationFiles.DocumentPath(State)),
+            new ClusterFacts(["s1", "s2"], TimeSpan.FromSeconds(2), TimeSpan.FromMilliseconds(200))).Document!.Services;
+        Assert.Equal(["shop", "closed"], services.Select(static service => service.Id));
+        var shop = services[0];
+        Assert.Equal(("shop", 2, 100), (shop.Certificates[0], shop.Servers[0].Weight, shop.RateLimit!.Limit));
+    }
+
+    [Fact]
+    public void ManagedFiles_AreRead_InEveryVersion_WithTheCertificateThatWasServed()
+    {
+        Restore("0ed38202");
+        var blobs = new BlobStore(Path.Join(State, StoreDisk.Blobs));
+        var store = new RevisionStore(new StoreDisk(State, blobs));
+
+        var head = store.ReadHead(Assert.Single(store.Names()))!;
+
+        Assert.Equal([6, 5, 4, 3, 2, 1], head.History.Select(static entry => entry.Summary.Version));
+        Assert.Equal(head.Manifest, store.ReadInstallation("haproxy").Manifest);
+        Assert.All(head.History.SelectMany(entry => store.ReadContent(entry.Manifest).Files),
+            file => Assert.Equal(file.Hash, BlobStore.HashOf(blobs.Read(file.Hash))));
+        var files = store.ReadContent(head.Manifest).Files.ToDictionary(static file => file.Path);
+        Assert.Equal(File.ReadAllBytes(node.File("etc/haproxy/haproxy.cfg")),
+            blobs.Read(files["/etc/haproxy/haproxy.cfg"].Hash));
+        var certificate = CertificateFacts.Parse(blobs.Read(files["/etc/haproxy/ha-appliance/certs/shop.pem"].Hash));
+        Assert.Equal(("shop.example.test", true), (Assert.Single(certificate.Names), certificate.IsSelfSigned));
+    }
+
+    [Fact]
+    public void Incidents_AreRead_WithTheirOutages()
+    {
+        Restore("0ed38202");
+        using var file = new IncidentFile(State, node.File("run"));
+
+        Assert.Equal(
+            [(Failure, 0), (Switchover, 1), (Drill, 2), (Failure, 3)],
+            file.Read()!.Value.Stored.State.Incidents.Select(static one => (one.Kind, one.Outages.Length)));
+    }
+
     [Theory]
     [InlineData("046c8d14", "e9f1b92e5a02")]
     [InlineData("db4ea691", "4edd8668a3fe")]
@@ -86,6 +138,7 @@ public sealed class ReleasedStateTests : IDisposable
     [Theory]
     [InlineData("046c8d14", 1797726554)]
     [InlineData("db4ea691", 1798279193)]
+    [InlineData("0ed38202", 1798553215)]
     public void Node_IsTheSame_InALaterGeneration(string release, uint generation)
     {
         Restore(release);
@@ -100,6 +153,7 @@ public sealed class ReleasedStateTests : IDisposable
     [Theory]
     [InlineData("046c8d14", 134, "haproxy stopped on s2 in 11 ms")]
     [InlineData("db4ea691", 82, "lb stopped on s2 in 11 ms")]
+    [InlineData("0ed38202", 138, "Monitor of haproxy on s2 succeeded.")]
     public void Journal_IsReadToItsEnd_AndGoesOnThere(string release, int count, string last)
     {
         Restore(release);

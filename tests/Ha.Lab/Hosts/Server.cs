@@ -43,10 +43,16 @@ public sealed class Server(LabNode node)
     /// <summary>An operator restarts the machine: systemd stops everything in its order, then it boots again.</summary>
     public void Reboot()
     {
-        Try("systemctl", "reboot");
+        ShutDown("reboot");
+        Boot();
+    }
+
+    /// <summary>systemd stops everything in its order, and the machine is switched off.</summary>
+    public void ShutDown(string command = "poweroff")
+    {
+        Try("systemctl", command);
         if (!systemd!.WaitForEnd(Limit)) throw new TimeoutException($"{node.Name} did not shut down");
         node.Die();
-        Boot();
     }
 
     /// <summary>Runs a program on it to its end; a non-zero exit is an error.</summary>

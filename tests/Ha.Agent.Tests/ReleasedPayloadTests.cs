@@ -1,0 +1,70 @@
+using System.Text;
+using System.Text.Json.Serialization.Metadata;
+using Ha.Agent.Backups;
+using Ha.Agent.Clients;
+using Ha.Agent.Control;
+using Ha.Agent.Incidents;
+using Ha.Agent.Journal;
+using Ha.Agent.LoadBalancer;
+using Ha.Agent.Rollouts;
+using Ha.Agent.Service;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
+using Ha.Tests;
+
+namespace Ha.Agent.Tests;
+
+public sealed class ReleasedPayloadTests() : ReleasedPayloads(TopicOwner.Agent)
+{
+    protected override IReadOnlyDictionary<PeerTopic, JsonTypeInfo> Types { get; } =
+        new Dictionary<PeerTopic, JsonTypeInfo>
+        {
+            [PeerTopics.MissedEvents] = MissedEventsJson.Default.MissedEventsMessage,
+            [PeerTopics.Drill] = HaJson.Default.DrillMessage,
+            [PeerTopics.ValidationResponse] = ValidationJson.Default.ValidationResponse,
+            [PeerTopics.Files] = RolloutJson.Default.Packet,
+            [PeerTopics.TablePeers] = LoadBalancerJson.Default.PeerAnnouncement,
+            [PeerTopics.ArchiveRequest] = BackupJson.Default.ChunkRequest,
+            [PeerTopics.ArchiveChunk] = BackupJson.Default.ChunkReply,
+            [PeerTopics.Incidents] = IncidentJson.Default.IncidentState,
+            [PeerTopics.ServicePorts] = ServiceJson.Default.ImmutableArrayServicePorts,
+            [PeerTopics.WildcardPorts] = ServiceJson.Default.ImmutableArrayWildcardPort,
+            [PeerTopics.ServiceProbes] = ServiceJson.Default.ProbeMessage,
+            [PeerTopics.GroupProbes] = HaJson.Default.ImmutableArrayClientLook,
+            [PeerTopics.EmptyBackends] = HaJson.Default.ImmutableArrayEmptyBackend,
+            [PeerTopics.DownServers] = ServiceJson.Default.ImmutableArrayDownServer,
+            [PeerTopics.ServiceFindings] = HaJson.Default.ImmutableArrayServiceFinding,
+            [PeerTopics.DuplicateAddresses] = HaJson.Default.ImmutableArrayDuplicateAddress,
+            [PeerTopics.AlertSenders] = HaJson.Default.ImmutableArrayAlertSender,
+        };
+
+    [Fact]
+    public void ReleasedConnectionUpdates_AreReadWithoutLoss() =>
+        Assert.All(Of(PeerTopics.Clients), static text => Assert.Equal(text, ConnectionUpdate.Read(text)?.ToText()));
+
+    [Fact]
+    public void ReleasedValidationRequests_AreValidConfigurations() =>
+        Assert.All(Of(PeerTopics.ValidationRequest), static text => Assert.NotNull(
+            ConfigurationReader.Read(Encoding.UTF8.GetBytes(text),
+                new ClusterFacts(["s1", "s2"], TimeSpan.FromSeconds(2), TimeSpan.FromMilliseconds(200))).Document));
+
+    [Fact]
+    public void ReleasedForeignClaim_IsEmpty() => Assert.All(Of(PeerTopics.ForeignClaim), Assert.Empty);
+
+    [Fact]
+    public void ReleasedProbeResults_AreAccepted() => Assert.All(Of(PeerTopics.ServiceProbes), static text =>
+    {
+        var sent = System.Text.Json.JsonSerializer.Deserialize(text, ServiceJson.Default.ProbeMessage)!.Probes;
+        if (sent.GetArrayLength() == 0) return;
+        var (exchange, from) = (new ProbeExchange(static () => default, static _ => true), sent[0].GetProperty("from"));
+
+        exchange.Receive(new SideMessageReceived(from.GetString()!, PeerTopics.ServiceProbes.Name, text), default);
+
+        Assert.Equal(sent.GetArrayLength(), exchange.All(ExampleCluster.Snapshot(), TimeSpan.Zero).Length);
+    });
+
+    // The message of the probes contains them as untyped JSON.
+    protected override IEnumerable<string> Shapes() => base.Shapes().Concat(
+        JsonShape.OfType(ServiceJson.Default.ImmutableArrayServiceProbe, $"{PeerTopics.ServiceProbes.Name} $.probes"));
+}

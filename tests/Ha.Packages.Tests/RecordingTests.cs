@@ -1,0 +1,165 @@
+using System.Text.Json.Nodes;
+using Ha.Core.Contracts;
+using Ha.Lab;
+using Ha.Lab.Clusters;
+using Ha.Lab.Hosts;
+using Ha.Lab.Probing;
+using Ha.Tests;
+using Xunit.Abstractions;
+
+namespace Ha.Packages.Tests;
+
+/// <summary>
+/// Uses every feature that stores or sends something. The files of s1 and the messages between the nodes go to
+/// artifacts/recording, which a release copies into tests/releases. With <c>HA_RECORD_RELEASE=COMMIT</c>, the package
+/// of that commit is installed instead of this build's.
+/// </summary>
+public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario
+{
+    private const string Api = """
+        api() { curl -sk --fail-with-body --oauth2-bearer "$(cat /etc/ha-appliance/api-token)" \
+            -X "$1" ${3:+--json "$3"} "https://127.0.0.1:8443/api/v1/$2"; echo; }
+        """;
+
+    [Fact]
+    public void EveryFeatureIsUsed_TheNodesSendEveryDeclaredTopicAndNoOther()
+    {
+        using var capture = SetUpAndCapture();
+        var folder = Path.Combine(Programs.RepositoryRoot, "artifacts", "recording");
+        try
+        {
+            AddUsersAndReceivers();
+            AddServices();
+            CauseIncidents();
+            // An API without state makes its peer send every record.
+            Run(S2, "systemctl stop ha-api; rm -r /var/lib/ha-api/api; systemctl start ha-api");
+            Eventually(() => Lacking(capture).Count == 0, () => "no content: " + string.Join(", ", Lacking(capture)));
+            DisableReceivers();
+        }
+        finally
+        {
+            Save(capture.Read(), folder);
+        }
+
+        Assert.Equal(PeerTopics.All.Select(static topic => topic.Name).Order(),
+            capture.Read().Select(static topic => topic.Key).Order());
+    }
+
+    private PeerMessageCapture SetUpAndCapture()
+    {
+        Parallel.ForEach(Both, static server =>
+        {
+            server.Boot();
+            if (Environment.GetEnvironmentVariable("HA_RECORD_RELEASE") is { Length: > 0 } commit)
+                Release.InstallPackageOn(server, commit);
+            else server.Install();
+        });
+        var capture = new PeerMessageCapture(Lab);
+        SetUpAsTheReadmeSays();
+        WaitForDashboards();
+        return capture;
+    }
+
+    private void AddUsersAndReceivers() => Run(S1, """
+        ha-api user add anna --role administrator --Api:RenewalSeconds=90 <<<'correct horse battery'
+        ha-api token --new --scope fencing --Api:RenewalSeconds=90
+        api POST accounts '{"name":"oscar","role":"operator","password":"a second password"}'
+        api POST users '{"name":"prometheus","rights":[],"expiresAt":"'$(date -Is -d +9years)'"}'
+        api PUT single-sign-on '{"issuer":"https://id.example.test","clientId":"ha","clientSecret":"of-the-client",
+            "groups":[{"group":"noc","role":"operator"}]}'
+        api PUT sign-outs/session1
+        api POST webhooks '{"name":"pager","url":"http://192.168.1.2/hook","secret":"secret-of-the-pager"}' >/run/pager
+        api POST webhooks '{"name":"chat","url":"http://192.168.1.2/chat","format":"slack"}' >/run/chat
+        api PUT alert-settings/mail-server '{"host":"mail.example.test","from":"ha@example.test"}'
+        api PUT alert-settings/dead-mans-switch '{"url":"http://192.168.1.2/alive"}'
+        api GET webhooks/status
+        """);
+
+    private void AddServices()
+    {
+        S1.Host.Write("/run/haproxy.cfg", S1.Host.Read("/etc/haproxy/haproxy.cfg") + Website);
+        Run(S1, """
+            ha-agent files add /etc/haproxy/haproxy.cfg --wait
+            ha-agent files put /etc/haproxy/haproxy.cfg /run/haproxy.cfg --reason website --wait
+            ha-agent certificate add shop --self-signed --domain shop.example.test --wait
+            ha-agent service add shop --listen 192.168.1.100:443 --host shop.example.test --certificate shop \
+                --server 192.168.1.2:80,weight=2 --persistence source --rate-limit 100/10s --wait
+            ha-agent config show >/run/cluster.json; ha-agent config check /run/cluster.json
+            ha-agent backup /run/backup.tar.gz
+            api GET haproxy/differences
+            """);
+    }
+
+    private void CauseIncidents()
+    {
+        var standby = ServedBy() == "s1" ? S2 : S1;
+        WaitUntilReadyForFailover(standby);
+        // Its outcome does not matter here.
+        output.WriteLine(standby.Try("ha-agent", "drill", "kill-haproxy", "--force").Output);
+        Run(S1, "ha-agent service add closed --listen 192.168.1.100:8001 --server 192.168.1.2:9 --wait");
+        using (var clients = new ConnectedClients(Lab, 2))
+        {
+            RepeatUntil(Lab.Client, ["curl", "-sm1", "http://192.168.1.100:8001/"],
+                static cluster => !cluster.EmptyBackends.IsEmpty);
+        }
+
+        Run(S1, "ha-agent service set closed --server 192.168.1.2:80 --wait");
+        Lab.Gateway.Run("ip", "address", "add", "192.168.1.100/32", "dev", "eth0");
+        RepeatUntil(Lab.Gateway, ["arping", "-qUc1", "-I", "eth0", "192.168.1.100"],
+            static cluster => !cluster.Duplicates.IsEmpty);
+        Lab.Gateway.Run("ip", "address", "del", "192.168.1.100/32", "dev", "eth0");
+        Eventually(() => S1.Snapshot()!.Duplicates.IsEmpty, S1.StatusText);
+        S2.Host.Die();
+        Eventually(() => S1.Snapshot()!.Nodes[1].State == NodeState.Dead, S1.StatusText);
+        WaitUntilServedBy(S1);
+        S2.Boot();
+        WaitForDashboards();
+    }
+
+    private void RepeatUntil(LabHost host, string[] command, Func<ClusterSnapshot, bool> isNoticed) => Eventually(() =>
+    {
+        host.Try(command);
+        return isNoticed(S1.Snapshot()!);
+    }, S1.StatusText);
+
+    // Tests open the recorded state outside the lab, where it must send nothing.
+    private void DisableReceivers() => Run(S1, """
+        disable() { api PUT "webhooks/$(grep -o 'wh-[0-9a-f]*' /run/$1)" '{"name":"'$1'","enabled":false,'"$2}"; }
+        disable pager '"url":"http://192.168.1.2/hook"'
+        disable chat '"url":"http://192.168.1.2/chat","format":"slack"'
+        """);
+
+    private static List<string> Lacking(PeerMessageCapture capture)
+    {
+        var texts = capture.Read();
+        return [.. PeerTopics.All.Where(topic => !texts[topic.Name].Any(text => HasContent(topic, text)))
+            .Select(static topic => topic.Name)];
+    }
+
+    private static bool HasContent(PeerTopic topic, string text) => text != "[]"
+        && (!topic.Payload.StartsWith("SyncMessage", StringComparison.Ordinal)
+            || JsonNode.Parse(text)!["part"]?["records"] is JsonArray { Count: > 0 });
+
+    private void Save(ILookup<string, string> texts, string folder)
+    {
+        if (Directory.Exists(folder)) Directory.Delete(folder, recursive: true);
+        Directory.CreateDirectory($"{folder}/peer-topics");
+        foreach (var topic in texts) File.WriteAllLines($"{folder}/peer-topics/{topic.Key}.txt", Samples(topic));
+        S1.Shell("systemctl stop ha-api ha-web; cd /; tar -cf /run/state.tar --ignore-failed-read "
+            + "etc/ha.d etc/ha-appliance etc/haproxy/ha-appliance etc/haproxy/haproxy.cfg var/lib/ha-* || [ $? = 1 ]");
+        Command.Run(["tar", "-xf", S1.Host.PathOf("/run/state.tar"), "--no-same-owner", "-C", folder]);
+    }
+
+    // The shortest messages that together have every field that was seen, one a line.
+    private static IEnumerable<string> Samples(IGrouping<string, string> topic)
+    {
+        var isJson = PeerTopics.Find(topic.Key)?.Payload != "text";
+        HashSet<string> seen = [];
+        return topic.OrderBy(static text => text.Length).Where(text =>
+                (isJson ? JsonShape.OfSample(JsonNode.Parse(text), "$") : [text.Split(' ')[0]]).Count(seen.Add) > 0)
+            .Select(static text => text.ReplaceLineEndings(" "));
+    }
+
+    private void Run(Server server, string lines) =>
+        output.WriteLine(server.Shell($"set -eo pipefail\n{Api}\nset -v\n{lines}"));
+}
