@@ -2,6 +2,8 @@
 # Builds the code and runs the tests (docs/testing.md). The last line is 'N passed, N failed'.
 #   ./test.sh                      the gate: every feature once, within 15 minutes
 #   ./test.sh unit                 the tests of Ha.Core: about a minute after a build; needs no root
+#   ./test.sh ci                   what CI runs: the gate, and the main tasks on the installed package
+#   ./test.sh release              everything that CI does not run, with new seeds; it takes hours
 #   ./test.sh full                 every test that needs no virtual machine, the package included
 #   ./test.sh full --skip-gate     the same, without the tests that the gate runs
 #   ./test.sh SUITE...             whole suites: core, policy, simulation, api, web, agent, end-to-end (these seven
@@ -76,6 +78,8 @@ esac
 case "$*" in
 "") tier=gate suites=("${usual_suites[@]}") ;;
 unit) tier=gate suites=(core) ;;
+ci) tier=ci suites=("${usual_suites[@]}" packages) ;;
+release) tier=release suites=("${usual_suites[@]}" packages machines) ;;
 full) tier=whole suites=("${usual_suites[@]}" packages) ;;
 "full --skip-gate") tier=rest suites=("${usual_suites[@]}" packages) ;;
 *)

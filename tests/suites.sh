@@ -1,5 +1,7 @@
-# Prepares, runs and reports the suites in $suites. $tier selects their tests: gate, rest or whole. Sourced by test.sh.
+# Prepares, runs and reports the suites in $suites. $tier selects their tests; see $filters. Sourced by test.sh.
 # shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck source=tests/cpu-time.sh
+. tests/cpu-time.sh
 
 declare -A projects=([core]=Ha.Core.Tests [policy]=Ha.Policy.Tests [simulation]=Ha.Simulation.Tests [api]=Ha.Api.Tests
     [web]=Ha.Web.Tests [agent]=Ha.Agent.Tests [end-to-end]=Ha.EndToEnd.Tests [packages]=Ha.Packages.Tests
@@ -8,13 +10,17 @@ usual_suites=(core policy simulation api web agent end-to-end)
 # These only compute, so they run at idle priority beside the others, which mostly wait.
 computing_suites=(core policy simulation)
 
-# The categories are explained in tests/Shared/Category.cs. The rest repeats the property tests with more input.
+# The categories are explained in tests/Shared/Category.cs. 'rest' complements the gate, and 'release' complements CI.
+# Both repeat the property tests with more input.
 declare -A filters=([gate]='(Category!=Extended&Category!=Benchmark)|Category=Smoke'
+    [ci]='(Category!=Extended&Category!=Benchmark)|Category=Smoke|Category=Ci'
     [rest]='(Category=Extended&Category!=Smoke&Category!=Benchmark)|Category=Property'
+    [release]='(Category=Extended&Category!=Smoke&Category!=Ci&Category!=Benchmark)|Category=Property'
     [whole]='Category!=Benchmark')
+previous_release=0ed38202
 # A suite that hangs fails after this time.
 declare -A limits=([core]=45m [policy]=45m [simulation]=60m [api]=15m [web]=30m [agent]=25m [end-to-end]=30m
-    [packages]=40m [machines]=120m)
+    [packages]=60m [machines]=120m)
 
 results=$root/artifacts/test-results
 native_compiler=
@@ -28,6 +34,11 @@ selected() {
         if [[ " ${suites[*]} " == *" $suite "* ]]; then return; fi
     done
     return 1
+}
+
+# Whether the tests with many seeds, or much input, are part of this run.
+is_long() {
+    [ "$tier" != gate ] && [ "$tier" != ci ]
 }
 
 install_tools() {
@@ -61,18 +72,21 @@ install_tools() {
 build_and_install() {
     local target=HaAppliance.sln installer code=0
     if [ ${#suites[@]} -eq 1 ] && selected core policy simulation api web; then target=tests/${projects[${suites[0]}]}; fi
-    install_tools &
+    charged_to tools install_tools &
     installer=$!
-    step_log=$results/build.log step "building with analyzers" compile build "$target" -c Release || code=$?
+    step_log=$results/build.log step "building with analyzers" \
+        charged_to build compile build "$target" -c Release || code=$?
     wait "$installer" || code=$?
-    if [ "$code" -eq 0 ] && [ "$target" = HaAppliance.sln ]; then publish_programs --no-build || code=$?; fi
+    if [ "$code" -eq 0 ] && [ "$target" = HaAppliance.sln ]; then
+        charged_to build publish_programs --no-build || code=$?
+    fi
     return "$code"
 }
 
 # The native compiler uses little more than one processor, so it runs beside the suites that do not need the agent.
 start_native_agent() {
     selected agent end-to-end machines packages || return 0
-    publish_native ha-agent >/dev/null &
+    charged_to native publish_native ha-agent >/dev/null &
     native_compiler=$!
     export HA_LAB_NATIVE=ha-agent
 }
@@ -86,23 +100,25 @@ prepare() {
         native_compiler=
     fi
     if [ "$1" = packages ]; then
-        PACKAGE_COMPRESSION=none step "building the packages" ./package.sh
+        PACKAGE_COMPRESSION=none step "building the packages" charged_to native ./package.sh
     elif [ "$1" = end-to-end ] && [ "$tier" != gate ]; then
-        publish_native ha-api ha-web && HA_LAB_NATIVE="ha-agent ha-api ha-web"
+        charged_to native publish_native ha-api ha-web && HA_LAB_NATIVE="ha-agent ha-api ha-web"
     fi
 }
 
 # run SUITE [WRAPPER...] : leaves its output, its results, and its exit code and duration in $results.
 run() {
-    local suite=$1 began=$SECONDS code=0 project=${projects[$1]} profiled=0
+    local suite=$1 began=$SECONDS code=0 project=${projects[$1]} profiled=0 filter=${filters[$tier]}
+    # Neither the gate nor CI runs any of these.
+    if [ "$suite" = machines ]; then filter=${filters[whole]}; fi
     # Profile-guided compilation pays only after some hundred seeds.
-    if [ "$suite" = simulation ] && [ "$tier" != gate ]; then profiled=1; fi
+    if [ "$suite" = simulation ] && is_long; then profiled=1; fi
     # Test processes call new methods all the time. By default that postpones the optimization of hot ones for ever.
     # They also compile so much that write protection of the compiled code costs seconds.
     DOTNET_TieredPGO=$profiled DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=0x200 \
-        DOTNET_EnableWriteXorExecute=0 "${@:2}" timeout --kill-after=30s "${limits[$suite]}" \
+        DOTNET_EnableWriteXorExecute=0 charged_to "$suite" "${@:2}" timeout --kill-after=30s "${limits[$suite]}" \
         dotnet test "artifacts/bin/$project/release/$project.dll" --nologo \
-        --filter "${filters[$tier]}" --results-directory "$results" --logger "trx;LogFileName=$suite.trx" \
+        --filter "$filter" --results-directory "$results" --logger "trx;LogFileName=$suite.trx" \
         --logger "console;verbosity=minimal" >"$results/$suite.log" 2>&1 || code=$?
     echo "$code $((SECONDS - began))" >"$results/$suite.end"
 }
@@ -132,6 +148,19 @@ failures() {
 }
 
 summary=()
+# summarize NAME SECONDS [TEXT] : adds a line with the duration and the CPU time of a step to the summary.
+summarize() {
+    summary+=("$(printf '%-11s %5s s  CPU %5s s  %s' "$1" "$2" "$(cpu_seconds "$1")" "${3:-}")")
+}
+
+# add_result NAME SECONDS PASSED FAILED
+add_result() {
+    passed=$((passed + $3))
+    failed=$((failed + $4))
+    summarize "$1" "$2" "$(printf '%5d tests passed, failures: %d' "$3" "$4")"
+    echo "[$(elapsed)] ${summary[-1]}"
+}
+
 # report SUITE : prints its result and adds it to the totals.
 report() {
     local suite=$1 code=1 seconds=0 ok total bad
@@ -141,13 +170,9 @@ report() {
     # A skipped test counts as failed; so does a suite that broke off after its last test, or that ran none.
     bad=$((${total:-0} - ${ok:=0}))
     if [ "$bad" -eq 0 ] && [ "$code" -ne 0 ]; then bad=1; fi
-    # Only the API suite may have all of its tests in the gate.
-    if [ "$bad" -eq 0 ] && [ "$ok" -eq 0 ] && [ "$tier $suite" != "rest api" ]; then bad=1; fi
+    if [ "$bad" -eq 0 ] && [ "$ok" -eq 0 ]; then bad=1; fi
     if [ "$bad" -ne 0 ] && [ -f "$results/$suite.log" ]; then cat "$results/$suite.log"; fi
-    passed=$((passed + ok))
-    failed=$((failed + bad))
-    summary+=("$(printf '%-11s %5d s  %5d tests passed, failures: %d' "$suite" "$seconds" "$ok" "$bad")")
-    echo "[$(elapsed)] ${summary[-1]}"
+    add_result "$suite" "$seconds" "$ok" "$bad"
     if [ -n "$total" ]; then slowest "$suite"; fi
 }
 
@@ -155,11 +180,22 @@ report() {
 run_background() {
     chrt --idle --pid 0 "$BASHPID" || true
     # First, because the package suite waits for them; it reports a failure of this build itself.
-    if selected packages; then tests/releases/install.sh || true; fi
+    if [ "$tier" = ci ]; then charged_to releases tests/releases/install.sh "$previous_release" || true
+    elif selected packages; then charged_to releases tests/releases/install.sh || true; fi
     # The idle priority counts only within a session (autogroup), so the session needs a low priority too.
     for suite in "$@"; do
         run "$suite" setsid --wait sh -c 'echo 15 2>/dev/null >/proc/self/autogroup; exec "$@"' sh
     done
+}
+
+# run_seeded NAME ARGUMENT... : runs './test.sh NAME ARGUMENT...' as one test, and prints how to repeat it.
+run_seeded() {
+    local began=$SECONDS bad=0
+    echo "[$(elapsed)] running ./test.sh $*"
+    charged_to "$1" ./test.sh "$@" >"$results/$1.log" 2>&1 || bad=1
+    if [ "$bad" -ne 0 ]; then tail -n 100 "$results/$1.log"; fi
+    add_result "$1" $((SECONDS - began)) $((1 - bad)) "$bad"
+    summary[-1]+="  ./test.sh $*"
 }
 
 # end_tree PID : ends a process of this script, and all below it.
@@ -174,15 +210,16 @@ run_suites() {
     local suite background=() foreground=() worker=
     need_dotnet
     if selected agent end-to-end packages machines; then need_root; fi
-    if [ "$tier" != gate ]; then export HA_PROPERTY_TIMES=${HA_PROPERTY_TIMES:-30}; fi
+    if is_long; then export HA_PROPERTY_TIMES=${HA_PROPERTY_TIMES:-30}; fi
     rm -rf "$results"
     mkdir -p "$results"
-    trap 'for job in $(jobs -p); do end_tree "$job"; done' EXIT
+    trap 'for job in $(jobs -p); do end_tree "$job"; done; remove_cpu_groups' EXIT
     if ! build_and_install; then
         echo "0 passed, 1 failed"
         exit 1
     fi
-    summary+=("$(printf '%-11s %5d s' build "$SECONDS")")
+    summarize build "$SECONDS"
+    summarize tools - "installed beside the build"
     start_native_agent
 
     for suite in "${suites[@]}"; do
@@ -196,11 +233,6 @@ run_suites() {
         worker=$!
     fi
     for suite in "${foreground[@]}"; do
-        if [ -n "${HA_START_WITHIN:-}" ] && [ "$SECONDS" -ge "$HA_START_WITHIN" ]; then
-            summary+=("NOT RUN: $suite could not start within the time limit; run './test.sh $suite'")
-            echo "[$(elapsed)] ${summary[-1]}"
-            continue
-        fi
         if prepare "$suite"; then
             echo "[$(elapsed)] running $suite"
             run "$suite"
@@ -209,12 +241,20 @@ run_suites() {
     done
     if [ -n "$worker" ]; then wait "$worker" || true; fi
     for suite in "${background[@]}"; do report "$suite"; done
+    if [ -n "${HA_LAB_NATIVE:-}" ]; then summarize native - "the programs and packages, compiled ahead of time"; fi
+    if selected packages; then summarize releases - "earlier releases, unless they were cached"; fi
+    if [ "$tier" = release ]; then
+        run_seeded faults --seed $((SRANDOM % 1000000 + 1))
+        run_seeded seeds 5000 --from $((SRANDOM % 1000000000 + 1))
+    fi
 
     echo
+    # Advisories of the package registry, or the fact that it did not answer, break no build, but should be read.
+    grep -ohE 'warning NU190[0-9]: .*' "$results/build.log" | sed 's/ \[[^][]*\]$//' | sort -u | head -n 40 || true
     # Repeated here, because a build server may keep only the end of the output.
     for suite in "${suites[@]}"; do failures "$suite"; done | sed -n 1,50p
     printf '%s\n' "${summary[@]}"
-    printf '%-11s %5d s  details: %s\n' total "$SECONDS" "${results#"$root"/}"
+    printf '%-11s %5d s  CPU %5s s  details: %s\n' total "$SECONDS" "$(cpu_seconds)" "${results#"$root"/}"
     echo "$passed passed, $failed failed"
     [ "$failed" -eq 0 ]
 }
