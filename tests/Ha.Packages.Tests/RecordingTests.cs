@@ -155,9 +155,12 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario
     {
         var isJson = PeerTopics.Find(topic.Key)?.Payload != "text";
         HashSet<string> seen = [];
-        return topic.OrderBy(static text => text.Length).Where(text =>
-                (isJson ? JsonShape.OfSample(JsonNode.Parse(text), "$") : [text.Split(' ')[0]]).Count(seen.Add) > 0)
-            .Select(static text => text.ReplaceLineEndings(" "));
+        foreach (var text in topic.OrderBy(static text => text.Length))
+        {
+            var known = seen.Count;
+            seen.UnionWith(isJson ? JsonShape.OfSample(JsonNode.Parse(text), "$") : [text.Split(' ')[0]]);
+            if (seen.Count > known) yield return text.ReplaceLineEndings(" ");
+        }
     }
 
     private void Run(Server server, string lines) =>
