@@ -8,6 +8,9 @@ public static class OwnerBar
     /// <summary>The minimum width in percent, which keeps a short period visible.</summary>
     private const double MinWidth = 0.8;
 
+    /// <summary>The snapshot corrects only the newest samples. Older ones may show what its node has missed.</summary>
+    private static readonly TimeSpan MaxSampleAge = TimeSpan.FromMinutes(1);
+
     /// <summary>The shortest range that contains all records of a young cluster; null if it needs this one.</summary>
     public static StatisticsRange? ShorterRange(OwnerHistory history) => StatisticsRange.All.FirstOrDefault(range =>
         range.Length >= history.To - Start(history) && range.Length * 2 < history.To - history.From);
@@ -36,7 +39,8 @@ public static class OwnerBar
         {
             // Samples of several owners are not attributed to one of them.
             if (group.ActiveOn.Length > 1 || group.Since >= end) return sampled;
-            var present = new OwnerPeriod(Later(history.From, group.Since), end, group.ActiveOn.FirstOrDefault());
+            var settled = sampled is [.., var newest] ? newest.To - MaxSampleAge : history.From;
+            var present = new OwnerPeriod(Later(settled, group.Since), end, group.ActiveOn.FirstOrDefault());
             List<OwnerPeriod> periods = [.. sampled.Where(period => period.From < present.From)];
             if (periods is not [.., var last] || (last.To < present.From && last.To < history.To))
                 return [.. periods, present];
