@@ -39,9 +39,10 @@ fi
 commit=${1:0:8}
 target=$releases/$commit
 mkdir -p "$releases" "$cache"
-# test.sh starts this build early; a test that needs the release waits here until it has ended.
+# test.sh starts this build early; a test that needs the release waits here until it has ended. The test may
+# see another cache, because its environment is cleared, so the clone has a lock too.
 if [ -z "${HA_RELEASE_LOCKED:-}" ]; then
-    HA_RELEASE_LOCKED=1 exec flock --close "$cache/$commit.lock" bash "$0" "$commit"
+    HA_RELEASE_LOCKED=1 exec flock --close "$target.lock" flock --close "$cache/$commit.lock" bash "$0" "$commit"
 fi
 [ ! -e "$target" ] || exit 0
 
