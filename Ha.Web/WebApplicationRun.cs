@@ -143,6 +143,7 @@ internal static class WebApplicationRun
         app.UseStatusCodePagesWithReExecute("/not-found", createScopeForStatusCodePages: true);
         app.UseMiddleware<ExpiredForm>();
         app.UseAuthentication();
+        app.UseMiddleware<PageLoader>();
         app.UseAuthorization();
         app.UseAntiforgery();
         app.MapStaticAssets();

@@ -211,7 +211,8 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
     private async Task PauseAsync(int round, CancellationToken stop)
     {
         var pause = FirstPause * Math.Pow(2, Math.Min(round - 1, 10));
-        await Task.Delay(pause < MaxPause ? pause : MaxPause, time, stop)
+        // Each retry with a revoked token counts against this host's limit of invalid tokens.
+        await Task.Delay(view.TokenRefused ? FeedPool.Linger : pause < MaxPause ? pause : MaxPause, time, stop)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 

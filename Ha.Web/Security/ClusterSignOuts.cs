@@ -41,7 +41,7 @@ internal sealed partial class ClusterSignOuts(ImmutableArray<ApiEndpoint> apis, 
         await ReportAsync(id, token);
     }
 
-    /// <summary>Ends a session here if it was signed out on another node.</summary>
+    /// <summary>Ends a session here if it was signed out on another node, or if every API rejects its token.</summary>
     public Task CheckAsync(ClaimsPrincipal user) => CheckAsync(Session.Token(user), [user]);
 
     /// <summary>Checks the session of an open page regularly, until <see cref="Close"/>.</summary>
@@ -67,17 +67,12 @@ internal sealed partial class ClusterSignOuts(ImmutableArray<ApiEndpoint> apis, 
         var responses = await QueryAllAsync(
             api => new ApiSession(token).FindSignOutsAsync(api, [.. users.Select(Session.Id)]),
             static response => response.Fault?.Kind != ApiFaultKind.Unreachable);
-        if (responses.Count == apis.Length
-            && responses.TrueForAll(static response => response.Fault?.Kind == ApiFaultKind.TokenRefused))
-        {
-            // The token is revoked, and each further query would count as a wrong token.
-            foreach (var page in openPages.Where(page => Session.Token(page.Value) == token)) Close(page.Key);
-        }
-
+        var isRevoked = responses.Count == apis.Length
+            && responses.TrueForAll(static response => response.Fault?.Kind == ApiFaultKind.TokenRefused);
         var ended = responses.SelectMany(static response => response.Value?.Items ?? []).ToHashSet();
         try
         {
-            foreach (var user in users.Where(user => ended.Contains(new SignOut(Session.Id(user)))))
+            foreach (var user in users.Where(user => isRevoked || ended.Contains(new SignOut(Session.Id(user)))))
                 Session.End(user, time.GetUtcNow());
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -8,10 +8,11 @@ internal static class RecordDownload
     private const string Path = "people/record";
     private const string ServedBy = "X-Served-By";
 
+    // A form, because a link cannot carry the session's key. No other site can forge that key.
     public static void MapRecordDownload(this WebApplication app) =>
-        app.MapGet($"/{Path}", SendAsync).RequireAuthorization();
+        app.MapPost($"/{Path}", SendAsync).RequireAuthorization();
 
-    public static string LinkTo(string api) => $"{Path}?api={Uri.EscapeDataString(api)}";
+    public static string ActionFor(string api) => $"{Path}?api={Uri.EscapeDataString(api)}";
 
     private static async Task<IResult> SendAsync(string api, HttpContext context, FeedPool feeds)
     {

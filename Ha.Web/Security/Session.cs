@@ -53,21 +53,28 @@ internal static class Session
         if (Ends(user) is { } ends) EndedSessions.Add(Id(user), ends, now);
     }
 
-    /// <summary>Checks on each request that the session has not ended.</summary>
+    /// <summary>Checks on each request that the session has not ended, and that the request has its key.</summary>
     public static async Task ValidateAsync(CookieValidatePrincipalContext cookie)
     {
-        var time = cookie.HttpContext.RequestServices.GetRequiredService<TimeProvider>();
+        var (context, user) = (cookie.HttpContext, cookie.Principal!);
+        var time = context.RequestServices.GetRequiredService<TimeProvider>();
+        var hasKey = await SessionKey.IsPresentedAsync(context.Request, user);
         // Pages only: files and the sign-in form show nothing of the cluster.
-        if (cookie.Principal is { } user && !HasEnded(user, time.GetUtcNow())
-            && cookie.HttpContext.GetEndpoint()?.Metadata.GetMetadata<IAuthorizeData>() is not null)
+        if (hasKey && !HasEnded(user, time.GetUtcNow())
+            && context.GetEndpoint()?.Metadata.GetMetadata<IAuthorizeData>() is not null)
         {
-            await cookie.HttpContext.RequestServices.GetRequiredService<ClusterSignOuts>().CheckAsync(user);
+            await context.RequestServices.GetRequiredService<ClusterSignOuts>().CheckAsync(user);
         }
 
-        if (cookie.Principal is not { } account || HasEnded(account, time.GetUtcNow()))
+        if (!SessionKey.Exists(user) || HasEnded(user, time.GetUtcNow()))
         {
             cookie.RejectPrincipal();
-            await cookie.HttpContext.SignOutAsync();
+            await context.SignOutAsync();
+        }
+        else if (!hasKey)
+        {
+            cookie.RejectPrincipal();
+            PageLoader.NoteMissingKey(context);
         }
     }
 

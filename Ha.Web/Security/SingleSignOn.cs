@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Authentication;
-
 namespace Ha.Web.Security;
 
 /// <summary>Why a single sign-on failed. The sign-in page gets only this, so a link cannot put text on it.</summary>
@@ -43,8 +41,8 @@ internal static class SingleSignOn
             return Failed(SingleSignOnFailure.Incomplete, null);
         var response = await client.SignInAsync<SignInResult>(context, "provider", grant);
         if (response.Value is not { } session) return Failed(FailureOf(response.Fault), returnUrl);
-        await context.SignInAsync(Session.Begin(session, time.GetUtcNow(), AccountClient.AddressOf(context)));
-        return Results.LocalRedirect(Session.LocalUrl(returnUrl));
+        var user = Session.Begin(session, time.GetUtcNow(), AccountClient.AddressOf(context));
+        return Results.LocalRedirect(await SessionKey.SignInAsync(context, user, returnUrl));
     }
 
     private static SingleSignOnFailure FailureOf(ApiFault? fault) => fault switch

@@ -46,6 +46,9 @@ public sealed class Browser : IAsyncLifetime
         if (await refusal.IsVisibleAsync()) Assert.Fail($"The sign-in failed: {await page.InnerTextAsync("body")}");
     }
 
+    public static Task<string> SessionKeyOfAsync(IPage page) =>
+        page.EvaluateAsync<string>("name => localStorage.getItem(name)", Security.SessionKey.Name);
+
     /// <summary>Ends what a test has opened: pages whose dashboard is gone go on looking for it.</summary>
     public async Task CloseAllAsync()
     {

@@ -13,7 +13,7 @@ internal sealed partial class FakeApi
     {
         app.Use(async (context, next) =>
         {
-            if (context.Request.Headers.Authorization != $"Bearer {token}")
+            if (context.Request.Headers.Authorization != $"Bearer {Token}")
             {
                 await Problem(401, "A valid token is needed", "Send the header Authorization.").ExecuteAsync(context);
                 return;

@@ -24,7 +24,6 @@ internal sealed partial class FakeApi : IAsyncDisposable
     public const string DefaultToken = "hunter2-hunter2-hunter2";
 
     private readonly WebApplication app;
-    private readonly string token;
     private readonly CancellationTokenSource stop = new();
     private readonly ConcurrentQueue<ReceivedCommand> commands = new();
     private volatile ClusterSnapshot snapshot;
@@ -36,7 +35,7 @@ internal sealed partial class FakeApi : IAsyncDisposable
     private FakeApi(WebApplication app, ClusterSnapshot snapshot, string token, X509Certificate2 certificate)
     {
         this.app = app;
-        this.token = token;
+        Token = token;
         this.certificate = certificate;
         this.snapshot = snapshot;
     }
@@ -61,6 +60,9 @@ internal sealed partial class FakeApi : IAsyncDisposable
     /// <summary>Null makes the request fail.</summary>
     public AlertSettingsOverview? AlertSettings { get; set; } = new(new(SettingSource.Default, null),
         new(SettingSource.Default, "https://192.168.1.202:8080"), new() { State = DeadMansSwitchState.Off });
+
+    /// <summary>The token that it accepts.</summary>
+    public string Token { get; set; }
 
     /// <summary>Who has a token of their own.</summary>
     public ImmutableArray<Person> People { get; set; } = [];

@@ -1,4 +1,5 @@
 using System.Net;
+using Ha.Web.Security;
 using Microsoft.Playwright;
 
 namespace Ha.Web.Tests;
@@ -15,24 +16,24 @@ public sealed class SessionTests(Browser browser, DashboardSite site) : Dashboar
         var other = await page.Context.NewPageAsync();
         await other.GotoAsync(Dashboard.Address.AbsoluteUri);
         await Assertions.Expect(other.GetByRole(AriaRole.Heading, new() { Name = "192.168.1.100" })).ToBeVisibleAsync();
-        var cookies = string.Join("; ", (await page.Context.CookiesAsync()).Select(one => $"{one.Name}={one.Value}"));
-        Assert.Equal(HttpStatusCode.OK, await OpenWithAsync(cookies));
+        var session = await CredentialsOfAsync(page);
+        Assert.Equal(HttpStatusCode.OK, await OpenWithAsync(session));
 
         await page.GetByRole(AriaRole.Button, new() { Name = "Sign out" }).ClickAsync();
 
         await Assertions.Expect(other.GetByLabel("API token")).ToBeVisibleAsync();
-        Assert.Equal(HttpStatusCode.Found, await OpenWithAsync(cookies));
+        Assert.Equal(HttpStatusCode.Found, await OpenWithAsync(session));
         await Dashboard.KillAsync();
         await Dashboard.StartAgainAsync();
-        Assert.Equal(HttpStatusCode.Found, await OpenWithAsync(cookies));
+        Assert.Equal(HttpStatusCode.Found, await OpenWithAsync(session));
     }
 
     [Fact]
     public async Task SignOut_EndsTheSessionOnAnotherNode_AlsoOnOneThatWasDown()
     {
-        var (page, cookies) = await SignInAsync();
+        var (page, session) = await SignInAsync();
         await using var other = await Dashboard.StartTwinAsync("127.0.0.2", withSameKeys: true);
-        Assert.Equal(HttpStatusCode.OK, await OpenWithAsync(cookies, other.Address));
+        Assert.Equal(HttpStatusCode.OK, await OpenWithAsync(session, other.Address));
         var (_, otherSession) = await SignInAsync();
         await other.KillAsync();
 
@@ -41,7 +42,7 @@ public sealed class SessionTests(Browser browser, DashboardSite site) : Dashboar
 
         // The other session continues. Its request also warms up the dashboard, which waits only briefly for an API.
         Assert.Equal(HttpStatusCode.OK, await OpenWithAsync(otherSession, other.Address));
-        Assert.Equal(HttpStatusCode.Found, await OpenWithAsync(cookies, other.Address));
+        Assert.Equal(HttpStatusCode.Found, await OpenWithAsync(session, other.Address));
     }
 
     [Fact]
@@ -55,7 +56,7 @@ public sealed class SessionTests(Browser browser, DashboardSite site) : Dashboar
             {
                 Name = cookie.Name, Value = cookie.Value, Url = other.Address.AbsoluteUri,
             }));
-        await open.GotoAsync(other.Address.AbsoluteUri);
+        await open.GotoAsync($"/#{SessionKey.Name}={await Browser.SessionKeyOfAsync(page)}");
         await Assertions.Expect(open.GetByRole(AriaRole.Heading, new() { Name = "192.168.1.100" })).ToBeVisibleAsync();
         First.AcceptsSignOuts = Second.AcceptsSignOuts = false;
 
@@ -68,6 +69,55 @@ public sealed class SessionTests(Browser browser, DashboardSite site) : Dashboar
 
         await Assertions.Expect(open.GetByLabel("API token")).ToBeVisibleAsync();
         Assert.Contains(Path.GetFileName(pending), Second.SignOuts);
+    }
+
+    [Fact]
+    public async Task CookieWithoutItsKey_OpensNoPageAndNoDownload()
+    {
+        var (page, session) = await SignInAsync();
+        var (_, other) = await SignInAsync();
+        var formToken = await page.Locator("[name=__RequestVerificationToken]").First.InputValueAsync();
+        using var backend = ClientWith(session.Cookies);
+
+        Assert.Equal(HttpStatusCode.Found, await OpenWithAsync(session with { Key = other.Key }));
+        Assert.Equal(await backend.GetStringAsync("/account"), await backend.GetStringAsync("/"));
+        Assert.DoesNotContain("192.168.1.100", await backend.GetStringAsync("/"), StringComparison.Ordinal);
+        foreach (var path in (string[])
+            [BackupDownload.Path, BackupDownload.BundlePath, RecordDownload.ActionFor("s1"), "account"])
+        {
+            using var form = new FormUrlEncodedContent([new("__RequestVerificationToken", formToken)]);
+            using var response = await backend.PostAsync(path, form);
+            Assert.StartsWith("/sign-in?", response.Headers.Location?.OriginalString, StringComparison.Ordinal);
+        }
+
+        Assert.Equal(HttpStatusCode.OK, await OpenWithAsync(session));
+    }
+
+    [Fact]
+    public async Task Key_LeavesTheAddressBar_SurvivesACraftedLink_AndIsNeededByTheBrowser()
+    {
+        var (page, session) = await SignInAsync();
+        Assert.Equal(Dashboard.Address.AbsoluteUri, page.Url);
+
+        await page.GotoAsync($"/account#{SessionKey.Name}={new string('0', session.Key.Length)}");
+        await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Account" })).ToBeVisibleAsync();
+        Assert.Equal(session.Key, await Browser.SessionKeyOfAsync(page));
+
+        await page.EvaluateAsync("localStorage.clear()");
+        await page.GotoAsync("/", new() { WaitUntil = WaitUntilState.Commit });
+        await Browser.SignInAsync(page, Token);
+        Assert.NotEqual(session.Key, await Browser.SessionKeyOfAsync(page));
+    }
+
+    [Fact]
+    public async Task TokenThatEveryApiRejects_EndsItsOpenPagesAndItsSession()
+    {
+        var (page, session) = await SignInAsync();
+
+        First.Token = Second.Token = "replaced-replaced-replaced";
+
+        await Assertions.Expect(page.GetByLabel("API token")).ToBeVisibleAsync();
+        Assert.Equal(HttpStatusCode.Found, await OpenWithAsync(session));
     }
 
     [Theory]
@@ -95,15 +145,18 @@ public sealed class SessionTests(Browser browser, DashboardSite site) : Dashboar
 
         using var response = await client.SendAsync(signIn);
 
-        Assert.Equal(leadsTo, response.Headers.Location?.OriginalString);
+        Assert.Equal(leadsTo, response.Headers.Location?.OriginalString.Split('#')[0]);
     }
 
-    private async Task<(IPage Page, string Cookies)> SignInAsync()
+    private async Task<(IPage Page, Credentials Session)> SignInAsync()
     {
         var page = await OpenAsync("/");
-        var cookies = await page.Context.CookiesAsync();
-        return (page, string.Join("; ", cookies.Select(cookie => $"{cookie.Name}={cookie.Value}")));
+        return (page, await CredentialsOfAsync(page));
     }
+
+    private static async Task<Credentials> CredentialsOfAsync(IPage page) => new(
+        string.Join("; ", (await page.Context.CookiesAsync()).Select(cookie => $"{cookie.Name}={cookie.Value}")),
+        await Browser.SessionKeyOfAsync(page));
 
     private static async Task SignOutAsync(IPage page)
     {
@@ -111,12 +164,19 @@ public sealed class SessionTests(Browser browser, DashboardSite site) : Dashboar
         await Assertions.Expect(page.GetByLabel("API token")).ToBeVisibleAsync();
     }
 
-    private async Task<HttpStatusCode> OpenWithAsync(string cookies, Uri? dashboard = null)
+    private async Task<HttpStatusCode> OpenWithAsync(Credentials session, Uri? dashboard = null)
     {
-        using var client = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false });
-        using var request = new HttpRequestMessage(HttpMethod.Get, dashboard ?? Dashboard.Address);
-        request.Headers.Add("Cookie", cookies);
-        using var response = await client.SendAsync(request);
+        using var client = ClientWith(session.Cookies);
+        client.DefaultRequestHeaders.Add(SessionKey.Name, session.Key);
+        using var response = await client.GetAsync(dashboard ?? Dashboard.Address);
         return response.StatusCode;
     }
+
+    private HttpClient ClientWith(string cookies) =>
+        new(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false })
+        {
+            BaseAddress = Dashboard.Address, DefaultRequestHeaders = { { "Cookie", cookies } },
+        };
+
+    private sealed record Credentials(string Cookies, string Key);
 }

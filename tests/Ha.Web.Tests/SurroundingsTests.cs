@@ -21,7 +21,7 @@ public sealed class SurroundingsTests(Browser browser, DashboardSite site) : Das
         using var signedIn = await SignInAsync(client, first.Headers.Location!.OriginalString);
 
         Assert.Equal(HttpStatusCode.Found, signedIn.StatusCode);
-        Assert.Equal("/", signedIn.Headers.Location?.OriginalString);
+        Assert.Equal("/", PageOf(signedIn));
         Assert.Contains("secure", signedIn.Headers.GetValues("Set-Cookie").Single(), StringComparison.Ordinal);
     }
 
@@ -36,7 +36,7 @@ public sealed class SurroundingsTests(Browser browser, DashboardSite site) : Das
 
         using var signedIn = await SignInAsync(client, $"/sign-in?ReturnUrl={Uri.EscapeDataString(wanted)}");
 
-        Assert.Equal((HttpStatusCode.Found, reached), (signedIn.StatusCode, signedIn.Headers.Location?.OriginalString));
+        Assert.Equal((HttpStatusCode.Found, reached), (signedIn.StatusCode, PageOf(signedIn)));
     }
 
     [Fact]
@@ -82,6 +82,9 @@ public sealed class SurroundingsTests(Browser browser, DashboardSite site) : Das
         alert.Stop();
         await serving;
     }
+
+    private static string? PageOf(HttpResponseMessage redirect) =>
+        redirect.Headers.Location?.OriginalString.Split('#')[0];
 
     // Follows no redirect: where it leads is what is asked.
     private HttpClient Client() =>

@@ -54,7 +54,7 @@ public sealed class UsersPageTests(Browser browser, DashboardSite site) : Dashbo
         await page.AssertAccessibleAsync("the record");
 
         var download = await page.RunAndWaitForDownloadAsync(() =>
-            page.GetByRole(AriaRole.Link, new() { Name = "Download CSV (s2)" }).ClickAsync());
+            page.GetByRole(AriaRole.Button, new() { Name = "Download CSV (s2)" }).ClickAsync());
         Assert.Equal("audit-s2.csv", download.SuggestedFilename);
         var table = await File.ReadAllTextAsync(await download.PathAsync());
         Assert.StartsWith("time,actor", table, StringComparison.Ordinal);
@@ -65,13 +65,16 @@ public sealed class UsersPageTests(Browser browser, DashboardSite site) : Dashbo
     {
         First.Audit = Second.Audit = [Entry(1, "Change a webhook", DateTimeOffset.UtcNow, 200)];
         var page = await OpenAsync("/people", ColorScheme.Dark);
-        var link = page.GetByRole(AriaRole.Link, new() { Name = "Download CSV (s2)" });
-        var address = await link.EvaluateAsync<string>("link => link.href");
+        var button = page.GetByRole(AriaRole.Button, new() { Name = "Download CSV (s2)" });
+        var address = await button.EvaluateAsync<string>("button => button.formAction");
         First.Caller = Second.Caller = new Caller("carla", [Right.Read]);
 
-        var response = await page.GotoAsync(address);
+        var response = await page.APIRequest.PostAsync(address, new()
+        {
+            Headers = [new(Security.SessionKey.Name, await Browser.SessionKeyOfAsync(page))],
+        });
 
-        Assert.Equal(StatusCodes.Status403Forbidden, response!.Status);
+        Assert.Equal(StatusCodes.Status403Forbidden, response.Status);
     }
 
     [Fact]

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using Ha.Web.Model;
 using Ha.Web.Security;
-using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Components;
 
 namespace Ha.Web.Components.Pages;
@@ -82,8 +81,8 @@ public sealed partial class Account
 
         if (await SendAsync<SignInResult>(HttpMethod.Put, "/password",
             new PasswordChange(Password ?? "", NewPassword ?? "")) is not { } session) return;
-        await Context.SignInAsync(Session.Begin(session, Time.GetUtcNow(), AccountClient.AddressOf(Context)));
-        Navigation.NavigateTo("/account?changed=password");
+        var user = Session.Begin(session, Time.GetUtcNow(), AccountClient.AddressOf(Context));
+        Navigation.NavigateTo(await SessionKey.SignInAsync(Context, user, "/account?changed=password"));
     }
 
     private async Task ChangeTotpAsync()

@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using Ha.Web.Security;
-using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Components;
 
 namespace Ha.Web.Components.Pages;
@@ -128,9 +127,6 @@ public sealed partial class SignIn
         }
     }
 
-    private async Task EnterAsync(ClaimsPrincipal user)
-    {
-        await Context.SignInAsync(user);
-        Navigation.NavigateTo(Session.LocalUrl(Next ?? ReturnUrl));
-    }
+    private async Task EnterAsync(ClaimsPrincipal user) =>
+        Navigation.NavigateTo(await SessionKey.SignInAsync(Context, user, Next ?? ReturnUrl));
 }

@@ -216,13 +216,23 @@
     }
   });
 
+  // The cookie counts only with the session's key. See Security/SessionKey.cs.
+  const keyName = "ha-session-key";
+  const sessionKey = () => ("signedIn" in root.dataset && localStorage.getItem(keyName)) || "";
+  document.addEventListener("formdata", ({ target, formData }) => {
+    if (target.getAttribute("method") === "post") {
+      formData.set(keyName, sessionKey());
+    }
+  });
+
   setInterval(countAge, 100);
 
   // Timeouts go in pairs: the server pings every 2 s (WebApplicationRun.CircuitPing).
   Blazor.start({
     circuit: {
       reconnectionHandler,
-      configureSignalR: builder => builder.withServerTimeout(6000).withKeepAliveInterval(2000),
+      configureSignalR: builder => builder.withUrl(`_blazor?${keyName}=${sessionKey()}`)
+        .withServerTimeout(6000).withKeepAliveInterval(2000),
     },
   });
 })();

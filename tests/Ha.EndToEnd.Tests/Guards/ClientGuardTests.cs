@@ -17,6 +17,7 @@ namespace Ha.EndToEnd.Tests.Guards;
 public sealed class ClientGuardTests(GuardedScene scene, ITestOutputHelper output) : IClassFixture<GuardedScene>
 {
     private const string Cluster = "/api/v1/cluster";
+    private const string SessionKey = "ha-session-key";
     private const string Ready = "/health/ready";
     private const string Perl = """
         use IO::Socket::UNIX;
@@ -137,12 +138,13 @@ public sealed class ClientGuardTests(GuardedScene scene, ITestOutputHelper outpu
         await other.Locator("button:enabled", new() { HasText = "standby …" }).First.WaitForAsync();
         var cookies = string.Join("; ",
             (await page.Context.CookiesAsync()).Select(static one => $"{one.Name}={one.Value}"));
-        Assert.Equal(HttpStatusCode.OK, await OpenAsync(cookies));
+        var key = await page.EvaluateAsync<string>("name => localStorage.getItem(name)", SessionKey);
+        Assert.Equal(HttpStatusCode.OK, await OpenAsync(cookies, key));
 
         await page.GetByRole(AriaRole.Button, new() { Name = "Sign out" }).ClickAsync();
 
         await Assertions.Expect(other.GetByLabel("API token")).ToBeVisibleAsync();
-        Assert.Equal(HttpStatusCode.Found, await OpenAsync(cookies));
+        Assert.Equal(HttpStatusCode.Found, await OpenAsync(cookies, key));
         await page.Context.CloseAsync();
     });
 
@@ -246,10 +248,11 @@ public sealed class ClientGuardTests(GuardedScene scene, ITestOutputHelper outpu
         return socket;
     }
 
-    private async Task<HttpStatusCode> OpenAsync(string cookies)
+    private async Task<HttpStatusCode> OpenAsync(string cookies, string key)
     {
         using var browser = scene.Lab.Client.ToDashboard(scene.S1);
         browser.DefaultRequestHeaders.Add("Cookie", cookies);
+        browser.DefaultRequestHeaders.Add(SessionKey, key);
         return await LoadAsync(browser, "/");
     }
 
