@@ -111,6 +111,8 @@ internal sealed class ProviderClient(TimeProvider clock) : IDisposable
             new HttpDocumentRetriever(http) { RequireHttps = !new Uri(issuer).IsLoopback }, cancel);
         if (metadata.Issuer?.TrimEnd('/') != issuer)
             throw new ProviderException($"The provider's issuer is '{metadata.Issuer}'.", isUnavailable: true);
+        if (metadata.SigningKeys.Count == 0)
+            throw new ProviderException("The provider publishes no signing key. Give it one.", isUnavailable: true);
         return IsSecure(metadata.AuthorizationEndpoint, issuer) && IsSecure(metadata.TokenEndpoint, issuer)
             && IsSecure(metadata.JwksUri, issuer) ? metadata
             : throw new ProviderException("The provider's endpoints do not use HTTPS.", isUnavailable: true);

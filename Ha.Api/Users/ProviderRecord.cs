@@ -47,6 +47,10 @@ internal sealed record ProviderRecord : IMergeable<ProviderRecord>
             .Distinct().Order(),
     ];
 
+    /// <summary>Whether a group was removed and mapped again after a stamp, which ends its earlier sessions.</summary>
+    public bool WasRestoredAfter(string group, long stamp) =>
+        RoleOf(group).Enabled is { Revoked.IsEmpty: false } mapping && mapping.GrantedAt > stamp;
+
     public ProviderRecord With(SingleSignOnSettings settings, bool fencing, string node, long now)
     {
         var stamp = ChangeStamp.After(ChangedAt, now);

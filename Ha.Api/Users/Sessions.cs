@@ -48,7 +48,7 @@ internal sealed class Sessions(
     /// <summary>The user of a session; null if this node does not accept it.</summary>
     public TokenHolder? HolderOf(string token)
     {
-        if (OwnerOf(token) is not var (id, _)) return null;
+        if (OwnerOf(token) is not var (id, stamp)) return null;
         if (accounts.Find(id) is { } account)
         {
             return account.Access.IsEnabled && Verify(token, account.SessionKey) is { NeedsCode: false }
@@ -57,7 +57,8 @@ internal sealed class Sessions(
 
         return providers.Find(id) is { } provider
             && Verify(token, provider.SessionKey) is { Name: { } name, Groups: { } groups }
-            && provider.RightsOf(group => groups.Contains(Fingerprints.Of(group))) is { IsEmpty: false } rights
+            && provider.RightsOf(group => groups.Contains(Fingerprints.Of(group))
+                && !provider.WasRestoredAfter(group, stamp)) is { IsEmpty: false } rights
             ? new(name, rights) : null;
     }
 

@@ -28,11 +28,14 @@ internal sealed class MockProvider : IAsyncDisposable
         }));
         var point = key.ExportParameters(includePrivateParameters: false).Q;
         var (x, y) = (Base64UrlEncoder.Encode(point.X), Base64UrlEncoder.Encode(point.Y));
-        app.MapGet("/keys", () => Results.Json(new { keys = new[] { new { kty = "EC", crv = "P-256", x, y } } }));
+        object[] keys = [new { kty = "EC", crv = "P-256", x, y }];
+        app.MapGet("/keys", () => Results.Json(new { keys = PublishesKey ? keys : [] }));
         app.MapPost("/token", () => Results.Json(new { id_token = idToken }));
     }
 
     public string Issuer => app.Urls.First();
+
+    public bool PublishesKey { get; set; } = true;
 
     public static async Task<MockProvider> StartAsync()
     {

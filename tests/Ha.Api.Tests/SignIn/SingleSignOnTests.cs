@@ -87,6 +87,21 @@ public sealed class SingleSignOnTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task GroupThatIsMappedAgain_AdmitsOnlyNewSessions()
+    {
+        var ended = await Redeem(s1, provider.Grant(["ops"])).ReadAsync<SignInResult>();
+        var unaffected = await Redeem(s1, provider.Grant(["staff"])).ReadAsync<SignInResult>();
+
+        await Configure(s1, settings with { Groups = [settings.Groups[0]] }).ReadAsync<SingleSignOnStatus>();
+        await Configure(s1, settings).ReadAsync<SingleSignOnStatus>();
+        var fresh = await Redeem(s1, provider.Grant(["ops"])).ReadAsync<SignInResult>();
+
+        Assert.Empty(await s1.RightsAsync(ended.Token));
+        Assert.Equal([Right.Read], await s1.RightsAsync(unaffected.Token));
+        Assert.Equal([Right.Read, Right.Operate], await s1.RightsAsync(fresh.Token));
+    }
+
+    [Fact]
     public async Task Settings_AreValidated_RevealNoSecret_AndGrantNothingThatTheCallerLacks()
     {
         var clerk = await TokenUserTests.AddAsync(s1.Client,
@@ -114,6 +129,14 @@ public sealed class SingleSignOnTests : IAsyncLifetime
         Assert.True((await Configure(s1, viewersOnly).ReadAsync<SingleSignOnStatus>()).HasClientSecret);
         foreach (var path in (string[])[Path, "/api/v1/audit/export", "/auth/v1/provider"])
             Assert.DoesNotContain(Secret, await s1.Client.GetStringAsync(path), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task ProviderWithoutASigningKey_FailsTheTest()
+    {
+        provider.PublishesKey = false;
+
+        Assert.Equal(503, await s1.SendAsync(s1.Token, "POST", $"{Path}/test").StatusAsync());
     }
 
     [Fact]
