@@ -27,6 +27,11 @@ internal static class CommandInput
         }
     }
 
+    /// <summary>Whether an argument names a regular file that other users cannot read.</summary>
+    public static bool IsPrivate(string file) => file != StandardInput
+        && FileStatus.Of(file) is { IsFile: true } status
+        && !((UnixFileMode)status.Mode).HasFlag(UnixFileMode.OtherRead);
+
     /// <summary>Reads a file as UTF-8, without a byte order mark.</summary>
     public static string ReadText(string file) => Encoding.UTF8.GetString(Read(file)).TrimStart('\uFEFF');
 

@@ -74,9 +74,10 @@ internal static class FileVerbs
         yield return FileVerb("put", "Create or replace a file on all nodes", (files, line) =>
         {
             var target = FullPath(line.GetRequiredValue(path));
-            var content = CommandInput.Read(line.GetRequiredValue(source));
+            var file = line.GetRequiredValue(source);
+            var content = CommandInput.Read(file);
             return line.GetValue(DryRun) ? files.Check(target, content)
-                : files.Put(target, content, line.GetValue(expected)?.ToLowerInvariant());
+                : files.Put(target, content, line.GetValue(expected)?.ToLowerInvariant(), CommandInput.IsPrivate(file));
         }, [expected, DryRun, .. RolloutOptions, path, source]);
         yield return Verb("edit", "Edit a file, validate it, and roll it out on confirmation; always waits",
             (paths, line) => new FilesCommand(Client(paths, line) with { Wait = true }, line.GetValue(FileSetName))

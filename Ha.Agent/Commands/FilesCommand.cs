@@ -65,8 +65,11 @@ internal sealed class FilesCommand(RolloutClient client, string? set)
         });
     }
 
-    public int Put(string path, byte[] content, string? expectedHash) =>
-        Change(new() { Action = FileAction.Put, Path = path, Content = content, ExpectedHash = expectedHash });
+    public int Put(string path, byte[] content, string? expectedHash, bool isPrivate = false) => Change(new()
+    {
+        Action = FileAction.Put, Path = path, Content = content, ExpectedHash = expectedHash,
+        IsPrivate = isPrivate ? true : null,
+    });
 
     public int Edit(string path, EditorSession editor)
     {

@@ -8,8 +8,8 @@ internal sealed record FileWrite(string Path, ManagedFile? File);
 /// <summary>Copies files between their places on disk and a blob store. Thread-safe.</summary>
 internal sealed class DiskFiles(BlobStore blobs)
 {
-    private const string RootOwner = "root:root";
-    private const int PermissionBits = 0x1FF, MaxCached = 4 * FileSet.MaxFiles;
+    private const string RootOwner = "root:root", TemporarySuffix = ".ha-new";
+    private const int MaxCached = 4 * FileSet.MaxFiles;
 
     /// <summary>Two writes within one tick of the kernel's clock leave the same status.</summary>
     private static readonly TimeSpan ClockTick = TimeSpan.FromMilliseconds(50);
@@ -17,8 +17,19 @@ internal sealed class DiskFiles(BlobStore blobs)
     private readonly ConcurrentDictionary<string, (FileStatus Status, string Hash)> hashes =
         new(StringComparer.Ordinal);
 
+    /// <summary>Whether a name is one that <see cref="Write"/> uses for its temporary files.</summary>
+    public static bool IsTemporary(string path) => path.EndsWith(TemporarySuffix, StringComparison.Ordinal);
+
+    /// <summary>The file without the permissions that its copy on disk lacks.</summary>
+    public static ManagedFile NoWiderThanOnDisk(ManagedFile file) =>
+        FileStatus.Of(file.Path) is { IsFile: true } status ? file.NoWiderThan(FileModes.Of(status)) : file;
+
+    /// <summary>Whether a file is on disk with its content and mode.</summary>
+    public bool Has(ManagedFile file) =>
+        FileStatus.Of(file.Path) is { } status && FileModes.Of(status) == FileModes.Of(file) && HasContent(file);
+
     /// <summary>Whether a file is on disk with its content. It is read only if its status has changed.</summary>
-    public bool Has(ManagedFile file)
+    public bool HasContent(ManagedFile file)
     {
         if (FileStatus.Of(file.Path) is not { IsFile: true } status || status.Length != file.Size) return false;
         if (hashes.TryGetValue(file.Path, out var known) && known.Status == status) return known.Hash == file.Hash;
@@ -41,7 +52,7 @@ internal sealed class DiskFiles(BlobStore blobs)
         {
             Path = path, Hash = blobs.Add(content), Size = content.Length,
             IsSecret = SecretFiles.IsSecret(path, content),
-            Mode = Convert.ToString(status.Mode & PermissionBits, 8).PadLeft(4, '0'),
+            Mode = FileModes.Text(FileModes.Of(status)),
             Owner = status is { Owner: 0, Group: 0 } ? null
                 : $"{Accounts.UserName(status.Owner)}:{Accounts.GroupName(status.Group)}",
         };
@@ -84,7 +95,7 @@ internal sealed class DiskFiles(BlobStore blobs)
 
     // Services that load a whole directory skip names with a leading dot.
     private static string TemporaryOf(string path) =>
-        Path.Join(Path.GetDirectoryName(path), $".{Path.GetFileName(path)}.ha-new");
+        Path.Join(Path.GetDirectoryName(path), $".{Path.GetFileName(path)}{TemporarySuffix}");
 
     private void Create(string path, ManagedFile file)
     {
@@ -100,8 +111,7 @@ internal sealed class DiskFiles(BlobStore blobs)
         });
         stream.Write(blobs.Read(file.Hash));
         // By descriptor, because the owner of the directory could replace the name with a link.
-        var mode = Convert.ToInt32(file.Mode ?? (file.IsSecret ? "0600" : "0644"), 8) & PermissionBits;
-        Accounts.SetAccess(
-            $"/proc/self/fd/{stream.SafeFileHandle.DangerousGetHandle()}", user.Value, group.Value, (UnixFileMode)mode);
+        Accounts.SetAccess($"/proc/self/fd/{stream.SafeFileHandle.DangerousGetHandle()}", user.Value, group.Value,
+            (UnixFileMode)FileModes.Of(file));
     }
 }

@@ -35,4 +35,8 @@ internal sealed record GeneratedLayout(string Directory)
 }
 
 /// <param name="IsSecret">Whether it is write-only.</param>
-internal sealed record GeneratedFile(string Path, byte[] Content, bool IsSecret);
+internal sealed record GeneratedFile(string Path, byte[] Content, bool IsSecret)
+{
+    /// <summary>The permissions in octal; null: those that <see cref="IsSecret"/> implies.</summary>
+    public string? Mode { get; init; }
+}

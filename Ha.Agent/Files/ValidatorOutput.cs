@@ -17,14 +17,16 @@ internal static partial class ValidatorOutput
                 {
                     Node = node, Path = line.Match.Groups["path"].Value,
                     Line = int.Parse(line.Match.Groups["line"].ValueSpan, CultureInfo.InvariantCulture),
-                    Message = Shorten(line.Message.Remove(line.Match.Index, line.Match.Length)),
+                    Message = Describe(line.Message.Remove(line.Match.Index, line.Match.Length)),
                 }),
         ];
-        return located.IsEmpty ? [new() { Node = node, Message = Shorten(string.Join("; ", messages)) }] : located;
+        return located.IsEmpty ? [new() { Node = node, Message = Describe(string.Join("; ", messages)) }] : located;
     }
 
-    private static string Shorten(string message) =>
-        (message.Length > MaxMessageLength ? message[..MaxMessageLength] + "…" : message).Trim(' ', ':');
+    // The mark is invisible, so a validator's complaint about it makes no sense.
+    private static string Describe(string message) => message.Contains('\uFEFF')
+        ? "the file has a byte order mark; save it as UTF-8 without one"
+        : (message.Length > MaxMessageLength ? message[..MaxMessageLength] + "…" : message).Trim(' ', ':');
 
     // The formats of HAProxy, of dnsmasq and Apache, and of nginx and most others.
     [GeneratedRegex(@"(parsing )?\[(?<path>/[^\]\s:]+):(?<line>[0-9]{1,9})\]"

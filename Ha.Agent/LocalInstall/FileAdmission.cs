@@ -40,6 +40,8 @@ internal sealed class FileAdmission(FileSetDefinition definition, HaproxyInstanc
     public ChangeRejection? Check(string path)
     {
         if (!Confinement.IsNormal(path)) return Invalid($"{path} must be an absolute path without '.', '..' and '//'");
+        if (DiskFiles.IsTemporary(path))
+            return Invalid($"{path} has the suffix of temporary files; choose another name");
         try
         {
             if (IsGenerated(path) || IsGenerated(Confinement.Locate(path)))

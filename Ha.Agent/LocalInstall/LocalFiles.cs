@@ -52,8 +52,12 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
         return [];
     });
 
+    // The mode of a generated file cannot be adopted, and must not block a certificate's renewal.
     public ImmutableArray<string> FindDrift(FileSetContent installed) =>
-        [.. installed.Files.Where(file => !disk.Has(file)).Select(static file => file.Path)];
+    [
+        .. installed.Files.Where(file => file.Origin == FileOrigin.User ? !disk.Has(file) : !disk.HasContent(file))
+            .Select(static file => file.Path),
+    ];
 
     public ChangeRejection? CheckDefinition(FileSetDefinition definition) =>
         FileAdmission.CheckDefinition(definition, host.Configuration());
@@ -97,7 +101,7 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
             .Except(target.Files.Select(static file => file.Path));
         return
         [
-            .. target.Files.Except(before).Where(file => !disk.Has(file))
+            .. target.Files.Except(before).Select(DiskFiles.NoWiderThanOnDisk).Where(file => !disk.Has(file))
                 .Select(file => new FileWrite(confinement.Locate(file.Path), file)),
             .. removed.Select(path => new FileWrite(confinement.Locate(path), File: null)),
         ];

@@ -64,7 +64,7 @@ internal sealed class ProposalBuilder(
             generated.Select(file => new FileEdit(file.Path, new ManagedFile
             {
                 Path = file.Path, Hash = context.Store.Disk.AddBlob(file.Content), Size = file.Content.Length,
-                Origin = FileOrigin.Services, IsSecret = file.IsSecret,
+                Origin = FileOrigin.Services, IsSecret = file.IsSecret, Mode = file.Mode,
             })));
 
     private Revision Append(

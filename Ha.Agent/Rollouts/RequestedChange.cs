@@ -36,7 +36,8 @@ internal sealed class RequestedChange(FileSets sets, FileRequest request, string
         {
             Path = path, Hash = sets.Blobs.Add(content), Size = content.Length, IsSecret = isSecret,
             Owner = previous?.Owner, Mode = isSecret && previous is { IsSecret: false } ? null : previous?.Mode,
-        };
+        }.NoWiderThan(previous);
+        if (previous is null && request.IsPrivate == true) file = file.NoWiderThan(FileModes.Private);
         return Change([new FileEdit(path, file, request.ExpectedHash)]) with { Originals = originals.Remove(file) };
     }
 
@@ -56,7 +57,7 @@ internal sealed class RequestedChange(FileSets sets, FileRequest request, string
             .FirstOrDefault(earlier => !OfUsers(Set.At(earlier)).SequenceEqual(UserFiles))
             ?? throw RequestedSet.NotFound($"file set {Set.Content.Name} has no earlier version with other files");
         var target = Set.At(version);
-        var written = OfUsers(target).Except(UserFiles).ToList();
+        var written = OfUsers(target).Select(file => file.NoWiderThan(Set.Find(file.Path))).Except(UserFiles).ToList();
         foreach (var file in written) Set.CheckEditable(file.Path);
         if (Set.Overview.Head?.Find(version)?.Kind == VersionKind.Superseded)
         {

@@ -18,6 +18,9 @@ public sealed record FileRequest
     /// <summary>The hash that the file must still have, for put.</summary>
     public string? ExpectedHash { get; init; }
 
+    /// <summary>For put: whether a new file is readable only by its owner.</summary>
+    public bool? IsPrivate { get; init; }
+
     /// <summary>For add: creates or redefines the set of a service other than HAProxy.</summary>
     public FileSetDefinition? Definition { get; init; }
 

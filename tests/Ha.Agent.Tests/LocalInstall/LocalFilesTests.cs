@@ -198,6 +198,7 @@ public sealed class LocalFilesTests : IDisposable
     [InlineData("link/file")]
     [InlineData("dangling")]
     [InlineData("loop")]
+    [InlineData(".haproxy.cfg.ha-new")]
     [InlineData("ha-appliance/services.cfg")]
     public void PathOutsideTheServicesOwnFiles_IsRejected(string name)
     {
@@ -207,6 +208,33 @@ public sealed class LocalFilesTests : IDisposable
 
         Assert.Equal(ChangeRejectionKind.Invalid, local.CheckPath(definition, bench.File(name))?.Kind);
         Assert.Empty(local.Import(definition, bench.File(name)).Files);
+    }
+
+    [Fact]
+    public void ChangedMode_IsDrift_AndNoVersionWidensIt()
+    {
+        const UnixFileMode ownerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        var (first, second) = (Set(("a.map", "1"), ("b.map", "1")), Set(("a.map", "password"), ("b.map", "1")));
+        Assert.Empty(Apply(null, first));
+        File.SetUnixFileMode(bench.File("a.map"), ownerOnly);
+        Assert.Equal(bench.File("a.map"), Assert.Single(local.FindDrift(first)));
+
+        Assert.Empty(Apply(first, second));
+        Assert.Equal(("password", ownerOnly),
+            (File.ReadAllText(bench.File("a.map")), File.GetUnixFileMode(bench.File("a.map"))));
+
+        var adopted = second with { Files = [.. second.Files.Select(static file => file with { Mode = "0600" })] };
+        Assert.Empty(Apply(second, adopted));
+        Assert.Equal(ownerOnly, File.GetUnixFileMode(bench.File("b.map")));
+        Assert.Empty(local.FindDrift(adopted));
+    }
+
+    [Fact]
+    public void ByteOrderMark_IsNamedAsTheCause()
+    {
+        var marked = Set(("haproxy.cfg", "\uFEFF" + Defaults));
+
+        Assert.Contains("byte order mark", Assert.Single(Validate(marked), static error => error.Line == 1).Message);
     }
 
     [Fact]
@@ -260,7 +288,8 @@ public sealed class LocalFilesTests : IDisposable
     [
         .. files.Select(file => new ManagedFile
         {
-            Path = bench.File(file.Name), Hash = blobs.Add(Encoding.ASCII.GetBytes(file.Text)), Size = file.Text.Length,
+            Path = bench.File(file.Name), Hash = blobs.Add(Encoding.UTF8.GetBytes(file.Text)),
+            Size = Encoding.UTF8.GetByteCount(file.Text),
         }),
     ]);
 }

@@ -34,6 +34,21 @@ public sealed class FileRequestTests : IDisposable
     }
 
     [Fact]
+    public void Mode_IsWidenedByNoChangeAndNoRollback()
+    {
+        int Mode(string path) => FileModes.Of(Read(FileAction.Get, path).File!);
+        Change("s1", Put("public\n"));
+        Change("s1", Put("-----BEGIN PRIVATE KEY-----\n"));
+
+        Change("s1", new() { Action = FileAction.Rollback });
+        Assert.Equal(FileModes.Private, Mode(Main));
+        Change("s1", Put("changed\n"));
+        Assert.Equal(FileModes.Private, Mode(Main));
+        Change("s1", Put("password\n") with { Path = Other, IsPrivate = true });
+        Assert.Equal(FileModes.Private, Mode(Other));
+    }
+
+    [Fact]
     public void PutOverAnUnmanagedFile_CanBeComparedAndRolledBack_OnAnyNode()
     {
         Disk("s1")[Main] = Disk("s2")[Main] = "old\n";
