@@ -23,8 +23,8 @@ internal static class CertificateBundle
                 certificates.Add(X509CertificateLoader.LoadCertificate(block.Data));
             if (certificates.Count == 0)
             {
-                throw new CertificateException(
-                    "/pem", "the upload contains no certificate; include the block '-----BEGIN CERTIFICATE-----'");
+                throw new CertificateException("/pem", UnsupportedFormats.OfBlocks(blocks)
+                    ?? "the upload contains no certificate; include the block '-----BEGIN CERTIFICATE-----'");
             }
 
             var keys = blocks.Where(static block => block.Label.EndsWith("PRIVATE KEY", StringComparison.Ordinal))
@@ -35,6 +35,7 @@ internal static class CertificateBundle
     public static string FromPkcs12(byte[] file, string? password, DateTimeOffset now) =>
         Assemble("/pkcs12", file.Length, now, certificates =>
         {
+            if (UnsupportedFormats.OfFile(file) is { } format) throw new CertificateException("/pkcs12", format);
             var limits = new Pkcs12LoaderLimits
             {
                 MacIterationLimit = PrivateKeys.MaxIterations, IndividualKdfIterationLimit = PrivateKeys.MaxIterations,
@@ -73,7 +74,10 @@ internal static class CertificateBundle
             var leaf = certificates
                 .Where(candidate => candidate.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(publicKey))
                 .MaxBy(static candidate => candidate.NotAfter) ?? throw new CertificateException(pointer,
-                    "the private key does not match the certificate; use the key with which it was requested");
+                    certificates.Exists(candidate => UnsupportedFormats.HasPointOf(candidate, key))
+                        ? $"the key or the certificate has {UnsupportedFormats.EcEncoding}, and have a certificate "
+                            + "with that encoding reissued"
+                        : "the private key does not match the certificate; use the key with which it was requested");
             if (Defect(leaf, key, now) is { } defect) throw new CertificateException(pointer, defect);
             return string.Concat(Chain(leaf, certificates).Select(static link => link.ExportCertificatePem() + "\n"))
                 + key.ExportPkcs8PrivateKeyPem() + "\n";

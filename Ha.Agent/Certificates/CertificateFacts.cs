@@ -16,6 +16,9 @@ internal sealed record CertificateFacts(
 
     public bool IsPlaceholder { get; init; }
 
+    /// <summary>Whether an authority has signed it, and the file has no further certificate.</summary>
+    public bool LacksIssuer { get; init; }
+
     public TimeSpan Lifetime => NotAfter - NotBefore;
 
     public static CertificateFacts Parse(byte[] file)
@@ -26,6 +29,7 @@ internal sealed record CertificateFacts(
         {
             IsSelfSigned = text.StartsWith(SelfSignedMark, StringComparison.Ordinal),
             IsPlaceholder = text.StartsWith(PlaceholderMark, StringComparison.Ordinal),
+            LacksIssuer = leaf.Subject != leaf.Issuer && text.AsSpan().Count("-----BEGIN CERTIFICATE-----") == 1,
         };
     }
 
@@ -40,8 +44,13 @@ internal sealed record CertificateFacts(
         var organization = leaf.IssuerName.EnumerateRelativeDistinguishedNames()
             .FirstOrDefault(static part => !part.HasMultipleElements && part.GetSingleElementType().Value == "2.5.4.10")
             ?.GetSingleElementValue() ?? "";
-        return new([.. names], issuer.Contains(organization) ? issuer : $"{issuer} ({organization})",
+        return new([.. names.Select(Printable)],
+            Printable(issuer.Contains(organization) ? issuer : $"{issuer} ({organization})"),
             new(leaf.NotBefore.ToUniversalTime()), new(leaf.NotAfter.ToUniversalTime()),
             leaf.GetCertHashString(HashAlgorithmName.SHA256));
     }
+
+    // A subject may contain line breaks and a terminal's escape sequences.
+    private static string Printable(string text) => string.Concat(text.Select(static c =>
+        char.IsControl(c) || char.GetUnicodeCategory(c) == UnicodeCategory.Format ? '?' : c));
 }

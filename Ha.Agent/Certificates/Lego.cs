@@ -6,6 +6,7 @@ internal sealed class Lego : IAcmeClient, IDisposable
     // lego has shorter timeouts of its own. Some DNS providers need most of an hour to publish a record.
     private const int HttpLimitMinutes = 15, DnsLimitMinutes = 75;
     private const int LogBytes = 64 << 10;
+    private static readonly TimeSpan HelpLimit = TimeSpan.FromSeconds(10);
 
     private readonly CertificateSources sources;
     private readonly string directory;
@@ -91,8 +92,17 @@ internal sealed class Lego : IAcmeClient, IDisposable
             { End: ChildEnd.TimedOut } =>
                 new(null, CertificateMessages.CertificateClientTimedOut(sources.Node, minutes)),
             { End: ChildEnd.Killed, Code: var signal } => Failed($"it was killed by signal {signal}"),
+            _ when IsVersion5(program) => new(null, CertificateMessages.CertificateClientTooNew(sources.Node, program)),
             var exit => LegoFailure.Explain(exit.Output, order, sources.Node),
         };
+    }
+
+    // Debian's build reports no version. Version 5 has added the command migrate, and has no global --accept-tos.
+    private bool IsVersion5(string program)
+    {
+        ChildProcess.Start(program, ["--help"], [], out var child, excerpt: new OutputExcerpt(LogBytes));
+        return child is not null && Wait(child, program, HelpLimit) is { End: ChildEnd.Exited, Code: 0 } help
+            && help.Output.Contains(" migrate ") && !help.Output.Contains("--accept-tos");
     }
 
     private ChildExit Wait(ChildProcess child, string program, TimeSpan limit)

@@ -9,7 +9,10 @@ internal static class PrivateKeys
     /// <summary>Bounds the time for which deriving a key from a password occupies a thread.</summary>
     public const int MaxIterations = 1_000_000;
 
-    private const string EncryptedPkcs8 = "ENCRYPTED PRIVATE KEY";
+    private const string EncryptedPkcs8 = "ENCRYPTED PRIVATE KEY", EcKey = "EC PRIVATE KEY";
+
+    /// <summary>The object identifier id-ecPublicKey of RFC 5480, in DER.</summary>
+    private static ReadOnlySpan<byte> EcAlgorithm => [0x06, 0x07, 0x2A, 0x86, 0x48, 0xCE, 0x3D, 0x02, 0x01];
 
     /// <exception cref="CertificateException">The key is unusable, or the password is missing or wrong.</exception>
     public static AsymmetricAlgorithm Read(PemBlock block, string? password)
@@ -17,7 +20,12 @@ internal static class PrivateKeys
         var key = TryImport(ECDsa.Create(), block, password ?? "") ?? TryImport(RSA.Create(), block, password ?? "");
         if (key is not null) return key;
         if (block is { Label: not EncryptedPkcs8, Encryption: null })
-            throw new CertificateException("/pem", "the private key is damaged, or is neither an RSA nor an EC key");
+        {
+            throw new CertificateException("/pem", block.Data.AsSpan().IndexOf(EcAlgorithm) >= 0 || block.Label == EcKey
+                ? $"the EC key is damaged, or has {UnsupportedFormats.EcEncoding}"
+                : "the private key is damaged, or is neither an RSA nor an EC key");
+        }
+
         throw new CertificateException("/password", string.IsNullOrEmpty(password)
             ? "the private key is encrypted; provide its password"
             : "the password does not decrypt the private key. If it is correct, the encryption or key type is "
@@ -37,7 +45,7 @@ internal static class PrivateKeys
                 case ("RSA PRIVATE KEY", RSA rsa):
                     rsa.ImportRSAPrivateKey(data, out _);
                     break;
-                case ("EC PRIVATE KEY", ECDsa ec):
+                case (EcKey, ECDsa ec):
                     ec.ImportECPrivateKey(data, out _);
                     break;
                 default:

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ha.Agent.Certificates;
 using static Ha.Agent.Commands.Symbols;
 
 namespace Ha.Agent.Commands;
@@ -95,7 +96,9 @@ internal sealed class CertificateOptions
         if (texts.TrueForAll(static text => text.Contains("-----BEGIN ", StringComparison.Ordinal)))
             return new() { Source = CertificateSource.Upload, Pem = string.Join('\n', texts) };
         return contents is [var only] ? new() { Source = CertificateSource.Upload, Pkcs12 = only }
-            : throw UsageError("several files must all be PEM; pass a PKCS#12 file alone");
+            : throw UsageError(paths.Zip(contents.Select(UnsupportedFormats.OfFile))
+                .Where(static file => file.Second is not null).Select(static file => $"{file.First}: {file.Second}")
+                .FirstOrDefault("several files must all be PEM; pass a PKCS#12 file alone"));
     }
 
     private static CertificateSettings WithPassword(CertificateSettings upload, string? file)

@@ -26,7 +26,11 @@ public static class CertificateMessages
     public static Message CertificateClientMissing(string node) =>
         Message.Of($"{node} cannot order ACME certificates, because lego is not installed there");
 
-    public static Message CertificateClientRemedy() => Message.Of($"install the package lego on every node");
+    public static Message CertificateClientRemedy() =>
+        Message.Of($"install lego 4 on every node: Debian's package lego, or a download as /usr/local/bin/lego");
+
+    public static Message CertificateClientTooNew(string node, string program) => Message.Of(
+        $"{program} on {node} is lego 5 or later, whose options differ. Replace it with lego 4, such as 4.35.2");
 
     public static Message CertificateStorageFailed(string node, string cause) =>
         Message.Of($"{node} cannot read or write a file of the managed certificates: {cause:text}");

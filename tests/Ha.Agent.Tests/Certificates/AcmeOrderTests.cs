@@ -21,8 +21,10 @@ public sealed class AcmeOrderTests : IDisposable
         cluster.Changed += s2.Wake;
 
         ManagedCertificates Start(string node) =>
-            new(cluster.Sources(node) with { Clock = TimeProvider.System, LegoPaths = ["/usr/bin/lego"] });
+            new(cluster.Sources(node) with { Clock = TimeProvider.System, LegoPaths = [OwnLego, "/usr/bin/lego"] });
     }
+
+    private string OwnLego => cluster.Folder.File("own-lego");
 
     public void Dispose()
     {
@@ -60,6 +62,21 @@ public sealed class AcmeOrderTests : IDisposable
         AssertIssued(issued);
         Assert.Equal("*.example.test", Assert.Single(cluster.S1.Store.Read()!.Find("shop")!.Facts.Names));
         pebble.StartHaproxy("", cluster.Text(issued.Path)!);
+    }
+
+    // A stand-in, with the commands that the reference of lego 5 lists.
+    [Fact]
+    public void Lego5_IsRejectedByName()
+    {
+        File.WriteAllText(OwnLego, """
+            #!/bin/sh
+            [ "$1" = --help ] || { echo 'flag provided but not defined: -server' >&2; exit 1; }
+            printf 'COMMANDS:\n   run       Get\n   accounts  Manage\n   migrate   Migrate\n'
+            """);
+        File.SetUnixFileMode(OwnLego, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+
+        Assert.Equal(CertificateMessages.CertificateClientTooNew("s1", OwnLego).Text,
+            Order(CertificateAction.Add, Acme()).Problem);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using Ha.Agent.Certificates;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
@@ -63,6 +64,55 @@ public sealed class UploadTests(UploadTests.OpenSsl files) : IClassFixture<Uploa
 
         Assert.Distinct(uploads.Select(static upload =>
             Rejection(() => CertificateBundle.FromPem(upload.Text, null, Now.AddDays(upload.Days))).Detail));
+    }
+
+    [Theory]
+    [InlineData("x509 -in ec.crt -outform der", "openssl x509 -inform der")]
+    [InlineData("pkey -in rsa.key -outform der", "openssl pkey -inform der")]
+    [InlineData("ec -in ec.key -outform der", "openssl pkey -inform der")]
+    [InlineData("crl2pkcs7 -nocrl -certfile ec.crt -outform der", "openssl pkcs7 -inform der")]
+    [InlineData("base64 -in whole.p12", "base64 -d")]
+    public void FileInAnotherFormat_IsRejectedWithItsConversion(string command, string conversion)
+    {
+        files.Run("pkcs12 -export -in ec.crt -inkey ec.key -out whole.p12 -passout pass:");
+        files.Run($"{command} -out converted");
+
+        Assert.Contains(conversion,
+            Rejection(() => CertificateBundle.FromPkcs12(files.Bytes("converted"), null, Now)).Detail);
+    }
+
+    [Theory]
+    [InlineData("crl2pkcs7 -nocrl -certfile ec.crt", "ec.key", "openssl pkcs7 -print_certs")]
+    [InlineData("x509 -in ec.crt -trustout", "ec.key", "TRUSTED CERTIFICATE")]
+    [InlineData("ec -in ec.key -param_enc explicit", "ec.crt", "-param_enc named_curve")]
+    [InlineData("ec -in ec.key -conv_form compressed", "ec.crt", "-conv_form uncompressed")]
+    [InlineData("pkey -in ec.key -ec_conv_form compressed", "ec.crt", "-conv_form uncompressed")]
+    public void PemInAnotherEncoding_IsRejectedWithItsConversion(string command, string other, string conversion)
+    {
+        files.Run($"{command} -out converted");
+
+        Assert.Contains(conversion,
+            Rejection(() => CertificateBundle.FromPem(files["converted"] + files[other], null, Now)).Detail);
+    }
+
+    [Fact]
+    public void TextInUtf16_IsRejectedByName()
+    {
+        byte[] file = [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(files["ec.crt"] + files["ec.key"])];
+
+        Assert.Contains("UTF-16", Rejection(() => CertificateBundle.FromPkcs12(file, null, Now)).Detail);
+    }
+
+    [Fact]
+    public void Facts_NoticeAMissingChain_AndHaveNoControlCharacters()
+    {
+        files.Create("escape\u001b[2J", "rsa:2048");
+        static CertificateFacts Of(string text) => CertificateFacts.Parse(Encoding.ASCII.GetBytes(text));
+        var selfSigned = Of(files["escape\u001b[2J.crt"]);
+
+        Assert.Equal((true, false, false), (Of(files["ec.crt"]).LacksIssuer,
+            Of(files["ec.crt"] + files["middle.crt"]).LacksIssuer, selfSigned.LacksIssuer));
+        Assert.Equal(("escape?[2J", "escape?[2J"), (selfSigned.Names[0], selfSigned.Issuer));
     }
 
     [Fact]
