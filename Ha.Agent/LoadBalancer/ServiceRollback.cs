@@ -21,7 +21,12 @@ internal sealed class ServiceRollback(ConfigurationEditor editor, ServicePlanner
             new ServiceTopology(document).ServicesOf(failure.Set);
         var (history, version) = (editor.History, failure.Failed.ToString());
         if (history.Find(failure.Failed)?.Document is not { } failed) return;
-        var cause = failure.Errors is [var first, ..] ? $"{first.Node}: {first.Message}" : "none";
+        var cause = failure.Errors switch
+        {
+            [{ Path: { } path, Line: { } line } first, ..] => $"{first.Node}: [{path}:{line}] {first.Message}",
+            [var first, ..] => $"{first.Node}: {first.Message}",
+            _ => "none",
+        };
         if (cause.Length > MaxCauseLength) cause = cause[..MaxCauseLength];
         var live = (failure.Live is { } known ? history.Find(known)
             : history.Records.LastOrDefault(record => record.Version < failure.Failed && Of(record.Document).IsEmpty))

@@ -86,6 +86,25 @@ public sealed class CatalogMaskingTests
     public void GenericIntroductions_AndThoseOfOlderVersions_AreMasked(string introduction) =>
         Assert.Equal(introduction + "***", Mask.Text($"{introduction}{Canary}. And more."));
 
+    [Theory]
+    [InlineData("s2: ")]
+    [InlineData("s2: [/etc/haproxy/haproxy.cfg:31] ")]
+    public void HaproxysErrorInAFailedChangeOfServices_IsMaskedInAlerts(string origin)
+    {
+        var output = $"{origin}unknown stats parameter 'admin:Tr0ub4dor-9'";
+
+        foreach (var message in (Message[])
+        [
+            LoadBalancerMessages.ServicesRestored("43.0", output),
+            LoadBalancerMessages.ServicesNotRestored("43.0", output),
+        ])
+        {
+            var alert = Mask.ForAlert(Event(message));
+            Assert.EndsWith($"{origin}***", alert.Sentence, StringComparison.Ordinal);
+            Assert.DoesNotContain(alert.Data.Values, static fact => fact.Contains("Tr0ub4dor"));
+        }
+    }
+
     [Fact]
     public void Facts_AreMaskedLikeTheMessage_AndKeepTheCodeAndNames()
     {
