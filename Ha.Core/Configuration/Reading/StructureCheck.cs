@@ -220,7 +220,9 @@ internal sealed class StructureCheck(DocumentFindings findings)
         return Wrong(pointer, value, "a duration",
             value.ValueKind == JsonValueKind.Number && value.TryGetInt64(out var number) && number >= 0
                 ? $"add a unit and quote the value: `\"{number}s\"` or `\"{number}ms\"`"
-                : "use a quoted integer with the unit `ms`, `s`, `min` or `h`, for example `\"30s\"`");
+                : value.ValueKind == JsonValueKind.String
+                    ? "use an integer with the unit `ms`, `s`, `min` or `h`, for example `30s` or `5min`"
+                    : "use a quoted integer with the unit `ms`, `s`, `min` or `h`, for example `\"30s\"`");
     }
 
     private JsonValue? Moment(string pointer, JsonElement value)

@@ -63,7 +63,7 @@ public class ThirtyErrorsTests
         ("/optoins", "[optoins]", "`\"options\"`"),
         ("/options/noQuorumPolicy", "\"stpo\"", "`\"stop\"`"),
         ("/options/batchLimit", "-1", "1 to 1000"),
-        ("/options/recheckInterval", "\"15\"", "`\"30s\"`"),
+        ("/options/recheckInterval", "\"15\"", "`30s`"),
         ("/options/symmetricCluster", "\"yes\"", "`true`"),
         ("/resources/2/id", "\"web server\"", "whitespace"),
         ("/resources/6/meta/migrationThreshold", "-3", "0 to 999999"),
