@@ -46,7 +46,7 @@ internal sealed partial class BundleMask
             // What a program or a server printed can hold secrets that no configuration names.
             var isOutput = text.Length > 0 && value.Parent is JsonObject
                 && value.GetPropertyName() is "output" or "description" or "hash";
-            ConfiguredValue.Replace(value, isOutput ? SafeValues.Mask : Message(text));
+            JsonNodes.Replace(value, isOutput ? SafeValues.Mask : Message(text));
         }
 
         using var buffer = new MemoryStream();
@@ -69,7 +69,7 @@ internal sealed partial class BundleMask
             var isFreeText = value.Parent is JsonArray words
                 ? words.GetPropertyName() is "validate" or "reload" && value.GetElementIndex() > 0
                 : value.GetPropertyName() is "message" or "problem" or "email" or "directoryCa";
-            if (isFreeText) ConfiguredValue.Replace(value, SafeValues.Mask);
+            if (isFreeText) JsonNodes.Replace(value, SafeValues.Mask);
         }
 
         return Json(tree);

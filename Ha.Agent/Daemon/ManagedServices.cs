@@ -44,6 +44,8 @@ internal sealed class ManagedServices : IDisposable
             Validate = proposed => Files.Local.Validate(Files.Committed(proposed.Name), proposed),
             Unavailable = Files.Unavailable, RolloutOf = Files.OfConfiguration, Listeners = ReadListeners,
             CheckNewAddress = addresses.CheckNew,
+            NodeAddresses = () =>
+                addresses.FindAll([.. (local.Cluster()?.Nodes ?? []).SelectMany(static node => node.Hardware)]),
         };
         Peers =
             new PeerDirectory(agent.Node, agent.Settings.Nodes, DescribePeer, note => agent.Inputs.SendToPeers(note));

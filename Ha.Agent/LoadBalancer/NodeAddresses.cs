@@ -16,6 +16,19 @@ internal sealed class NodeAddresses(ImmutableArray<MediumDefinition> media)
                 + "prefix and interface by `ha-agent config edit`";
     }
 
+    /// <summary>This node's addresses, its heartbeat peers, and the neighbours with a node's MAC address.</summary>
+    public List<IPAddress> FindAll(IReadOnlyCollection<string> nodeHardware)
+    {
+        using var routes = new RouteSocket();
+        var own = routes.ListAddresses();
+        return
+        [
+            .. own.Select(static entry => entry.Address), .. media.Select(PeerOf).OfType<IPAddress>(),
+            .. own.Select(static entry => entry.InterfaceIndex).Distinct()
+                .SelectMany(link => routes.ListAddressesOf(nodeHardware, link)),
+        ];
+    }
+
     /// <summary>This node's address on the first heartbeat link, or else on any interface.</summary>
     public IPAddress? FindOwn(Func<IPAddress, bool> isVirtual)
     {

@@ -1,3 +1,4 @@
+using Ha.Agent.Certificates;
 using Ha.Agent.Files;
 using Ha.Agent.Rollouts;
 using Ha.Core.Configuration.LoadBalancer;
@@ -10,6 +11,15 @@ internal sealed class ServiceGenerator(
     ServiceHost host, Func<string, ImmutableArray<TablePeer>, ImmutableArray<TablePeer>> collectPeers)
 {
     private const int MaxErrors = 20;
+
+    /// <summary>Half of HAProxy's buffer, which must also hold the message's own headers.</summary>
+    private const int MaxHeaderBytes = 8 << 10;
+
+    /// <summary>The system's authorities on Debian, Red Hat and SUSE.</summary>
+    private static readonly string[] AuthorityBundles =
+        ["/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem"];
+
+    private volatile CertificateInventory? certificates;
 
     /// <summary>The generated files of a set, or why a service conflicts with its other files.</summary>
     public Generation Generate(ConfigurationDocument document, FileSetContent proposed)
@@ -28,7 +38,10 @@ internal sealed class ServiceGenerator(
             })];
         if (!errors.IsEmpty) return new([], errors);
         var context = ContextOf(topology, haproxy, proposed);
-        return new(FilesOf(ServiceRenderer.Render(services, context), context, haproxy.Layout, proposed), []);
+        var rendered = ServiceRenderer.Render(services, context);
+        var mode = services.SelectMany(ServiceMasks.Secrets).Any() ? FileModes.Text(FileModes.Private) : null;
+        return new([.. FilesOf(rendered, context, haproxy.Layout, proposed)
+            .Select(file => file.Path == haproxy.Layout.ServicesFile ? file with { Mode = mode } : file)], []);
     }
 
     /// <summary>The errors of the services that differ from an earlier configuration.</summary>
@@ -45,7 +58,8 @@ internal sealed class ServiceGenerator(
                 .Select(listener => new Conflict(listener.Service, listener.Field,
                     $"another process, such as the dashboard or the API, uses port {listener.Address.Port} on all "
                         + $"addresses of {host.Node}", "choose another port, or bind that process to one address"));
-            foreach (var conflict in FindConflicts(services, haproxy, content).Concat(taken).Take(MaxErrors))
+            foreach (var conflict in FindConflicts(services, haproxy, content).Concat(taken)
+                .Concat(services.SelectMany(FindLargeHeaders)).Take(MaxErrors))
             {
                 yield return new(FindingSeverity.Error,
                     $"/services/{document.Services.IndexOf(conflict.Service)}{conflict.Field}",
@@ -82,6 +96,8 @@ internal sealed class ServiceGenerator(
             Peers = topology.ServicesOf(content.Name).Any(ServiceRenderer.HasTable)
                 ? collectPeers(content.Name, PeerFiles.Read(content, layout, host.Blobs)) : [],
             Acme = AcmeOf(topology, haproxy, content, user),
+            Certificates = CertificatesOf(content, layout),
+            SystemAuthorities = AuthorityBundles.FirstOrDefault(File.Exists),
         };
     }
 
@@ -94,6 +110,26 @@ internal sealed class ServiceGenerator(
                     new GeneratedFile(file.Key, Encoding.UTF8.GetBytes(file.Value), IsSecret: false)),
             .. PeerFiles.Write(context, content, host.Blobs),
         ];
+
+    // Not a rule of the configuration's reader, which must accept what earlier releases have stored.
+    private static IEnumerable<Conflict> FindLargeHeaders(ServiceDefinition service) =>
+        from list in new[]
+        {
+            (Field: "/requestHeaders", Headers: service.RequestHeaders),
+            (Field: "/responseHeaders", Headers: service.ResponseHeaders),
+        }
+        where list.Headers.Sum(static header => header.Name.Length + (header.Value?.Length ?? 0)) > MaxHeaderBytes
+        select new Conflict(service, list.Field,
+            $"the headers exceed {MaxHeaderBytes} bytes, so HAProxy would respond with errors", "shorten them");
+
+    private ImmutableDictionary<string, ServedCertificate> CertificatesOf(
+        FileSetContent content, GeneratedLayout layout)
+    {
+        var inventory = new CertificateInventory(content, layout, host.Blobs, certificates);
+        if (inventory.All.Any()) certificates = inventory;
+        return inventory.All.ToImmutableDictionary(static stored => stored.Name, static stored => new ServedCertificate(
+            stored.Facts.Names, stored.Facts.NotAfter, stored.Facts.IsPlaceholder, stored.Facts.LacksIssuer));
+    }
 
     private AcmeResponse? AcmeOf(
         ServiceTopology topology, LocalHaproxy haproxy, FileSetContent content, UserConfiguration user)

@@ -31,6 +31,9 @@ internal sealed record ServiceHost
     /// <summary>The TCP listeners of all processes.</summary>
     public required Func<IEnumerable<IPEndPoint>> Listeners { get; init; }
 
+    /// <summary>The addresses of this node, and those of the other nodes that it knows.</summary>
+    public required Func<IEnumerable<IPAddress>> NodeAddresses { get; init; }
+
     /// <summary>Why an address cannot become a virtual IP, with the remedy; null if it can.</summary>
     public required Func<IPAddress, string?> CheckNewAddress { get; init; }
 }

@@ -57,9 +57,7 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
         var topology = new ServiceTopology(document);
         var created = ServiceListener.Of(submitted).DistinctBy(static listener => listener.Address.Host)
             .Where(listener => !topology.VirtualIps.ContainsKey(listener.Address.Host)).ToList();
-        var privileged = RestrictedChanges.Find(submitted, document.Services).Concat(
-            created.Select(static listener => RestrictedChanges.Denied(listener.Field, "creating a virtual IP")));
-        if (isRestricted && privileged.ToImmutableArray() is [_, ..] denied)
+        if (isRestricted && FindPrivileged(submitted, document, topology, created) is [_, ..] denied)
             return Reject(ChangeRejectionKind.Forbidden, denied);
 
         var service = ServiceMasks.Restore(submitted, current);
@@ -86,6 +84,18 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
 
         return Errors(files.Check(valid, document), $"/services/{index}") is [_, ..] conflicts
             ? Reject(ChangeRejectionKind.Invalid, conflicts) : new(proposed);
+    }
+
+    private ImmutableArray<ProblemError> FindPrivileged(ServiceDefinition submitted, ConfigurationDocument document,
+        ServiceTopology topology, List<ServiceListener> onNewAddresses)
+    {
+        var addresses = host.NodeAddresses().Select(static address => address.ToString())
+            .Concat(topology.VirtualIps.Keys).ToHashSet();
+        return
+        [
+            .. new RestrictedChanges(document.Services, addresses).Find(submitted),
+            .. onNewAddresses.Select(static added => RestrictedChanges.Denied(added.Field, "creating a virtual IP")),
+        ];
     }
 
     private string? CheckNewAddress(string address, ConfigurationDocument document) =>

@@ -24,6 +24,12 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
             .Concat(ServiceListener.Of(service).Select(static listener => listener.Address.Host)
                 .Except(next.AddressesOf(resource))
                 .Select(address => $"No group or colocation keeps {address} on a node where {resource} runs."));
+        if (after.Services.Any(kept => kept.Id == service.Id))
+        {
+            warnings = warnings.Concat(
+                ServiceWarnings.Of(service, next.ServicesOf(resource), context, TimeProvider.System.GetUtcNow()));
+        }
+
         if (oldContext.Peers.IsEmpty && !context.Peers.IsEmpty)
             warnings = warnings.Append($"Shared tables need TCP port {next.PeerPortOf(resource)} between the nodes.");
         if (haproxy.Settings is { HasServices: false, Command: { } command }

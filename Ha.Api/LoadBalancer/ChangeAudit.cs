@@ -1,15 +1,13 @@
 using Ha.Api.Audit;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Api.LoadBalancer;
 
 /// <summary>Describes changes for the audit log, without contents, commands, header values or keys.</summary>
 internal static class ChangeAudit
 {
-    private static readonly ImmutableArray<string> ServiceFieldsWithValues =
-    [
-        "mode", "listen", "hosts", "paths", "certificates", "redirectToHttps", "servers", "balance", "persistence",
-        "timeouts", "acceptProxy", "sendProxy", "allow", "deny", "rateLimit", "maintenance", "haproxy",
-    ];
+    /// <summary>Public, but too long for the log.</summary>
+    private const string PageField = "maintenancePage";
 
     public static void Describe(AuditNote note, FileRequest request)
     {
@@ -37,7 +35,7 @@ internal static class ChangeAudit
         foreach (var name in after.Keys.Union(before.Keys))
         {
             var (old, @new) = (before.GetValueOrDefault(name), after.GetValueOrDefault(name));
-            if (ServiceFieldsWithValues.Contains(name)) note.Compare(name, old, @new);
+            if (name != PageField && !ServiceFields.WithSecrets.Contains(name)) note.Compare(name, old, @new);
             else if (old != @new) note.Set(name, @new is null ? "removed" : AuditNote.Changed);
         }
     }

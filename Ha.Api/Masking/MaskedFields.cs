@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Text.Json.Serialization.Metadata;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Masking;
 
 namespace Ha.Api.Masking;
@@ -29,16 +30,14 @@ internal static class MaskedFields
 
     // Clients edit a service and send it back, so a partly masked field would replace the real one.
     private static readonly FrozenSet<Type> ServiceTypes = FrozenSet.Create(
-        typeof(ServiceStatus), typeof(ServiceDefinition), typeof(ServiceServer), typeof(ServerCheck),
-        typeof(ServiceTimeouts), typeof(ServiceHeader), typeof(ServiceRateLimit), typeof(ServiceTemplate));
+        typeof(ServiceDefinition), typeof(ServiceServer), typeof(ServerCheck), typeof(ServiceTimeouts),
+        typeof(ServiceHeader), typeof(ServiceRateLimit));
 
     // Free-form values, the output of programs, and a hash that would confirm a guess of a file's content.
     private static readonly FrozenSet<(Type, string)> HiddenFields = FrozenSet.Create(
-        (typeof(ServiceHeader), "value"), (typeof(ServiceDefinition), "frontendLines"),
-        (typeof(ServiceDefinition), "backendLines"), (typeof(FileSetDefinition), "validate"),
-        (typeof(FileSetDefinition), "reload"), (typeof(AcmeSettings), "dnsCredentials"),
-        (typeof(FileError), "message"), (typeof(FileSetNode), "problem"), (typeof(ManagedCertificate), "problem"),
-        (typeof(ManagedFile), "hash"));
+        (typeof(FileSetDefinition), "validate"), (typeof(FileSetDefinition), "reload"),
+        (typeof(AcmeSettings), "dnsCredentials"), (typeof(FileError), "message"), (typeof(FileSetNode), "problem"),
+        (typeof(ManagedCertificate), "problem"), (typeof(ManagedFile), "hash"));
 
     public static void Modify(JsonTypeInfo type, SecretMask mask)
     {
@@ -88,7 +87,9 @@ internal static class MaskedFields
     private static Func<object, string, string> Rule(Type type, string field, SecretMask mask) => field switch
     {
         _ when HiddenFields.Contains((type, field)) => static (_, _) => SafeValues.Mask,
-        _ when ServiceTypes.Contains(type) => static (_, text) => text,
+        _ when ServiceTypes.Contains(type) =>
+            ServiceFields.IsPublic(field) ? static (_, text) => text : static (_, _) => SafeValues.Mask,
+        _ when type == typeof(ServiceStatus) || type == typeof(ServiceTemplate) => static (_, text) => text,
         "names" or "services" or "fingerprint" when type == typeof(ManagedCertificate) => static (_, name) => name,
         "output" when type == typeof(ResourceResult) => static (_, text) => text.Length == 0 ? "" : SafeValues.Mask,
         // With the rest of the configuration, its hash would confirm a guess of a masked value.

@@ -108,7 +108,7 @@ public sealed record ServiceServer
     /// <summary>Whether connections to it use TLS. Default off.</summary>
     public ServerTls? Tls { get; init; }
 
-    /// <summary>The name that is sent by SNI and verified. Default: its DNS name.</summary>
+    /// <summary>The name for SNI and verification. Default: its DNS name if verified, else the client's.</summary>
     public string? TlsName { get; init; }
 }
 
@@ -161,7 +161,7 @@ public sealed record ServerCheck
     /// <summary>For http: the Host header.</summary>
     public string? Host { get; init; }
 
-    /// <summary>For http: the healthy statuses, such as <c>200,300-399</c>. Default 200-399.</summary>
+    /// <summary>For http: the healthy statuses, such as <c>200,300-399</c>. Default 200-399,401,403.</summary>
     public string? Status { get; init; }
 
     /// <summary>For mysql and postgresql: the user name.</summary>

@@ -1,10 +1,11 @@
 using System.Text.Json.Nodes;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Core.Masking;
 
 /// <summary>
-/// A free-form value of a cluster configuration: a parameter, an argument, an arbiter endpoint, or a service's header
-/// value or raw line.
+/// A free-form value of a cluster configuration: a parameter, an argument, an arbiter endpoint, or a secret field
+/// of a service.
 /// </summary>
 /// <param name="Node">The value in its JSON tree.</param>
 /// <param name="Container">The member that holds it: one of <see cref="Containers"/>.</param>
@@ -16,8 +17,7 @@ public sealed record ConfiguredValue(JsonValue Node, string Container, string Na
     public const int MinPart = 4;
 
     public static readonly IReadOnlyList<string> Containers =
-        [Parameters, Arguments, Endpoints, RequestHeaders, ResponseHeaders, "frontendLines", "backendLines", Command,
-            "password"];
+        [Parameters, Arguments, Endpoints, .. ServiceFields.WithSecrets, Command, "password"];
     private const int MinValue = 3;
     private const int MinServicePart = 6;
     private const int MinPathWord = 12;
@@ -25,8 +25,6 @@ public sealed record ConfiguredValue(JsonValue Node, string Container, string Na
     private const string Arguments = "arguments";
     private const string Command = "command";
     private const string Endpoints = "endpoints";
-    private const string RequestHeaders = "requestHeaders";
-    private const string ResponseHeaders = "responseHeaders";
     private static readonly char[] Separators = [.. " \t\r\n=:@&?#,;/'\""];
 
     public string Value { get; } = Node.GetValue<string>();
@@ -45,7 +43,7 @@ public sealed record ConfiguredValue(JsonValue Node, string Container, string Na
 
     public bool IsMask => SecretParameters.IsMask(Value);
 
-    public void Set(string value) => Replace(Node, value);
+    public void Set(string value) => JsonNodes.Replace(Node, value);
 
     /// <summary>The value, and the parts of it that a program may print alone.</summary>
     public IEnumerable<string> Parts()
@@ -75,13 +73,6 @@ public sealed record ConfiguredValue(JsonValue Node, string Container, string Na
             .Where(static part => part.Length >= (part.All(char.IsAsciiDigit) ? MinPart : MinValue));
     }
 
-    /// <summary>Replaces a value in its tree. Unlike <c>ReplaceWith</c>, this needs no reflection.</summary>
-    public static void Replace(JsonValue node, string value)
-    {
-        if (node.Parent is JsonArray items) items[node.GetElementIndex()] = value;
-        else if (node.Parent is JsonObject members) members[node.GetPropertyName()] = value;
-    }
-
     public static List<ConfiguredValue> In(JsonNode? tree)
     {
         List<ConfiguredValue> found = [];
@@ -104,14 +95,14 @@ public sealed record ConfiguredValue(JsonValue Node, string Container, string Na
     private static void Walk(
         JsonNode? node, string? container, string name, string pointer, string place, List<ConfiguredValue> found)
     {
-        var inHeaders = container is RequestHeaders or ResponseHeaders;
-        if (inHeaders && name == "name") return;
+        var inService = container is not null && ServiceFields.WithSecrets.Contains(container);
+        if (inService && ServiceFields.IsPublic(name)) return;
         if (node is JsonValue value && container is not null && value.GetValueKind() == JsonValueKind.String)
             found.Add(new(value, container, name, pointer, place));
         if (node is JsonArray items)
         {
             // Headers count by their names, unless a name is repeated.
-            var idMember = inHeaders && items.DistinctBy(static item => (item as JsonObject)?["name"]?.ToString())
+            var idMember = inService && items.DistinctBy(static item => (item as JsonObject)?["name"]?.ToString())
                 .Count() == items.Count ? "name" : "id";
             for (var i = 0; i < items.Count; i++)
             {

@@ -2,7 +2,10 @@ using static Ha.Web.Model.FormText;
 
 namespace Ha.Web.Model;
 
-/// <summary>The input of the service form. Fields that do not apply to the protocol are kept, but not sent.</summary>
+/// <summary>
+/// The input of the service form. Fields that do not apply to the protocol are kept, but not sent. A field that the
+/// form lacks keeps its value.
+/// </summary>
 public sealed class ServiceDraft(ServiceDefinition service)
 {
     private const string HttpPort = "80";
@@ -11,7 +14,19 @@ public sealed class ServiceDraft(ServiceDefinition service)
     private string? suggestedPort;
 
     public string? Id { get; set; } = service.Id;
-    public ServiceMode Mode { get; set; } = service.Mode ?? ServiceMode.Http;
+
+    /// <summary>The protocol. Leaving HTTP resets the visible choices that need it.</summary>
+    public ServiceMode Mode
+    {
+        get;
+        set
+        {
+            field = value;
+            if (!IsHttp && Persistence == SessionPersistence.Cookie) Persistence = SessionPersistence.None;
+            if (!IsHttp && Balance == BalanceMethod.Uri) Balance = BalanceMethod.RoundRobin;
+        }
+    } = service.Mode ?? ServiceMode.Http;
+
     public string? Haproxy { get; set; } = service.Haproxy;
     public List<ListenDraft> Listen { get; } = [.. service.Listen.Select(ListenDraft.Of)];
     public string? Hosts { get; set; } = Join(service.Hosts);
@@ -44,7 +59,7 @@ public sealed class ServiceDraft(ServiceDefinition service)
     public bool CanTerminateTls => Mode != ServiceMode.Passthrough;
     public bool CanRedirect => IsHttp && Certificates.Count > 0;
 
-    private ServiceTimeouts Timeouts => new()
+    private ServiceTimeouts Timeouts => (service.Timeouts ?? new()) with
     {
         Connect = Optional(ConnectTimeout), Client = Optional(ClientTimeout), Server = Optional(ServerTimeout),
         Tunnel = IsHttp ? Optional(TunnelTimeout) : null,
@@ -74,7 +89,7 @@ public sealed class ServiceDraft(ServiceDefinition service)
     }
 
     /// <summary>Builds the definition. Each row becomes one item, so that an error's index names its row.</summary>
-    public ServiceDefinition ToDefinition(List<ProblemError> errors) => new()
+    public ServiceDefinition ToDefinition(List<ProblemError> errors) => service with
     {
         Id = Required(Id, "/id", errors),
         Mode = IsHttp ? null : Mode,
@@ -96,7 +111,8 @@ public sealed class ServiceDraft(ServiceDefinition service)
         Allow = Items(Allow),
         Deny = Items(Deny),
         RateLimit = Number(RateLimit, "/rateLimit/limit", errors) is { } limit
-            ? new() { Limit = limit, Period = Optional(RatePeriod) } : null,
+            ? (service.RateLimit ?? new() { Limit = limit }) with { Limit = limit, Period = Optional(RatePeriod) }
+            : null,
         Maintenance = Maintenance ? true : null,
         MaintenancePage = IsHttp && !string.IsNullOrWhiteSpace(MaintenancePage) ? MaintenancePage : null,
         FrontendLines = Lines(FrontendLines),

@@ -34,7 +34,7 @@ public sealed class ServerDraft(ServiceServer? server = null)
     public ServerTls Tls { get; set; } = server?.Tls ?? ServerTls.Off;
     public string? TlsName { get; set; } = server?.TlsName;
 
-    public ServiceServer ToServer(string pointer, List<ProblemError> errors) => new()
+    public ServiceServer ToServer(string pointer, List<ProblemError> errors) => (server ?? new() { Address = "" }) with
     {
         Address = Required(Address, $"{pointer}/address", errors),
         Name = Optional(Name),
@@ -46,17 +46,18 @@ public sealed class ServerDraft(ServiceServer? server = null)
 }
 
 /// <summary>An HTTP header in the service form.</summary>
-public sealed class HeaderDraft
+public sealed class HeaderDraft(ServiceHeader? header = null)
 {
-    public string? Name { get; set; }
-    public string? Value { get; set; }
-    public bool IsRemoved { get; set; }
+    public string? Name { get; set; } = header?.Name;
+    public string? Value { get; set; } = header?.Value;
+    public bool IsRemoved { get; set; } = header is { Value: null };
 
-    public static HeaderDraft Of(ServiceHeader header) =>
-        new() { Name = header.Name, Value = header.Value, IsRemoved = header.Value is null };
+    public static HeaderDraft Of(ServiceHeader header) => new(header);
 
-    public ServiceHeader ToHeader(string pointer, List<ProblemError> errors) =>
-        new() { Name = Required(Name, $"{pointer}/name", errors), Value = IsRemoved ? null : Value ?? "" };
+    public ServiceHeader ToHeader(string pointer, List<ProblemError> errors) => (header ?? new() { Name = "" }) with
+    {
+        Name = Required(Name, $"{pointer}/name", errors), Value = IsRemoved ? null : Value ?? "",
+    };
 }
 
 /// <summary>The health check in the service form.</summary>
@@ -81,7 +82,7 @@ public sealed class CheckDraft(ServerCheck? check)
     {
         if (Type == ServerCheckType.None) return new() { Type = Type };
 
-        var result = new ServerCheck
+        var result = (check ?? new() { Type = Type }) with
         {
             Type = Type,
             Path = IsHttp ? Optional(Path) : null,

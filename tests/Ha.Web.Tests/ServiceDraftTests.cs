@@ -1,4 +1,7 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 using Ha.Web.Client;
 using Ha.Web.Model;
 
@@ -19,16 +22,46 @@ public sealed class ServiceDraftTests
         },
         Persistence = SessionPersistence.Cookie, AcceptProxy = true, SendProxy = ProxyProtocol.V1,
         Timeouts = new() { Connect = "1s", Client = "2s", Server = "3s", Tunnel = "4s" },
-        RequestHeaders = [new() { Name = "A", Value = "" }], ResponseHeaders = [new() { Name = "Server" }],
+        RequestHeaders = [new() { Name = "A", Value = "" }],
+        ResponseHeaders = [new() { Name = "Server" }, new() { Name = "B", Value = "b" }],
         Allow = ["10.0.0.0/8"], Deny = ["10.0.0.1"], RateLimit = new() { Limit = 9, Period = "1min" },
         Maintenance = true, MaintenancePage = " <p>\n", FrontendLines = ["***", "***"], BackendLines = ["retries 2"],
         Haproxy = "haproxy",
     };
 
+    private static readonly ServiceDefinition[] Samples =
+    [
+        Full,
+        new() { Id = "db", Mode = ServiceMode.Tcp, Check = new() { Type = ServerCheckType.Postgresql, User = "ha" } },
+    ];
+
     [Fact]
-    public void UneditedService_KeepsEveryField() => Assert.Equal(
-        JsonSerializer.Serialize(Full, ApiSession.Json),
-        JsonSerializer.Serialize(new ServiceDraft(Full).ToDefinition([]), ApiSession.Json));
+    public void Samples_UseEveryField()
+    {
+        var used = Samples.SelectMany(static sample => UsedFields(JsonNode.Parse(Json(sample)), "")).ToHashSet();
+
+        Assert.Empty(Fields(typeof(ServiceDefinition), "").Except(used));
+    }
+
+    [Fact]
+    public void UneditedService_KeepsEveryField() => Assert.All(Samples,
+        static sample => Assert.Equal(Json(sample), Json(new ServiceDraft(sample).ToDefinition([]))));
+
+    [Fact]
+    public void CopyOfAService_IsEqualInEveryField() => Assert.All(Samples, static sample => Assert.True(
+        ServiceEquality.AreEqual(sample, JsonSerializer.Deserialize(Json(sample), HaJson.Default.ServiceDefinition))));
+
+    [Fact]
+    public void SecretFields_AreMaskedAndSurviveTheForm()
+    {
+        var service = Full with { FrontendLines = ["one", "two"] };
+        var masked = ServiceMasks.Hide(service);
+
+        Assert.Equal(["/requestHeaders/value", "/responseHeaders/value", "/frontendLines", "/backendLines"],
+            Fields(typeof(ServiceDefinition), "").Where(static path => !ServiceFields.IsPublic(path.Split('/')[^1])));
+        Assert.Equal(Enumerable.Repeat("***", 5), ServiceMasks.Secrets(masked));
+        Assert.Equal(Json(service), Json(ServiceMasks.Restore(new ServiceDraft(masked).ToDefinition([]), service)));
+    }
 
     [Fact]
     public void TcpService_OmitsHttpFieldsButKeepsTheHostsOfItsCertificate()
@@ -36,6 +69,7 @@ public sealed class ServiceDraftTests
         var service = new ServiceDraft(Full) { Mode = ServiceMode.Tcp }.ToDefinition([]);
 
         Assert.True(service is { Paths: [], RequestHeaders: [], MaintenancePage: null, RedirectToHttps: null });
+        Assert.True(service is { Persistence: null, Balance: null });
         Assert.Equal(2, service.Hosts.Length);
     }
 
@@ -64,4 +98,20 @@ public sealed class ServiceDraftTests
 
         Assert.Equal(["6443", "8081"], draft.Listen.Select(listen => listen.Port));
     }
+
+    private static string Json(ServiceDefinition service) => JsonSerializer.Serialize(service, ApiSession.Json);
+
+    private static IEnumerable<string> Fields(Type type, string path) =>
+        (type.IsGenericType ? type.GenericTypeArguments[0] : type) is { IsClass: true } owner && owner != typeof(string)
+            ? owner.GetProperties().SelectMany(property =>
+                Fields(property.PropertyType, $"{path}/{JsonNamingPolicy.CamelCase.ConvertName(property.Name)}"))
+            : [path];
+
+    private static IEnumerable<string> UsedFields(JsonNode? node, string path) => node switch
+    {
+        JsonObject members => members.SelectMany(member => UsedFields(member.Value, $"{path}/{member.Key}")),
+        JsonArray items => items.SelectMany(item => UsedFields(item, path)),
+        null => [],
+        _ => [path],
+    };
 }

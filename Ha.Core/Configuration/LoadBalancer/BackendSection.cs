@@ -8,13 +8,19 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
 
     private const string StreamTimeout = "1h";
     private const string SourceLifetime = "30min";
+    private const string SniVariable = "txn.ha_sni";
     private const int NetworksPerLine = 8;
+
+    /// <summary>Consistent hashing multiplies a server's id by 4,096, within 32 bits.</summary>
+    private const int MaxServerId = (1 << 20) - 1;
 
     // Servers are expected to be down during maintenance, which must raise no alarm.
     private readonly ServerCheck check = service.Maintenance == true ? new() { Type = ServerCheckType.None }
         : service.Check ?? new() { Type = ServerCheckType.Tcp };
 
     private bool IsHttp => service.Mode is null or ServiceMode.Http;
+
+    private bool IsHashed => service.Balance is BalanceMethod.Source or BalanceMethod.Uri;
 
     public static string ClientTimeout(ServiceDefinition definition) =>
         definition.Timeouts?.Client ?? (definition.Mode is null or ServiceMode.Http ? HttpTimeout : StreamTimeout);
@@ -38,7 +44,31 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         output.Line($"server-state-file-name {Quote(context.ServerStateFile)}");
         // Before the servers, so that a default-server line applies to them.
         foreach (var line in service.BackendLines) output.Line(line);
-        foreach (var server in service.Servers) WriteServer(server);
+        // After the raw lines, which may change the host. An address is not a valid SNI name.
+        if (IsHttp && service.Servers.Any(SendsClientName))
+        {
+            output.Line($"http-request set-var({SniVariable}) req.hdr(host),field(1,:),rtrim(.),lower "
+                + "if { req.hdr(host) -m reg '^[^:[]*[A-Za-z]' }");
+        }
+
+        var ids = IsHashed ? StableIds() : [];
+        foreach (var server in service.Servers) WriteServer(server, ids);
+    }
+
+    private static bool SendsClientName(ServiceServer server) => server is { Tls: ServerTls.Unverified, TlsName: null };
+
+    // By default a server's id is its position, so removing one server would move the clients of the later ones.
+    private Dictionary<string, int> StableIds()
+    {
+        var (ids, taken) = (new Dictionary<string, int>(StringComparer.Ordinal), new HashSet<int>());
+        foreach (var name in service.Servers.Select(ProxyNames.Server).Order(StringComparer.Ordinal))
+        {
+            var id = (int)(Convert.ToInt64(ProxyNames.Digest(name), 16) % MaxServerId) + 1;
+            while (!taken.Add(id)) id = (id % MaxServerId) + 1;
+            ids[name] = id;
+        }
+
+        return ids;
     }
 
     private void WriteBalancing()
@@ -52,7 +82,7 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
             BalanceMethod.Random => "random(2)",
             BalanceMethod.First => "first",
         });
-        if (service.Balance is BalanceMethod.Source or BalanceMethod.Uri) output.Line("hash-type consistent");
+        if (IsHashed) output.Line("hash-type consistent");
         if (service.Servers.Count(static server => server.Backup == true) > 1) output.Line("option allbackups");
         if (service.Persistence != SessionPersistence.Cookie) return;
         var secure = service.Certificates.IsEmpty ? "" : " secure";
@@ -80,7 +110,8 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
             + (service.RateLimit is null ? "" : $" store {rate}({Duration(period)})"));
         if (sticks) output.Line("stick on src");
         if (service.RateLimit is not { } limit) return;
-        output.Line($"{(IsHttp ? "http-request" : "tcp-request content")} track-sc2 src");
+        // An IPv6 host can use any address of its /64.
+        output.Line($"{(IsHttp ? "http-request" : "tcp-request content")} track-sc2 src,ipmask(32,64)");
         output.Line($"{Reject(429)} if {{ sc_{rate}(2) gt {limit.Limit} }}");
     }
 
@@ -112,31 +143,40 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
     private void WriteCheck()
     {
         if (check.Type == ServerCheckType.None) return;
-        var user = check.User is null ? "" : $" user {Quote(check.User)}";
-        if (check.Type == ServerCheckType.Mysql) output.Line($"option mysql-check{user}");
-        if (check.Type == ServerCheckType.Postgresql) output.Line($"option pgsql-check{user}");
+        // Without a user, mysql-check abandons the handshake, for which the database eventually blocks the node.
+        if (check is { Type: ServerCheckType.Mysql or ServerCheckType.Postgresql, User: { } user })
+            output.Line($"option {(check.Type == ServerCheckType.Mysql ? "mysql" : "pgsql")}-check user {Quote(user)}");
         if (check.Type == ServerCheckType.Redis) output.Line("option redis-check");
         if (check.Type == ServerCheckType.Http)
         {
+            var listen = HostPort.Parse(service.Listen[0]).ToString();
             output.Line("option httpchk");
-            output.Line($"http-check send meth GET uri {Quote(check.Path ?? "/")}"
-                + (CheckHost is { } host ? $" ver HTTP/1.1 hdr Host {Literal(host)}" : ""));
-            output.Line($"http-check expect status {check.Status ?? "200-399"}");
+            output.Line($"http-check send meth GET uri {Quote(check.Path ?? "/")} ver HTTP/1.1 "
+                + $"hdr Host {Literal(CheckHost ?? listen[..listen.LastIndexOf(':')])}");
+            output.Line($"http-check expect status {check.Status ?? "200-399,401,403"}");
+            if (check.Interval is null) output.Line("timeout check 5s");
         }
 
         output.Line($"default-server check inter {Duration(check.Interval ?? "2s")} rise {check.Rise ?? 2} "
-            + $"fall {check.Fall ?? 3}{(check.Port is { } port ? $" port {port}" : "")}");
+            + $"fall {check.Fall ?? 3}{(check.Port is { } port ? $" port {port}" : "")}"
+            + (service.Mode == ServiceMode.Tcp ? " on-marked-down shutdown-sessions" : ""));
     }
 
-    private string? CheckHost => check.Host ?? service.Hosts.FirstOrDefault(static host => host[0] != '*');
+    private string? CheckHost => check.Host
+        ?? service.RequestHeaders.FirstOrDefault(static header =>
+            header.Name.Equals("Host", StringComparison.OrdinalIgnoreCase))?.Value
+        ?? service.Hosts.FirstOrDefault(static host => host[0] != '*');
 
-    private void WriteServer(ServiceServer server)
+    private void WriteServer(ServiceServer server, Dictionary<string, int> ids)
     {
         var (name, address) = (ProxyNames.Server(server), HostPort.Parse(server.Address));
         var line = new StringBuilder($"server {name} {address}");
+        if (ids.TryGetValue(name, out var id)) line.Append($" id {id}");
         if (server.Weight is { } weight) line.Append($" weight {weight}");
-        if (server.Backup == true) line.Append(" backup");
-        if (service.Persistence == SessionPersistence.Cookie) line.Append($" cookie {ProxyNames.Digest(name)}");
+        // Persistence would keep clients on a backup server after the others have returned.
+        if (server.Backup == true)
+            line.Append(service.Persistence == SessionPersistence.Source ? " backup non-stick" : " backup");
+        else if (service.Persistence == SessionPersistence.Cookie) line.Append($" cookie {ProxyNames.Digest(name)}");
         if (service.SendProxy is { } proxy) line.Append(proxy == ProxyProtocol.V1 ? " send-proxy" : " send-proxy-v2");
         if (address.IsName)
         {
@@ -145,17 +185,27 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
                 .Append(" init-addr last,none");
         }
 
-        AppendTls(line, server.Tls ?? ServerTls.Off, server.TlsName ?? (address.IsName ? address.Host : null));
+        AppendTls(line, server, server.TlsName ?? (address.IsName ? address.Host : null));
         output.Line(line.ToString());
     }
 
-    private void AppendTls(StringBuilder line, ServerTls tls, string? name)
+    private void AppendTls(StringBuilder line, ServiceServer server, string? name)
     {
-        if (tls == ServerTls.Off && check.Tls != true) return;
-        if (tls != ServerTls.Off) line.Append(name is null ? " ssl" : $" ssl sni str({name})");
-        line.Append(
-            tls == ServerTls.Verified ? $" verify required ca-file @system-ca verifyhost {name}" : " verify none");
+        var isOff = server.Tls is null or ServerTls.Off;
+        if (isOff && check.Tls != true) return;
+        var clientName = !SendsClientName(server) ? null
+            : IsHttp ? $"var({SniVariable}{(name is null ? "" : $",{name}")})"
+            : service.Hosts.IsEmpty ? null : "ssl_fc_sni";
+        var sni = clientName ?? (name is null ? null : $"str({name})");
+        if (!isOff) line.Append(sni is null ? " ssl" : $" ssl sni {sni}");
+        // HAProxy 2.6 prepends ca-base to @system-ca, and reads only the first certificate of each of its files.
+        line.Append(server.Tls == ServerTls.Verified
+            ? $" verify required ca-file {Quote(context.SystemAuthorities ?? "@system-ca")} verifyhost {name}"
+            : " verify none");
         if (check.Tls == true) line.Append(" check-ssl");
-        if ((name ?? CheckHost) is { } sni && HostPort.IsDnsName(sni)) line.Append($" check-sni {sni}");
+        var host = CheckHost?.Split(':')[0];
+        string?[] checkNames = clientName is null ? [name, host] : [host, name];
+        if (Array.Find(checkNames, static text => text is not null && HostPort.IsDnsName(text)) is { } checkName)
+            line.Append($" check-sni {checkName}");
     }
 }

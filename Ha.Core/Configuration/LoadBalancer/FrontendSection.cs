@@ -7,11 +7,16 @@ namespace Ha.Core.Configuration.LoadBalancer;
 internal sealed class FrontendSection(
     HostPort address, ImmutableArray<ServiceListener> listeners, RenderContext context, HaproxyWriter output)
 {
-    /// <summary>More routes or certificates go into files: rules take linear time, and a line has 64 words.</summary>
+    /// <summary>More routes go into maps, because rules take linear time.</summary>
     private const int MaxInline = 8;
+
+    private const int NamesPerLine = 100;
 
     private const string ChallengePath = "/.well-known/acme-challenge/";
     private const string RequestHost = "req.hdr(host),field(1,:/),rtrim(.),lower";
+
+    // ASP.NET Core's encrypted values begin with CfDJ8. A persistence cookie may have the same name, but not that.
+    private const string DashboardCookie = "(^|;) *ha-web-[^=;]*=CfDJ8[^;]*";
 
     private readonly string name = ProxyNames.Frontend(address);
     private readonly ServiceMode mode = listeners.FirstOrDefault()?.Mode ?? ServiceMode.Http;
@@ -26,11 +31,13 @@ internal sealed class FrontendSection(
 
     private bool IsHttp => mode == ServiceMode.Http;
 
+    private bool AcceptsProxy => listeners.Any(static listener => listener.Service.AcceptProxy == true);
+
     public void Write()
     {
         var timeout = Longest(listeners.Select(static listener => BackendSection.ClientTimeout(listener.Service))
             .DefaultIfEmpty(BackendSection.HttpTimeout));
-        var proxy = listeners.Any(static listener => listener.Service.AcceptProxy == true) ? " accept-proxy" : "";
+        var proxy = AcceptsProxy ? " accept-proxy" : "";
         output.Begin("frontend", name);
         if (!IsHttp) output.Line("mode tcp");
         // With transparent, a standby can bind the virtual IP that it does not have.
@@ -44,16 +51,40 @@ internal sealed class FrontendSection(
         if (DefaultBackend is { } backend) output.Line($"default_backend {backend}");
     }
 
-    // Clients without a matching SNI name get the first certificate.
     private string TlsOptions()
     {
-        var paths = listeners.OrderBy(static listener => !listener.Service.Hosts.IsEmpty)
-            .SelectMany(static listener => listener.Service.Certificates).Distinct()
-            .Select(context.CertificatePath).ToList();
-        var certificates = paths.Count <= MaxInline
-            ? string.Join(' ', paths.Select(static path => $"crt {Quote(path)}"))
-            : $"crt-list {Quote(output.AddFile($"lists/{name}.certificates", string.Join('\n', paths) + '\n'))}";
+        var choice = new CertificateChoice([.. listeners.Select(static listener => listener.Service)], context);
+        var certificates = choice.All is [var only] ? $"crt {Quote(context.CertificatePath(only))}"
+            : $"crt-list {Quote(WriteCertificateList(choice))}";
         return $" ssl {certificates}{(IsHttp ? " alpn h2,http/1.1" : "")}";
+    }
+
+    private string WriteCertificateList(CertificateChoice choice)
+    {
+        var served = choice.Names.SelectMany(choice.For, static (host, certificate) => (host, certificate)).ToList();
+        var exact = served.Where(static entry => entry.host[0] != '*').ToList();
+        var exactByWildcard =
+            exact.ToLookup(static entry => CertificateChoice.WildcardOf(entry.host), static entry => entry.host);
+        // The first line is the default, and its filter keeps its own names out of the choice.
+        var list = new StringBuilder();
+        Add(choice.Default(address.Host), "!*", "other names");
+        foreach (var hosts in exact.GroupBy(static entry => entry.certificate, static entry => entry.host))
+        {
+            foreach (var chunk in hosts.Chunk(NamesPerLine).Select(static chunk => string.Join(' ', chunk)))
+                Add(hosts.Key, chunk, chunk);
+        }
+
+        // Unless a name is excluded, HAProxy prefers a wildcard's EC certificate to its own RSA certificate.
+        foreach (var (wildcard, certificate) in served.Except(exact))
+            Add(certificate, string.Join(" !", exactByWildcard[wildcard].Distinct().Prepend(wildcard)), wildcard);
+        return output.AddFile($"lists/{name}.certificates", list.ToString());
+
+        // The comments make a changed certificate visible in this file's diff.
+        void Add(string certificate, string filters, string comment)
+        {
+            list.Append($"{context.CertificatePath(certificate)} {filters}\n");
+            output.Line($"# {comment} -> certificate {certificate}");
+        }
     }
 
     private void WriteHttp(string clientTimeout)
@@ -71,7 +102,14 @@ internal sealed class FrontendSection(
                 + $"{{ path_reg '^{ChallengePath}[-_A-Za-z0-9]+$' }}{hosts}");
         }
 
-        output.Line($"http-request set-header X-Forwarded-Proto {(isTls ? "https" : "http")}");
+        // An upstream proxy knows better how the client has connected.
+        output.Line($"http-request set-header X-Forwarded-Proto {(isTls ? "https" : "http")}"
+            + (AcceptsProxy ? " unless { req.hdr(x-forwarded-proto) -m found }" : ""));
+        // Browsers send the dashboard's cookies to every port of its address, all in one header.
+        output.Line("http-request set-header Cookie "
+            + $"'%[req.fhdr(cookie),regsub(\"{DashboardCookie}\",,g),ltrim(\"; \")]' "
+            + "if { req.fhdr(cookie) -m sub ha-web- } { req.fhdr_cnt(cookie) eq 1 }");
+        output.Line("http-request del-header Cookie if { req.fhdr(cookie) -m len 0 }");
     }
 
     private void WriteRouting(List<ServiceRoute> selective)

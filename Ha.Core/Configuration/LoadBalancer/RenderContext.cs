@@ -17,9 +17,22 @@ public sealed record RenderContext(string Directory, Func<string, string> Certif
 
     public AcmeResponse? Acme { get; init; }
 
+    /// <summary>The managed certificates, by name.</summary>
+    public ImmutableDictionary<string, ServedCertificate> Certificates { get; init; } = [];
+
+    /// <summary>The distribution's bundle of authorities; null leaves the search to HAProxy.</summary>
+    public string? SystemAuthorities { get; init; }
+
     /// <summary>The certificate and key with which the peers authenticate each other.</summary>
     public string PeerSecretPath => $"{Directory}/peers.pem";
 }
+
+/// <summary>A managed certificate as clients see it.</summary>
+/// <param name="Names">The DNS names, wildcards and addresses that it covers.</param>
+/// <param name="IsPlaceholder">Whether it awaits its first ACME order.</param>
+/// <param name="LacksIssuer">Whether an authority has signed it, and its file has no chain.</param>
+public sealed record ServedCertificate(
+    ImmutableArray<string> Names, DateTimeOffset NotAfter, bool IsPlaceholder, bool LacksIssuer);
 
 /// <summary>The HAProxy of one node in the peers section.</summary>
 /// <param name="Name">The name by which that HAProxy recognizes itself.</param>

@@ -1,5 +1,3 @@
-using Ha.Core.Configuration.LoadBalancer;
-
 namespace Ha.Core.Configuration.Reading;
 
 /// <summary>

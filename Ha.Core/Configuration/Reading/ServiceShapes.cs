@@ -5,7 +5,8 @@ namespace Ha.Core.Configuration.Reading;
 
 /// <summary>
 /// The fields of a service. Their character sets are what keeps values from becoming HAProxy syntax: a value with
-/// other characters than letters, digits and <c>._:/,[]-</c> must be quoted by the renderer.
+/// other characters than letters, digits and <c>._:/,[]-</c> must be quoted by the renderer. A value is secret,
+/// and masked everywhere, unless its field is declared with <see cref="Public"/>.
 /// </summary>
 internal static class ServiceShapes
 {
@@ -40,81 +41,91 @@ internal static class ServiceShapes
 
     private static readonly ObjectShape Server = new("serviceServer", "A backend server of a service",
     [
-        new("address", Endpoint, "Address or DNS name, with a port", Required: true),
-        new("name", Name("a valid server name", "._:-", ProxyNames.MaxServerLength),
+        Public("address", Endpoint, "Address or DNS name, with a port", required: true),
+        Public("name", Name("a valid server name", "._:-", ProxyNames.MaxServerLength),
             "Name in statistics and commands. Persistence follows it", "the address"),
-        new("weight", new NumberShape(0, 256), "Share of the traffic. With `0`, it gets no new clients", "`1`"),
-        new("backup", Flag, "Use the server only while all others are down", "`false`"),
-        new("tls", EnumShape.Of<ServerTls>(), "TLS to the server. `verified` trusts the system's authorities", "`off`"),
-        new("tlsName", Name("a valid host name", "._-", 253), "Name to send by SNI and to verify", "the DNS name"),
+        Public("weight", new NumberShape(0, 256), "Share of the traffic. With `0`, it gets no new clients", "`1`"),
+        Public("backup", Flag, "Use the server only while all others are down", "`false`"),
+        Public("tls", EnumShape.Of<ServerTls>(), "TLS to the server. `verified` trusts the system's authorities",
+            "`off`"),
+        Public("tlsName", Name("a valid host name", "._-", 253), "Name to send by SNI and to verify",
+            "the DNS name for `verified`, otherwise the client's host name"),
     ]);
 
     private static readonly ObjectShape Check = new("serverCheck", "The health check of a service's servers",
     [
-        new("type", EnumShape.Of<ServerCheckType>(), "Protocol of the check", Required: true),
-        new("path", UrlPath, "For `http`: the path", "`/`"),
-        new("host", Name("a valid host name", "._:-", 260), "For `http`: the Host header", "the service's first host"),
-        new("status", MadeOf("a list of HTTP statuses", "use the form `200,300-399`", ",-", 100),
-            "For `http`: the healthy statuses, such as `200,300-399`", "`200-399`"),
-        new("user", Name("a valid user name", "._@-", 63),
-            "User name: required for `postgresql`, optional for `mysql`"),
-        new("tls", Flag, "Check with TLS. Without `port`, this is implied by a server's `tls`", "`false`"),
-        new("port", new NumberShape(1, 65535), "Port to check", "the server's"),
-        new("interval", Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromHours(1)),
-            "Time between checks, and their timeout", "`2s`"),
-        new("rise", new NumberShape(1, 100), "Consecutive successes until a server is up", "`2`"),
-        new("fall", new NumberShape(1, 100), "Consecutive failures until a server is down", "`3`"),
+        Public("type", EnumShape.Of<ServerCheckType>(), "Protocol of the check", required: true),
+        Public("path", UrlPath, "For `http`: the path", "`/`"),
+        Public("host", Name("a valid host name", "._:-", 260), "For `http`: the Host header",
+            "the service's first host"),
+        Public("status", MadeOf("a list of HTTP statuses", "use the form `200,300-399`", ",-", 100),
+            "For `http`: the healthy statuses, such as `200,300-399`", "`200-399,401,403`"),
+        Public("user", Name("a valid user name", "._@-", 63),
+            "User name: required for `postgresql`. Without it, `mysql` only connects"),
+        Public("tls", Flag, "Check with TLS. Without `port`, this is implied by a server's `tls`", "`false`"),
+        Public("port", new NumberShape(1, 65535), "Port to check", "the server's"),
+        Public("interval", Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromHours(1)),
+            "Time between checks, and their timeout", "`2s`, with a timeout of `5s` for `http`"),
+        Public("rise", new NumberShape(1, 100), "Consecutive successes until a server is up", "`2`"),
+        Public("fall", new NumberShape(1, 100), "Consecutive failures until a server is down", "`3`"),
     ]);
 
     private static readonly ObjectShape Timeouts = new("serviceTimeouts", "The timeouts of a service",
     [
-        new("connect", Timeout, "For connecting to a server", "`5s`"),
-        new("client", Timeout, "For an idle client. A shared port uses the longest", "`1min` for HTTP, otherwise `1h`"),
-        new("server", Timeout, "For an idle server", "`client`"),
-        new("tunnel", Timeout, "For an idle WebSocket", "`1h`"),
+        Public("connect", Timeout, "For connecting to a server", "`5s`"),
+        Public("client", Timeout, "For an idle client. A shared port uses the longest",
+            "`1min` for HTTP, otherwise `1h`"),
+        Public("server", Timeout, "For an idle server", "`client`"),
+        Public("tunnel", Timeout, "For an idle WebSocket", "`1h`"),
     ]);
 
     private static readonly ListShape Headers = new(new ObjectShape("serviceHeader", "An HTTP header to set or remove",
     [
-        new("name", Name("a valid header name", "._-", 100), "Name of the header", Required: true),
+        Public("name", Name("a valid header name", "._-", 100), "Name of the header", required: true),
         new("value", Line, "Literal value", "the header is removed"),
     ]), 0, 32);
 
     private static readonly ObjectShape RateLimit = new("serviceRateLimit", "A limit for each client address",
     [
-        new("limit", new NumberShape(1, 1_000_000_000),
-            "Maximum number of HTTP requests or TCP connections in a period", Required: true),
-        new("period", Between(TimeSpan.FromSeconds(1), TimeSpan.FromDays(1)), "Length of the sliding period", "`10s`"),
+        Public("limit", new NumberShape(1, 1_000_000_000),
+            "Maximum number of HTTP requests or TCP connections in a period", required: true),
+        Public("period", Between(TimeSpan.FromSeconds(1), TimeSpan.FromDays(1)), "Length of the sliding period",
+            "`10s`"),
     ]);
 
     public static ObjectShape Service { get; } = new("service", "A service that HAProxy balances over backend servers",
     [
-        new("id", Id, "Unique service ID", Required: true),
-        new("mode", EnumShape.Of<ServiceMode>(), "Protocol. `passthrough` routes TLS without decrypting it", "`http`"),
-        new("listen", new ListShape(Endpoint, 0, 16), "Virtual IPs with ports; at least one"),
-        new("hosts", new ListShape(Host, 0, 100), "Host names. `*.` matches one label", "all other names"),
-        new("paths", new ListShape(UrlPath, 0, 32), "Path prefixes, matched by whole segments", "all other paths"),
-        new("certificates", new ListShape(Name("a valid certificate name", "._-", 253), 0, 1000),
+        Public("id", Id, "Unique service ID", required: true),
+        Public("mode", EnumShape.Of<ServiceMode>(), "Protocol. `passthrough` routes TLS without decrypting it",
+            "`http`"),
+        Public("listen", new ListShape(Endpoint, 0, 16), "Virtual IPs with ports; at least one"),
+        Public("hosts", new ListShape(Host, 0, 100), "Host names. `*.` matches one label", "all other names"),
+        Public("paths", new ListShape(UrlPath, 0, 32), "Path prefixes, matched by whole segments", "all other paths"),
+        Public("certificates", new ListShape(Name("a valid certificate name", "._-", 253), 0, 1000),
             "Managed certificates with which TLS is terminated", "no TLS"),
-        new("redirectToHttps", Flag, "Redirect from port 80 of the same addresses", "`false`"),
+        Public("redirectToHttps", Flag, "Redirect from port 80 of the same addresses", "`false`"),
         new("servers", new ListShape(Server, 0, 1000), "Backend servers; at least one, except in maintenance"),
-        new("balance", EnumShape.Of<BalanceMethod>(), "Method of choosing a server", "`roundRobin`"),
+        Public("balance", EnumShape.Of<BalanceMethod>(), "Method of choosing a server", "`roundRobin`"),
         new("check", Check, "Health check of the servers", "`tcp`"),
-        new("persistence", EnumShape.Of<SessionPersistence>(), "Method of keeping a client on its server", "`none`"),
+        Public("persistence", EnumShape.Of<SessionPersistence>(), "Method of keeping a client on its server", "`none`"),
         new("timeouts", Timeouts, "Timeouts"),
         new("requestHeaders", Headers, "Headers to set or remove in requests"),
         new("responseHeaders", Headers, "Headers to set or remove in the servers' responses"),
-        new("acceptProxy", Flag, "Require the PROXY protocol from clients", "`false`"),
-        new("sendProxy", EnumShape.Of<ProxyProtocol>(), "Version of the PROXY protocol to send to the servers"),
-        new("allow", new ListShape(Network, 0, 1000), "Allowed client addresses and networks", "all"),
-        new("deny", new ListShape(Network, 0, 1000), "Denied client addresses and networks. Overrides `allow`"),
+        Public("acceptProxy", Flag, "Require the PROXY protocol from clients", "`false`"),
+        Public("sendProxy", EnumShape.Of<ProxyProtocol>(), "Version of the PROXY protocol to send to the servers"),
+        Public("allow", new ListShape(Network, 0, 1000), "Allowed client addresses and networks", "all"),
+        Public("deny", new ListShape(Network, 0, 1000), "Denied client addresses and networks. Overrides `allow`"),
         new("rateLimit", RateLimit, "Limit for each client address"),
-        new("maintenance", Flag, "Respond with status 503, or close TCP connections", "`false`"),
-        new("maintenancePage", Page, "HTML for status 503, in maintenance or if no server is up"),
+        Public("maintenance", Flag, "Respond with status 503, or close TCP connections", "`false`"),
+        Public("maintenancePage", Page, "HTML for status 503, in maintenance or if no server is up"),
         new("frontendLines", new ListShape(Line, 0, 100), "Raw HAProxy lines. They apply to all services on the port"),
         new("backendLines", new ListShape(Line, 0, 100), "Raw HAProxy lines for the backend"),
-        new("haproxy", Texts.Id, "ID of the `builtin:haproxy` resource", "the only one"),
+        Public("haproxy", Texts.Id, "ID of the `builtin:haproxy` resource", "the only one"),
     ]);
+
+    private static MemberShape Public(
+        string name, Shape value, string meaning, string? defaultValue = null, bool required = false) =>
+        new(name, value, meaning, defaultValue, required) { IsPublic = true };
 
     private static TextShape Name(string what, string others, int maxLength) => new(what,
         $"use at most {maxLength} letters, digits and characters of `{others}`, beginning with a letter or digit",

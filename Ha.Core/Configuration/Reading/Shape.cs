@@ -20,7 +20,12 @@ internal sealed record ObjectShape(string Name, string Meaning, ImmutableArray<M
 /// </param>
 /// <param name="Default">The default in Markdown; null if there is none.</param>
 internal sealed record MemberShape(
-    string Name, Shape Value, string Meaning, string? Default = null, bool Required = false);
+    string Name, Shape Value, string Meaning, string? Default = null, bool Required = false)
+{
+    /// <summary>For a service's field that holds values: whether any user may read them. Only texts can be secret.
+    /// </summary>
+    public bool IsPublic { get; init; }
+}
 
 /// <summary>A lazy reference to an object that contains itself, as rules do.</summary>
 internal sealed record ReferenceShape(string Name, Func<ObjectShape> Find) : Shape;

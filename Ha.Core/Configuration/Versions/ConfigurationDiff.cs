@@ -114,9 +114,8 @@ public static class ConfigurationDiff
         return Shorten(shown.ToJsonString(ConfigurationText.TypeInfo.Options));
     }
 
-    // In a service, only headers have a field named value.
     private static bool IsSecret(string name, bool isParameter, bool inService) => inService
-        ? name is "value" or "frontendLines" or "backendLines"
+        ? ServiceFields.IsSecret(name)
         : (isParameter || name == "password") && SecretParameters.IsSecret(name);
 
     private static void Hide(JsonNode? value, bool isParameters, bool inService)

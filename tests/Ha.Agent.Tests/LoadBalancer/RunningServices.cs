@@ -4,20 +4,26 @@ using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.LoadBalancer;
 
-/// <summary>A response as curl saw it; the status is 0 if there was none.</summary>
+/// <summary>A response as a client saw it; the status is 0 if there was none.</summary>
 internal sealed record Response(int Status, string Text)
 {
+    public static Response Parse(string text) => new(text.Length == 0 ? 0 : int.Parse(text.Split(' ')[1]), text);
+
     public string? Header(string name) => Text.Split("\r\n")
         .FirstOrDefault(line => line.StartsWith($"{name}: ", StringComparison.Ordinal))?[(name.Length + 2)..];
 }
 
 /// <summary>
-/// Runs the generated files in a real HAProxy, in a network namespace. A second HAProxy is the backend servers: HTTP
-/// on ports 9001 to 9009, TLS on 9441 and 9442, and the PROXY protocol on 9500. They echo requests in headers.
+/// Runs the generated files in a real HAProxy with the distribution's haproxy.cfg, in a network namespace. A second
+/// HAProxy is the backend servers: HTTP on ports 9001 to 9009, TLS on 9441 and 9442, and the PROXY protocol on 9500.
+/// They echo requests in headers.
 /// </summary>
 internal sealed class RunningServices : IDisposable
 {
     private static readonly string Binary = Environment.GetEnvironmentVariable("HAPROXY") ?? "/usr/sbin/haproxy";
+
+    /// <summary>These mark the lines of the distribution's haproxy.cfg that would reach outside the test.</summary>
+    private static readonly string[] DaemonWords = ["/dev/log", "chroot", "stats", "user", "group", "daemon"];
 
     private readonly ServiceCluster cluster;
     private readonly Dictionary<string, Process> processes = [];
@@ -26,9 +32,14 @@ internal sealed class RunningServices : IDisposable
     {
         this.cluster = cluster;
         cluster.AddCertificate("server.test");
-        // In the namespace, the managed certificates are the system's authorities.
-        Directory.CreateDirectory(cluster.Layout.CertificateDirectory);
-        Host.Execute("mount", "--bind", cluster.Layout.CertificateDirectory, "/etc/ssl/certs");
+        File.AppendAllLines(cluster.MainFile, File.ReadLines("/etc/haproxy/haproxy.cfg").Where(static line =>
+            !line.Split(' ', '\t').Intersect(DaemonWords).Any()));
+        // In the namespace, the servers' certificate is the second of the system's authorities.
+        cluster.AddCertificate("authority.test");
+        var authorities = Directory.CreateDirectory(cluster.Folder.File("authorities")).FullName;
+        File.WriteAllLines(Path.Join(authorities, "ca-certificates.crt"), ((string[])["authority.test", "server.test"])
+            .Select(name => cluster.TextOf(cluster.Layout.Certificate(name)).Split("-----BEGIN PRIVATE")[0]));
+        Host.Execute("mount", "--bind", authorities, "/etc/ssl/certs");
         // Name lookups stay on the namespace's loopback interface, where nothing responds.
         File.WriteAllText(cluster.Folder.File("resolv.conf"), "nameserver 127.0.0.1\n");
         Host.Execute("mount", "--bind", cluster.Folder.File("resolv.conf"), "/etc/resolv.conf");
@@ -40,6 +51,9 @@ internal sealed class RunningServices : IDisposable
                 bind 127.0.0.1:9441-9442 ssl crt {{cluster.Layout.Certificate("server.test")}}
                 bind 127.0.0.1:9500 accept-proxy
                 http-request return status 500 if { path /health } { dst_port 9001 }
+                http-request return status 401 if { path /private }
+                http-request return status 426 unless { req.ver 1.1 } { req.hdr(host) -m found }
+                http-request return status 421 if { path /named } !{ ssl_fc_sni a.test }
                 http-request return status 200 content-type text/plain string ok {{Echo}}
 
             """);
@@ -48,10 +62,13 @@ internal sealed class RunningServices : IDisposable
     public TestHost Host { get; } = new();
 
     private static string Echo => "hdr port %[dst_port] hdr client %[src] hdr for %[req.fhdr(x-forwarded-for,1)] "
-        + "hdr proto %[req.hdr(x-forwarded-proto)] hdr test %[req.fhdr(x-test)]";
+        + "hdr proto %[req.hdr(x-forwarded-proto)] hdr test %[req.fhdr(x-test)] hdr sni %[ssl_fc_sni] "
+        + "hdr cookies %[req.fhdr(cookie)]";
 
+    /// <summary>Starts a node's HAProxy, or restarts it with the current services.</summary>
     public void Start(string node = "s1")
     {
+        if (processes.ContainsKey(node)) Kill(node);
         Install();
         if (processes.Count == 0) Launch("servers", cluster.Folder.File("servers.cfg"));
         Launch(node, cluster.Layout.Directory);
@@ -83,8 +100,7 @@ internal sealed class RunningServices : IDisposable
     {
         using var curl = Run("/usr/bin/curl",
             ["-qsi", "--noproxy", "*", "-m", "60", "--connect-to", $"::{ServiceCluster.Vip}:", .. options, url]);
-        var text = curl.StandardOutput.ReadToEnd();
-        return new(text.Length == 0 ? 0 : int.Parse(text.Split(' ')[1]), text);
+        return Response.Parse(curl.StandardOutput.ReadToEnd());
     }
 
     public void Dispose()

@@ -1,4 +1,6 @@
 using System.Net;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Ha.Agent.Certificates;
 using Ha.Agent.Files;
@@ -42,6 +44,7 @@ internal sealed class ServiceCluster : IDisposable
             Validate = _ => [.. ValidationErrors], Unavailable = static () => null,
             RolloutOf = static (set, version) => new() { Id = $"{version}", Set = set, State = RolloutState.Running },
             CheckNewAddress = static address => address.GetAddressBytes()[0] == 10 ? "outside the subnets" : null,
+            NodeAddresses = static () => [IPAddress.Parse("192.0.2.202"), IPAddress.Parse("fd00::202")],
         };
         generator = new(Host,
             static (_, _) => [new("s1", "s1", "127.0.0.1:10694"), new("s2", "s2", "127.0.0.2:10694")]);
@@ -106,8 +109,27 @@ internal sealed class ServiceCluster : IDisposable
         };
     }
 
-    public void AddCertificate(string name) => AddFile(Layout.Certificate(name),
-        SelfSignedCertificate.CreateFile([name], DateTimeOffset.UtcNow, isPlaceholder: false));
+    public void AddCertificate(string name) => AddCertificate(name, [name]);
+
+    public void AddCertificate(string name, string[] names, bool isPlaceholder = false) => AddFile(
+        Layout.Certificate(name), SelfSignedCertificate.CreateFile(names, DateTimeOffset.UtcNow, isPlaceholder));
+
+    public void AddRsaCertificate(string name, string covered, int days = 30)
+    {
+        using var key = RSA.Create(2048);
+        var names = new SubjectAlternativeNameBuilder();
+        names.AddDnsName(covered);
+        var request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1)
+        {
+            CertificateExtensions = { names.Build() },
+        };
+        var now = DateTimeOffset.UtcNow;
+        using var certificate = request.CreateSelfSigned(now.AddDays(-2), now.AddDays(days));
+        AddFile(Layout.Certificate(name), $"{certificate.ExportCertificatePem()}\n{key.ExportPkcs8PrivateKeyPem()}\n");
+    }
+
+    public string TextOf(string path) =>
+        Encoding.UTF8.GetString(Host.Blobs.Read(Content.Files.Single(file => file.Path == path).Hash));
 
     /// <summary>Generates the files, and commits them.</summary>
     public Generation Generate()

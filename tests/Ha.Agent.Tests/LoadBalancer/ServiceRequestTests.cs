@@ -18,6 +18,9 @@ public sealed class ServiceRequestTests : IDisposable
         RequestHeaders = [new() { Name = "Key", Value = "hunter2" }], BackendLines = ["description hunter2"],
     };
 
+    private static readonly ServiceDefinition Ordinary =
+        Site("shop") with { Servers = [new() { Address = "192.0.2.2:80" }] };
+
     private readonly ServiceCluster cluster = new();
 
     public void Dispose() => cluster.Dispose();
@@ -62,12 +65,101 @@ public sealed class ServiceRequestTests : IDisposable
     [InlineData(false, "'listen':['192.0.2.1:80']", "/listen/0")]
     [InlineData(false, "'servers':[{'address':'[::1]:22'}]", "/servers/0/address")]
     [InlineData(false, "'servers':[{'address':'localhost:22'}]", "/servers/0/address")]
-    [InlineData(false, "'check':{'type':'tcp','port':22}", "/servers/0/address")]
+    [InlineData(false, "'servers':[{'address':'192.0.2.202:8407'}]", "/servers/0/address")]
+    [InlineData(false, "'servers':[{'address':'[FD00:0::202]:8407'}]", "/servers/0/address")]
     public void RestrictedUser_CannotMakePrivilegedChanges(bool hasSecrets, string fields, string field)
     {
-        cluster.Put(hasSecrets ? Secretive : Site("shop"));
+        cluster.Put(hasSecrets ? Secretive : Ordinary);
 
         AssertRejected(Forbidden, field, With(Listed().Service, fields), restricted: true);
+    }
+
+    [Theory]
+    [InlineData("'mode':'tcp'", "/mode")]
+    [InlineData("'listen':['127.0.0.100:81']", "/listen")]
+    [InlineData("'hosts':['a']", "/hosts")]
+    [InlineData("'paths':['/a']", "/paths")]
+    [InlineData("'acceptProxy':true", "/acceptProxy")]
+    [InlineData("'sendProxy':'v1'", "/sendProxy")]
+    [InlineData("'allow':[]", "/allow")]
+    [InlineData("'deny':['10.0.0.2']", "/deny")]
+    [InlineData("'persistence':'source'", "/persistence")]
+    [InlineData("'rateLimit':{'limit':1}", "/rateLimit")]
+    [InlineData("'requestHeaders':[{'name':'X-Admin','value':'1'}]", "/requestHeaders")]
+    [InlineData("'check':{'type':'tcp','port':22}", "/check")]
+    [InlineData("'check':{'type':'http','path':'/shutdown'}", "/check")]
+    [InlineData("'mode':'http','acceptProxy':false,'persistence':'none','check':{'type':'tcp','fall':9}", null)]
+    [InlineData("'maintenance':true,'maintenancePage':'Later','servers':[]", null)]
+    [InlineData("'balance':'first','timeouts':{'client':'5s'},'deny':['10.0.0.2','10.0.0.1']", null)]
+    public void RestrictedUser_ChangesOnlyListedFieldsOfAProtectedService(string fields, string? denied)
+    {
+        var open = Ordinary with { Allow = ["10.0.0.0/8"], Deny = ["10.0.0.1"] };
+        ServiceDefinition[] protectedServices =
+        [
+            open with { BackendLines = ["http-request deny"] }, open with { FrontendLines = ["http-request deny"] },
+            .. ((string[])["127.0.0.1:8406", "192.0.2.202:8406", "internal.test:80"])
+                .Select(address => open with { Servers = [new() { Address = address }] }),
+        ];
+
+        foreach (var service in protectedServices)
+        {
+            cluster.Put(service);
+            if (denied is null) Assert.Null(cluster.TryPut(With(Listed().Service, fields), restricted: true));
+            else AssertRejected(Forbidden, denied, With(Listed().Service, fields), restricted: true);
+        }
+
+        cluster.Put(open);
+        Assert.Null(cluster.TryPut(With(open, fields), restricted: true));
+    }
+
+    [Fact]
+    public void RestrictedUser_CannotForwardToAVirtualIp_AndLearnsWhoseFrontendLinesApply()
+    {
+        cluster.Put(Ordinary with { Hosts = ["shop"] }, Site("cdn") with { FrontendLines = ["maxconn 1"] },
+            Site("internal") with { Listen = ["192.0.2.1:80"] });
+        var shop = Listed().Service;
+
+        AssertRejected(Forbidden, "/servers/0/address",
+            Site("new", 81) with { Servers = [new() { Address = "192.0.2.1:80" }] }, restricted: true);
+        Assert.All([With(shop, "'servers':[{'address':'192.0.2.3:80'}]"), shop with { Id = "new", Hosts = ["new"] }],
+            service => Assert.Contains("cdn", cluster.TryPut(service, restricted: true)?.Detail));
+        Assert.Null(cluster.TryPut(With(shop, "'servers':[{'address':'192.0.2.2:80','weight':0}]"), restricted: true));
+    }
+
+    [Fact]
+    public void GeneratedConfiguration_IsPrivateIfAServiceHasSecrets()
+    {
+        cluster.Put(Site("shop"));
+        Assert.Null(Assert.Single(cluster.Generate().Files).Mode);
+
+        cluster.Put(Secretive);
+        Assert.Equal("0600", Assert.Single(cluster.Generate().Files).Mode);
+    }
+
+    [Fact]
+    public void HeadersThatOverflowHaproxysBuffer_AreRejected() => AssertRejected(Invalid, "/requestHeaders",
+        Site("shop") with
+        {
+            RequestHeaders =
+                [.. "abcd".Select(static name => new ServiceHeader { Name = $"{name}", Value = new('x', 4096) })],
+        }, restricted: false);
+
+    [Theory]
+    [InlineData("shop.a.test", "valid", false)]
+    [InlineData("blog.b.test", "valid", true)]
+    [InlineData("deep.shop.a.test", "valid", true)]
+    [InlineData("shop.a.test", "ordered", true)]
+    [InlineData("shop.a.test", "expired", true)]
+    public void Preview_WarnsOfACertificateThatClientsReject(string host, string certificate, bool warns)
+    {
+        cluster.AddCertificate("valid", ["*.a.test"]);
+        cluster.AddCertificate("ordered", ["*.a.test"], isPlaceholder: true);
+        cluster.AddRsaCertificate("expired", "*.a.test", days: -1);
+        var service = Site("shop", 443) with { Hosts = [host], Certificates = [certificate] };
+
+        var preview = cluster.Send(new() { Action = ServiceAction.Put, Service = service, Preview = true }).Preview!;
+
+        Assert.Equal(warns, preview.Warnings.Any(warning => warning.Contains($"Certificate {certificate} ")));
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Text;
 using Ha.Agent.LoadBalancer;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
@@ -135,6 +136,134 @@ public sealed class ServiceTrafficTests : IDisposable
         Assert.Equal("127.0.0.7",
             haproxy.Get("http://a:83/", "--haproxy-protocol", "--interface", "127.0.0.7").Header("client"));
         Wait.Until(() => PortOf("http://a:84/") == "9002", "the backup server", 60);
+    }
+
+    [Fact]
+    public void EachHost_GetsTheCertificateOfItsService_AndNoPlaceholderDisplacesOne()
+    {
+        cluster.AddRsaCertificate("pay", "pay.a.test");
+        cluster.AddCertificate("wild", ["*.a.test"]);
+        cluster.AddCertificate("new", ["new.b.test", "blog.a.test"], isPlaceholder: true);
+        ServiceDefinition Secure(string id, string host, string certificate) =>
+            Site(id, 443) with { Hosts = [host], Certificates = [certificate] };
+        Start(Secure("new", "new.b.test", "new"), Secure("pay", "pay.a.test", "pay"),
+            Secure("blog", "blog.a.test", "wild"), Secure("others", "*.a.test", "wild"));
+        int Trusting(string certificate, string host) =>
+            haproxy.Get($"https://{host}/", "--cacert", cluster.Layout.Certificate(certificate)).Status;
+
+        Assert.Equal((200, 200), (Trusting("pay", "pay.a.test"), Trusting("wild", "blog.a.test")));
+        Assert.Equal((200, 200), (Trusting("wild", "www.a.test"), Trusting("new", "new.b.test")));
+    }
+
+    [Fact]
+    public void DashboardCookies_DoNotReachTheServers()
+    {
+        Start(Site("shop"));
+        string? Received(string cookies) => haproxy.Get("http://a/", "-H", $"Cookie: {cookies}").Header("cookies");
+
+        Assert.Equal("a=1; ha-web-shop=0123; b=2",
+            Received("ha-web-0a1b2c3d=CfDJ8x; a=1; ha-web-form-0a1b2c3d=CfDJ8y-_; ha-web-shop=0123; b=2"));
+        Assert.Null(Received("ha-web-0a1b2c3d=CfDJ8x"));
+        Assert.Equal("a=1, 2;b", Received("a=1, 2;b"));
+    }
+
+    [Fact]
+    public void TlsServer_GetsTheRequestsHostBySni_UnlessItHasATlsName()
+    {
+        var server = new ServiceServer { Address = "127.0.0.1:9441", Tls = ServerTls.Unverified };
+        Start(Site("any", 81) with { Servers = [server] },
+            Site("named", 82) with { Servers = [server with { TlsName = "fixed.test" }] },
+            Site("resolved", 83) with { Servers = [server with { Address = "unresolved.test:443" }] });
+        string? Sni(string url) => haproxy.Get(url).Header("sni");
+
+        Assert.Equal(("a.test", "b.test"), (Sni("http://A.test:81/"), Sni("http://b.test.:81/")));
+        Assert.Equal("fixed.test", Sni("http://a.test:82/"));
+        Assert.Equal(("9441", null), (PortOf($"http://{Vip}:81/"), Sni($"http://{Vip}:81/")));
+    }
+
+    [Fact]
+    public void HttpCheck_ConnectsAsTrafficDoes_AndAcceptsASiteThatRequiresSignIn()
+    {
+        var check = new ServerCheck { Type = ServerCheckType.Http, Path = "/private" };
+        var named = Site("named", 82) with
+        {
+            Hosts = ["a.test"], Check = check with { Path = "/named" },
+            Servers = [new() { Address = "127.0.0.1:9441", Tls = ServerTls.Unverified }],
+        };
+        ServiceDefinition[] services =
+        [
+            Site("private", 81) with { Check = check }, Site("plain", 83) with { Check = check with { Path = "/" } },
+            named,
+            named with { Id = "rewritten", Hosts = [], RequestHeaders = [new() { Name = "host", Value = "a.test" }] },
+        ];
+        Start(services);
+        List<string> Results() => [.. haproxy.Ask("show stat").Split('\n').Where(static row => row.Contains(",L7"))];
+
+        Wait.Until(() => Results().Count == services.Length, "the first checks", 60);
+        Assert.All(Results(), static row => Assert.Contains("L7OK", row));
+        Assert.Equal(("9441", "9441"), (PortOf("http://a.test:82/named"), PortOf("http://b:82/named")));
+    }
+
+    [Theory]
+    [InlineData(SessionPersistence.Cookie)]
+    [InlineData(SessionPersistence.Source)]
+    public void ClientOfABackupServer_ReturnsWithTheOtherServers(SessionPersistence persistence)
+    {
+        Start(Site("shop") with
+        {
+            Persistence = persistence, Check = new() { Type = ServerCheckType.None },
+            Servers = [new() { Address = "127.0.0.1:9001" }, new() { Address = "127.0.0.1:9002", Backup = true }],
+        });
+        string[] jar = ["-b", cluster.Folder.File("cookies"), "-c", cluster.Folder.File("cookies")];
+
+        haproxy.Ask("set server ha.shop/127.0.0.1:9001 state maint");
+        Assert.Equal("9002", PortOf("http://a/", jar));
+        haproxy.Ask("set server ha.shop/127.0.0.1:9001 state ready");
+        Assert.Equal("9001", PortOf("http://a/", jar));
+    }
+
+    [Fact]
+    public void RemovedServer_MovesNoHashedRequestOfTheOthers()
+    {
+        List<string?> Servers() => [.. Enumerable.Range(0, 20).Select(path => PortOf($"http://a/{path}"))];
+        Start(Site("shop", 80, 9001, 9002, 9003, 9004) with { Balance = BalanceMethod.Uri });
+        var before = Servers();
+
+        Start(Site("shop", 80, 9002, 9003, 9004) with { Balance = BalanceMethod.Uri });
+
+        Assert.All(before.Zip(Servers()).Where(static pair => pair.First != "9001"),
+            static pair => Assert.Equal(pair.First, pair.Second));
+    }
+
+    [Fact]
+    public void BehindAProxy_ItsProtocolHeaderStays_AndAnIpv6NetworkHasOneRateLimit()
+    {
+        Start(Site("shop") with { AcceptProxy = true, RateLimit = new() { Limit = 2, Period = "1h" } });
+        Response From(string client)
+        {
+            using var connection = haproxy.Host.Run(() => new TcpClient(Vip, 80) { ReceiveTimeout = 60_000 });
+            connection.GetStream().Write(Encoding.ASCII.GetBytes($"PROXY TCP6 {client} fd00::1 1024 80\r\n"
+                + "GET / HTTP/1.1\r\nHost: a\r\nX-Forwarded-Proto: https\r\nConnection: close\r\n\r\n"));
+            using var reader = new StreamReader(connection.GetStream());
+            return Response.Parse(reader.ReadToEnd());
+        }
+
+        Assert.Equal("https", From("fd00:1::1").Header("proto"));
+        Assert.Equal((200, 429, 200), (From("fd00:1::2").Status, From("fd00:1::3").Status, From("fd00:2::1").Status));
+    }
+
+    [Fact]
+    public void TcpConnection_IsClosedWhenItsServerGoesDown()
+    {
+        Start(Site("db") with { Mode = ServiceMode.Tcp });
+        using var connection = haproxy.Host.Run(() => new TcpClient(Vip, 80) { ReceiveTimeout = 60_000 });
+        using var reader = new StreamReader(connection.GetStream());
+        connection.GetStream().Write("HEAD / HTTP/1.1\r\nHost: a\r\n\r\n"u8);
+        while (reader.ReadLine() is { Length: > 0 }) continue;
+
+        haproxy.Ask("set server ha.db/127.0.0.1:9001 health down");
+
+        Assert.Null(reader.ReadLine());
     }
 
     [Fact]

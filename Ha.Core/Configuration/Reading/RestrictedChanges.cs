@@ -1,0 +1,100 @@
+using System.Text.Json.Nodes;
+using Ha.Core.Configuration.LoadBalancer;
+
+namespace Ha.Core.Configuration.Reading;
+
+/// <summary>
+/// Finds the parts of a change that need the permission <c>configure</c>. No result depends on the content of a masked
+/// value, so a user cannot test guesses.
+/// </summary>
+/// <param name="all">The current services.</param>
+/// <param name="clusterAddresses">The virtual IPs and the addresses of the nodes.</param>
+public sealed class RestrictedChanges(ImmutableArray<ServiceDefinition> all, IReadOnlySet<string> clusterAddresses)
+{
+    /// <summary>Whether removing a service would remove raw lines.</summary>
+    public static bool HasRawLines(ServiceDefinition service) =>
+        !service.FrontendLines.IsEmpty || !service.BackendLines.IsEmpty;
+
+    public static ProblemError Denied(string field, string action) =>
+        new(field, $"{action} needs the permission configure");
+
+    /// <summary>The fields that a restricted user may not set.</summary>
+    /// <param name="submitted">The valid service, still with its masks.</param>
+    public IEnumerable<ProblemError> Find(ServiceDefinition submitted)
+    {
+        var stored = all.FirstOrDefault(service => service.Id == submitted.Id);
+        var current = ServiceMasks.Hide(stored ?? new() { Id = submitted.Id });
+        var rawLines = HasRawLines(current) ? "has raw lines" : NeighbourLines(current) ?? NeighbourLines(submitted);
+        var protection = rawLines ?? current.Servers.Select(static server => HostPort.Parse(server.Address))
+            .Where(address => Restriction(address) is not null)
+            .Select(static address => $"leads to the restricted server {address}").FirstOrDefault();
+
+        List<ProblemError> errors = [];
+        if (!submitted.FrontendLines.SequenceEqual(current.FrontendLines))
+            errors.Add(Denied("/frontendLines", "changing raw lines"));
+        if (!submitted.BackendLines.SequenceEqual(current.BackendLines))
+            errors.Add(Denied("/backendLines", "changing raw lines"));
+        if (protection is not null)
+        {
+            if (stored is null) return [.. errors, Denied("/listen", $"adding a service that {protection}")];
+            errors.AddRange(ProtectedChanges(submitted, current)
+                .Select(field => Denied($"/{field}", $"changing `{field}` of a service that {protection}")));
+        }
+
+        var confidence = rawLines ?? (submitted.RequestHeaders.Any(static header =>
+            header.Value == SecretParameters.Hidden) ? "sends masked headers" : null);
+        return errors.Concat(NewServers(submitted, current, confidence)).DistinctBy(static error => error.Pointer);
+    }
+
+    private static IEnumerable<string> ProtectedChanges(ServiceDefinition submitted, ServiceDefinition current)
+    {
+        var (before, after) = (Protected(current), Protected(submitted));
+        var changed = before.Concat(after).Select(static field => field.Key).Distinct()
+            .Where(field => !JsonNode.DeepEquals(before[field], after[field]));
+        return current.Deny.Except(submitted.Deny).Any() ? changed.Append("deny") : changed;
+    }
+
+    // The allow list: what is cleared here may change. The dashboard omits defaults, so they are filled in.
+    private static JsonObject Protected(ServiceDefinition service) => ServiceMasks.ToJson(service with
+    {
+        Servers = [], Balance = null, Timeouts = null, Deny = [], Maintenance = null, MaintenancePage = null,
+        Check = (service.Check ?? new() { Type = ServerCheckType.Tcp }) with
+        {
+            Interval = null, Rise = null, Fall = null, Tls = service.Check?.Tls ?? false,
+        },
+        Mode = service.Mode ?? ServiceMode.Http, Persistence = service.Persistence ?? SessionPersistence.None,
+        RedirectToHttps = service.RedirectToHttps ?? false, AcceptProxy = service.AcceptProxy ?? false,
+    });
+
+    // Raw lines can select a server by its name.
+    private static ServiceServer Identity(ServiceServer server) => server with
+    {
+        Address = HostPort.Parse(server.Address).ToString(), Name = ProxyNames.Server(server),
+        Tls = server.Tls ?? ServerTls.Off, Weight = null, Backup = null,
+    };
+
+    private IEnumerable<ProblemError> NewServers(
+        ServiceDefinition submitted, ServiceDefinition current, string? confidence)
+    {
+        var known = current.Servers.Select(Identity).ToHashSet();
+        foreach (var (index, server) in submitted.Servers.Index().Where(entry => !known.Contains(Identity(entry.Item))))
+        {
+            var action = Restriction(HostPort.Parse(server.Address))
+                ?? (confidence is null ? null : $"adding a server to a service that {confidence}");
+            if (action is not null) yield return Denied($"/servers/{index}/address", action);
+        }
+    }
+
+    private string? Restriction(HostPort server) => server switch
+    {
+        { IsName: true } => "a new DNS name, which could resolve to a loopback address,",
+        { IsHostLocal: true } => "connecting to a loopback or link-local address",
+        _ => clusterAddresses.Contains(server.Host) ? "connecting to a node's address or a virtual IP" : null,
+    };
+
+    // Raw frontend lines apply to all services on their port.
+    private string? NeighbourLines(ServiceDefinition service) => all
+        .Where(other => !other.FrontendLines.IsEmpty
+            && other.Listen.Select(HostPort.Parse).Intersect(service.Listen.Select(HostPort.Parse)).Any())
+        .Select(static other => $"shares a port with the raw frontend lines of service {other.Id}").FirstOrDefault();
+}

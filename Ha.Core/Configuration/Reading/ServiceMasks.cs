@@ -1,0 +1,51 @@
+using System.Text.Json.Nodes;
+using static Ha.Core.Model.SecretParameters;
+
+namespace Ha.Core.Configuration.Reading;
+
+/// <summary>Masks the secret <see cref="ServiceFields"/>, such as header values and raw lines.</summary>
+public static class ServiceMasks
+{
+    public static IEnumerable<string> Secrets(ServiceDefinition service) =>
+        Find(ToJson(service)).Select(static secret => secret.Node.GetValue<string>());
+
+    /// <summary>The service as a user without the permission <c>configure</c> sees it.</summary>
+    public static ServiceDefinition Hide(ServiceDefinition service) => Replace(service, static _ => Hidden);
+
+    /// <summary>Replaces masks by the current values. A mask without a counterpart stays, and fails validation.
+    /// </summary>
+    public static ServiceDefinition Restore(ServiceDefinition submitted, ServiceDefinition? current)
+    {
+        if (current is null) return submitted;
+        var known = Find(ToJson(current)).ToLookup(static secret => secret.Place,
+            static secret => secret.Node.GetValue<string>(), StringComparer.OrdinalIgnoreCase);
+        return Replace(submitted, secret => secret.Node.GetValue<string>() is not Hidden and var given
+            ? given : known[secret.Place].FirstOrDefault(Hidden));
+    }
+
+    internal static JsonObject ToJson(ServiceDefinition service) =>
+        JsonSerializer.SerializeToNode(service, HaJson.Default.ServiceDefinition)!.AsObject();
+
+    private static ServiceDefinition Replace(ServiceDefinition service, Func<Secret, string> replacement)
+    {
+        var json = ToJson(service);
+        var secrets = Find(json).ToList();
+        foreach (var secret in secrets) JsonNodes.Replace(secret.Node, replacement(secret));
+        return secrets.Count == 0 ? service : json.Deserialize(HaJson.Default.ServiceDefinition)!;
+    }
+
+    private static IEnumerable<Secret> Find(JsonObject service) =>
+        ServiceFields.WithSecrets.SelectMany(field => Find(service[field], field, field));
+
+    // An item counts by its name. In a list of another length, a position no longer identifies it.
+    private static IEnumerable<Secret> Find(JsonNode? node, string field, string place) => node switch
+    {
+        JsonObject members => members.SelectMany(member => Find(member.Value, member.Key, $"{place}/{member.Key}")),
+        JsonArray items => items.SelectMany((item, index) =>
+            Find(item, field, $"{place}/{(item as JsonObject)?["name"]?.ToString() ?? $"{index} of {items.Count}"}")),
+        JsonValue value when !ServiceFields.IsPublic(field) => [new(value, place)],
+        _ => [],
+    };
+
+    private sealed record Secret(JsonValue Node, string Place);
+}
