@@ -1,0 +1,109 @@
+using System.Net;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Tests.LoadBalancer;
+
+/// <param name="Client">The client's address.</param>
+/// <param name="Host">The SNI name and the Host header.</param>
+internal sealed record ClientRequest(string Client, int Port, string Host, string Path);
+
+/// <summary>What a client gets.</summary>
+/// <param name="Certificate">The certificate's name; null without a completed handshake.</param>
+/// <param name="Status">The HTTP status; 0 if the connection is closed or refused.</param>
+/// <param name="Server">The port of the server that responds, or the target of a redirect.</param>
+internal sealed record Outcome(string? Certificate, int Status, string? Server = null);
+
+internal sealed record ModelCertificate(string Name, string[] Names, bool IsRsa = false, bool IsPlaceholder = false);
+
+/// <summary>
+/// What docs/services.md promises, from the definitions alone. It shares no code with the renderer, and assumes one
+/// virtual IP and servers that are up.
+/// </summary>
+internal sealed class ServiceModel(IReadOnlyList<ServiceDefinition> services, IReadOnlyList<ModelCertificate> pool)
+{
+    /// <summary>The certificate of the backend servers.</summary>
+    public const string ServersCertificate = "server.test";
+
+    public bool UsesTls(int port) =>
+        On(port) is [{ Mode: ServiceMode.Passthrough } or { Certificates.IsEmpty: false }, ..];
+
+    /// <summary>Every outcome that is right.</summary>
+    public IEnumerable<Outcome> Allowed(ClientRequest request)
+    {
+        var (listening, redirecting) = (On(request.Port), Redirecting(request.Port));
+        if (listening.Count + redirecting.Count == 0) return [new(null, 0)];
+        var mode = listening.FirstOrDefault()?.Mode ?? ServiceMode.Http;
+        var service = listening.Concat(redirecting)
+            .Where(candidate => HostRank(candidate, request.Host) > 0 && PathRank(candidate, request.Path) >= 0)
+            .MaxBy(candidate => (HostRank(candidate, request.Host), PathRank(candidate, request.Path)));
+        var responses = service is null ? [new(null, mode == ServiceMode.Http ? 404 : 0)]
+            : redirecting.Contains(service) ? [Redirect(service, request)] : Responses(service, request);
+        return responses.SelectMany(
+            response => mode == ServiceMode.Passthrough ? [response.Status == 0 ? null : ServersCertificate]
+                : Certificates(listening, request.Host).Select(string? (certificate) => certificate.Name)
+                    .DefaultIfEmpty(),
+            static (response, certificate) => response with { Certificate = certificate });
+    }
+
+    private static IEnumerable<int> Ports(IEnumerable<string> addresses) =>
+        addresses.Select(static address => IPEndPoint.Parse(address).Port);
+
+    // Exact before wildcard before any; 0 for no match.
+    private static int HostRank(ServiceDefinition service, string host) =>
+        service.Hosts.IsEmpty ? 1 : service.Hosts.Max(pattern => Match(pattern, host));
+
+    private static int Match(string pattern, string host) =>
+        pattern.Equals(host, StringComparison.OrdinalIgnoreCase) ? 3
+        : pattern.Equals($"*.{host.Split('.', 2)[^1]}", StringComparison.OrdinalIgnoreCase) ? 2 : 0;
+
+    // The length of the longest prefix that ends at a segment; -1 for no match.
+    private static int PathRank(ServiceDefinition service, string path) => service.Paths.DefaultIfEmpty("/")
+        .Select(static prefix => prefix.TrimEnd('/'))
+        .Max(prefix => path == prefix || path.StartsWith(prefix + "/", StringComparison.Ordinal) ? prefix.Length : -1);
+
+    private static Outcome Redirect(ServiceDefinition service, ClientRequest request)
+    {
+        var ports = Ports(service.Listen).ToList();
+        return new(null, 308, $"https://{request.Host}{(ports.Contains(443) ? "" : $":{ports[0]}")}{request.Path}");
+    }
+
+    private static IEnumerable<Outcome> Responses(ServiceDefinition service, ClientRequest request)
+    {
+        bool Lists(IEnumerable<string> networks) =>
+            networks.Any(network => IPNetwork.Parse(network).Contains(IPAddress.Parse(request.Client)));
+        Outcome Error(int status) => new(null, service.Mode is null or ServiceMode.Http ? status : 0);
+
+        if (Lists(service.Deny) || (!service.Allow.IsEmpty && !Lists(service.Allow))) return [Error(403)];
+        var usable = service.Servers.Where(static server => server.Weight != 0)
+            .GroupBy(static server => server.Backup == true).MinBy(static servers => servers.Key);
+        return service.Maintenance == true || usable is null ? [Error(503)]
+            : Ports(usable.Select(static server => server.Address))
+                .Select(static port => new Outcome(null, 200, $"{port}"));
+    }
+
+    private List<ServiceDefinition> On(int port) =>
+        [.. services.Where(service => Ports(service.Listen).Contains(port))];
+
+    private List<ServiceDefinition> Redirecting(int port) =>
+        [.. services.Where(service => port == 80 && service.RedirectToHttps == true)];
+
+    private List<ModelCertificate> Certificates(List<ServiceDefinition> listening, string host)
+    {
+        List<ModelCertificate> Of(IEnumerable<ServiceDefinition> owners) =>
+            [.. pool.Where(certificate => owners.Any(owner => owner.Certificates.Contains(certificate.Name)))];
+        bool Covers(ModelCertificate certificate) => certificate.Names.Any(name => Match(name, host) > 0);
+        bool IsAccepted(ModelCertificate certificate) => Covers(certificate) && !certificate.IsPlaceholder;
+
+        var rank = listening.Select(service => HostRank(service, host)).Append(1).Max();
+        var owners = listening.FindAll(service => HostRank(service, host) == rank);
+        if (owners.Select(owner => Of([owner]).FindAll(IsAccepted)).FirstOrDefault(Enumerable.Any) is { } accepted)
+            return accepted;
+
+        // The owners have nothing that clients accept. A placeholder, or no owner at all, yields to what they do.
+        var own = Of(owners).Exists(Covers) ? Of(owners).FindAll(Covers) : Of(owners);
+        if (own.Exists(static certificate => !certificate.IsPlaceholder))
+            return own.FindAll(static certificate => !certificate.IsPlaceholder);
+        return Of(listening).FindAll(IsAccepted) is [_, ..] borrowed ? borrowed
+            : own.Exists(Covers) ? own : Of(listening);
+    }
+}

@@ -1,0 +1,201 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using System.Text.Json;
+using Ha.Core.Contracts;
+using Ha.Tests;
+using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
+
+namespace Ha.Agent.Tests.LoadBalancer;
+
+/// <summary>Compares a real HAProxy with the <see cref="ServiceModel"/>, after random changes of services.</summary>
+public sealed class ServiceOracleTests : IDisposable
+{
+    private const int Changes = 12, Requests = 30;
+
+    private static readonly int[] Ports = [80, 443, 444];
+    private static readonly string[] Clients = ["127.0.1.1", "127.0.1.9", "127.0.2.1"];
+    private static readonly string[] Networks = ["127.0.1.0/24", "127.0.1.9/32", "127.0.2.0/24", "fd00::/64"];
+    private static readonly string[] Patterns =
+        ["a.x.test", "B.x.test", "c.x.test", "x.test", "*.x.test", "*.a.x.test"];
+
+    private static readonly string[] Hosts =
+        ["a.x.test", "A.X.test", "b.x.test", "c.x.test", "d.x.test", "x.test", "e.a.x.test", "y.test"];
+
+    private static readonly string[] Prefixes = ["/", "/api", "/api/v1/", "/files"];
+    private static readonly string[] Paths = ["/", "/api", "/apiary", "/api/v1", "/api/v1/x", "/files/1"];
+
+    private static readonly ModelCertificate[] Pool =
+    [
+        new("a-rsa", ["a.x.test"], IsRsa: true), new("a-ec", ["a.x.test"]), new("b-and-apex", ["b.x.test", "x.test"]),
+        new("wild-rsa", ["*.x.test"], IsRsa: true), new("wild-ec", ["*.x.test"]), new("deep", ["*.a.x.test", "y.test"]),
+        new("ordered", ["a.x.test", "c.x.test"], IsPlaceholder: true),
+        new("ordered-wild", ["*.x.test"], IsPlaceholder: true),
+    ];
+
+    private readonly ServiceCluster cluster = new();
+    private readonly RunningServices haproxy;
+    private readonly Dictionary<string, string> namesByFingerprint;
+
+    public ServiceOracleTests()
+    {
+        haproxy = new(cluster);
+        foreach (var certificate in Pool)
+        {
+            if (certificate.IsRsa) cluster.AddRsaCertificate(certificate.Name, certificate.Names[0]);
+            else cluster.AddCertificate(certificate.Name, certificate.Names, certificate.IsPlaceholder);
+        }
+
+        namesByFingerprint = Pool.Select(static certificate => certificate.Name)
+            .Append(ServiceModel.ServersCertificate).ToDictionary(name =>
+            {
+                using var loaded = X509Certificate2.CreateFromPem(cluster.TextOf(cluster.Layout.Certificate(name)));
+                return loaded.Thumbprint;
+            });
+    }
+
+    public void Dispose()
+    {
+        haproxy.Dispose();
+        cluster.Dispose();
+    }
+
+    [Fact]
+    [Trait("Category", Rounds.Category)]
+    public void GeneratedServices_GiveClientsWhatTheModelSays()
+    {
+        for (var seed = 0; seed < Rounds.Of(20); seed++)
+        {
+            var random = new Random(seed);
+            var services = ApplyChanges(random);
+            var requests = Enumerable.Range(0, Requests).Select(_ => new ClientRequest(
+                One(random, Clients), One(random, Ports), One(random, Hosts), One(random, Paths)));
+            if (FindMismatch(services, requests) is not { } mismatch) continue;
+
+            var (smallest, last) = Shrink(services, mismatch);
+            Assert.Fail($"Seed {seed}: {last.Request} got {last.Actual}, but should get "
+                + string.Join(" or ", last.Allowed) + string.Concat(smallest.Select(static service =>
+                    $"\n{JsonSerializer.Serialize(service, HaJson.Default.ServiceDefinition)}")));
+        }
+    }
+
+    private static T One<T>(Random random, T[] items) => items[random.Next(items.Length)];
+
+    private static ImmutableArray<T> Some<T>(Random random, T[] items, int min, int max) =>
+        [.. random.GetItems(items, random.Next(min, max + 1)).Distinct()];
+
+    private static ServiceDefinition Draw(Random random)
+    {
+        var mode = random.Next(2) == 0 ? ServiceMode.Http : One(random, Enum.GetValues<ServiceMode>());
+        var ports = random.Next(4) == 0 ? [80] : Some(random, Ports[1..], 1, 2);
+        var terminatesTls = mode != ServiceMode.Passthrough && ports[0] != 80;
+        int[] servers = mode == ServiceMode.Passthrough ? [9441, 9442] : [9001, 9002, 9003, 9004, 9005];
+        return new()
+        {
+            Id = $"s{random.Next(8)}", Mode = mode, Listen = [.. ports.Select(static port => $"{Vip}:{port}")],
+            Hosts = Some(random, Patterns, 0, 3), Paths = mode == ServiceMode.Http ? Some(random, Prefixes, 0, 2) : [],
+            Certificates = terminatesTls ? [.. Some(random, Pool, 1, 3).Select(static drawn => drawn.Name)] : [],
+            RedirectToHttps = terminatesTls && mode == ServiceMode.Http && random.Next(3) == 0,
+            Servers = [.. Some(random, servers, 1, 3).Select(port => new ServiceServer
+            {
+                Address = $"127.0.0.1:{port}", Backup = random.Next(4) == 0, Weight = One(random, [0, 1, 1, 1, 5]),
+            })],
+            Balance = One(random, Enum.GetValues<BalanceMethod>()),
+            Persistence = One(random, [SessionPersistence.None, .. Enum.GetValues<SessionPersistence>()]),
+            Allow = Some(random, Networks, 0, random.Next(2)), Deny = Some(random, Networks, 0, random.Next(2)),
+            Maintenance = random.Next(10) == 0,
+        };
+    }
+
+    private static IEnumerable<ImmutableArray<ServiceDefinition>> Simpler(ImmutableArray<ServiceDefinition> services) =>
+        services.Select(service => services.Remove(service)).Concat(services.SelectMany(Simpler,
+            (service, simpler) => services.Replace(service, simpler)));
+
+    private static IEnumerable<ServiceDefinition> Simpler(ServiceDefinition service) => ((ServiceDefinition[])
+    [
+        service with { Balance = null }, service with { Persistence = null }, service with { Maintenance = null },
+        service with { RedirectToHttps = null }, service with { Allow = [] }, service with { Deny = [] },
+        .. Shorter(service.Listen).Select(rest => service with { Listen = rest }),
+        .. Shorter(service.Hosts).Select(rest => service with { Hosts = rest }),
+        .. Shorter(service.Paths).Select(rest => service with { Paths = rest }),
+        .. Shorter(service.Certificates).Select(rest => service with { Certificates = rest }),
+        .. Shorter(service.Servers).Select(rest => service with { Servers = rest }),
+    ]).Where(simpler => simpler != service);
+
+    // A list keeps one item, so that the services stay valid.
+    private static IEnumerable<ImmutableArray<T>> Shorter<T>(ImmutableArray<T> items) =>
+        items.Length > 1 ? items.Select(item => items.Remove(item)) : [];
+
+    // The planner rejects invalid and conflicting changes, as it does for users.
+    private ImmutableArray<ServiceDefinition> ApplyChanges(Random random)
+    {
+        cluster.Adopt(cluster.Document with { Services = [] });
+        for (var change = 0; change < Changes; change++)
+        {
+            var service = Draw(random);
+            cluster.Send(random.Next(8) == 0 ? new() { Action = ServiceAction.Remove, Id = service.Id }
+                : new() { Action = ServiceAction.Put, Service = service });
+        }
+
+        return cluster.Document.Services;
+    }
+
+    private (ImmutableArray<ServiceDefinition> Services, Mismatch Mismatch) Shrink(
+        ImmutableArray<ServiceDefinition> services, Mismatch mismatch)
+    {
+        foreach (var simpler in Simpler(services))
+        {
+            if (FindMismatch(simpler, [mismatch.Request]) is { } remaining) return Shrink(simpler, remaining);
+        }
+
+        return (services, mismatch);
+    }
+
+    private Mismatch? FindMismatch(ImmutableArray<ServiceDefinition> services, IEnumerable<ClientRequest> requests)
+    {
+        // Without any service, there would be no file for HAProxy to load.
+        cluster.Adopt(cluster.Document with { Services = services.Add(Site("idle", 81)) });
+        haproxy.Start();
+        var model = new ServiceModel(services, Pool);
+        return requests.Select(request => new Mismatch(request,
+                haproxy.Host.Run(() => Send(request, model.UsesTls(request.Port))), [.. model.Allowed(request)]))
+            .FirstOrDefault(static result => !result.Allowed.Contains(result.Actual));
+    }
+
+    private Outcome Send(ClientRequest request, bool usesTls)
+    {
+        string? certificate = null;
+        using var client = new TcpClient(new IPEndPoint(IPAddress.Parse(request.Client), 0))
+        {
+            ReceiveTimeout = 60_000, NoDelay = true,
+        };
+        try
+        {
+            client.Connect(IPAddress.Parse(Vip), request.Port);
+            using var tls = usesTls ? new SslStream(client.GetStream()) : null;
+            tls?.AuthenticateAsClient(new SslClientAuthenticationOptions
+            {
+                TargetHost = request.Host, AllowTlsResume = false,
+                CertificateChainPolicy = new() { TrustMode = X509ChainTrustMode.CustomRootTrust },
+                RemoteCertificateValidationCallback = (_, presented, _, _) =>
+                    namesByFingerprint.TryGetValue(presented!.GetCertHashString(), out certificate),
+            });
+            var stream = tls ?? (Stream)client.GetStream();
+            stream.Write(Encoding.ASCII.GetBytes(
+                $"GET {request.Path} HTTP/1.1\r\nHost: {request.Host}\r\nConnection: close\r\n\r\n"));
+            using var reader = new StreamReader(stream);
+            var response = Response.Parse(reader.ReadToEnd());
+            return new(certificate, response.Status, response.Header("port") ?? response.Header("location"));
+        }
+        catch (Exception closed) when (closed is IOException or SocketException or AuthenticationException)
+        {
+            return new(certificate, 0);
+        }
+    }
+
+    private sealed record Mismatch(ClientRequest Request, Outcome Actual, ImmutableArray<Outcome> Allowed);
+}
