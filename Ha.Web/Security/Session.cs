@@ -89,7 +89,5 @@ internal static class Session
     private static long? Ends(ClaimsPrincipal user) =>
         long.TryParse(user.FindFirstValue(EndsClaim), CultureInfo.InvariantCulture, out var ends) ? ends : null;
 
-    // Cookies of earlier releases have no id: those of one second end together.
-    public static string Id(ClaimsPrincipal user) =>
-        user.FindFirstValue(IdClaim) ?? user.FindFirstValue(EndsClaim) ?? "";
+    public static string Id(ClaimsPrincipal user) => user.FindFirstValue(IdClaim) ?? "";
 }
