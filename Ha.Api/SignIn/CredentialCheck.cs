@@ -43,6 +43,24 @@ internal sealed class CredentialCheck(AccountStore accounts, AttemptLimits attem
         return null;
     }
 
+    /// <summary>Replaces the weak hash of a verified password, which ends the user's other sessions.</summary>
+    public async Task<AccountRecord> StrengthenAsync(AccountRecord account, string password, CancellationToken cancel)
+    {
+        if (!Passwords.IsWeak(account.Password.Value)) return account;
+        using var turn = await turns.AcquireAsync(1, cancel);
+        if (!turn.IsAcquired || accounts.Find(account.Id) is not { } current) return account;
+        if (current.Password == account.Password)
+        {
+            var rehashed = account.Rehashed(Passwords.Hash(password), accounts.Now);
+            accounts.Apply(new([rehashed], []));
+            return rehashed;
+        }
+
+        // A concurrent sign-in was first, or the password has changed.
+        return Passwords.Matches(current.Password.Value, password)
+            ? account with { Password = current.Password } : account;
+    }
+
     /// <summary>Null if the code is right and was not used before. It then counts as used on every node.</summary>
     public async Task<ProblemResult?> CodeAsync(AccountRecord account, string key, string code)
     {

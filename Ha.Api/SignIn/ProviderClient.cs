@@ -10,7 +10,7 @@ using Microsoft.IdentityModel.Tokens;
 namespace Ha.Api.SignIn;
 
 /// <summary>A user whom the provider has authenticated.</summary>
-internal sealed record ProviderUser(string Subject, string Name, ImmutableArray<string> Groups);
+internal sealed record ProviderUser(string Subject, string Name, ImmutableArray<string> Groups, bool HasTooManyGroups);
 
 /// <summary>The provider is unavailable, or the sign-in is not valid.</summary>
 internal sealed class ProviderException(string message, bool isUnavailable = false) : Exception(message)
@@ -69,9 +69,12 @@ internal sealed class ProviderClient(TimeProvider clock) : IDisposable
                     throw new ProviderException("The UserInfo response describes another user than the ID token.");
             }
 
+            // Entra ID replaces more than 200 groups with a reference to them.
+            var hasOverage = claims.TryGetProperty("_claim_names", out var references)
+                && Text(references, provider.Options.GroupsClaim) is not null;
             return new ProviderUser(
                 subject, Values("preferred_username").Concat(Values("email")).FirstOrDefault(subject),
-                [.. Values(provider.Options.GroupsClaim)]);
+                [.. Values(provider.Options.GroupsClaim)], hasOverage);
 
             IEnumerable<string> Values(string claim) => sources.SelectMany(source => Texts(source, claim));
         }, cancel);
@@ -149,7 +152,8 @@ internal sealed class ProviderClient(TimeProvider clock) : IDisposable
         if ((int)response.StatusCode >= 500) response.EnsureSuccessStatusCode();
         var body = JsonElement.Parse(await response.Content.ReadAsByteArrayAsync(cancel));
         return response.IsSuccessStatusCode ? body
-            : throw new ProviderException($"The provider rejected {what}: {Text(body, "error")}.");
+            : throw new ProviderException(
+                $"The provider rejected {what}: {Text(body, "error")}. {Text(body, "error_description")}".TrimEnd());
     }
 
     private async Task<JsonElement> ValidateAsync(

@@ -65,7 +65,8 @@ internal static class SignInEndpoints
         if (await check.PasswordAsync(
             context, request.Name, account, request.Password, "The user name or password is wrong.") is { } problem)
             return Reject(problem, account?.Name ?? UnknownUser, audit, context);
-        return account!.HasTotp
+        account = await check.StrengthenAsync(account!, request.Password, context.RequestAborted);
+        return account.HasTotp
             ? TypedResults.Ok(sessions.Challenge(account)) : Accept(sessions.Begin(account), audit, context);
     }
 
@@ -101,11 +102,11 @@ internal static class SignInEndpoints
         ProviderStore providers, ProviderClient client, AttemptLimits attempts, Sessions sessions, AuditLog audit,
         HttpContext context)
     {
-        if (grant is not
+        if (grant is not ({ Error.Length: > 0 and <= MaxGrantField } or
             {
                 Code.Length: > 0 and <= MaxGrantField, CodeVerifier.Length: > 0 and <= MaxGrantField,
                 RedirectUri.Length: > 0 and <= MaxGrantField, Nonce.Length: > 0 and <= MaxNonce,
-            })
+            }))
             return ProblemResult.Malformed(new ProblemError("", "A field is missing, empty or too long."));
         if (providers.Current is not { } provider) return NoProvider;
         var limits = AttemptLimits.OfProvider(context);
@@ -114,7 +115,9 @@ internal static class SignInEndpoints
         ProviderUser user;
         try
         {
-            user = await client.RedeemAsync(provider, grant, context.RequestAborted);
+            user = grant.Error is { Length: > 0 } reported
+                ? throw new ProviderException($"The browser reported this error of the provider: {reported}")
+                : await client.RedeemAsync(provider, grant, context.RequestAborted);
         }
         catch (ProviderException error)
         {
@@ -127,7 +130,10 @@ internal static class SignInEndpoints
         var groups = provider.MappedGroups().Select(static group => group.Key).Intersect(user.Groups).ToList();
         if (groups.Count == 0)
         {
-            note.Reason = user.Groups.IsEmpty ? $"The provider sent no claim '{provider.Options.GroupsClaim}'."
+            note.Reason = user.HasTooManyGroups
+                ? "The provider omitted the groups, because the user has too many (overage). Let it send only the "
+                    + "groups that are assigned to this application, or use roles."
+                : user.Groups.IsEmpty ? $"The provider sent no claim '{provider.Options.GroupsClaim}'."
                 : $"None of these groups has a role: {string.Join(", ", user.Groups)}";
             return Reject(NoRole, name, audit, context);
         }

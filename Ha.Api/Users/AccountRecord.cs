@@ -63,6 +63,12 @@ internal sealed record AccountRecord : IMergeable<AccountRecord>
     public AccountRecord WithPassword(string hash, bool isReset, long now) =>
         this with { Password = Password.With(hash, isReset, Stamp(now)), ChangedAt = Stamp(now) };
 
+    /// <summary>The same password with another hash. Any real change of the password wins over it.</summary>
+    public AccountRecord Rehashed(string hash, long now) => this with
+    {
+        Password = Password.With(hash, isReset: false, Password.ChangedAt + 1), ChangedAt = Stamp(now),
+    };
+
     public AccountRecord WithTotp(string key, bool isReset, long now) =>
         this with { Totp = Totp.With(key, isReset, Stamp(now)), ChangedAt = Stamp(now) };
 

@@ -119,7 +119,11 @@ public sealed record AuthorizationServer(string AuthorizationEndpoint, string Cl
 /// <param name="CodeVerifier">The PKCE verifier of the authorization request.</param>
 /// <param name="RedirectUri">The redirect URI of that request.</param>
 /// <param name="Nonce">The nonce of that request.</param>
-public sealed record ProviderSignIn(string Code, string CodeVerifier, string RedirectUri, string Nonce);
+public sealed record ProviderSignIn(string Code, string CodeVerifier, string RedirectUri, string Nonce)
+{
+    /// <summary>The provider's error instead of a code. The sign-in fails, and the audit log records it.</summary>
+    public string? Error { get; init; }
+}
 
 /// <summary>A new session, or the challenge for the second step.</summary>
 public sealed record SignInResult

@@ -17,6 +17,7 @@ namespace Ha.Web.Security;
 internal static class ProviderFlow
 {
     private const string Scheme = "single-sign-on";
+    private const int MaxError = 500;
     private const string NonceItem = "ha:nonce";
 
     /// <summary>Redirects the browser to the provider.</summary>
@@ -37,7 +38,7 @@ internal static class ProviderFlow
         await handler.ChallengeAsync(new() { RedirectUri = returnUrl });
     }
 
-    /// <summary>The provider's code and the requested page; null if the response is an error or not ours.</summary>
+    /// <summary>The provider's code or error, and the requested page; null if the response is not ours.</summary>
     public static async Task<(ProviderSignIn Grant, string? ReturnUrl)?> CompleteAsync(HttpContext context)
     {
         (ProviderSignIn, string?)? result = null;
@@ -51,15 +52,23 @@ internal static class ProviderFlow
                 received.HandleResponse();
                 return Task.CompletedTask;
             };
-            options.Events.OnRemoteFailure = static failure =>
+            options.Events.OnRemoteFailure = failure =>
             {
+                // The handler reads the provider's error only after it has verified the state and the cookie.
+                if (failure is { Properties: { } properties, Failure.Data: var data } && data["error"] is string error)
+                {
+                    var cause = $"{error} {context.Request.Query["error_description"]}".TrimEnd();
+                    cause = cause[..Math.Min(cause.Length, MaxError)];
+                    result = (new("", "", "", "") { Error = cause }, properties.RedirectUri);
+                }
+
                 failure.HandleResponse();
                 return Task.CompletedTask;
             };
-            // Only the code flow is in use, so a response without a code has nothing to offer.
+            // Only the code flow is in use, so a response needs a code or an error.
             options.Events.OnMessageReceived = static message =>
             {
-                if (string.IsNullOrEmpty(message.ProtocolMessage.Code)) message.HandleResponse();
+                if (message.ProtocolMessage is { Code: null or "", Error: null or "" }) message.HandleResponse();
                 return Task.CompletedTask;
             };
         });

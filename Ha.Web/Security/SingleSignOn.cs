@@ -40,7 +40,8 @@ internal static class SingleSignOn
             || await ProviderFlow.CompleteAsync(context) is not var (grant, returnUrl))
             return Failed(SingleSignOnFailure.Incomplete, null);
         var response = await client.SignInAsync<SignInResult>(context, "provider", grant);
-        if (response.Value is not { } session) return Failed(FailureOf(response.Fault), returnUrl);
+        if (response.Value is not { } session)
+            return Failed(grant.Error is null ? FailureOf(response.Fault) : SingleSignOnFailure.Incomplete, returnUrl);
         var user = Session.Begin(session, time.GetUtcNow(), AccountClient.AddressOf(context));
         return Results.LocalRedirect(await SessionKey.SignInAsync(context, user, returnUrl));
     }

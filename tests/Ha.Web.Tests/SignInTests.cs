@@ -87,6 +87,11 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime, IAsyncDisposa
             new Uri(dashboard.Address, "/sign-in?failure=Denied&ReturnUrl=%2Faccount").AbsoluteUri);
         await guest.AssertAccessibleAsync("single sign-on denied");
         await guest.TakePicturesAsync("sign-in denied");
+        await (await SingleSignOnAsync("stranger")).AssertUrlAsync("failure=Incomplete");
+        var audit = await admin.Context.NewPageAsync();
+        await audit.GotoAsync("/audit");
+        await Expect(audit.Locator("main")).ToContainTextAsync("access_denied no account");
+        await audit.TakePicturesAsync("audit sign-in");
         var olga = await SingleSignOnAsync("olga");
         await Expect(olga.Locator(".account")).ToContainTextAsync("olga (sso) · operate");
         Assert.True(HasLoadedOpenIdConnect(dashboard.Id));

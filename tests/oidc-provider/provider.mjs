@@ -26,6 +26,11 @@ async function logIn(request, response) {
     return;
   }
 
+  if (!groups[accountId]) {
+    await provider.interactionFinished(request, response, { error: 'access_denied', error_description: 'no account' });
+    return;
+  }
+
   const grant = new provider.Grant({ accountId, clientId: 'ha-appliance' });
   grant.addOIDCScope(scope);
   const consent = { grantId: await grant.save() };

@@ -74,7 +74,8 @@ public sealed partial class SignIn
         SingleSignOnFailure.Unavailable => new("Single sign-on is unavailable.",
             ["The cluster cannot reach the provider. Retry later, or use a password or an API token."]),
         SingleSignOnFailure.Incomplete => new("Single sign-on was not completed.",
-            ["It was canceled, took too long, or was rejected by the provider. Try again."]),
+            ["It was canceled, took too long, or was rejected by the provider. Try again.",
+                "An administrator can find the provider's reason in the audit log."]),
         SingleSignOnFailure.Denied => new("Access denied.",
         [
             "None of your groups has a role in this cluster, or the provider's response was invalid.",

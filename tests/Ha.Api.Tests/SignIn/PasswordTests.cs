@@ -39,6 +39,25 @@ public sealed class PasswordTests
     }
 
     [Fact]
+    public async Task WeakHash_IsReplacedAtSignIn_ButNeverOverridesAPasswordChange()
+    {
+        await using var s1 = await StartNodeAsync("s1");
+        var accounts = s1.Parts.GetRequiredService<AccountStore>();
+        var hash = new Microsoft.AspNetCore.Identity.PasswordHasher<string>().HashPassword("", Password);
+        var weak = AccountRecord.Create("anna", hash, UserRole.Viewer, fencing: false, accounts.Now - 1_000_000);
+        accounts.Apply(new([weak], []));
+        var changedElsewhere = weak.WithPassword("other", isReset: false, accounts.Now);
+
+        var session = await s1.SignInAsync("anna");
+
+        var stored = accounts.Find(weak.Id)!;
+        Assert.Equal((true, false), (Passwords.IsWeak(weak.Password.Value), Passwords.IsWeak(stored.Password.Value)));
+        Assert.Equal([Right.Read], await s1.RightsAsync(session.Token));
+        Assert.Equal("anna", (await s1.SignInAsync("anna")).Name);
+        Assert.Equal("other", stored.Merge(changedElsewhere).Password.Value);
+    }
+
+    [Fact]
     public async Task SignOutPasswordChangeDisablingAndDeletion_EndSessionsOnTheOtherNode()
     {
         await using var s1 = await StartNodeAsync("s1");

@@ -62,6 +62,22 @@ public sealed class SingleSignOnTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task ProvidersErrorAndOmittedGroups_AreNamedInTheAuditLog()
+    {
+        var overage = provider.Grant([], static token =>
+        {
+            token.Claims.Remove("groups");
+            token.Claims["_claim_names"] = new Dictionary<string, object> { ["groups"] = "src1" };
+        });
+
+        Assert.Equal(403, await Redeem(s1, new("", "", "", "") { Error = "invalid_scope" }).StatusAsync());
+        Assert.Equal(403, await Redeem(s1, overage).StatusAsync());
+
+        var reasons = string.Concat((await s1.AuditAsync()).Select(static entry => entry.Reason));
+        Assert.All(["invalid_scope", "overage"], word => Assert.Contains(word, reasons, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Session_HasTheHighestRoleOnEveryNode_AndARemovedGroupStaysRemovedAfterAPartition()
     {
         await using var s2 = await StartNodeAsync("s2");
