@@ -12,6 +12,7 @@
 #                                  random faults on a real cluster (docs/troubles.md); 'troubles' is a deprecated alias
 #   ./test.sh seeds [100000] [--from N]
 #                                  the simulator with that many seeds (docs/simulation.md)
+#   ./test.sh model [2000]         that many generated sets of services, on the installed HAProxy and on Debian 13's
 #   ./test.sh golden               rewrites the golden files of the messages and the generated reference pages
 # Exit codes: 0 all tests passed, 1 a test or the build failed, 2 usage.
 set -euo pipefail
@@ -40,6 +41,27 @@ run_seeds() {
     # A tenth less again, once the runtime has counted how the code is called: that pays after some hundred seeds.
     if ((10#$count >= 1000)); then export DOTNET_TieredPGO=1; fi
     exec dotnet artifacts/bin/Ha.Simulation/release/Ha.Simulation.dll --seeds "$count" --hours 0.1 --profile all "$@"
+}
+
+# run_model [COUNT] : compares two versions of HAProxy with the model of services, side by side.
+run_model() {
+    local count=${1:-2000} binary newer run runs=() bad=0
+    if [ $# -gt 1 ] || ! [[ "$count" =~ ^[1-9][0-9]*$ ]]; then usage >&2 && exit 2; fi
+    need_dotnet
+    need_root
+    need_packages haproxy iproute2 mmdebstrap
+    newer=$(tests/debian13-haproxy.sh)
+    step "building the tests" compile build tests/Ha.Agent.Tests -c Release -p:Analyze=false
+    for binary in /usr/sbin/haproxy "$newer"; do
+        "$binary" -v | sed -n 1p
+        # The test has 20 seeds.
+        HAPROXY=$binary HA_PROPERTY_TIMES=$(((count + 19) / 20)) timeout $((count * 3 + 300)) \
+            dotnet test artifacts/bin/Ha.Agent.Tests/release/Ha.Agent.Tests.dll --nologo --filter ServiceOracleTests &
+        runs+=($!)
+    done
+    for run in "${runs[@]}"; do wait "$run" || bad=$((bad + 1)); done
+    echo "$((2 - bad)) passed, $bad failed"
+    exit $((bad > 0))
 }
 
 run_troubles() {
@@ -71,6 +93,7 @@ golden)
     exit
     ;;
 faults | troubles) run_troubles "${@:2}" ;;
+model) run_model "${@:2}" ;;
 seeds) run_seeds "${@:2}" ;;
 -h | --help) usage && exit ;;
 esac

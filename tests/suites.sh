@@ -19,7 +19,7 @@ declare -A filters=([gate]='(Category!=Extended&Category!=Benchmark)|Category=Sm
     [whole]='Category!=Benchmark')
 previous_release=0ed38202
 # A suite that hangs fails after this time.
-declare -A limits=([core]=45m [policy]=45m [simulation]=60m [api]=15m [web]=30m [agent]=25m [end-to-end]=30m
+declare -A limits=([core]=45m [policy]=45m [simulation]=60m [api]=15m [web]=30m [agent]=25m [end-to-end]=45m
     [packages]=60m [machines]=120m)
 
 results=$root/artifacts/test-results
@@ -60,6 +60,9 @@ install_tools() {
     fi
     if selected agent end-to-end machines packages; then names+=(gcc zlib1g-dev); fi
     if selected agent end-to-end packages; then names+=(dnsmasq-base lego pebble); fi
+    if selected end-to-end && is_long; then
+        names+=(mariadb-client-core mariadb-server-core patroni postgresql python3-etcd python3-psycopg2)
+    fi
     if selected api; then names+=(prometheus python3-aiosmtpd); fi
     if selected policy; then names+=(pacemaker-cli-utils); fi
     if selected web end-to-end packages; then names+=(chromium-headless-shell); fi
@@ -245,6 +248,7 @@ run_suites() {
     if selected packages; then summarize releases - "earlier releases, unless they were cached"; fi
     if [ "$tier" = release ]; then
         run_seeded faults --seed $((SRANDOM % 1000000 + 1))
+        run_seeded model 2000
         run_seeded seeds 5000 --from $((SRANDOM % 1000000000 + 1))
     fi
 

@@ -16,6 +16,8 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
             if (request.Certificates is not { } message || !Enum.IsDefined(message.Action))
                 throw new CertificateException(ChangeRejectionKind.Invalid, "the request names no certificate action");
             if (message.Action == CertificateAction.List) return reply with { Certificates = List() };
+            if (message.Action == CertificateAction.Preview)
+                return reply with { CertificatePreview = Preview(message) };
             var result = sources.Submit(Edit(message).ToChange(sources.Blobs, actor, message.Reason ?? ""));
             return reply with { Rollout = result.Rollout, Rejection = result.Rejection };
         }
@@ -43,12 +45,36 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
                 Name = stored.Name, Source = stored.Source, State = stored.State(now, problem is not null),
                 Path = stored.File.Path, Names = acme?.Names ?? facts.Names, Issuer = facts.Issuer,
                 NotBefore = facts.NotBefore, NotAfter = facts.NotAfter, Fingerprint = facts.Fingerprint,
+                LacksChain = facts.LacksIssuer,
                 Services = [.. users[stored.Name]], IsDashboard = inventory.Dashboard?.Name == stored.Name,
                 Acme = acme is null ? null : acme.Settings with { DnsCredentials = [] },
                 IsOrdering = next <= now, NextOrder = next, Problem = problem,
             };
         })];
     }
+
+    private CertificatePreview Preview(CertificateRequestMessage message)
+    {
+        Edit(message with { Action = CertificateAction.Put, Batch = [] });
+        var warning = message.Settings switch
+        {
+            { Source: CertificateSource.Acme, Acme: { Challenge: AcmeChallenge.Dns, DnsProvider: { } provider } }
+                when sources.FindLego() is { } lego && LegoProviders.Lacks(lego, provider) =>
+                CertificateMessages.CertificateProviderMissing(sources.Node, provider),
+            { Source: CertificateSource.Upload } upload
+                when CertificateFacts.Parse(Encoding.ASCII.GetBytes(Uploaded(upload))).LacksIssuer =>
+                CertificateMessages.CertificateLacksChain(),
+            _ => null,
+        };
+        return new(warning is null ? [] : [$"{warning.Text}."]);
+    }
+
+    private string Uploaded(CertificateSettings? settings) => settings switch
+    {
+        { Pem: { Length: > 0 } pem, Pkcs12: null or [] } => CertificateBundle.FromPem(pem, settings.Password, Now),
+        { Pem: null or "", Pkcs12: { Length: > 0 } file } => CertificateBundle.FromPkcs12(file, settings.Password, Now),
+        _ => throw new CertificateException("/pem", "an upload needs either PEM text or a PKCS#12 file"),
+    };
 
     private ILookup<string, string> Users() => sources.Services()
         .SelectMany(static service => service.Certificates.Select(name => (Name: name, service.Id)))
@@ -125,15 +151,8 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
         }
 
         edits.SetRecord(name, null);
-        edits.SetPem(name, settings switch
-        {
-            { Source: CertificateSource.SelfSigned } =>
-                SelfSignedCertificate.CreateFile(SettingsValidation.Names(settings.Names), Now, isPlaceholder: false),
-            { Pem: { Length: > 0 } pem, Pkcs12: null or [] } => CertificateBundle.FromPem(pem, settings.Password, Now),
-            { Pem: null or "", Pkcs12: { Length: > 0 } file } =>
-                CertificateBundle.FromPkcs12(file, settings.Password, Now),
-            _ => throw new CertificateException("/pem", "an upload needs either PEM text or a PKCS#12 file"),
-        });
+        edits.SetPem(name, settings?.Source != CertificateSource.SelfSigned ? Uploaded(settings)
+            : SelfSignedCertificate.CreateFile(SettingsValidation.Names(settings.Names), Now, isPlaceholder: false));
     }
 
     private void CreateAcme(

@@ -88,7 +88,12 @@ internal sealed class CertificateCommand(RolloutClient client)
                     certificate.Issuer, ValueText.Some(Users(certificate)),
                 }))
             .AppendSection("Failed orders", certificates.Where(static certificate => certificate.Problem is not null)
-                .Select(static certificate => $"{certificate.Name}: {certificate.Problem}")).ToString();
+                .Select(static certificate => $"{certificate.Name}: {certificate.Problem}"))
+            .AppendSection("Warnings", certificates.Where(static certificate => certificate.LacksChain)
+                .Select(static certificate => $"{certificate.Name}: {Warning(certificate)}")).ToString();
+
+    private static string? Warning(ManagedCertificate certificate) =>
+        certificate.LacksChain ? $"{CertificateMessages.CertificateLacksChain().Text}." : null;
 
     private static string Details(ManagedCertificate certificate)
     {
@@ -104,6 +109,7 @@ internal sealed class CertificateCommand(RolloutClient client)
             ("Authority", acme is null ? null : acme.Directory ?? "Let's Encrypt"), ("Contact", acme?.Email),
             ("Challenge", acme is null ? null : ValueText.Of(acme.Challenge)), ("DNS provider", acme?.DnsProvider),
             ("Next order", certificate.NextOrder is { } next ? Time(next) : null), ("Problem", certificate.Problem),
+            ("Warning", Warning(certificate)),
         ];
         return string.Concat(
             rows.Where(static row => row.Value is not null).Select(static row => $"{row.Label,-14}{row.Value}\n"));

@@ -94,6 +94,14 @@ internal static class HaproxyText
             + $"{traffic.SessionRate} new/s, {traffic.SessionsTotal} total");
     }
 
+    /// <summary>HAProxy's status text, unless it would mislead.</summary>
+    public static string StateOf(HaproxyServer server) => server switch
+    {
+        { IsReplica: true } => "REPLICA",
+        { Check.Result: HaproxyServerCheck.Unresolved } => "DOWN (no address)",
+        _ => server.Status,
+    };
+
     private static void Backend(StringBuilder text, HaproxyBackend backend, ResourceSnapshot resource)
     {
         text.AppendLine($"  backend {backend.Name}  {(backend.IsUp ? "UP" : "DOWN")}, "
@@ -105,7 +113,7 @@ internal static class HaproxyText
             var intent = Intents(resource)
                 .FirstOrDefault(other => other.Backend == backend.Name && other.Server == server.Name);
             var traffic = server.Traffic;
-            text.Append($"    {server.Name,-20} {server.Status,-22} {server.Weight,6} {traffic.Sessions,9} ");
+            text.Append($"    {server.Name,-20} {StateOf(server),-22} {server.Weight,6} {traffic.Sessions,9} ");
             text.Append($"{traffic.SessionsTotal,8}  {server.Check?.Result ?? "none",-10}");
             text.AppendLine(intent is null ? "" : $" override: {Wanted(intent)}");
         }

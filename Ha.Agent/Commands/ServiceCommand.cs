@@ -72,6 +72,8 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
         .Append(dryRun && preview.Generated.Length > 0 ? preview.Generated.Trim('\n') + "\n\n" : "")
         .Append(FilesText.Differences(
             preview.Lines.IsEmpty ? [] : [new FileDifference { Path = preview.Path, Lines = preview.Lines }]))
+        .AppendSection("Health check", [.. preview.Servers.Select(static server =>
+            $"{server.Name}: {HaproxyText.StateOf(server)}, {server.Check?.Summarize() ?? "no check"}")])
         .AppendSection("New virtual IPs", preview.NewVirtualIps).AppendSection("Warnings", preview.Warnings).ToString();
 
     private static string Table(ImmutableArray<ServiceStatus> services) => services.IsEmpty
@@ -84,5 +86,6 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
                 ValueText.Some([.. service.Hosts, .. service.Paths]),
                 ValueText.Some([.. service.Servers.Select(static server => server.Address)]),
                 ValueText.Some(service.Certificates),
-            })).ToString();
+            })).AppendSection("Warnings", [.. services.SelectMany(static status => status.Warnings,
+                static (status, warning) => $"{status.Service.Id}: {warning}")]).ToString();
 }

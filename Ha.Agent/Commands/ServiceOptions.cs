@@ -85,6 +85,8 @@ internal sealed class ServiceOptions
             static (service, value) => service with { Check = value is { } type ? OfType(service.Check, type) : null });
         AddCheckDetail("check-path", "PATH", "Request this path in the HTTP check",
             static (check, value) => check with { Path = value });
+        AddCheckDetail("check-port", "PORT", "Check this port instead of the server's, such as a cluster manager's",
+            static (check, value) => check with { Port = value is null ? null : ParsePort(value) });
         AddCheckDetail("check-status", "CODES", "Accept these statuses in the HTTP check, such as 200,300-399",
             static (check, value) => check with { Status = value });
         AddCheckDetail("check-user", "NAME", "Use this user in the MySQL or PostgreSQL check",
@@ -145,6 +147,9 @@ internal sealed class ServiceOptions
         check is null || type == ServerCheckType.None ? new() { Type = type }
         : check.Type == type ? check
         : check with { Type = type, Path = null, Host = null, Status = null, User = null };
+
+    private static int ParsePort(string text) => Unsigned.Parse<ushort>(text)
+        ?? throw new CommandException($"'{text}' is not a port: use a number from 1 to 65535", ExitCode.Usage);
 
     private static ServiceRateLimit ParseRateLimit(string text) =>
         text.Split('/', 2) is var parts && Unsigned.Parse<int>(parts[0]) is { } limit

@@ -43,7 +43,7 @@ internal sealed class ManagedServices : IDisposable
             Node = agent.Node, Blobs = blobs, Haproxy = FindHaproxy, Committed = Files.Committed,
             Validate = proposed => Files.Local.Validate(Files.Committed(proposed.Name), proposed),
             Unavailable = Files.Unavailable, RolloutOf = Files.OfConfiguration, Listeners = ReadListeners,
-            CheckNewAddress = addresses.CheckNew,
+            CheckNewAddress = addresses.CheckNew, CheckServers = new CheckTrial(local.Programs).Run,
             NodeAddresses = () =>
                 addresses.FindAll([.. (local.Cluster()?.Nodes ?? []).SelectMany(static node => node.Hardware)]),
         };

@@ -3,6 +3,8 @@ namespace Ha.Agent.Haproxy;
 /// <summary>Finds the backends without an available server, whose clients get 503.</summary>
 internal sealed class EmptyBackendSearch
 {
+    private const long HadClients = -1;
+
     // The session count when each backend became empty. Further sessions are clients that got an error.
     private Dictionary<(string Resource, string Backend), long> foundWith = [];
 
@@ -23,8 +25,9 @@ internal sealed class EmptyBackendSearch
         {
             var key = (haproxy.Resource, backend.Name);
             var sessions = backend.Traffic.SessionsTotal;
-            // A restarted worker counts from zero.
-            foundWith[key] = Math.Min(before.GetValueOrDefault(key, sessions), sessions);
+            // A new worker counts from zero, which must not end the finding.
+            var first = before.GetValueOrDefault(key, sessions);
+            foundWith[key] = sessions > first ? HadClients : sessions;
             // A backend that is disabled on purpose, beside one that serves, gets no clients.
             if (!isOneLeft || sessions > foundWith[key]) empty.Add(new(haproxy.Node, haproxy.Resource, backend.Name));
         }

@@ -22,6 +22,7 @@ internal sealed class HaproxyFileWatch(HaproxyHost host, HaproxyState state, Hap
 
     private readonly UnreadFiles unread = new();
     private readonly CertificateEnds certificates = new();
+    private readonly NameServerWatch nameServers = new();
     private HaproxyFilesCheck? certificatesOf;
     private HaproxyFiles? changedFiles;
     private MonotonicTime nextFiles, nextUnread;
@@ -40,6 +41,7 @@ internal sealed class HaproxyFileWatch(HaproxyHost host, HaproxyState state, Hap
         {
             CheckFiles(of);
             CheckCertificates();
+            CheckNameServers(of);
             WarnOfUnreadDirectory(of);
             var check = state.Current.Check;
             var pause = check is { Problem: not null } ? InvalidFilePollInterval : FilePollInterval;
@@ -94,6 +96,19 @@ internal sealed class HaproxyFileWatch(HaproxyHost host, HaproxyState state, Hap
         }
 
         reportedFailure = refusal ?? "";
+    }
+
+    private void CheckNameServers(HaproxySettings of)
+    {
+        var (run, _, check, loaded) = state.Current;
+        nameServers.Poll(of, run.IsRunning);
+        // The reload must not put an administrator's pending edit into effect.
+        if (!nameServers.HaveChanged || !run.IsRunning || check is not { StillGood: true } || check.Hash != loaded
+            || operations.ReloadIfIdle(check) is not { } reload) return;
+        nameServers.HaveChanged = false;
+        host.Post(EventKind.ServiceReloaded, reload.IsHealthy ? EventSeverity.Info : EventSeverity.Warning,
+            reload.IsHealthy ? HaproxyFileMessages.HaproxyReloadedForNameServers(host.Id, host.Node)
+                : HaproxyFileMessages.HaproxyAutomaticReloadFailed(host.Id, host.Node, reload.Result.Output));
     }
 
     // Runs after each validation, because certificates expire without a file change.

@@ -18,6 +18,9 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
     /// <summary>All errors that HAProxy printed.</summary>
     public ImmutableArray<string> Alerts { get; private init; } = [];
 
+    /// <summary>HAProxy's version, which it prints only beside errors.</summary>
+    public Version? Version { get; private init; }
+
     /// <summary>Whether the configuration on the disk is still the one that was found good.</summary>
     public bool StillGood => Problem is null && !Files.HaveChanged;
 
@@ -29,10 +32,12 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
         var files = HaproxyFiles.Find(settings.Config, environment);
         var hash = files.Hash();
         var problem = Check(settings, programs, environment, call, out var wasRun);
-        var alerts = problem is null ? [] : (call.Program?.Output ?? "").Split(Alert).Skip(1);
+        var output = problem is null ? "" : call.Program?.Output ?? "";
+        var version = output.Split("haproxy version is ", 2) is [_, var rest] ? rest.Split('-', '\n')[0] : null;
         return new HaproxyFilesCheck(files, hash, problem, at)
         {
-            WasRun = wasRun, Alerts = [.. alerts.Select(static text => FirstError(Alert + text))],
+            WasRun = wasRun, Alerts = [.. output.Split(Alert).Skip(1).Select(static text => FirstError(Alert + text))],
+            Version = Version.TryParse(version, out var parsed) ? parsed : null,
         };
     }
 

@@ -36,6 +36,8 @@ internal sealed class HaproxyHost(string id, HaproxyContext context) : IDisposab
 
     public WorkerLine Line { get; } = new();
 
+    public OldSessions OldSessions { get; } = new();
+
     public bool IsClosed => closed;
 
     public IReadOnlyList<string> EnvironmentOf(HaproxySettings of) => of.EnvironmentWith(context.Environment);
@@ -107,5 +109,6 @@ internal sealed class HaproxyHost(string id, HaproxyContext context) : IDisposab
     {
         EndWaiting();
         Line.Dispose();
+        OldSessions.Dispose();
     }
 }

@@ -5,6 +5,8 @@ namespace Ha.Agent.Haproxy;
 /// </summary>
 internal sealed class HaproxyInstance : IDisposable
 {
+    private static readonly TimeSpan MaxOldSessionsAge = TimeSpan.FromSeconds(1);
+
     private readonly HaproxyHost host;
     private readonly HaproxyFileWatch files;
     private readonly HaproxyMonitor monitor;
@@ -47,7 +49,7 @@ internal sealed class HaproxyInstance : IDisposable
     public string? FindBusy() =>
         !IsRunning ? null : monitor.IsBusy ? "HAProxy is busy" : host.Control(Settings).FindUsedUp()?.Text;
 
-    /// <summary>Blocks for at most the check timeout.</summary>
+    /// <summary>Blocks for at most the check timeout, and briefly for old workers.</summary>
     public HaproxyStatus Status()
     {
         var (run, of, check, loaded) = State.Current;
@@ -76,7 +78,13 @@ internal sealed class HaproxyInstance : IDisposable
 
         var response = host.Line.Query(of.Socket, of.CheckTimeout, StatusText.Commands);
         if (found.UnreachableWorker(response) is not null) return status with { Problem = $"{FormerWorkers.Problem}." };
-        if (response.Problem is not { } silence) return StatusText.Read(response.Text, master.Id, status);
+        if (response.Problem is not { } silence)
+        {
+            status = StatusText.Read(response.Text, master.Id, status);
+            var old = found.Workers.Select(static worker => worker.Id).Where(id => id != status.Process?.Pid);
+            return OldSessions.AddTo(status, host.OldSessions.Count(of, old, MaxOldSessionsAge));
+        }
+
         return status with
         {
             Problem = found.All.FirstOrDefault(static process => process.IsStopped) is { } stopped

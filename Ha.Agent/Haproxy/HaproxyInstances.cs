@@ -12,6 +12,14 @@ internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, ID
 
     public CounterTap Counters { get; } = new();
 
+    public List<HaproxyInstance> All
+    {
+        get
+        {
+            lock (gate) return [.. byId.Values];
+        }
+    }
+
     public OperationResult Run(AgentCall call)
     {
         if (!HaproxySettings.Knows(call.Resource))
@@ -61,9 +69,7 @@ internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, ID
 
     public ImmutableArray<HaproxyStatus> Status()
     {
-        List<HaproxyInstance> all;
-        lock (gate) all = [.. byId.Values];
-        ImmutableArray<HaproxyStatus> statuses = [.. all.Select(static instance => instance.Status())];
+        ImmutableArray<HaproxyStatus> statuses = [.. All.Select(static instance => instance.Status())];
         Counters.Offer(statuses);
         return statuses;
     }
@@ -80,12 +86,8 @@ internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, ID
         lock (gate) return byId.GetValueOrDefault(resource);
     }
 
-    public string? FindBusy()
-    {
-        List<HaproxyInstance> all;
-        lock (gate) all = [.. byId.Values];
-        return all.Select(static instance => instance.FindBusy()).FirstOrDefault(static busy => busy is not null);
-    }
+    public string? FindBusy() =>
+        All.Select(static instance => instance.FindBusy()).FirstOrDefault(static busy => busy is not null);
 
     /// <summary>The failed attempts of all local HAProxies to connect to a backend server. It queries them.</summary>
     /// <returns>Null if one of them does not respond.</returns>

@@ -18,6 +18,7 @@ internal sealed class HaproxyMonitor(HaproxyHost host, HaproxyState state, Hapro
     private MonotonicTime nextProbe;
     private volatile bool hasReportedFailure;
     private readonly BusyTracker busy = new();
+    private readonly StaleConnections connections = new(host);
 
     public bool HasReportedFailure => hasReportedFailure;
 
@@ -48,6 +49,7 @@ internal sealed class HaproxyMonitor(HaproxyHost host, HaproxyState state, Hapro
     {
         var (now, of) = Hold();
         var due = MonotonicTime.Min(files.NextDeadline(now), now.IsRunning ? nextProbe : MonotonicTime.Never);
+        due = MonotonicTime.Min(due, connections.NextDeadline(now));
         var hasIntents = now.IsRunning && overrides.Exist;
         if (hasIntents) due = MonotonicTime.Min(due, LoopClocks.Monotonic + ReloadPollInterval);
         var hasExited = host.AwaitExit(held.Master, held.Worker, due - LoopClocks.Monotonic);
@@ -83,6 +85,7 @@ internal sealed class HaproxyMonitor(HaproxyHost host, HaproxyState state, Hapro
             ProbeProcesses(now, of);
         }
 
+        connections.Advance(now, of);
         files.Advance(time, now, of);
     }
 

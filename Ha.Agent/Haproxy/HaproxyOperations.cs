@@ -84,7 +84,9 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
     }
 
     // The caller holds the operations lock. Unchanged files are not validated again.
-    public HaproxyProbeResult ReloadNow(HaproxyFilesCheck? check)
+    // The running servers' definitions are needed only if the generated file has been replaced.
+    public HaproxyProbeResult ReloadNow(
+        HaproxyFilesCheck? check, Dictionary<(string, string), string>? definitions = null)
     {
         var now = state.Settings;
         var control = host.Control(now);
@@ -97,6 +99,9 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
                 state.Checked(now, check);
             }
 
+            if (check.Hash == state.Current.LoadedHash) definitions ??= ServerStates.ReadDefinitions(now.Generated);
+            if (definitions is { Count: > 0 } && control.Query("show servers state") is { Problem: null } states)
+                FileErrors.Ignore(() => ServerStates.Save(now.Generated, definitions, states.Text));
             var probe = control.Reload(host.OwnCall(MaxReload), check);
             if (!probe.IsHealthy) return probe;
             state.Enter(now, probe, check);
@@ -105,6 +110,7 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
         }
         finally
         {
+            FileErrors.Ignore(() => ServerStates.Clear(now.Generated));
             reloading = false;
         }
     }

@@ -6,6 +6,8 @@ namespace Ha.Agent.Haproxy;
 internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, HaproxyOperations operations,
     Func<HaproxyStatus> status) : IFileService
 {
+    private static readonly Version OldestForServices = new(2, 6);
+
     private volatile string? validatedHash;
 
     public ImmutableArray<FileError> Validate()
@@ -43,19 +45,8 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
         if (check.Problem is not null) return ErrorsOf(check);
         state.Checked(of, check);
         var (run, _, _, loaded) = state.Current;
-        if (!run.IsRunning || loaded == check.Hash) return [];
-
-        if (state.NeedsRestart()) return [];
-        try
-        {
-            if (definitions.Count > 0 && host.Control(of).Query("show servers state") is { Problem: null } states)
-                ServerStates.Save(of.Generated, definitions, states.Text);
-            return Verify(operations.ReloadNow(check).Result);
-        }
-        finally
-        {
-            ServerStates.Clear(of.Generated);
-        }
+        return !run.IsRunning || loaded == check.Hash || state.NeedsRestart() ? []
+            : Verify(operations.ReloadNow(check, definitions).Result);
     }
 
     // A restarted agent undoes its interrupted rollout before the cluster's probe, and must reload what still runs.
@@ -79,8 +70,15 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
         return ErrorsOf(result.Outcome == OperationOutcome.Succeeded ? null : result.Output);
     }
 
-    private ImmutableArray<FileError> ErrorsOf(HaproxyFilesCheck check) => check.Alerts.IsEmpty
-        ? ErrorsOf(check.Problem?.Output) : ValidatorOutput.Parse(host.Node, check.Alerts);
+    private ImmutableArray<FileError> ErrorsOf(HaproxyFilesCheck check)
+    {
+        if (check.Alerts.IsEmpty) return ErrorsOf(check.Problem?.Output);
+        var errors = ValidatorOutput.Parse(host.Node, check.Alerts);
+        return check.Version is { } version && version < OldestForServices
+            && errors.Any(error => error.Path == state.Settings.Generated.ServicesFile)
+            ? [.. ErrorsOf(HaproxyFileMessages.HaproxyTooOld($"{version}", $"{OldestForServices}").Text), .. errors]
+            : errors;
+    }
 
     private ImmutableArray<FileError> ErrorsOf(string? problem) =>
         problem is null ? [] : [new() { Node = host.Node, Message = problem }];

@@ -19,19 +19,14 @@ internal static class RuntimeSocket
 
     private const int Buffer = 64 * 1024;
 
-    /// <summary>Sends commands to the worker that serves and reads their answers.</summary>
-    /// <param name="late">Gets the connection when no answer came in time; else it is closed.</param>
-    public static SocketResponse QueryWorker(
-        string path, TimeSpan limit, Action<Socket> late, params IEnumerable<string> commands) =>
-        Query(path, limit, string.Join(';', commands.Select(static command => "@1 " + command)), late);
-
     public static SocketResponse QueryMaster(string path, TimeSpan limit, string line) =>
         Query(path, limit, line, static socket => socket.Dispose());
 
     public static SocketResponse Late(string name, TimeSpan limit) =>
         new("", $"{name} did not respond within {limit.TotalSeconds:0.###} s", IsLate: true);
 
-    private static SocketResponse Query(string path, TimeSpan limit, string line, Action<Socket> late)
+    /// <param name="late">Gets the connection when no answer came in time; else it is closed.</param>
+    public static SocketResponse Query(string path, TimeSpan limit, string line, Action<Socket> late)
     {
         var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         var response = Exchange(socket, new UnixDomainSocketEndPoint(path), line + "\n", limit, path,

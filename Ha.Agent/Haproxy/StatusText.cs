@@ -23,6 +23,8 @@ internal static class StatusText
         };
     }
 
+    public static ImmutableArray<HaproxyBackend> Backends(string response) => Read(response).Proxies.Backends;
+
     /// <summary>Servers that the file takes out of service (<c>disabled</c>), from <c>show servers state</c>.</summary>
     public static IReadOnlySet<(string Backend, string Server)> Disabled(string response) =>
         Read(response).Proxies.Disabled;

@@ -12,7 +12,17 @@ internal sealed class WorkerLine : IDisposable
     // One for each thread that had asked before the first of them was late.
     private readonly List<Socket> unanswered = [];
 
-    public SocketResponse Query(string path, TimeSpan limit, params IEnumerable<string> commands)
+    /// <summary>Sends commands to the current worker.</summary>
+    public SocketResponse Query(string path, TimeSpan limit, params IEnumerable<string> commands) =>
+        Send(path, limit, commands.Select(static command => $"@1 {command}"));
+
+    /// <summary>Sends commands to the worker with a process id.</summary>
+    public SocketResponse Query(string path, TimeSpan limit, int worker, params IEnumerable<string> commands) =>
+        Send(path, limit, commands.Select(command => $"@!{worker} {command}"));
+
+    public void Dispose() => Release();
+
+    private SocketResponse Send(string path, TimeSpan limit, IEnumerable<string> commands)
     {
         var begin = Stopwatch.GetTimestamp();
         Socket? earlier;
@@ -24,10 +34,8 @@ internal sealed class WorkerLine : IDisposable
         }
 
         var left = limit - Stopwatch.GetElapsedTime(begin);
-        return RuntimeSocket.QueryWorker(path, left > TimeSpan.Zero ? left : TimeSpan.Zero, Keep, commands);
+        return RuntimeSocket.Query(path, left > TimeSpan.Zero ? left : TimeSpan.Zero, string.Join(';', commands), Keep);
     }
-
-    public void Dispose() => Release();
 
     private void Keep(Socket late)
     {

@@ -59,7 +59,8 @@ internal sealed class ServiceGenerator(
                     $"another process, such as the dashboard or the API, uses port {listener.Address.Port} on all "
                         + $"addresses of {host.Node}", "choose another port, or bind that process to one address"));
             foreach (var conflict in FindConflicts(services, haproxy, content).Concat(taken)
-                .Concat(services.SelectMany(FindLargeHeaders)).Take(MaxErrors))
+                .Concat(services.SelectMany(FindLargeHeaders))
+                .Concat(services.SelectMany(service => FindShortNames(service, earlier))).Take(MaxErrors))
             {
                 yield return new(FindingSeverity.Error,
                     $"/services/{document.Services.IndexOf(conflict.Service)}{conflict.Field}",
@@ -101,6 +102,11 @@ internal sealed class ServiceGenerator(
         };
     }
 
+    /// <summary>The warnings for the services of an HAProxy, given its committed certificates.</summary>
+    public ServiceWarnings? WarningsOf(ServiceTopology topology, string resource) =>
+        host.Haproxy(resource) is { } haproxy && host.Committed(resource) is { } content
+            ? new(topology.ServicesOf(resource), CertificatesOf(content, haproxy.Layout), DateTimeOffset.UtcNow) : null;
+
     public ImmutableArray<GeneratedFile> FilesOf(
         RenderedServices rendered, RenderContext context, GeneratedLayout layout, FileSetContent content) =>
         rendered.Sections.IsEmpty ? [] :
@@ -111,7 +117,7 @@ internal sealed class ServiceGenerator(
             .. PeerFiles.Write(context, content, host.Blobs),
         ];
 
-    // Not a rule of the configuration's reader, which must accept what earlier releases have stored.
+    // These two are not rules of the configuration's reader, which must accept what earlier releases have stored.
     private static IEnumerable<Conflict> FindLargeHeaders(ServiceDefinition service) =>
         from list in new[]
         {
@@ -121,6 +127,15 @@ internal sealed class ServiceGenerator(
         where list.Headers.Sum(static header => header.Name.Length + (header.Value?.Length ?? 0)) > MaxHeaderBytes
         select new Conflict(service, list.Field,
             $"the headers exceed {MaxHeaderBytes} bytes, so HAProxy would respond with errors", "shorten them");
+
+    private static IEnumerable<Conflict> FindShortNames(ServiceDefinition service, ConfigurationDocument? earlier) =>
+        from server in service.Servers.Index()
+        let address = HostPort.Parse(server.Item.Address)
+        where address.IsName && !address.Host.Contains('.', StringComparison.Ordinal) && earlier?.Services.Any(known =>
+            known.Id == service.Id && known.Servers.Any(other => other.Address == server.Item.Address)) != true
+        select new Conflict(service, $"/servers/{server.Index}/address",
+            $"HAProxy cannot resolve {address.Host}, because it uses neither /etc/hosts nor search domains",
+            "use the fully qualified name or the IP address");
 
     private ImmutableDictionary<string, ServedCertificate> CertificatesOf(
         FileSetContent content, GeneratedLayout layout)

@@ -1,5 +1,6 @@
 using Ha.Agent.Files;
 using Ha.Agent.Haproxy;
+using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.LoadBalancer;
 
@@ -21,6 +22,16 @@ internal sealed record ServiceHost
 
     /// <summary>Validates a version without installing it. Blocks.</summary>
     public required Func<FileSetContent, ImmutableArray<FileError>> Validate { get; init; }
+
+    /// <summary>Checks the servers of a proposed service once; empty if that is not possible. Blocks.</summary>
+    public required Func<LocalHaproxy, ServiceDefinition, RenderContext, ImmutableArray<HaproxyServer>> CheckServers
+    {
+        get;
+        init;
+    }
+
+    /// <summary>The mount point of SELinux's file system.</summary>
+    public string SelinuxDirectory { get; init; } = "/sys/fs/selinux";
 
     /// <summary>Why the cluster cannot roll out changes; null if it can.</summary>
     public required Func<ChangeRejection?> Unavailable { get; init; }

@@ -3,7 +3,7 @@ using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.LoadBalancer;
 
-/// <summary>Shows the effect of a planned change, and validates it with this node's HAProxy.</summary>
+/// <summary>Shows the effect of a planned change, and tries it with this node's HAProxy.</summary>
 internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
 {
     /// <summary>The preview; null while the files of the service's HAProxy are unknown. Blocks.</summary>
@@ -24,10 +24,16 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
             .Concat(ServiceListener.Of(service).Select(static listener => listener.Address.Host)
                 .Except(next.AddressesOf(resource))
                 .Select(address => $"No group or colocation keeps {address} on a node where {resource} runs."));
+        ImmutableArray<HaproxyServer> servers = [];
         if (after.Services.Any(kept => kept.Id == service.Id))
         {
-            warnings = warnings.Concat(
-                ServiceWarnings.Of(service, next.ServicesOf(resource), context, TimeProvider.System.GetUtcNow()));
+            warnings = warnings.Concat(files.WarningsOf(next, resource)?.Of(service) ?? []).Concat(SelinuxWarning());
+            if (errors.IsEmpty && service is { Maintenance: not true, Servers.IsEmpty: false }
+                && service.Check?.Type != ServerCheckType.None)
+            {
+                servers = host.CheckServers(haproxy, service, context);
+                warnings = CheckWarning(servers).Concat(warnings);
+            }
         }
 
         if (oldContext.Peers.IsEmpty && !context.Peers.IsEmpty)
@@ -42,12 +48,37 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
             Lines = shown.ChangesSince(ServiceRenderer.Render(Visible(old), oldContext)),
             NewVirtualIps = [.. next.VirtualIps.Keys.Except(old.VirtualIps.Keys)],
             Warnings = [.. warnings],
+            // The detail can quote a raw line or a server's response.
+            Servers = !isRestricted ? servers : [.. servers.Select(static server =>
+                server with { Check = server.Check is { } check ? check with { Detail = "" } : null })],
             Errors = isRestricted
                 ? [.. errors.Select(static error => error with { Message = SecretParameters.Hidden })] : errors,
         };
 
         ImmutableArray<ServiceDefinition> Visible(ServiceTopology topology) =>
             isRestricted ? [.. topology.ServicesOf(resource).Select(ServiceMasks.Hide)] : topology.ServicesOf(resource);
+    }
+
+    private IEnumerable<string> CheckWarning(ImmutableArray<HaproxyServer> servers)
+    {
+        if (servers.IsEmpty)
+            yield return "The health check cannot run in advance, for example because a raw line needs other sections.";
+        else if (servers.All(static server => server.State == HaproxyServerState.Down))
+        {
+            yield return $"No server passes the health check from {host.Node}, so clients will get errors. Check the "
+                + "servers, and the check's path, statuses and interval.";
+        }
+    }
+
+    private IEnumerable<string> SelinuxWarning()
+    {
+        char? Flag(string name) =>
+            FileErrors.OrDefault(() => File.ReadAllText(Path.Join(host.SelinuxDirectory, name)))?.FirstOrDefault();
+        if (Flag("enforce") == '1' && Flag("booleans/haproxy_connect_any") == '0')
+        {
+            yield return $"SELinux on {host.Node} denies HAProxy most ports. Run `setsebool -P haproxy_connect_any 1` "
+                + "on every node.";
+        }
     }
 
     private ImmutableArray<FileError> Validate(FileSetContent content, ImmutableArray<GeneratedFile> generated) =>

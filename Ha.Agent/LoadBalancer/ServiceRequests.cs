@@ -8,11 +8,11 @@ internal sealed class ServiceRequests(
 {
     private const int MaxRollbackPolls = 40;
     private static readonly TimeSpan RollbackPollInterval = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan PreviewQueueTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PreviewQueueTimeout = TimeSpan.FromSeconds(10);
 
     private readonly ServicePreviews previews = new(host, files);
 
-    // A preview occupies a thread of the fixed pool while HAProxy validates.
+    // A preview occupies a thread of the fixed pool while HAProxy validates and checks.
     private readonly SemaphoreSlim previewTurn = new(1, 1);
 
     /// <summary>Responds with the list, a preview, the rollout of a change, or a rejection.</summary>
@@ -38,6 +38,9 @@ internal sealed class ServiceRequests(
     {
         var document = editor.Current;
         var topology = new ServiceTopology(document);
+        // A failing disk must not hide the services.
+        var warnings = topology.Haproxies.ToDictionary(static resource => resource,
+            resource => FileErrors.OrDefault(() => files.WarningsOf(topology, resource)));
         return [.. document.Services.Select(service => new ServiceStatus
         {
             Service = isRestricted ? ServiceMasks.Hide(service) : service,
@@ -46,6 +49,7 @@ internal sealed class ServiceRequests(
             Backend = ProxyNames.Backend(service),
             Frontends = ProxyNames.Frontends(service),
             ServerNames = [.. service.Servers.Select(ProxyNames.Server)],
+            Warnings = [.. warnings[topology.HaproxyOf(service)!]?.Of(service) ?? []],
         })];
     }
 

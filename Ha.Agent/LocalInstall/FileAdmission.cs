@@ -6,7 +6,8 @@ namespace Ha.Agent.LocalInstall;
 
 /// <summary>Decides which files a user may put into a set, and reads them from disk.</summary>
 /// <param name="haproxy">Its HAProxy, whose loaded files are admitted wherever they are; null for other sets.</param>
-internal sealed class FileAdmission(FileSetDefinition definition, HaproxyInstance? haproxy)
+/// <param name="reserved">The directories of all generated files, which include credentials.</param>
+internal sealed class FileAdmission(FileSetDefinition definition, HaproxyInstance? haproxy, Confinement reserved)
 {
     // The package manager updates these on each node.
     private static readonly string[] SystemPaths =
@@ -44,8 +45,8 @@ internal sealed class FileAdmission(FileSetDefinition definition, HaproxyInstanc
             return Invalid($"{path} has the suffix of temporary files; choose another name");
         try
         {
-            if (IsGenerated(path) || IsGenerated(Confinement.Locate(path)))
-                return Invalid($"{generated!.Directory} is reserved for generated files; choose another directory");
+            if (IsGenerated(path) || reserved.Contains(Confinement.Locate(path)))
+                return Invalid($"{path} is in a directory that is reserved for generated files; choose another");
             return Confinement.Contains(path) || IsOwnLoadedFile(path) ? null : Outside(path);
         }
         catch (Exception error) when (RevisionStore.IsFailure(error))

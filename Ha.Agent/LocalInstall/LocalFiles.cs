@@ -91,7 +91,8 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
     private IFileService ServiceOf(FileSetDefinition definition) =>
         (IFileService?)HaproxyOf(definition)?.Rollout ?? new CommandService(definition, host);
 
-    private FileAdmission AdmissionOf(FileSetDefinition definition) => new(definition, HaproxyOf(definition));
+    private FileAdmission AdmissionOf(FileSetDefinition definition) => new(definition, HaproxyOf(definition),
+        new(host.Haproxies.All.Select(static haproxy => haproxy.Settings.Generated.Directory)));
 
     private List<FileWrite> WritesOf(FileSetContent? previous, FileSetContent target)
     {

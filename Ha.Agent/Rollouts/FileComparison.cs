@@ -25,7 +25,7 @@ internal static class FileComparison
         FileDifference? Compare(string path, ManagedFile? old, ManagedFile? next)
         {
             if (old?.Hash == next?.Hash) return null;
-            var difference = new FileDifference { Path = path };
+            var difference = new FileDifference { Path = path, Origin = (next ?? old)!.Origin };
             if (old?.IsSecret == true || next?.IsSecret == true)
                 return difference with { Remark = "the file is secret" };
             if (room <= 0) return difference with { Remark = "the diff is too long; compare this file alone" };

@@ -65,6 +65,13 @@ internal sealed class RequestedChange(FileSets sets, FileRequest request, string
             written.AddRange(target.Files.Where(static file => file.Origin == FileOrigin.Certificates)
                 .ExceptBy(Set.Content.Files.Select(static file => file.Path), static file => file.Path));
         }
+        else if (Set.Overview.Head?.Conflict is null && !target.Files.SequenceEqual(Set.Content.Files)
+            && Set.VersionsBefore(null).Where(later => later >= version)
+                .All(later => OfUsers(Set.At(later)).SequenceEqual(UserFiles)))
+        {
+            throw RequestedSet.Invalid($"only generated files have changed after version {version}; restore services "
+                + "with 'ha-agent config rollback', and replace certificates with 'ha-agent certificate add'");
+        }
 
         if (written.Find(file => !sets.Blobs.Contains(file.Hash)) is { } missing)
             throw RequestedSet.NotFound($"version {version} of {missing.Path} is not stored on this node");

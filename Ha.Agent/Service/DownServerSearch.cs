@@ -56,7 +56,7 @@ internal sealed class DownServerSearch(Func<string, bool> serves, Func<ClusterIn
                 var key = new DownServer(haproxy.Node, haproxy.Resource, backend.Name, server.Name);
                 var hasFailed = failed.ContainsKey(key);
                 // After a reload a server is "UP 1/3" until its first check.
-                var isFailed = isDown || (hasFailed && server.Status != "UP");
+                var isFailed = isDown || (hasFailed && server is { Status: not "UP", IsReplica: false });
                 if (isFailed) next[key] = isDown;
                 if (isServing && isFailed != hasFailed && ++changes <= MaxEvents) Report(key, server, isFailed);
             }
@@ -65,7 +65,7 @@ internal sealed class DownServerSearch(Func<string, bool> serves, Func<ClusterIn
 
     // A slot of a server-template has no address until it is used.
     private static bool IsDown(HaproxyServer server) =>
-        server is { State: HaproxyServerState.Down, Admin: HaproxyServerAdmin.Ready }
+        server is { State: HaproxyServerState.Down, Admin: HaproxyServerAdmin.Ready, IsReplica: false }
         && !server.Address.StartsWith("0.0.0.0", StringComparison.Ordinal);
 
     private void Report(DownServer key, HaproxyServer server, bool isDown)
@@ -78,8 +78,9 @@ internal sealed class DownServerSearch(Func<string, bool> serves, Func<ClusterIn
         }
         else
         {
-            Post(EventKind.CheckRecovered, EventSeverity.Info, subject,
-                ProbeMessages.BackendServerUp(subject, key.Node));
+            Post(EventKind.CheckRecovered, EventSeverity.Info, subject, server.IsReplica
+                ? ProbeMessages.BackendServerIsReplica(subject, key.Node)
+                : ProbeMessages.BackendServerUp(subject, key.Node));
         }
     }
 

@@ -1,5 +1,6 @@
 using Ha.Api.Audit;
 using Ha.Api.Configuration;
+using Ha.Api.Documentation;
 using Ha.Api.Users;
 using Microsoft.Net.Http.Headers;
 
@@ -10,6 +11,9 @@ internal static class CertificateEndpoints
 {
     public static readonly ControlRequest ListRequest =
         AgentQueues.Request(new CertificateRequestMessage { Action = CertificateAction.List });
+
+    private static readonly KnownParameter Preview =
+        new("preview", "Validate the settings, change nothing, and return 200 with warnings.", ["true", "false"]);
 
     public static void MapCertificates(this RouteGroupBuilder api)
     {
@@ -27,7 +31,8 @@ internal static class CertificateEndpoints
             .WithDescription(
                 "Uploads a certificate, creates a self-signed one, or orders one by ACME. The order starts after " +
                 "the rollout: poll getCertificate until 'isOrdering' is false, then check 'problem'.")
-            .StartsRollout().WithMetadata(new BodyLimit(LoadBalancerRoutes.MaxBodyBytes),
+            .StartsRollout(Preview).WithMetadata(new BodyLimit(LoadBalancerRoutes.MaxBodyBytes),
+                new AlternativeResponse(typeof(CertificatePreview)),
                 new KnownHeader(HeaderNames.IfNoneMatch, "With *, an existing certificate is not replaced (409)."));
         routes.MapDelete("/certificates/{name}", RemoveAsync).WithName("deleteCertificate")
             .WithSummary("Delete a certificate")
@@ -61,11 +66,19 @@ internal static class CertificateEndpoints
                 $"Certificate '{name}' does not exist. GET /api/v1/certificates lists the certificates.");
     }
 
-    private static Task<IResult> PutAsync(string name, CertificateSettings settings,
-        [AsParameters] ChangeQuery query, ChangeSender changes, HttpContext context)
+    private static async Task<IResult> PutAsync(string name, CertificateSettings settings, string? preview,
+        [AsParameters] ChangeQuery query, AgentQueues agent, ChangeSender changes, HttpContext context)
     {
-        var action = context.Request.Headers.IfNoneMatch.Count > 0 ? CertificateAction.Add : CertificateAction.Put;
-        return SendAsync(new() { Action = action, Name = name, Settings = settings }, query, changes, context);
+        var request = new CertificateRequestMessage
+        {
+            Action = preview == "true" ? CertificateAction.Preview
+                : context.Request.Headers.IfNoneMatch.Count > 0 ? CertificateAction.Add : CertificateAction.Put,
+            Name = name, Settings = settings,
+        };
+        if (request.Action != CertificateAction.Preview) return await SendAsync(request, query, changes, context);
+        AuditNote.Of(context).IsDryRun = true;
+        var reply = await agent.DryRunAsync(AgentQueues.Request(request), context.RequestAborted);
+        return reply.CertificatePreview is { } result ? TypedResults.Ok(result) : AgentQueues.ProblemOf(reply);
     }
 
     private static Task<IResult> RemoveAsync(

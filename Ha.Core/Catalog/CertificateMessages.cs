@@ -48,6 +48,10 @@ public static class CertificateMessages
         Message.Of($"lego on {node} has no DNS provider '{provider}'. Check the name with 'lego dnshelp'. Debian's "
             + $"build omits some of the listed providers; for those, install lego 4 as /usr/local/bin/lego");
 
+    public static Message CertificateLacksChain() =>
+        Message.Of($"The certificate has no chain, so clients reject it unless they trust its issuer directly. Upload "
+            + $"it with its intermediate certificates");
+
     public static Message CertificateChallengeFailed(string cause, string rule) =>
         Message.Of($"{cause:text}. Each name must lead to port 80 of a virtual IP. If your own HAProxy configuration "
             + $"binds that port, make this the first rule of its frontend: {rule:text}");

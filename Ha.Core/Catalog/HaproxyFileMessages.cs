@@ -20,6 +20,12 @@ public static class HaproxyFileMessages
         Message.Of($"The reload failed. If the new process could not bind an address, all frontends refused "
             + $"connections for about two seconds. HAProxy keeps its previous configuration: {output:text}.");
 
+    public static Message HaproxyTooOld(string version, string needed) =>
+        Message.Of($"HAProxy {version} is too old for this service; install version {needed} or later on this node");
+
+    public static Message HaproxyReloadedForNameServers(string resource, string node) =>
+        Message.Of($"HAProxy {resource} on {node} was reloaded, because the name servers in /etc/resolv.conf changed.");
+
     public static Message HaproxyReloadedAutomatically(string resource, string node) =>
         Message.Of($"HAProxy {resource} on {node} was reloaded automatically: its configuration changed while the "
             + $"node held none of its virtual IPs.");

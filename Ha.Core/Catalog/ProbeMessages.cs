@@ -31,6 +31,9 @@ public static class ProbeMessages
     public static Message BackendServerUp(string server, string node) =>
         Message.Of($"Backend server {server} is up: it passes the health check of HAProxy on {node} again.");
 
+    public static Message BackendServerIsReplica(string server, string node) =>
+        Message.Of($"Backend server {server} is a replica: it responds to HAProxy on {node}, and the primary is up.");
+
     public static Message BackendServerEventsSuppressed(string node, int count) =>
         Message.Of($"Many backend servers of HAProxy on {node} went down or up within a minute "
             + $"(suppressed events: {count}). The cluster status lists the servers that are down.");

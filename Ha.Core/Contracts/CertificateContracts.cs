@@ -30,6 +30,9 @@ public sealed record ManagedCertificate
     /// <summary>SHA-256 of the certificate, in hexadecimal.</summary>
     public required string Fingerprint { get; init; }
 
+    /// <summary>Whether it has no chain, so that only clients that trust its issuer directly accept it.</summary>
+    public bool LacksChain { get; init; }
+
     /// <summary>The ids of the services that use it.</summary>
     public ImmutableArray<string> Services { get; init => field = value.IsDefault ? [] : value; } = [];
 
@@ -202,4 +205,11 @@ public enum CertificateAction
 
     /// <summary>Selects the certificate of the dashboard and the API; without a name, none.</summary>
     UseForDashboard = 5,
+
+    /// <summary>Validates a put, changes nothing, and responds with a <see cref="CertificatePreview"/>.</summary>
+    Preview = 6,
 }
+
+/// <summary>What to expect of valid certificate settings.</summary>
+/// <param name="Warnings">Why an order will probably fail, or clients will reject the certificate.</param>
+public sealed record CertificatePreview(ImmutableArray<string> Warnings);

@@ -163,6 +163,9 @@ public sealed record ControlReply
     /// <summary>The preview of a change of a service.</summary>
     public ServicePreview? Preview { get; init; }
 
+    /// <summary>The preview of a new or replaced certificate.</summary>
+    public CertificatePreview? CertificatePreview { get; init; }
+
     /// <summary>The list of certificates.</summary>
     public ImmutableArray<ManagedCertificate>? Certificates { get; init; }
 

@@ -159,6 +159,9 @@ public sealed record FileDifference
     /// <summary>The absolute path.</summary>
     public required string Path { get; init; }
 
+    /// <summary>What writes the file. A rollback restores only the files of users.</summary>
+    public FileOrigin Origin { get; init; }
+
     /// <summary>The differing lines with their context.</summary>
     public ImmutableArray<ComparedLine> Lines { get; init => field = value.IsDefault ? [] : value; } = [];
 

@@ -62,6 +62,12 @@ public sealed record HaproxyServer
     /// <summary>Whether this is a backup server, used only if no other server is up.</summary>
     public required bool IsBackup { get; init; }
 
+    /// <summary>
+    /// Whether it is down only because its cluster manager reports another role, while the primary is up. Such a
+    /// server is healthy.
+    /// </summary>
+    public bool IsReplica { get; init; }
+
     /// <summary>Requests queued for this server.</summary>
     public required long Queued { get; init; }
 
@@ -82,7 +88,8 @@ public sealed record HaproxyServer
 }
 
 /// <summary>The status of HAProxy's health check of a server.</summary>
-/// <param name="Result">The last result, for example <c>L7OK</c> or <c>L4CON</c>.</param>
+/// <param name="Result">The last result, for example <c>L7OK</c> or <c>L4CON</c>; <c>DNS</c> without an address.
+/// </param>
 /// <param name="Description">A description of the result; may be empty.</param>
 /// <param name="Detail">The server's response or the system error; may be empty.</param>
 /// <param name="Code">The status code of the response; null if none.</param>
@@ -90,4 +97,24 @@ public sealed record HaproxyServer
 /// <param name="Failures">Failed checks since the worker started.</param>
 /// <param name="TimesDown">How often the server went down since the worker started.</param>
 public sealed record HaproxyServerCheck(
-    string Result, string Description, string Detail, int? Code, long? DurationMs, long Failures, long TimesDown);
+    string Result, string Description, string Detail, int? Code, long? DurationMs, long Failures, long TimesDown)
+{
+    /// <summary>The result for a server whose name does not resolve, which HAProxy cannot check.</summary>
+    public const string Unresolved = "DNS";
+
+    /// <summary>For example <c>status 200 in 1 ms</c>. An unknown result is shown verbatim.</summary>
+    public string Summarize() => Result switch
+    {
+        Unresolved => "name does not resolve",
+        "L4OK" => "connected",
+        "L4CON" => "connection failed",
+        "L4TOUT" => "connection timeout",
+        "L6OK" => "TLS OK",
+        "L6RSP" => "TLS error",
+        "L6TOUT" => "TLS timeout",
+        "L7OK" or "L7OKC" or "L7STS" => Code is > 0 ? $"status {Code}" : Detail.Length > 0 ? Detail : Description,
+        "L7RSP" => "invalid response",
+        "L7TOUT" => "response timeout",
+        var other => other,
+    } + (DurationMs is > 0 and var took ? $" in {took} ms" : "");
+}

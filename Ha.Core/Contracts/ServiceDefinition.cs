@@ -145,7 +145,7 @@ public enum BalanceMethod
     /// <summary>The less loaded of two random servers.</summary>
     Random = 4,
 
-    /// <summary>The first one that is up.</summary>
+    /// <summary>The first one that is up. Except for HTTP, it stays the only one in use until it fails.</summary>
     First = 5,
 }
 

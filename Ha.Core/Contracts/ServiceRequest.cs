@@ -62,6 +62,9 @@ public sealed record ServiceStatus
 
     /// <summary>The names of its servers, in their order.</summary>
     public ImmutableArray<string> ServerNames { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>What needs attention, such as a certificate that clients must reject.</summary>
+    public ImmutableArray<string> Warnings { get; init => field = value.IsDefault ? [] : value; } = [];
 }
 
 /// <summary>The effect that a change of a service would have.</summary>
@@ -81,6 +84,9 @@ public sealed record ServicePreview
 
     /// <summary>Further effects, such as a restart of HAProxy.</summary>
     public ImmutableArray<string> Warnings { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The servers after one health check from the responding node; empty if there is no check.</summary>
+    public ImmutableArray<HaproxyServer> Servers { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>What HAProxy rejects on the responding node.</summary>
     public ImmutableArray<FileError> Errors { get; init => field = value.IsDefault ? [] : value; } = [];

@@ -39,7 +39,7 @@ public static class ServiceTemplates
         {
             Name = "database",
             Title = "Database",
-            Description = "TCP to the first server that is up, with long timeouts for connection pools.",
+            Description = "TCP to one server at a time, with long timeouts for connection pools.",
             Port = 5432,
             Service = new()
             {

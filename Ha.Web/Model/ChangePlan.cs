@@ -11,6 +11,9 @@ public sealed record ChangePlan(string Title, string Confirm, string Done, Chang
 
     public ImmutableArray<string> Warnings { get; init; } = [];
 
+    /// <summary>The servers of a service after a trial of its health check.</summary>
+    public ImmutableArray<HaproxyServer> Servers { get; init; } = [];
+
     /// <summary>Validation errors, which prevent the change.</summary>
     public ImmutableArray<FileError> Errors { get; init; } = [];
 

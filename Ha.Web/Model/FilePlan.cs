@@ -32,13 +32,16 @@ public static class FilePlan
         Effects = ["The file stays on each node's disk, but the cluster no longer keeps the copies identical."],
     };
 
-    public static ChangePlan RollBack(FileSet set, long version) => new(
-        $"Roll back {set.Name} to version {version}?", "Roll back", $"The files of version {version} are live",
-        Post("files/rollback", new() { Set = set.Name, Version = version }))
-    {
-        Effects = ["Restore your own files as a new version. Generated files and certificates are not rolled back."],
-        DifferencesUrl = DiffUrl(set.Name, set.Version, version),
-    };
+    /// <summary>Null if the rollback would change nothing.</summary>
+    /// <param name="differences">How the version differs from the current one, generated files included.</param>
+    public static ChangePlan? RollBack(FileSet set, long version, ImmutableArray<FileDifference> differences) =>
+        differences.RemoveAll(static file => file.Origin != FileOrigin.User) is { IsEmpty: false } restored
+            ? Restore(set, version) with
+            {
+                Effects = ["Restore your own files as a new version. Services and certificates stay as they are."],
+                Differences = restored,
+            }
+            : null;
 
     public static ChangePlan KeepWinner(FileSet set, FileSetVersion lost) => new(
         $"Keep version {set.Version} of {set.Name}?", "Keep", "The conflict is resolved",
@@ -48,9 +51,10 @@ public static class FilePlan
         DifferencesUrl = DiffUrl(set.Name, lost.Version, set.Version),
     };
 
-    public static ChangePlan SwitchTo(FileSet set, FileSetVersion lost) => RollBack(set, lost.Version) with
+    public static ChangePlan SwitchTo(FileSet set, FileSetVersion lost) => Restore(set, lost.Version) with
     {
         Effects = ["Restore its files as a new version, with the certificates that only it has."],
+        DifferencesUrl = DiffUrl(set.Name, set.Version, lost.Version),
     };
 
     public static ChangePlan Adopt(string set, string node, string path) => new(
@@ -69,6 +73,10 @@ public static class FilePlan
         DifferencesUrl = DriftUrl(set, node, path),
         IsDestructive = true,
     };
+
+    private static ChangePlan Restore(FileSet set, long version) => new(
+        $"Roll back {set.Name} to version {version}?", "Roll back", $"Your files of version {version} are live",
+        Post("files/rollback", new() { Set = set.Name, Version = version }));
 
     private static ChangeRequest Post(string route, FileChangeRequest body) =>
         new(HttpMethod.Post, $"api/v1/{route}", body);

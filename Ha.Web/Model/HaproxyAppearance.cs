@@ -21,7 +21,9 @@ public static class HaproxyAppearance
         HaproxyServerState.Unknown =>
             new(Tone.Unknown, Shape.Diamond, server.Status, "The status as reported by HAProxy."),
         HaproxyServerState.Up => new(Tone.Good, Shape.Disc, "Up", $"Health checks pass: {server.Status}"),
-        HaproxyServerState.Down => new(Tone.Bad, Shape.Square, "Down", $"Health checks fail: {server.Status}"),
+        HaproxyServerState.Down when server.IsReplica =>
+            new(Tone.Neutral, Shape.Ring, "Replica", "The server is healthy, and gets traffic once it is the primary."),
+        HaproxyServerState.Down => new(Tone.Bad, Shape.Square, "Down", $"Health checks fail: {LastCheck(server)}"),
         HaproxyServerState.Drain =>
             new(Tone.Warning, Shape.Half, "Draining", "Existing sessions continue. The server gets no new ones."),
         HaproxyServerState.Maintenance =>
@@ -30,8 +32,7 @@ public static class HaproxyAppearance
     };
 
     /// <summary>For example <c>status 200 in 1 ms</c>.</summary>
-    public static string LastCheck(HaproxyServer server) => server.Check is not { } check ? "no checks"
-        : Found(check) + (check.DurationMs is > 0 and var took ? $" in {took} ms" : "");
+    public static string LastCheck(HaproxyServer server) => server.Check?.Summarize() ?? "no checks";
 
     /// <summary>The last check with all its details.</summary>
     public static string CheckInFull(HaproxyServer server) => server.Check is not { } check ? "No health check."
@@ -40,21 +41,6 @@ public static class HaproxyAppearance
             check.Result, check.Description, check.Detail, $"failed checks: {check.Failures}",
             $"times down: {check.TimesDown}",
         }.Where(static part => part.Length > 0));
-
-    // HAProxy's result codes; an unknown one is shown verbatim.
-    private static string Found(HaproxyServerCheck check) => check.Result switch
-    {
-        "L4OK" => "connected",
-        "L4CON" => "connection failed",
-        "L4TOUT" => "connection timeout",
-        "L6OK" => "TLS OK",
-        "L6RSP" => "TLS error",
-        "L6TOUT" => "TLS timeout",
-        "L7OK" or "L7OKC" or "L7STS" => $"status {check.Code?.ToString() ?? check.Detail}".TrimEnd(),
-        "L7RSP" => "invalid response",
-        "L7TOUT" => "response timeout",
-        var other => other,
-    };
 
     /// <summary>Current sessions, their limit and the session rate.</summary>
     public static string Traffic(HaproxyTraffic traffic) =>

@@ -18,9 +18,9 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
         { Service.Maintenance: true } => new(Tone.Neutral, Shape.Cross, "Maintenance", "Its servers get no traffic."),
         { Backend: null } => Unknown,
         { ServersUp: 0 } => new(Tone.Bad, Shape.Square, "Down", "No server accepts new clients."),
-        _ when ServersUp < Backend.Servers.Length =>
+        _ when !Backend.Servers.All(IsHealthy) =>
             new(Tone.Warning, Shape.Triangle, "Degraded", "Some servers accept no new clients."),
-        _ => new(Tone.Good, Shape.Disc, "Online", "All servers are up."),
+        _ => new(Tone.Good, Shape.Disc, "Online", "All servers are healthy."),
     };
 
     public string Protocol => Service.Mode switch
@@ -30,11 +30,11 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
         _ => Service.Certificates.IsEmpty ? "HTTP" : "HTTPS",
     };
 
-    /// <summary>The servers, beginning with those that are not up.</summary>
+    /// <summary>The servers, beginning with those that need attention.</summary>
     public IEnumerable<(ServiceServer Server, HaproxyServer? State)> Servers => Service.Servers
         .Zip(Status.ServerNames, (server, name) =>
             (Server: server, State: Backend?.Servers.FirstOrDefault(state => state.Name == name)))
-        .OrderBy(static server => IsUp(server.State));
+        .OrderBy(static server => IsHealthy(server.State));
 
     public static List<LiveService> Of(
         IEnumerable<ServiceStatus> services, ClusterSnapshot cluster, IEnumerable<HaproxyStatus> statuses)
@@ -61,6 +61,8 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
         Service.Id, Protocol, Appearance.Text, .. Service.Listen, .. Service.Hosts, .. Service.Paths,
         .. Service.Certificates, .. Service.Servers.Select(static server => server.Address),
     ]);
+
+    private static bool IsHealthy(HaproxyServer? server) => IsUp(server) || server is { IsReplica: true };
 
     private static bool IsUp(HaproxyServer? server) =>
         server?.State is HaproxyServerState.Up or HaproxyServerState.Unchecked;

@@ -12,8 +12,8 @@ public sealed record ServerLine(
     /// <summary>The report with the most current traffic, which is normally that of the active node.</summary>
     public HaproxyServer Busiest => Reports.MaxBy(server => (server.Traffic.SessionRate, server.Traffic.Sessions))!;
 
-    /// <summary>Whether it gets no new sessions on a node that lists it.</summary>
-    public bool HasProblem => Reports.Any(server => !Serves(server));
+    /// <summary>Whether it gets no new sessions on a node that lists it, other than as a replica.</summary>
+    public bool HasProblem => Reports.Any(server => !Serves(server) && !server.IsReplica);
 
     /// <summary>Whether it gets new sessions on any node.</summary>
     public bool IsServing => Reports.Any(Serves);

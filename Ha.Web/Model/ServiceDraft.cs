@@ -41,8 +41,10 @@ public sealed class ServiceDraft(ServiceDefinition service)
     public string? ClientTimeout { get; set; } = service.Timeouts?.Client;
     public string? ServerTimeout { get; set; } = service.Timeouts?.Server;
     public string? TunnelTimeout { get; set; } = service.Timeouts?.Tunnel;
-    public List<HeaderDraft> RequestHeaders { get; } = [.. service.RequestHeaders.Select(HeaderDraft.Of)];
-    public List<HeaderDraft> ResponseHeaders { get; } = [.. service.ResponseHeaders.Select(HeaderDraft.Of)];
+    public List<HeaderDraft> RequestHeaders { get; } =
+        [.. service.RequestHeaders.Select(static header => new HeaderDraft(header))];
+    public List<HeaderDraft> ResponseHeaders { get; } =
+        [.. service.ResponseHeaders.Select(static header => new HeaderDraft(header))];
     public bool AcceptProxy { get; set; } = service.AcceptProxy ?? false;
     public ProxyProtocol? SendProxy { get; set; } = service.SendProxy;
     public string? Allow { get; set; } = string.Join('\n', service.Allow);

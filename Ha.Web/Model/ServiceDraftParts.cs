@@ -52,8 +52,6 @@ public sealed class HeaderDraft(ServiceHeader? header = null)
     public string? Value { get; set; } = header?.Value;
     public bool IsRemoved { get; set; } = header is { Value: null };
 
-    public static HeaderDraft Of(ServiceHeader header) => new(header);
-
     public ServiceHeader ToHeader(string pointer, List<ProblemError> errors) => (header ?? new() { Name = "" }) with
     {
         Name = Required(Name, $"{pointer}/name", errors), Value = IsRemoved ? null : Value ?? "",

@@ -1,3 +1,5 @@
+using static Ha.Core.Configuration.LoadBalancer.ProxyNames;
+
 namespace Ha.Web.Model;
 
 /// <summary>Where a node sends traffic: a service, a section of haproxy.cfg, or another resource.</summary>
@@ -6,8 +8,6 @@ namespace Ha.Web.Model;
 public sealed record TopologyService(
     string Name, string Detail, string Resource, Appearance Appearance, ImmutableArray<string> Nodes)
 {
-    private const string GeneratedPrefix = "ha.";
-
     /// <summary>The subject of its statistics; null for a resource.</summary>
     public StatisticsSubject? Subject { get; init; }
 
@@ -122,6 +122,4 @@ public sealed record TopologyService(
             new() { Service = new() { Id = "" }, Tag = "", Resource = id, Backend = "" },
             !haproxy.Nodes.IsEmpty, backend).Appearance;
     }
-
-    private static bool IsGenerated(string name) => name.StartsWith(GeneratedPrefix, StringComparison.Ordinal);
 }

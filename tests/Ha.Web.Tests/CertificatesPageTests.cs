@@ -41,7 +41,6 @@ public sealed class CertificatesPageTests(Browser browser, DashboardSite site) :
         await Page.SetInputFilesAsync("#certificate-pkcs12",
             new FilePayload { Name = "own.p12", MimeType = "application/x-pkcs12", Buffer = archive });
         await Page.ClickAsync("#certificate-save");
-        await Page.ClickAsync("#change-apply");
         await Expect("#certificate-password").ToBeFocusedAsync();
         await AssertUsableAsync("certificate upload", "#certificate-password-error");
 

@@ -22,7 +22,7 @@ internal sealed partial class FakeApi
         api.MapGet("files", () => PageOf(Balancer.Sets));
         api.MapGet("files/content", () => HttpResults.Bytes(Balancer.Content));
         api.MapGet("files/history", () => PageOf(SampleLoadBalancer.History));
-        api.MapGet("files/diff", () => PageOf([SampleLoadBalancer.Difference]));
+        api.MapGet("files/diff", () => PageOf([Balancer.Difference]));
         api.MapPost("files/check", () =>
             Json(new FileValidation { Errors = Balancer.Errors, Differences = [SampleLoadBalancer.Difference] }));
         api.MapGet("rollouts/{id}", () => Json(Balancer.Rollout));

@@ -13,6 +13,7 @@ internal sealed class FakeLoadBalancer
     public ImmutableArray<ManagedCertificate> Certificates { get; set; } = SampleLoadBalancer.Certificates;
     public ImmutableArray<FileSet> Sets { get; set; } = [SampleLoadBalancer.Set];
     public byte[] Content { get; set; } = Encoding.UTF8.GetBytes(SampleLoadBalancer.MainText);
+    public FileDifference Difference { get; set; } = SampleLoadBalancer.Difference;
     public ImmutableArray<FileError> Errors { get; set; } = [];
     public Rollout Rollout { get; set; } = SampleLoadBalancer.Rollout(RolloutState.Succeeded, StepState.Succeeded);
 

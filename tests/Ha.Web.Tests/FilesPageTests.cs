@@ -89,6 +89,11 @@ public sealed class FilesPageTests(Browser browser, DashboardSite site) : LoadBa
             Assert.Equal(($"POST /api/v1/{route}", body), (change.Request, change.As<FileChangeRequest>()));
         }
 
+        Balancer.Difference = Difference with { Origin = FileOrigin.Services };
+        await Page.ClickAsync("[data-action=rollback]");
+        await AssertUsableAsync("files rollback without effect", "#no-rollback a[href*=versions]");
+        await Expect("#change").ToHaveCountAsync(0);
+
         First.Caller = Second.Caller = new Caller("carla", [Right.Read]);
         await Expect("[data-action], [data-file] a, .compared-lines").ToHaveCountAsync(0);
     }

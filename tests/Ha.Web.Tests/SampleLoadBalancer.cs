@@ -26,7 +26,8 @@ internal static class SampleLoadBalancer
 
     public static ImmutableArray<ServiceStatus> Services =>
     [
-        Status(Service("shop", 443, 2) with { Hosts = ["shop.example.com"], Certificates = ["shop"] }),
+        Status(Service("shop", 443, 2) with { Hosts = ["shop.example.com"], Certificates = ["shop"] })
+            with { Warnings = ["Certificate shop does not cover shop.example.com, so clients will reject it."] },
         Status(Service("api", 80, 6) with { Hosts = ["api.example.com"], Paths = ["/v2"] }),
         Status(Service("kubernetes", 6443, 3) with { Mode = ServiceMode.Tcp }),
         Status(Service("wiki", 80, 1) with { Hosts = ["wiki.example.com"], Maintenance = true }),
@@ -36,7 +37,10 @@ internal static class SampleLoadBalancer
     [
         Certificate("shop", CertificateState.Valid, 71) with { Services = ["shop"], IsDashboard = true },
         Certificate("blog", CertificateState.Failing, 24) with { Problem = "No A record for blog.example.com." },
-        Certificate("intranet", CertificateState.Expiring, 9) with { Source = CertificateSource.Upload },
+        Certificate("intranet", CertificateState.Expiring, 9) with
+        {
+            Source = CertificateSource.Upload, LacksChain = true,
+        },
     ];
 
     public static FileSet Set => new()
@@ -68,6 +72,7 @@ internal static class SampleLoadBalancer
     {
         Path = GeneratedFile, Generated = "backend app\n    balance roundrobin\n", Lines = Difference.Lines,
         NewVirtualIps = ["192.168.1.101"],
+        Servers = [SampleHaproxy.Server("10.0.0.11:80"), SampleHaproxy.Server("10.0.0.12:80", HaproxyServerState.Down)],
     };
 
     public static Rollout Rollout(RolloutState state, StepState last) => new()

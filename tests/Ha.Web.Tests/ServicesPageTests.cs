@@ -26,6 +26,7 @@ public sealed class ServicesPageTests(Browser browser, DashboardSite site) : Loa
         await AssertUsableAsync("service form", "#service-redirectToHttps");
         await Page.ClickAsync("#service-review");
         await AssertUsableAsync("service review", "#change-diff .added");
+        await Expect("#change-checks li:first-child").ToHaveAttributeAsync("data-server-state", "down");
         await Page.FillAsync("#change-reason", "launch");
         var change = await ApplyAsync();
 
@@ -45,10 +46,13 @@ public sealed class ServicesPageTests(Browser browser, DashboardSite site) : Loa
         await Page.Locator("#service-deny")
             .EvaluateAsync("(field, text) => field.value = text", string.Join(' ', networks));
 
-        Balancer.Rejection = FakeApi.Problem(422, "Invalid", "", new("/deny/7", "too wide"), new("/other", "unknown"));
+        Balancer.Rejection =
+            FakeApi.Problem(422, "Invalid", "", new("/deny/7", "[a] is bad"), new("/other", "unknown"));
         await Page.ClickAsync("#service-review");
         await Expect("#service-deny").ToBeFocusedAsync();
-        await Expect("#service-deny-error").ToHaveTextAsync("too wide");
+        await Expect("#service-deny-error").ToHaveTextAsync("[a] is bad");
+        Assert.Equal("none", await Page.Locator("#service-deny-error").EvaluateAsync<string>(
+            "error => getComputedStyle(error, '::first-letter').textTransform"));
         await Expect("#form-errors code").ToHaveTextAsync("/other");
         await Page.EvaluateAsync("document.querySelectorAll('details').forEach(section => section.open = true)");
         await Page.ClickAsync("#add-request-header");

@@ -8,17 +8,21 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
 
     private const string StreamTimeout = "1h";
     private const string SourceLifetime = "30min";
+    private const string LongestLifetime = "576h";
+    private const string ServerInUse = $"ipv6({ProxyNames.ServerInUseKey})";
     private const string SniVariable = "txn.ha_sni";
     private const int NetworksPerLine = 8;
 
     /// <summary>Consistent hashing multiplies a server's id by 4,096, within 32 bits.</summary>
     private const int MaxServerId = (1 << 20) - 1;
 
-    // Servers are expected to be down during maintenance, which must raise no alarm.
-    private readonly ServerCheck check = service.Maintenance == true ? new() { Type = ServerCheckType.None }
-        : service.Check ?? new() { Type = ServerCheckType.Tcp };
+    private readonly CheckLines check = new(service);
 
     private bool IsHttp => service.Mode is null or ServiceMode.Http;
+
+    private bool UsesOneServer => ServiceRenderer.UsesOneServer(service);
+
+    private bool SticksBySource => service.Persistence == SessionPersistence.Source && !UsesOneServer;
 
     private bool IsHashed => service.Balance is BalanceMethod.Source or BalanceMethod.Uri;
 
@@ -39,11 +43,12 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         WriteMaintenance();
         WriteHeaders("http-request", service.RequestHeaders);
         WriteHeaders("http-response", service.ResponseHeaders);
-        WriteCheck();
+        check.Write(output);
         output.Line("load-server-state-from-file local");
         output.Line($"server-state-file-name {Quote(context.ServerStateFile)}");
         // Before the servers, so that a default-server line applies to them.
         foreach (var line in service.BackendLines) output.Line(line);
+        if (UsesOneServer) WriteOneServer();
         // After the raw lines, which may change the host. An address is not a valid SNI name.
         if (IsHttp && service.Servers.Any(SendsClientName))
         {
@@ -53,6 +58,7 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
 
         var ids = IsHashed ? StableIds() : [];
         foreach (var server in service.Servers) WriteServer(server, ids);
+        if (check.PortCheck() is { } ports) new BackendSection(ports, context, output).Write();
     }
 
     private static bool SendsClientName(ServiceServer server) => server is { Tls: ServerTls.Unverified, TlsName: null };
@@ -103,16 +109,27 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
     {
         var period = service.RateLimit?.Period ?? "10s";
         var rate = IsHttp ? "http_req_rate" : "conn_rate";
-        var sticks = service.Persistence == SessionPersistence.Source;
-        var expiry = sticks ? Longest(period, SourceLifetime) : Duration(period);
+        var expiry = UsesOneServer ? LongestLifetime
+            : SticksBySource ? Longest(period, SourceLifetime) : Duration(period);
         output.Line($"stick-table type ipv6 size 100k expire {expiry}"
             + (context.Peers.IsEmpty ? "" : $" peers {ProxyNames.Peers}")
             + (service.RateLimit is null ? "" : $" store {rate}({Duration(period)})"));
-        if (sticks) output.Line("stick on src");
+        if (SticksBySource) output.Line("stick on src");
         if (service.RateLimit is not { } limit) return;
         // An IPv6 host can use any address of its /64.
         output.Line($"{(IsHttp ? "http-request" : "tcp-request content")} track-sc2 src,ipmask(32,64)");
         output.Line($"{Reject(429)} if {{ sc_{rate}(2) gt {limit.Limit} }}");
+    }
+
+    // After the raw lines, because an accept ends the evaluation of rules.
+    private void WriteOneServer()
+    {
+        output.Line($"stick on {ServerInUse}");
+        // One failed connection must not move the service while its server has others.
+        output.Line("no option redispatch");
+        // A new worker accepts clients before the old one has sent it the table.
+        output.Line("tcp-request inspect-delay 500ms");
+        output.Line($"tcp-request content accept if {{ {ServerInUse},table_server_id gt 0 }} || WAIT_END");
     }
 
     private void WriteMaintenance()
@@ -128,7 +145,8 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         if (service.Maintenance != true) return;
         // The cluster's service probes would report a 503 as an outage.
         if (IsHttp) output.Line("http-request return status 200 if { req.fhdr(user-agent) -m str ha-agent }");
-        output.Line(Reject(503));
+        // Without a condition, HAProxy warns of every later rule.
+        output.Line($"{Reject(503)} if TRUE");
     }
 
     private void WriteHeaders(string rule, ImmutableArray<ServiceHeader> headers)
@@ -140,33 +158,6 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         }
     }
 
-    private void WriteCheck()
-    {
-        if (check.Type == ServerCheckType.None) return;
-        // Without a user, mysql-check abandons the handshake, for which the database eventually blocks the node.
-        if (check is { Type: ServerCheckType.Mysql or ServerCheckType.Postgresql, User: { } user })
-            output.Line($"option {(check.Type == ServerCheckType.Mysql ? "mysql" : "pgsql")}-check user {Quote(user)}");
-        if (check.Type == ServerCheckType.Redis) output.Line("option redis-check");
-        if (check.Type == ServerCheckType.Http)
-        {
-            var listen = HostPort.Parse(service.Listen[0]).ToString();
-            output.Line("option httpchk");
-            output.Line($"http-check send meth GET uri {Quote(check.Path ?? "/")} ver HTTP/1.1 "
-                + $"hdr Host {Literal(CheckHost ?? listen[..listen.LastIndexOf(':')])}");
-            output.Line($"http-check expect status {check.Status ?? "200-399,401,403"}");
-            if (check.Interval is null) output.Line("timeout check 5s");
-        }
-
-        output.Line($"default-server check inter {Duration(check.Interval ?? "2s")} rise {check.Rise ?? 2} "
-            + $"fall {check.Fall ?? 3}{(check.Port is { } port ? $" port {port}" : "")}"
-            + (service.Mode == ServiceMode.Tcp ? " on-marked-down shutdown-sessions" : ""));
-    }
-
-    private string? CheckHost => check.Host
-        ?? service.RequestHeaders.FirstOrDefault(static header =>
-            header.Name.Equals("Host", StringComparison.OrdinalIgnoreCase))?.Value
-        ?? service.Hosts.FirstOrDefault(static host => host[0] != '*');
-
     private void WriteServer(ServiceServer server, Dictionary<string, int> ids)
     {
         var (name, address) = (ProxyNames.Server(server), HostPort.Parse(server.Address));
@@ -174,8 +165,7 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         if (ids.TryGetValue(name, out var id)) line.Append($" id {id}");
         if (server.Weight is { } weight) line.Append($" weight {weight}");
         // Persistence would keep clients on a backup server after the others have returned.
-        if (server.Backup == true)
-            line.Append(service.Persistence == SessionPersistence.Source ? " backup non-stick" : " backup");
+        if (server.Backup == true) line.Append(SticksBySource ? " backup non-stick" : " backup");
         else if (service.Persistence == SessionPersistence.Cookie) line.Append($" cookie {ProxyNames.Digest(name)}");
         if (service.SendProxy is { } proxy) line.Append(proxy == ProxyProtocol.V1 ? " send-proxy" : " send-proxy-v2");
         if (address.IsName)
@@ -192,7 +182,7 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
     private void AppendTls(StringBuilder line, ServiceServer server, string? name)
     {
         var isOff = server.Tls is null or ServerTls.Off;
-        if (isOff && check.Tls != true) return;
+        if (isOff && !check.UsesTls) return;
         var clientName = !SendsClientName(server) ? null
             : IsHttp ? $"var({SniVariable}{(name is null ? "" : $",{name}")})"
             : service.Hosts.IsEmpty ? null : "ssl_fc_sni";
@@ -202,8 +192,8 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         line.Append(server.Tls == ServerTls.Verified
             ? $" verify required ca-file {Quote(context.SystemAuthorities ?? "@system-ca")} verifyhost {name}"
             : " verify none");
-        if (check.Tls == true) line.Append(" check-ssl");
-        var host = CheckHost?.Split(':')[0];
+        if (check.UsesTls) line.Append(" check-ssl");
+        var host = check.Host?.Split(':')[0];
         string?[] checkNames = clientName is null ? [name, host] : [host, name];
         if (Array.Find(checkNames, static text => text is not null && HostPort.IsDnsName(text)) is { } checkName)
             line.Append($" check-sni {checkName}");

@@ -8,18 +8,19 @@ internal sealed class CertificateChoice
 {
     private readonly ILookup<string, ServiceDefinition> servicesByHost;
     private readonly ILookup<string, string> certificatesByName;
-    private readonly RenderContext context;
+    private readonly IReadOnlyDictionary<string, ServedCertificate> certificates;
 
     /// <param name="services">The services of the port. Of those that share a host name, the first decides.</param>
-    public CertificateChoice(IReadOnlyList<ServiceDefinition> services, RenderContext context)
+    public CertificateChoice(
+        IReadOnlyList<ServiceDefinition> services, IReadOnlyDictionary<string, ServedCertificate> certificates)
     {
-        this.context = context;
+        this.certificates = certificates;
         All = [.. services.SelectMany(static service => service.Certificates).Distinct()];
         servicesByHost = services.SelectMany(static service => service.Hosts.DefaultIfEmpty(""),
             static (service, host) => (Host: host, Service: service))
             .ToLookup(static route => route.Host.ToLowerInvariant(), static route => route.Service);
         certificatesByName = All.SelectMany(
-            certificate => context.Certificates.GetValueOrDefault(certificate)?.Names ?? [],
+            certificate => certificates.GetValueOrDefault(certificate)?.Names ?? [],
             static (certificate, name) => (Name: name, Certificate: certificate))
             .ToLookup(static entry => entry.Name.ToLowerInvariant(), static entry => entry.Certificate);
     }
@@ -61,7 +62,7 @@ internal sealed class CertificateChoice
         certificatesByName[name].Contains(certificate) || certificatesByName[WildcardOf(name)].Contains(certificate);
 
     private bool IsPlaceholder(string certificate) =>
-        context.Certificates.GetValueOrDefault(certificate) is { IsPlaceholder: true };
+        certificates.GetValueOrDefault(certificate) is { IsPlaceholder: true };
 
     private List<string> Covering(string name, Func<string, bool> isUsable) =>
         certificatesByName[name].Where(isUsable).Distinct().ToList() is [_, ..] exact

@@ -53,7 +53,8 @@ internal sealed class FrontendSection(
 
     private string TlsOptions()
     {
-        var choice = new CertificateChoice([.. listeners.Select(static listener => listener.Service)], context);
+        var choice = new CertificateChoice(
+            [.. listeners.Select(static listener => listener.Service)], context.Certificates);
         var certificates = choice.All is [var only] ? $"crt {Quote(context.CertificatePath(only))}"
             : $"crt-list {Quote(WriteCertificateList(choice))}";
         return $" ssl {certificates}{(IsHttp ? " alpn h2,http/1.1" : "")}";

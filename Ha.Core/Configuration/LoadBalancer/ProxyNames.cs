@@ -8,12 +8,21 @@ public static class ProxyNames
 {
     public const string Peers = "ha.shared.tables";
 
+    /// <summary>The key under which a backend's table holds its one server in use. No client has this address.
+    /// </summary>
+    public const string ServerInUseKey = "::";
+
+    /// <summary>Follows a backend's name in that of the backend which only checks its servers' ports.</summary>
+    public const string PortCheckSuffix = ":ports";
+
     internal const string Defaults = "ha.service.defaults";
     internal const string Resolvers = "ha.system.dns";
     internal const string NotFound = "ha.not.found";
     internal const int MaxServerLength = 100;
 
     public static string Backend(ServiceDefinition service) => $"ha.{service.Id}";
+
+    public static bool IsGenerated(string proxy) => proxy.StartsWith("ha.", StringComparison.Ordinal);
 
     public static string Frontend(HostPort listen) => $"ha.{listen.Host}:{listen.Port}";
 

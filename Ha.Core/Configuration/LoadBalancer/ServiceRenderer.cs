@@ -13,7 +13,11 @@ public static class ServiceRenderer
 
     /// <summary>Whether a service has a stick table, which the nodes share.</summary>
     public static bool HasTable(ServiceDefinition service) =>
-        service.Persistence == SessionPersistence.Source || service.RateLimit is not null;
+        service.Persistence == SessionPersistence.Source || service.RateLimit is not null || UsesOneServer(service);
+
+    /// <summary>Whether all connections of a service go to one server at a time, as a database needs.</summary>
+    public static bool UsesOneServer(ServiceDefinition service) =>
+        service is { Mode: ServiceMode.Tcp or ServiceMode.Passthrough, Balance: BalanceMethod.First };
 
     /// <summary>Renders the services of one HAProxy. Equal input gives equal output.</summary>
     public static RenderedServices Render(ImmutableArray<ServiceDefinition> services, RenderContext context)
@@ -46,6 +50,16 @@ public static class ServiceRenderer
             WriteRedirect(output, port);
         foreach (var service in services) new BackendSection(service, context, output).Write();
         return output.Finish();
+    }
+
+    /// <summary>Renders only what checks a service's servers: no port, no peers and no further file.</summary>
+    public static string RenderChecks(ServiceDefinition service, RenderContext context)
+    {
+        var (output, alone) = (new HaproxyWriter(context.Directory), context with { HasLog = false, Peers = [] });
+        if (HasDnsName(service)) WriteResolvers(output);
+        WriteDefaults(output, alone);
+        new BackendSection(service with { MaintenancePage = null }, alone, output).Write();
+        return output.Finish().ToText();
     }
 
     private static bool HasDnsName(ServiceDefinition service) =>

@@ -1,17 +1,20 @@
 namespace Ha.Core.Configuration.LoadBalancer;
 
-/// <summary>What the review of a valid service warns of.</summary>
-public static class ServiceWarnings
+/// <summary>What the review and the lists warn of in valid services.</summary>
+/// <param name="all">The services of one HAProxy.</param>
+public sealed class ServiceWarnings(
+    IEnumerable<ServiceDefinition> all, IReadOnlyDictionary<string, ServedCertificate> certificates, DateTimeOffset now)
 {
-    /// <param name="all">The services of its HAProxy, including itself.</param>
-    public static IEnumerable<string> Of(
-        ServiceDefinition service, ImmutableArray<ServiceDefinition> all, RenderContext context, DateTimeOffset now)
+    private readonly Dictionary<HostPort, CertificateChoice> choices = all.SelectMany(ServiceListener.Of)
+        .Where(static listener => listener.IsTls)
+        .GroupBy(static listener => listener.Address, static listener => listener.Service)
+        .ToDictionary(static port => port.Key, port => new CertificateChoice([.. port], certificates));
+
+    public IEnumerable<string> Of(ServiceDefinition service)
     {
-        var ports = all.SelectMany(ServiceListener.Of).Where(static listener => listener.IsTls)
-            .GroupBy(static listener => listener.Address, static listener => listener.Service)
-            .Where(port => port.Any(other => other.Id == service.Id));
-        var warnings = ports.SelectMany(port => OfHosts(service, new([.. port], context)))
-            .Concat(service.Certificates.Select(name => OfCertificate(name, context, now)).OfType<string>());
+        var warnings = ServiceListener.Of(service).Where(static listener => listener.IsTls)
+            .SelectMany(listener => OfHosts(service, choices[listener.Address]))
+            .Concat(service.Certificates.Select(OfCertificate).OfType<string>());
         if (service.Check is { Type: ServerCheckType.Mysql, User: null })
         {
             warnings = warnings.Append("Without a user, the mysql check only opens a TCP connection, because the "
@@ -33,8 +36,8 @@ public static class ServiceWarnings
         }
     }
 
-    private static string? OfCertificate(string name, RenderContext context, DateTimeOffset now) =>
-        context.Certificates.GetValueOrDefault(name) switch
+    private string? OfCertificate(string name) =>
+        certificates.GetValueOrDefault(name) switch
         {
             { IsPlaceholder: true } => $"Certificate {name} is a placeholder, which clients reject, until its order "
                 + "succeeds.",

@@ -32,6 +32,21 @@ public sealed class CertificateRequestTests : IDisposable
         Assert.Equal("*.example.test xn--bcher-kva.test 192.0.2.1", string.Join(' ', Node.Only.Names));
     }
 
+    [Theory]
+    [InlineData("rfc2136", 0)]
+    [InlineData("cloudflare", 1)]
+    public void Preview_ChangesNothing_AndWarnsOfAProviderThatDebiansLegoLacks(string provider, int warnings)
+    {
+        File.Delete(cluster.Folder.File("lego"));
+        File.CreateSymbolicLink(cluster.Folder.File("lego"), "/usr/bin/lego");
+
+        var reply = Node.Send(CertificateAction.Preview, Acme(Dns with { DnsProvider = provider }));
+
+        Assert.Equal(warnings, reply.CertificatePreview!.Warnings.Length);
+        Assert.NotNull(Node.Send(CertificateAction.Preview, Acme(name: "*.example.test")).Rejection);
+        Assert.Equal(0, cluster.Rollouts);
+    }
+
     [Fact]
     public void InvalidValue_IsRejectedWithItsFieldAndChangesNothing()
     {

@@ -20,7 +20,7 @@ internal sealed record Response(int Status, string Text)
 /// </summary>
 internal sealed class RunningServices : IDisposable
 {
-    private static readonly string Binary = Environment.GetEnvironmentVariable("HAPROXY") ?? "/usr/sbin/haproxy";
+    public static readonly string Binary = Environment.GetEnvironmentVariable("HAPROXY") ?? "/usr/sbin/haproxy";
 
     /// <summary>These mark the lines of the distribution's haproxy.cfg that would reach outside the test.</summary>
     private static readonly string[] DaemonWords = ["/dev/log", "chroot", "stats", "user", "group", "daemon"];
@@ -48,7 +48,7 @@ internal sealed class RunningServices : IDisposable
                 mode http
                 timeout client 5m
                 bind 127.0.0.1:9001-9009
-                bind 127.0.0.1:9441-9442 ssl crt {{cluster.Layout.Certificate("server.test")}}
+                bind 127.0.0.1:9441-9442 ssl crt {{cluster.Layout.Certificate("server.test")}} alpn http/1.1
                 bind 127.0.0.1:9500 accept-proxy
                 http-request return status 500 if { path /health } { dst_port 9001 }
                 http-request return status 401 if { path /private }

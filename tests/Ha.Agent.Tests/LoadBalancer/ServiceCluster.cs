@@ -44,6 +44,8 @@ internal sealed class ServiceCluster : IDisposable
             Validate = _ => [.. ValidationErrors], Unavailable = static () => null,
             RolloutOf = static (set, version) => new() { Id = $"{version}", Set = set, State = RolloutState.Running },
             CheckNewAddress = static address => address.GetAddressBytes()[0] == 10 ? "outside the subnets" : null,
+            CheckServers = (_, service, _) => [.. service.Servers.Select(server => CheckedServer(server.Address))],
+            SelinuxDirectory = Folder.File("selinux"),
             NodeAddresses = static () => [IPAddress.Parse("192.0.2.202"), IPAddress.Parse("fd00::202")],
         };
         generator = new(Host,
@@ -75,6 +77,10 @@ internal sealed class ServiceCluster : IDisposable
     public List<IPEndPoint> Listeners { get; } = [];
 
     public List<FileError> ValidationErrors { get; } = [];
+
+    /// <summary>The result of a preview's health check for a server's address.</summary>
+    public Func<string, HaproxyServer> CheckedServer { get; set; } =
+        static address => Service.HaproxySamples.WithServers("UP").Backends[0].Servers[0] with { Name = address };
 
     /// <summary>Changes by other nodes; one overtakes each submission.</summary>
     public Queue<ServiceDefinition> Rivals { get; } = [];

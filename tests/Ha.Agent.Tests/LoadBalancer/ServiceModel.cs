@@ -11,18 +11,28 @@ internal sealed record ClientRequest(string Client, int Port, string Host, strin
 /// <param name="Certificate">The certificate's name; null without a completed handshake.</param>
 /// <param name="Status">The HTTP status; 0 if the connection is closed or refused.</param>
 /// <param name="Server">The port of the server that responds, or the target of a redirect.</param>
-internal sealed record Outcome(string? Certificate, int Status, string? Server = null);
+internal sealed record Outcome(string? Certificate, int Status, string? Server = null)
+{
+    /// <summary>The <c>X-Forwarded-Proto</c> that the server has received.</summary>
+    public string? Protocol { get; init; }
+
+    /// <summary>The <c>X-Test</c> that the server has received.</summary>
+    public string? Header { get; init; }
+}
 
 internal sealed record ModelCertificate(string Name, string[] Names, bool IsRsa = false, bool IsPlaceholder = false);
 
 /// <summary>
 /// What docs/services.md promises, from the definitions alone. It shares no code with the renderer, and assumes one
-/// virtual IP and servers that are up.
+/// virtual IP.
 /// </summary>
 internal sealed class ServiceModel(IReadOnlyList<ServiceDefinition> services, IReadOnlyList<ModelCertificate> pool)
 {
     /// <summary>The certificate of the backend servers.</summary>
     public const string ServersCertificate = "server.test";
+
+    /// <summary>The port of a server that is down.</summary>
+    public const int DeadPort = 9099;
 
     public bool UsesTls(int port) =>
         On(port) is [{ Mode: ServiceMode.Passthrough } or { Certificates.IsEmpty: false }, ..];
@@ -74,12 +84,19 @@ internal sealed class ServiceModel(IReadOnlyList<ServiceDefinition> services, IR
         Outcome Error(int status) => new(null, service.Mode is null or ServiceMode.Http ? status : 0);
 
         if (Lists(service.Deny) || (!service.Allow.IsEmpty && !Lists(service.Allow))) return [Error(403)];
-        var usable = service.Servers.Where(static server => server.Weight != 0)
+        var usable = service.Servers.Where(static server => server.Weight != 0 && IsUp(server))
             .GroupBy(static server => server.Backup == true).MinBy(static servers => servers.Key);
-        return service.Maintenance == true || usable is null ? [Error(503)]
-            : Ports(usable.Select(static server => server.Address))
-                .Select(static port => new Outcome(null, 200, $"{port}"));
+        if (service.Maintenance == true || usable is null) return [Error(503)];
+        var chosen = usable.Take(service.Balance == BalanceMethod.First ? 1 : int.MaxValue);
+        var isHttp = service.Mode is null or ServiceMode.Http;
+        return Ports(chosen.Select(static server => server.Address)).Select(port => new Outcome(null, 200, $"{port}")
+        {
+            Protocol = !isHttp ? null : service.Certificates.IsEmpty ? "http" : "https",
+            Header = service.RequestHeaders.FirstOrDefault()?.Value,
+        });
     }
+
+    private static bool IsUp(ServiceServer server) => IPEndPoint.Parse(server.Address).Port != DeadPort;
 
     private List<ServiceDefinition> On(int port) =>
         [.. services.Where(service => Ports(service.Listen).Contains(port))];

@@ -6,6 +6,7 @@ using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
+using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Tests;
 using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
@@ -44,6 +45,7 @@ public sealed class ServiceOracleTests : IDisposable
     public ServiceOracleTests()
     {
         haproxy = new(cluster);
+        File.AppendAllText(cluster.MainFile, "global\n max-spread-checks 1\n");
         foreach (var certificate in Pool)
         {
             if (certificate.IsRsa) cluster.AddRsaCertificate(certificate.Name, certificate.Names[0]);
@@ -93,7 +95,9 @@ public sealed class ServiceOracleTests : IDisposable
         var mode = random.Next(2) == 0 ? ServiceMode.Http : One(random, Enum.GetValues<ServiceMode>());
         var ports = random.Next(4) == 0 ? [80] : Some(random, Ports[1..], 1, 2);
         var terminatesTls = mode != ServiceMode.Passthrough && ports[0] != 80;
-        int[] servers = mode == ServiceMode.Passthrough ? [9441, 9442] : [9001, 9002, 9003, 9004, 9005];
+        int[] servers = mode == ServiceMode.Passthrough ? [9441, 9442, ServiceModel.DeadPort]
+            : [9001, 9002, 9003, 9441, ServiceModel.DeadPort];
+        var isTlsChecked = mode == ServiceMode.Passthrough;
         return new()
         {
             Id = $"s{random.Next(8)}", Mode = mode, Listen = [.. ports.Select(static port => $"{Vip}:{port}")],
@@ -103,11 +107,17 @@ public sealed class ServiceOracleTests : IDisposable
             Servers = [.. Some(random, servers, 1, 3).Select(port => new ServiceServer
             {
                 Address = $"127.0.0.1:{port}", Backup = random.Next(4) == 0, Weight = One(random, [0, 1, 1, 1, 5]),
+                Tls = port != 9441 || mode == ServiceMode.Passthrough ? null
+                    : One(random, [ServerTls.Verified, ServerTls.Unverified]),
+                TlsName = port == 9441 && random.Next(4) > 0 ? ServiceModel.ServersCertificate : null,
             })],
             Balance = One(random, Enum.GetValues<BalanceMethod>()),
             Persistence = One(random, [SessionPersistence.None, .. Enum.GetValues<SessionPersistence>()]),
             Allow = Some(random, Networks, 0, random.Next(2)), Deny = Some(random, Networks, 0, random.Next(2)),
-            Maintenance = random.Next(10) == 0,
+            Maintenance = random.Next(10) == 0, RateLimit = random.Next(4) == 0 ? new() { Limit = Requests } : null,
+            Check = new() { Type = One(random, [ServerCheckType.Tcp, ServerCheckType.Http]), Tls = isTlsChecked },
+            RequestHeaders = mode == ServiceMode.Http && random.Next(3) == 0
+                ? [new() { Name = "X-Test", Value = $"{random.Next(100)}%[src]" }] : [],
         };
     }
 
@@ -119,6 +129,7 @@ public sealed class ServiceOracleTests : IDisposable
     [
         service with { Balance = null }, service with { Persistence = null }, service with { Maintenance = null },
         service with { RedirectToHttps = null }, service with { Allow = [] }, service with { Deny = [] },
+        service with { RateLimit = null }, service with { RequestHeaders = [] },
         .. Shorter(service.Listen).Select(rest => service with { Listen = rest }),
         .. Shorter(service.Hosts).Select(rest => service with { Hosts = rest }),
         .. Shorter(service.Paths).Select(rest => service with { Paths = rest }),
@@ -160,6 +171,7 @@ public sealed class ServiceOracleTests : IDisposable
         // Without any service, there would be no file for HAProxy to load.
         cluster.Adopt(cluster.Document with { Services = services.Add(Site("idle", 81)) });
         haproxy.Start();
+        Wait.Until(() => !haproxy.Ask("show stat").Contains("INI,"), "the first check of every server", 60);
         var model = new ServiceModel(services, Pool);
         return requests.Select(request => new Mismatch(request,
                 haproxy.Host.Run(() => Send(request, model.UsesTls(request.Port))), [.. model.Allowed(request)]))
@@ -189,7 +201,10 @@ public sealed class ServiceOracleTests : IDisposable
                 $"GET {request.Path} HTTP/1.1\r\nHost: {request.Host}\r\nConnection: close\r\n\r\n"));
             using var reader = new StreamReader(stream);
             var response = Response.Parse(reader.ReadToEnd());
-            return new(certificate, response.Status, response.Header("port") ?? response.Header("location"));
+            return new(certificate, response.Status, response.Header("port") ?? response.Header("location"))
+            {
+                Protocol = response.Header("proto"), Header = response.Header("test"),
+            };
         }
         catch (Exception closed) when (closed is IOException or SocketException or AuthenticationException)
         {

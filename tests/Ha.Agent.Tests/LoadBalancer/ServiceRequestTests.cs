@@ -160,6 +160,40 @@ public sealed class ServiceRequestTests : IDisposable
         var preview = cluster.Send(new() { Action = ServiceAction.Put, Service = service, Preview = true }).Preview!;
 
         Assert.Equal(warns, preview.Warnings.Any(warning => warning.Contains($"Certificate {certificate} ")));
+        cluster.Put(service);
+        Assert.Equal(warns, !Listed().Warnings.IsEmpty);
+    }
+
+    [Fact]
+    public void Preview_ShowsTheHealthCheck_AndWarnsIfNoServerPassesOrSelinuxDeniesPorts()
+    {
+        ServicePreview Preview(ServiceDefinition service) =>
+            cluster.Send(new() { Action = ServiceAction.Put, Service = service, Preview = true }).Preview!;
+        var (service, up) = (Site("shop", 80, 9001, 9002), cluster.CheckedServer(""));
+        cluster.CheckedServer = address =>
+            address.EndsWith(":9001") ? up with { State = HaproxyServerState.Down } : up;
+
+        Assert.Equal(
+            [HaproxyServerState.Down, HaproxyServerState.Up], Preview(service).Servers.Select(server => server.State));
+        Assert.Empty(Preview(service).Warnings);
+        Assert.Single(Preview(Site("shop")).Warnings);
+        Assert.Empty(Preview(service with { Maintenance = true }).Servers);
+
+        Directory.CreateDirectory(cluster.Folder.File("selinux/booleans"));
+        File.WriteAllText(cluster.Folder.File("selinux/enforce"), "1");
+        File.WriteAllText(cluster.Folder.File("selinux/booleans/haproxy_connect_any"), "0 0");
+        Assert.Single(Preview(service).Warnings);
+    }
+
+    [Fact]
+    public void ShortServerName_IsRejected_UnlessTheServiceHasItAlready()
+    {
+        var service = Site("shop") with { Servers = [new() { Address = "web1:8000" }] };
+        Assert.Equal("/servers/0/address", Assert.Single(cluster.TryPut(service)!.Errors).Pointer);
+
+        cluster.Adopt(cluster.Document with { Services = [service] });
+
+        Assert.Null(cluster.TryPut(service with { Maintenance = true }));
     }
 
     [Fact]

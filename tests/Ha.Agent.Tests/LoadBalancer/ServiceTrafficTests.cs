@@ -176,9 +176,10 @@ public sealed class ServiceTrafficTests : IDisposable
             Site("resolved", 83) with { Servers = [server with { Address = "unresolved.test:443" }] });
         string? Sni(string url) => haproxy.Get(url).Header("sni");
 
+        // First, because HAProxy 3.0 resumes the last TLS session with its name.
+        Assert.Equal(("9441", null), (PortOf($"http://{Vip}:81/"), Sni($"http://{Vip}:81/")));
         Assert.Equal(("a.test", "b.test"), (Sni("http://A.test:81/"), Sni("http://b.test.:81/")));
         Assert.Equal("fixed.test", Sni("http://a.test:82/"));
-        Assert.Equal(("9441", null), (PortOf($"http://{Vip}:81/"), Sni($"http://{Vip}:81/")));
     }
 
     [Fact]
@@ -264,6 +265,27 @@ public sealed class ServiceTrafficTests : IDisposable
         haproxy.Ask("set server ha.db/127.0.0.1:9001 health down");
 
         Assert.Null(reader.ReadLine());
+    }
+
+    [Fact]
+    public void CheckTrial_ReportsEachServerAsTheRunningHaproxyWould()
+    {
+        Start(Site("other"));
+        string[] Try(ServiceDefinition service) => [.. haproxy.Host.Run(() => new CheckTrial(new(null, null)).Run(
+                new(new() { Config = "", Binary = RunningServices.Binary, Socket = "" }, cluster.Layout, []), service,
+                new(cluster.Layout.Directory, cluster.Layout.Certificate, "")))
+            .Select(static server => $"{server.State} {server.Check?.Result}")];
+        var site = Site("shop", 80, 9001, 9002, 9099) with
+        {
+            Check = new() { Type = ServerCheckType.Http, Path = "/health", Interval = "1h" }, MaintenancePage = "soon",
+        };
+
+        Assert.Equal(["Down L7STS", "Up L7OK", "Down L4CON", "Up L7OK", "Down DNS"], Try(site with
+        {
+            Servers = [.. site.Servers, new() { Address = "127.0.0.1:9442", Tls = ServerTls.Unverified },
+                new() { Address = "app.example.test:80" }],
+        }));
+        Assert.Empty(Try(site with { BackendLines = ["http-request auth unless { http_auth(elsewhere) }"] }));
     }
 
     [Fact]

@@ -8,6 +8,7 @@ using Ha.Agent.Programs;
 using Ha.Agent.Tests.Haproxy;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Tests.Service;
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests.LocalInstall;
@@ -46,6 +47,38 @@ public sealed class LocalFilesTests : IDisposable
 
         Assert.Equal(before, File.ReadAllText(bench.Config));
         Assert.False(Directory.Exists(bench.File("pages")));
+    }
+
+    [Fact]
+    public void GeneratedFile_CannotBeReachedThroughAnotherSet()
+    {
+        var generated = Directory.CreateDirectory(bench.Settings.Generated.Directory).FullName;
+        Directory.CreateSymbolicLink(bench.File("link"), generated);
+        var other = new FileSetDefinition { Directories = definition.Directories };
+
+        Assert.Null(local.CheckPath(other, bench.File("own.json")));
+        Assert.All([$"{generated}/a.json", bench.File("link/a.json"), $"/proc/self/root{generated}/a.json"],
+            path => Assert.NotNull(local.CheckPath(other, path)));
+    }
+
+    [Fact]
+    public void ErrorOfAnOldHaproxyInGeneratedFiles_NamesItsVersion()
+    {
+        var services = bench.Settings.Generated.ServicesFile;
+        bench.Parameters["binary"] = outside.File("haproxy");
+        File.WriteAllText(outside.File("haproxy"), $"""
+            #!/bin/sh
+            echo '[NOTICE]   (7) : haproxy version is 2.4.22-f8e3218'
+            echo "[ALERT]    (7) : parsing [{services}:9] : unknown option 'idle-close-on-response'."
+            exit 1
+            """);
+        File.SetUnixFileMode(outside.File("haproxy"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        bench.RestartAgent();
+
+        var errors = bench.Host.Run(() => bench.Instances.Find(HaproxyBench.Id)!.Rollout.Validate());
+
+        Assert.Equal(HaproxyFileMessages.HaproxyTooOld("2.4.22", "2.6").Text, errors[0].Message);
+        Assert.Equal(9, errors[1].Line);
     }
 
     [Fact]

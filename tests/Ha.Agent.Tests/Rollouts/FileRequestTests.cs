@@ -64,6 +64,21 @@ public sealed class FileRequestTests : IDisposable
     }
 
     [Fact]
+    public void RollbackOverGeneratedFilesAlone_IsRejected_AndTheDiffNamesTheirOrigin()
+    {
+        Change("s1", Put("one"));
+        var generated = new ManagedFile
+        {
+            Path = Other, Hash = _nodes["s1"].Blobs.Add("x"u8.ToArray()), Size = 1, Origin = FileOrigin.Certificates,
+        };
+        _nodes["s1"].Submit(new(Read(FileAction.List).Sets[0].Name, "anna", "", [new(Other, generated)]));
+        Wait.Until(() => Read(FileAction.List).Sets[0].Version == 2, "the second version", 30);
+
+        AssertRejected(ChangeRejectionKind.Invalid, new() { Action = FileAction.Rollback, Version = 1 });
+        Assert.Equal(FileOrigin.Certificates, Assert.Single(Read(FileAction.Diff).Differences).Origin);
+    }
+
+    [Fact]
     public void DriftOnAPeer_IsComparedAdoptedAndOverwritten()
     {
         Disk("s2")[Main] = "one";

@@ -1,3 +1,4 @@
+using Ha.Agent.Haproxy;
 using Ha.Agent.Service;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
@@ -32,6 +33,15 @@ public sealed class DownServerSearchTests
             [(EventKind.CheckFailed, EventSeverity.Warning), (EventKind.CheckRecovered, EventSeverity.Info)],
             events.Select(static raised => (raised.Kind, raised.Severity)));
         Assert.All(events, static raised => Assert.Equal("app/web0", raised.Subject));
+    }
+
+    [Fact]
+    public void EmptyBackendThatHadClients_StaysAProblemAcrossAReload_UntilAServerIsUp()
+    {
+        var backends = new EmptyBackendSearch();
+        int Found(long sessions, bool isUp = false) => backends.In([Live(sessions, ("a", isUp), ("b", true))]).Count();
+
+        Assert.Equal([0, 1, 1, 0, 0], (int[])[Found(5), Found(6), Found(0), Found(0, isUp: true), Found(0)]);
     }
 
     [Fact]

@@ -1,0 +1,64 @@
+using static Ha.Core.Configuration.LoadBalancer.HaproxyWriter;
+
+namespace Ha.Core.Configuration.LoadBalancer;
+
+/// <summary>The lines of a backend that define its servers' health check.</summary>
+internal sealed class CheckLines(ServiceDefinition service)
+{
+    // Servers are expected to be down during maintenance, which must raise no alarm.
+    private readonly ServerCheck check = service.Maintenance == true ? new() { Type = ServerCheckType.None }
+        : service.Check ?? new() { Type = ServerCheckType.Tcp };
+
+    public bool UsesTls => check.Tls == true;
+
+    /// <summary>The host name that the servers expect; null if the service has none.</summary>
+    public string? Host => check.Host
+        ?? service.RequestHeaders.FirstOrDefault(static header =>
+            header.Name.Equals("Host", StringComparison.OrdinalIgnoreCase))?.Value
+        ?? service.Hosts.FirstOrDefault(static host => host[0] != '*');
+
+    private string HostHeader => Host ?? service.Listen[0][..service.Listen[0].LastIndexOf(':')];
+
+    private bool AsksManager =>
+        check is { Type: ServerCheckType.Http, Port: not null } && ServiceRenderer.UsesOneServer(service);
+
+    /// <summary>
+    /// A backend without clients that checks the servers' own ports; null if none is needed. A cluster manager responds
+    /// alike for a replica and a stopped database. As a first step of the same check, the database would accept the
+    /// connection, and count it as a failed handshake.
+    /// </summary>
+    public ServiceDefinition? PortCheck() => !AsksManager ? null : new()
+    {
+        Id = service.Id + ProxyNames.PortCheckSuffix, Mode = ServiceMode.Tcp,
+        Check = new() { Type = ServerCheckType.Tcp, Interval = check.Interval, Rise = check.Rise, Fall = check.Fall },
+        Servers = [.. service.Servers.Select(static server =>
+            new ServiceServer { Address = server.Address, Name = server.Name })],
+    };
+
+    public void Write(HaproxyWriter output)
+    {
+        // Without a user, mysql-check abandons the handshake, for which the database eventually blocks the node.
+        if (check is { Type: ServerCheckType.Mysql or ServerCheckType.Postgresql, User: { } user })
+            output.Line($"option {(check.Type == ServerCheckType.Mysql ? "mysql" : "pgsql")}-check user {Quote(user)}");
+        if (check.Type == ServerCheckType.Redis) output.Line("option redis-check");
+        if (check.Type == ServerCheckType.Http) WriteRequest(output);
+
+        var defaults = check.Type == ServerCheckType.None ? ""
+            : $" check inter {Duration(check.Interval ?? "2s")} rise {check.Rise ?? 2} fall {check.Fall ?? 3}"
+                + (check.Port is { } port ? $" port {port}" : "");
+        if (ServiceRenderer.UsesOneServer(service) || (service.Mode == ServiceMode.Tcp && defaults.Length > 0))
+            defaults += " on-marked-down shutdown-sessions";
+        if (defaults.Length > 0) output.Line($"default-server{defaults}");
+    }
+
+    private void WriteRequest(HaproxyWriter output)
+    {
+        output.Line("option httpchk");
+        // Patroni logs a stack trace for each check that ends with a reset.
+        if (AsksManager) output.Line("http-check connect default linger");
+        output.Line($"http-check send meth GET uri {Quote(check.Path ?? "/")} ver HTTP/1.1 "
+            + $"hdr Host {Literal(HostHeader)}");
+        output.Line($"http-check expect status {check.Status ?? "200-399,401,403"}");
+        if (check.Interval is null) output.Line("timeout check 5s");
+    }
+}
