@@ -66,6 +66,11 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
     /// <summary>Merges the list of an older node; returns the list that corrects it, null when it is right.</summary>
     protected virtual string? MergeLegacy(string list) => null;
 
+    /// <summary>Repeats a write that has failed. It is called every few seconds.</summary>
+    protected virtual void RetryWrite()
+    {
+    }
+
     /// <summary>Reports a storage fault.</summary>
     protected abstract void HeldUp(string reason);
 
@@ -80,6 +85,15 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
             if (waitsForMessage.IsCompleted) waitsForMessage = listener.WaitAsync(PollInterval, stoppingToken);
             if (waitsForChange.IsCompleted) waitsForChange = changed.WaitAsync(PollInterval, stoppingToken);
             foreach (var message in listener.Take().Messages) await SendAsync(() => Receive(message), stoppingToken);
+            try
+            {
+                RetryWrite();
+            }
+            catch (Exception error) when (SqliteFault.IsStorageFault(error))
+            {
+                // The first failure has been reported.
+            }
+
             await BeginRoundWhenDueAsync(stoppingToken);
         }
     }

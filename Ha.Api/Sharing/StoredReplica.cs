@@ -113,6 +113,14 @@ internal abstract class StoredReplica<T> : RecordReplicator<T> where T : class, 
         }
     }
 
+    protected override void RetryWrite()
+    {
+        lock (gate)
+        {
+            if (unsaved) Merge(new([], []));
+        }
+    }
+
     protected override void HeldUp(string reason) => log.ReplicaNotStored(path, reason);
 
     private static byte[] Serialize(Replica<T> replica) => JsonSerializer.SerializeToUtf8Bytes(replica, Shape);

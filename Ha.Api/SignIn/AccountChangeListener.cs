@@ -55,7 +55,7 @@ internal sealed class AccountChangeListener(
 
     private async Task ConfirmAsync(PeerMessage request, CancellationToken cancel)
     {
-        accounts.Apply(new([AccountChange.Parse(request.Text).Account], []));
+        if (!accounts.Apply(new([AccountChange.Parse(request.Text).Account], []))) return;
         await agent.SendToPeersAsync(request with { Topic = PeerTopics.AccountChanged.Name }, cancel);
     }
 }

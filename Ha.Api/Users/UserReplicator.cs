@@ -15,6 +15,11 @@ internal sealed class UserReplicator(
 
     protected override bool Merge(Replica<UserRecord> theirs) => people.Merge(theirs);
 
+    protected override void RetryWrite()
+    {
+        if (people.IsUnsaved) people.Merge(new([], []));
+    }
+
     protected override string? MergeLegacy(string list)
     {
         if (JsonSerializer.Deserialize(list, ApiJson.Shared.LegacyUsers) is not { People.IsDefault: false } received)

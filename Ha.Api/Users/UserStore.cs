@@ -45,6 +45,9 @@ internal sealed class UserStore
         }
     }
 
+    /// <summary>Whether a change is in effect that could not be written.</summary>
+    public bool IsUnsaved => Volatile.Read(ref unsaved);
+
     /// <summary>Merges records of another node; true when something has changed.</summary>
     public bool Merge(Replica<UserRecord> theirs) => Apply(() =>
         With(theirs.Records.Select(user => Find(user.Id)?.Merge(user) ?? user), theirs.Removed));

@@ -38,6 +38,22 @@ public sealed class UserCommandTests
     }
 
     [Fact]
+    public async Task NodeThatCannotStoreAChange_DoesNotConfirmIt_AndWritesItLater()
+    {
+        await using var s1 = await StartNodeAsync("s1");
+        await using var s2 = await StartNodeAsync("s2");
+        Connect(s1, s2, view: 2);
+        var obstacle = Directory.CreateDirectory(s2.StateFile("accounts.json.new"));
+
+        Assert.Equal(3, await RunAsync(s1, Password, seconds: 3, "add", "anna", "--role", "viewer"));
+        await ConvergeAsync(s1, s2);
+        obstacle.Delete();
+
+        await Until.TrueAsync(
+            () => AccountStore.ReadFile(s2.StateFile("accounts.json")).Records.Length == 1, "s2 has stored the user");
+    }
+
+    [Fact]
     public async Task WithoutAnAgent_TheChangeIsUnconfirmedButTheLocalApiAppliesIt()
     {
         await using var api = await ApiApplication.StartAsync(withAgent: false);
@@ -66,12 +82,15 @@ public sealed class UserCommandTests
         Assert.DoesNotContain(Password, line.Error, StringComparison.Ordinal);
     }
 
-    private static async Task<int> RunAsync(ApiApplication node, string input, params string[] args)
+    private static Task<int> RunAsync(ApiApplication node, string input, params string[] args) =>
+        RunAsync(node, input, seconds: 120, args);
+
+    private static async Task<int> RunAsync(ApiApplication node, string input, int seconds, params string[] args)
     {
         using var output = new StringWriter();
         using var reader = new StringReader(input + "\n");
         return await Startup.RunAsync(CommandLine.Parse(
             ["user", .. args, "--state-dir", node.StateDirectory, "--runtime-dir", node.RuntimeDirectory,
-                "--Api:RenewalSeconds=120"]), output, output, reader);
+                $"--Api:RenewalSeconds={seconds}"]), output, output, reader);
     }
 }
